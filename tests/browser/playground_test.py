@@ -133,6 +133,70 @@ class LectureTest(PlaygroundTest):
                 self.assertEqual(self.verdicts(), judged(path))
 
 
+class PickedModelTest(PlaygroundTest):
+    width, height = 1366, 768
+
+    def answers(self):
+        return self.value("[...document.querySelectorAll('.answers button')].map((button) => button.textContent)")
+
+    def red(self):
+        """The texts in the colour of a violation, and the operations that are marked as violating."""
+        return self.value("""(() => {
+            const red = getComputedStyle(document.body.appendChild(Object.assign(document.createElement('div'), { className: 'violated' }))).color;
+            const texts = [...document.querySelectorAll('.seeing *')].filter((one) => one.checkVisibility() && [getComputedStyle(one).color, getComputedStyle(one).fill].includes(red));
+            return texts.length + timeline.marked.size + timeline.edges.length + document.querySelectorAll('mark.violating').length; })()""")
+
+    def test_the_positive_example_opens_on_causal_with_each_order_and_without_red(self):
+        self.open("#/lecture/causal_positive_1")
+        self.assertEqual(self.answers(), ["✗ linearizable: no", "✗ sequential: no", "✓ causal: yes"])
+        self.assertEqual([self.text(".answer h3"), self.red()], ["✓ causal holds", 0])
+        own = self.value("[...document.querySelectorAll('.orders dd')].map((row) => [...row.querySelectorAll('.own')].map((op) => op.textContent).join(' '))")
+        self.assertEqual(own, ["W(x)a W(x)c", "R(x)a W(x)b", "R(x)a R(x)c R(x)b", "R(x)a R(x)b R(x)c"])
+        self.assertLessEqual(self.value("document.querySelector('.answer').getBoundingClientRect().bottom"), self.height)
+        self.browser.click(".orders > div:nth-child(4) button")
+        self.assertIn("the order of P4", self.text(".said"))
+        self.browser.click(".answers [data-model=sequential]")
+        self.assertIn("sequential is violated", self.text(".violation h3"))
+        self.assertGreater(self.red(), 0)
+        self.assertEqual(self.value("document.activeElement.dataset.model"), "sequential")
+
+    def test_every_example_opens_on_its_model_and_every_model_gets_its_own_answer(self):
+        self.open()
+        with open(os.path.join(SOURCE, "src", "playground", "page", "lecture_models.txt"), encoding="utf-8") as file:
+            models = dict(line.split() for line in file if not line.startswith("#"))
+        names = [name[:-len(".history")] for name in os.listdir(LECTURE) if name.endswith(".history")]
+        self.assertEqual(set(models) - set(names) - {name[:-len(".json")] for name in os.listdir(os.path.join(LECTURE, "scenarios"))}, set())
+        for name in names:
+            with self.subTest(history=name):
+                self.browser.click(f"nav a[href='#/lecture/{name}']")
+                self.settled()
+                self.assertEqual(self.value("page.picked.id"), models.get(name, "linearizable"))
+                told = self.value("page.document.models.filter((model) => model.verdict !== 'not-asked').map((model) => "
+                                  "(page.pickModel(model), [model.id, model.verdict, [...page.reasons.querySelectorAll('h3')].map((title) => title.textContent), !!page.reasons.querySelector('.orders')]))")
+                for model, verdict, titles, has_order in told:
+                    self.assertEqual([title.split(":")[0] for title in titles], [f"✓ {model} holds" if verdict == "satisfied" else f"✗ {model} is violated"])
+                    self.assertTrue(has_order == (verdict == "satisfied") or model == "eventual", model)
+        self.assertEqual(self.browser.messages(), [])
+
+    def test_a_typed_diagram_opens_on_the_strongest_that_holds_and_a_pick_outlasts_typing(self):
+        self.open("#/text/" + STALE.replace(" ", "+").replace("\n", ";"))
+        self.assertEqual([self.answers(), self.text(".answer h3")], [["✗ linearizable: no", "✓ sequential: yes", "✓ causal: yes"], "✓ sequential holds"])
+        self.browser.click(".lattice [data-model=monotonic-reads]")
+        self.write("C1: W(x)1 W(x)2\nC2:             R(x)2 R(x)1")
+        self.assertIn("monotonic-reads is violated", self.text(".violation h3"))
+
+    def test_a_read_without_an_answer_lists_what_it_may_return(self):
+        self.open()
+        self.write("A: W(x)1 R(y)?\nB: W(y)1 R(x)?")
+        self.assertIn("sequential allows 3 and forbids 1", self.text(".outcomes"))
+        self.write('"<img>": W(x)1 R(x)')
+        self.assertIn("<img>", self.text(".outcomes"))
+        self.assertEqual(self.value("[page.element.hidden, play.problem.textContent, document.images.length]"), [True, "", 0])
+        self.write("A: W(x)1 R(x)1")
+        self.assertEqual(self.value("[page.element.hidden, play.outcomes.hidden, timeline.drawn.bars]"), [False, True, 2])
+        self.assertEqual(self.browser.messages(), [])
+
+
 class WritingTest(PlaygroundTest):
     def setUp(self):
         self.open("#/lecture/async_reads_at_primary")
@@ -182,10 +246,10 @@ class WritingTest(PlaygroundTest):
         self.browser.run("clioPlayground.page.goOp(2); clioPlayground.page.setLanes('key')")
         self.browser.click(".lattice [data-model=read-your-writes]")
         self.browser.click("[data-step=next]")
-        self.browser.run("document.querySelector('.findings details').open = true")
+        self.browser.run("clioPlayground.page.verdict.querySelector('details').open = true")
         edge = self.value("page.edge")
         self.write("C1: W(x)1 W(x)2         R(x)1\nC2:             R(x)1")
-        self.assertEqual(self.value("[page.edge, page.lanes, document.querySelector('.findings details').open]"), [edge, "key", True])
+        self.assertEqual(self.value("[page.edge, page.lanes, clioPlayground.page.verdict.querySelector('details').open]"), [edge, "key", True])
 
     def test_undo_takes_back_what_was_typed_dragged_and_opened(self):
         first = self.written()

@@ -431,6 +431,18 @@ class LinksTest(ReportTest):
         self.assertEqual(self.value("[page.violations.length > 1, page.which, page.edge]"), [True, 1, 0])
         self.assertEqual(self.browser.run("return document.querySelector('.violation.current').dataset.violation"), "2")
 
+    def test_a_picked_model_gets_its_own_answer_and_an_address(self):
+        url = self.report(os.path.join(LECTURE, "causal_positive_1.history"))
+        self.open(url)
+        first = self.text(".reasons")
+        self.browser.click(".lattice [data-model=linearizable]")
+        self.assertIn("linearizable is violated", self.text(".violation h3"))
+        self.assertEqual(self.value("[location.hash, page.violations.length]"), ["#/h/1/model/linearizable", 1])
+        self.open(url + "#/h/1/model/causal/step/2")
+        self.assertEqual([self.text(".answer h3"), self.value("[page.violation, page.replay.at]")], ["✓ causal holds", [None, 2]])
+        self.browser.click(".lattice [data-model=causal]")
+        self.assertEqual([self.text(".reasons"), self.browser.messages()], [first, []])
+
     def test_the_address_follows_what_is_chosen_and_going_back_works(self):
         url = self.report(LECTURE)
         self.open(url)
@@ -777,7 +789,7 @@ class OrderTest(ReportTest):
     def test_keys_and_buttons_step_through_labelled_messages(self):
         self.open_scenario("paxos_back_off")
         self.browser.click("[data-message-step=next]")
-        self.assertEqual(self.text(".details h3"), "cas client 0 → n0")
+        self.assertEqual(self.text(".details h3"), "cas process 0 → n0")
         self.browser.press("m", "m", "M")
         self.assertEqual(self.text(".details h3"), "prepare n0 → n1")
         self.assertEqual(json.loads(self.text(".details pre")), {"key": 0, "ballot": {"round": 1, "node": 0}})

@@ -95,7 +95,7 @@ class StoreTest(playground.PlaygroundTest):
             texts = file.read(), self.value("play.store.answer.history")
         recorded, shown = ([row for row in map(json.loads, text.splitlines()) if "op" in row] for text in texts)
         self.assertTrue(recorded)
-        self.assertEqual(shown, recorded)
+        self.assertEqual(shown, [{**row, "process": f"c{row['process']}"} for row in recorded])
         self.assertEqual(self.value("play.store.page.history.size"), len(recorded))
         self.assertEqual(self.verdicts(), playground.judged(self.path("run.jsonl")))
 
@@ -201,6 +201,31 @@ class StoreRunsTest(StoreTest):
         self.open("#/store/%3Cimg%3E,%3Cimg%3E=%3Cimg%3E/%3Cimg%3E")
         self.assertIn("<img>", self.text(".alarm"))
         self.assertEqual([self.value("document.images.length"), self.browser.messages()], [0, []])
+
+
+class StoreWordsTest(StoreTest):
+    def labels(self):
+        return self.value("play.store.page.timeline.tags.map((tag) => tag.text)")
+
+    def test_the_key_moment_of_paxos_says_why_and_calls_proposals_so(self):
+        self.open(link(PAXOS, SOLUTIONS[16][:7]))
+        self.assertIn("n2 must adopt 1 instead of its own 2", self.text(".sentence"))
+        self.assertEqual(self.value("[0, 1].map((op) => play.store.page.history.full(op))"), ["c0 propose 1: no answer", "c1 propose 2: no answer"])
+        self.assertNotRegex(self.text(".store") + " ".join(self.labels()), r"process \d|client \d|C\(k0\)|cas k0|never arrived")
+
+    def test_the_manager_has_one_name_and_a_lost_message_names_its_receiver(self):
+        self.open(link("#/exercise/11", SOLUTIONS[11]))
+        self.assertEqual(self.value("play.store.page.trace.nodes"), ["n0", "n1", "n2", "manager"])
+        self.assertRegex(" ".join(self.labels()), "replicate.* to n2, lost")
+        self.open("#/scenario/remote_write_false_suspicion/5")
+        self.assertNotRegex(self.value("document.body.innerText + JSON.stringify(play.store.page.trace.faults)"), r"\bn3\b")
+
+    def test_a_story_opens_on_its_model_and_ends_on_the_violation(self):
+        self.open("#/scenario/causal_unchecked")
+        self.press(END)
+        self.assertIn("causal is violated", self.text(".violation h3"))
+        self.assertEqual(self.value("[play.store.page.scope, play.store.page.annotations(false, play.store.page.trace)]"), ["core", []])
+        self.assertIn("n2 has applied write 1 of n1", self.text(".alarm"))
 
 
 class StoreScenariosTest(StoreTest):

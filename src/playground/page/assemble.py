@@ -44,6 +44,8 @@ def told(kind: str, name: str, title: str, about: str, **content: str) -> dict[s
     """One history or scenario of the list; its title does not repeat the topic."""
     prefix = next(prefix for prefix in TOPICS if name.startswith(prefix))
     title = re.sub(f"^{TOPICS[prefix]}[:,] ", "", title)
+    model = re.search(f"^{name} (.+)", text_of(PAGE, "lecture_models.txt"), re.MULTILINE)
+    content["model"] = model[1] if model else "linearizable"
     return {"kind": kind, "name": name, "topic": TOPICS[prefix], "title": title[0].upper() + title[1:], "about": about, **content}
 
 

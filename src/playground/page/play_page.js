@@ -5,14 +5,48 @@ HELP.push(["Enter", "change the chosen operation"]);
 /** Kinds that speak of the same values, by object. */
 const ALIKE = { register: "RW", queue: "EQ", stack: "UO", set: "AXH" };
 const OUTCOMES = [["", "answered"], [":no", "answered no (:no)"], ["?", "no answer (?)"], ["!", "failed (!)"]];
+/** The models that a course asks about, for schedules, transactions and single operations. The strongest comes first. */
+const MAIN_MODELS = [["conflict-serializable", "view-serializable"], ["serializable", "snapshot-isolation"], ["linearizable", "sequential", "causal"]];
+const YES_OR_NO = { ...SAID, satisfied: "yes", violated: "no" };
 const EDGE = 8;  // pixels at an operation's end that stretch it
 
 class PlayPage extends HistoryPage {
   /** hooks.write(text, run) is told of a new text; texts of the same run are one change. hooks.looked(): something else is chosen. hooks.written(): the text as it is now. */
-  constructor(answer, text, before, hooks) {
-    super(1, answer.page, false);
+  constructor(answer, text, before, hooks, model) {
+    super(1, answer.page, false, model);
     this.hooks = hooks;
     this.take(answer, text, before);
+  }
+
+  get mainModels() {
+    const named = (ids) => ids.map((id) => this.document.models.find((model) => model.id === id));
+    return MAIN_MODELS.map(named).find((models) => models.every(Boolean)) ?? [];
+  }
+  /** The strongest main model that holds, else the weakest that is violated. A long history is opened for its violations, so it has none. */
+  defaultModel() {
+    const having = (verdict) => this.mainModels.filter((model) => model.verdict === verdict);
+    return this.history.size > TABLE_ROWS ? null : having("satisfied")[0] ?? having("violated").at(-1) ?? null;
+  }
+  /** Yes or no for each main model, as buttons that pick it. */
+  headline() {
+    const { picked } = this, eventual = this.document.models.find(({ id, verdict }) => id === "eventual" && verdict !== "not-asked");
+    const button = (model) => h("button", { type: "button", class: `chip ${model.verdict}`, "data-model": model.id, "aria-pressed": String(model === picked), title: model.meaning, onclick: () => this.pickModel(model) },
+      h("span", { "aria-hidden": "true" }, `${SIGN[model.verdict]} `), `${model.id}: ${YES_OR_NO[model.verdict]}`);
+    return h("div", { class: "headline" },
+      h("p", { class: "answers" }, [...new Set([...this.mainModels, eventual, picked])].filter(Boolean).map(button), h("span", { class: "term" }, "Click one to see why.")));
+  }
+  fill() {
+    super.fill();
+    if (this.picked && this.picked.id !== "bounded-staleness") replace(this.measures);  // they answer other questions
+    this.verdict.prepend(h("h2", {}, "All models"));
+    this.element.classList.toggle("calm", Boolean(this.picked) && this.picked.verdict !== "violated");
+  }
+  pickModel({ id }) {
+    this.showModel(id);
+  }
+  answer() {
+    super.answer();
+    if (this.taken) this.take(...this.taken);
   }
 
   arrange() {
@@ -20,21 +54,22 @@ class PlayPage extends HistoryPage {
     this.stage = h("div", { class: "stage" }, this.canvas, this.tip, this.spoken, this.menu);
     return [
       h("section", { class: "picture", "aria-label": "Verdict and timeline" }, this.summary, this.map, this.stage, h("div", { class: "row" }, this.under, this.toolbar), this.stepper),
-      h("div", { class: "findings" }, this.verdict, h("div", { class: "second" }, this.held, this.reasons, this.measures, this.details)),
+      h("div", { class: "findings" }, h("div", { class: "second" }, this.reasons, this.held, this.measures, this.details), this.verdict),
       h("details", { class: "rows" }, h("summary", {}, "Operations as a table"), this.table)];
   }
   address() {}  // it holds the text
 
   /** What belongs to the data besides the page: the text, the operations' places in it (none: it is a file's), and the data before the change. */
-  take({ operations, plain, page }, text, before) {
+  take(answer, text, before) {
+    const { operations, plain, page } = answer;
+    this.taken = [answer, text, before];
     this.text = text;
     this.typedPlaces = operations ? new Map(operations.map((place) => [place.id, place])) : null;
     this.edited = plain?.text ?? text;  // a change by hand rewrites other spellings in Clio's own
     this.places = plain === undefined ? this.typedPlaces : new Map(plain?.operations.map((place) => [place.id, place]));
-    this.element.classList.toggle("typed", this.places !== null);
+    this.element.classList.toggle("typed", this.places !== null || answer.text !== undefined);
     this.element.classList.toggle("few", this.places !== null && this.history.size <= 20);
     this.element.classList.toggle("one-key", this.history.names.keys.length < 2);
-    if (this.places && !page.staleness?.stale) replace(this.measures);
     this.axis = this.places ? "time" : null;
     if (this.places) {
       this.scope = "whole";
@@ -52,8 +87,8 @@ class PlayPage extends HistoryPage {
     const { scope, mode, edge, replay, timeline, violation, document: old } = this, chosen = timeline.chosen?.kind === "op" ? this.history.id[timeline.chosen.op] : -1;
     const models = violation ? violation.models.map((i) => old.models[i].id) : [], table = this.verdict.querySelector("details").open;
     this.stop();
+    this.taken = [answer, text, before];
     this.read(answer.page);
-    this.take(answer, text, before);
     this.verdict.querySelector("details").open = table;
     const same = this.violations.findIndex((one) => one.models.some((i) => models.includes(this.document.models[i].id)));
     if (same >= 0) {

@@ -1,17 +1,22 @@
 // The playground: a text on the left, what the checker says of it on the right, and what there is to try.
 
 const PROGRAM = JSON.parse(document.getElementById("program").textContent);
-const LECTURE = JSON.parse(document.getElementById("lecture").textContent);  // { kind, name, topic, title, about }, the lecture's histories with their `text` and its scenarios with their `source`
+const LECTURE = JSON.parse(document.getElementById("lecture").textContent);  // { kind, name, topic, title, about, model }, the lecture's histories with their `text` and its scenarios with their `source`
 const READ_MOST = 200 << 20;  // bytes of a file
 const PATIENCE = 1000;        // milliseconds that a check may take while a newer text waits
 const NEW_TEXT = "C1: W(x)1\nC2:       R(x)1";
 
 /** What is open: a text to start from, and what is told of it. `answer` is the checker's of that text. */
 function opened({ kind, name, text }) {
-  if (kind === "exercise" && EXERCISES[name - 1]?.text) return { kind, name, link: `#/exercise/${name}`, exercise: EXERCISES[name - 1], ...EXERCISES[name - 1] };
+  if (kind === "exercise" && EXERCISES[name - 1]?.text) return { kind, name, link: `#/exercise/${name}`, exercise: EXERCISES[name - 1], model: modelOf(EXERCISES[name - 1]), ...EXERCISES[name - 1] };
   if (kind === "text" || (kind === "scenario" && text)) return { kind: "text", name, link: "#/text", topic: "", title: "A history from a link", about: "Change it and see what happens.", text };
   const found = LECTURE.find((one) => one.kind === kind && one.name === name && one.text) || LECTURE[0];
   return { ...found, link: linkTo(found) };
+}
+
+/** The model that an exercise is about: the one to violate, else the one to satisfy. */
+function modelOf({ goal }) {
+  return Object.keys(goal).find((id) => goal[id] === "violated") ?? Object.keys(goal)[0];
 }
 
 function linkTo({ kind, name }) {
@@ -57,6 +62,7 @@ class Playground {
     this.spoken = h("p", { class: "spoken", role: "status", "aria-live": "polite" });
     this.wide = matchMedia("(min-width: 981px)").matches;  // else the lists would push the picture out of sight
     this.library = this.list();
+    this.outcomes = h("section", { class: "outcomes", "aria-label": "What the reads may return", hidden: true });
     this.seeing = h("main", { class: "seeing", "aria-label": "What the checker says" }, h("p", { class: "waiting" }, "The checker is starting …"));
     this.element = h("div", { class: "playground" },
       h("div", { class: "writing" },
@@ -196,21 +202,33 @@ class Playground {
     this.editor.area.setAttribute("aria-invalid", String(Boolean(answer.problem)));
     this.seeing.classList.toggle("old", Boolean(answer.problem));
     replace(this.problem);
-    if (!answer.page && !this.page) replace(this.seeing, h("p", { class: "waiting" }, "Nothing to see yet"));
+    if (!answer.page && !this.page) replace(this.seeing, this.outcomes, answer.outcomes ? null : h("p", { class: "waiting" }, "Nothing to see yet"));
+    if (answer.page || answer.outcomes) this.listOutcomes(answer);
     if (answer.problem) this.complain(answer.problem, text);
     else if (answer.too_large) this.refuse(answer.too_large);
-    else {
+    else if (answer.page) {
       const before = start.answer?.page || answer.page;
-      if (this.page) this.page.renew(answer, text, before);
-      else {
-        this.page = new PlayPage(answer, text, before, { write: (text, run) => this.take(this.start, text, run), looked: () => this.mark(), written: () => this.editor.text });
-        replace(this.seeing, this.page.element);
+      if (this.page) {
+        if (start !== this.drawnStart) this.page.model = start.model;
+        this.page.renew(answer, text, before);
+      } else {
+        this.page = new PlayPage(answer, text, before, { write: (text, run) => this.take(this.start, text, run), looked: () => this.mark(), written: () => this.editor.text }, start.model);
+        replace(this.seeing, this.outcomes, this.page.element);
         this.page.mounted();
       }
+      this.drawnStart = start;
       this.mark();
     }
     this.judge(start);
     this.say();
+  }
+  /** What reads without an answer may return. Without `page` the text is no history, and the picture of an earlier one would mislead. */
+  listOutcomes({ outcomes, page }) {
+    this.outcomes.hidden = !outcomes;
+    replace(this.outcomes, outcomes && [h("h2", {}, "What the reads without an answer may return"), h("pre", { tabindex: 0 }, outcomes.split("\n").map(shown).join("\n")),
+      page && h("p", { class: "sub" }, "The verdicts below leave these reads out.")]);
+    if (this.page) this.page.element.hidden = !page;
+    if (!page) this.editor.mark([]);
   }
   /** What is wrong with the text, and where. */
   complain({ line, column = 1, message }, text) {
@@ -249,7 +267,7 @@ class Playground {
   }
   /** What is said to who cannot see the page change. */
   summary() {
-    if (!this.answer.page) return this.problem.textContent;
+    if (!this.answer.page) return this.problem.textContent || this.outcomes.textContent;
     const of = (what) => this.answer.page.models.filter((model) => model[what]).map((model) => model.id);
     return [this.page.news, `Strongest that holds: ${listed(of("strongest")) || "none"}`, of("weakest").length ? `weakest violated: ${listed(of("weakest"))}` : "", this.goals.dataset.solved === "true" && !this.goals.hidden ? "the exercise is solved" : ""].filter(Boolean).join("; ");
   }
@@ -318,7 +336,7 @@ function download(name, text) {
 }
 
 function notationHelp() {
-  const rows = [["W(x)1", "writes 1 to x"], ["R(x)1", "reads x and finds 1"], ["R(x)-", "finds nothing: the initial value"], ["W(x)1----", "takes longer"], ["W(x)1?", "got no answer: it may have happened, or not"], ["C(x)1>2", "compare and set: 2, if it was 1"], ["[R(x)1 W(y)2]", "a transaction"]];
+  const rows = [["W(x)1", "writes 1 to x"], ["R(x)1", "reads x and finds 1"], ["R(x)-", "finds nothing: the initial value"], ["R(x)?", "asks what the read may return"], ["W(x)1----", "takes longer"], ["W(x)1?", "got no answer: it may have happened, or not"], ["C(x)1>2", "compare and set: 2, if it was 1"], ["[R(x)1 W(y)2]", "a transaction"]];
   return h("details", { class: "notation" }, h("summary", {}, "How to write a history"),
     h("p", {}, "Each line is a client, and time runs to the right. Operations that share a column run at the same time."),
     h("dl", {}, rows.map(([text, said]) => h("div", {}, h("dt", {}, h("code", {}, text)), h("dd", {}, said)))));

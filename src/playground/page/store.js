@@ -9,14 +9,40 @@ const STORE_HELP = [
   ["Enter", "press the button: on a message, deliver it"], ["x d", "drop, duplicate the message"], ["h Esc", "into the history, which has keys of its own, and back"], ["?", "this list"],
 ];
 
+function modelOfRun({ start }) {
+  return start.model ?? "linearizable";
+}
+
+/** Invariants, the simulator and the checker have names of their own for nodes, clients and proposals. This gives a text those of the scene. */
+function inWordsOfScene(text, { nodes }) {
+  const manager = nodes.find((node) => node.manager)?.name, letters = { node: "n", session: "c", key: "k" };
+  return text.replace(/\b(node|session|key) (\d+)\b/g, (_, kind, number) => letters[kind] + number)
+    .replace(/\bn\d+\b/g, (name) => (name === manager ? "manager" : name))
+    .replace(/C\(k0\)null>(\d+)(:no|[?!])?/g, "propose $1");
+}
+
+/** The data for a RunPage. `ended`: a story is at its end. */
+function pageOfRun(answer) {
+  const page = JSON.parse(JSON.stringify(answer.page), (_, value) => (typeof value === "string" ? inWordsOfScene(value, answer) : value));
+  return { ...page, proposals: true, ended: !answer.byHand && answer.position === answer.length };
+}
+
 /** The clients' history with the run's messages. It hears keys only while it has the focus. */
 class RunPage extends PlayPage {
-  constructor(page) {
-    super({ page }, null, page, { looked() {}, written() {} });
+  constructor(page, model) {
+    super({ page }, null, page, { looked() {}, written() {} }, model);
   }
   take(...answer) {
     super.take(...answer);
-    this.scope = "whole";
+    this.scope = this.document.ended && this.violation ? "core" : "whole";
+  }
+  pickModel(model) {
+    super.pickModel(model);
+    this.reasons.scrollIntoView({ block: "nearest" });
+  }
+  fill() {
+    super.fill();
+    if (this.history.kind.includes("C")) this.cards[0]?.querySelector(".explanation").append(" (A proposal is a compare-and-set: it is chosen if it finds no value, or null.)");
   }
   /** The diagram follows the run: it shows the latest events. */
   showMoment(around) {
@@ -232,16 +258,20 @@ class Store {
     replace(this.alarms, h("p", { class: "alarm refused" }, h("strong", {}, "This cannot be run. "), errorMessage(message)));
   }
   show(answer) {
-    if (this.drawn?.start !== this.run.start) this.scene.reset();
+    if (this.drawn?.start !== this.run.start) {
+      this.scene.reset();
+      if (this.page) this.page.model = modelOfRun(this.run);
+    }
     const { start } = (this.drawn = this.run = { ...this.run, position: answer.position });
     this.answer = answer;
     this.element.classList.remove("failed");
     this.sharing.hidden = !start.link;
     if (!this.scene.draw(answer)) this.player.focus({ preventScroll: true });
     const opening = answer.length ? "Press Play, or step forward." : "Nothing happens by itself here. Start an operation at a client, then deliver its messages.";
-    replace(this.sentence, quoted(answer.position ? shown(answer.story[answer.position - 1]) : opening));
+    const [what, ...why] = (answer.position ? shown(answer.story[answer.position - 1]) : opening).split(/(?<=\. )/);
+    replace(this.sentence, h("span", {}, h("strong", {}, what), why));
     const alarms = [["broken", "✗ An invariant broke "], ["stuck", "∞ Stuck: "]].filter(([name]) => answer[name]);
-    const fresh = h("div", {}, alarms.map(([name, said]) => h("p", { class: `alarm ${name}` }, h("strong", {}, said), quoted(shown(answer[name])))));
+    const fresh = h("div", {}, alarms.map(([name, said]) => h("p", { class: `alarm ${name}` }, h("strong", {}, said), quoted(shown(inWordsOfScene(answer[name], answer))))));
     if (fresh.textContent !== this.alarms.textContent) replace(this.alarms, [...fresh.children]);  // or a screen reader repeats them
     this.showControls();
     this.showStory();
@@ -277,12 +307,12 @@ class Store {
     story.scrollTop = clamp(story.scrollTop, present.offsetTop + present.offsetHeight + 24 - story.clientHeight, present.offsetTop - 24);
   }
   showHistory() {
-    const { page } = this.answer;
+    const page = this.answer.page && pageOfRun(this.answer);
     this.nothing.hidden = Boolean(page);
     this.seen.hidden = !page;
     if (!page) return;
     if (this.page) return this.page.renew({ page }, null, page);
-    this.page = new RunPage(page);
+    this.page = new RunPage(page, modelOfRun(this.run));
     replace(this.seen, this.page.element, this.editing);
     this.page.mounted();
   }

@@ -1,16 +1,17 @@
 // What one can choose for a run by hand. Names and values are those of a scenario's settings.
 
+const ABOUT_VIEWS = "If a node falls silent, the manager makes a new view: a list of the members, with one as primary.";
 const READS_CHOICE = { name: "reads", label: "Reads", options: [["primary", "at the primary"], ["any", "at any node"]] };
 
 /** `preset`: the settings that the protocol opens with. `choices(settings)`: what it offers besides the numbers of nodes and clients. */
 const STORE_PROTOCOLS = new Map([
   ["primary-backup", {
     title: "Primary-backup", preset: { reads: "primary" }, choices: () => [READS_CHOICE],
-    about: "The primary orders the writes, and answers when every backup has them. If a node falls silent, the manager makes a new view.",
+    about: `The primary orders the writes, and answers when every backup has them. ${ABOUT_VIEWS}`,
   }],
   ["async-primary-backup", {
     title: "Asynchronous primary-backup", preset: { reads: "any" }, choices: () => [READS_CHOICE],
-    about: "The primary answers a write at once, and tells its backups afterwards. If a node falls silent, the manager makes a new view.",
+    about: `The primary answers a write at once, and tells its backups afterwards. ${ABOUT_VIEWS}`,
   }],
   ["quorum", {
     title: "Quorums", preset: {},
@@ -22,7 +23,7 @@ const STORE_PROTOCOLS = new Map([
     choices: ({ approach = "paxos" }) => [
       { name: "approach", label: "Approach", usual: "paxos", options: [["paxos", "Paxos"], ["single-acceptor", "bad: one acceptor"], ["accept-first", "bad: accept first"], ["accept-every", "bad: accept every"]] },
       ...(approach === "paxos" ? [{ name: "back-off", label: "Back-off", usual: "yes", options: [["yes", "yes"], ["no", "no"]] }] : [])],
-    about: "The nodes agree on one value. A proposer collects promises from a majority, and then asks it to accept a value.",
+    about: "A proposer collects promises from a majority, and then asks it to accept a value. A value is chosen once a majority has accepted it, and a node that learns this decides it. ProposalSN 2.1 is round 2 of n1.",
   }],
 ]);
 

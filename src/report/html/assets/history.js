@@ -12,6 +12,7 @@ const WORDS = {
   mutex: { L: "acquire", F: "release" },
   text: { W: "write", A: "append", R: "read" },
 };
+const PROPOSED = { o: ": chosen", n: ": not chosen", u: ": no answer", f: ": refused" };  // by outcome
 const OBSERVERS = "RHQOS*";  // kinds that answer with something; *: any operation of a user's object. The value of S and * is their whole text
 
 class History {
@@ -172,6 +173,7 @@ class History {
     const kind = this.kind[op], outcome = this.outcome[op], value = this.valueText(this.value[op]);
     const end = (this.final.has(op) ? ":final" : "") + (outcome === "u" ? "?" : outcome === "f" ? "!" : "");
     if (kind === "*" || kind === "S") return isolated(value) + end;
+    if (kind === "C" && this.document.proposals && this.valueText(this.expected[op]) === "null") return `propose ${value}${this.names.keys.length > 1 ? ` for ${this.keyText(op)}` : ""}${PROPOSED[outcome]}`;
     let text = `${kind}(${isolated(this.keyText(op))})`;
     if (kind === "C") text += `${isolated(this.valueText(this.expected[op]))}>${isolated(value)}`;
     else if (kind === "R") text += outcome !== "o" && value === "null" ? "" : this.isInitial(op) && !this.spellsInitial ? "-" : isolated(value);

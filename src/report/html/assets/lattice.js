@@ -46,7 +46,7 @@ function outline(verdict, x, y, w, height) {
   return s("path", { d: `M${x + c} ${y}H${x + w - c}L${x + w} ${y + c}V${y + height - c}L${x + w - c} ${y + height}H${x + c}L${x} ${y + height - c}V${y + c}Z` });
 }
 
-function drawLattice(document, onpick) {
+function drawLattice(document, picked, onpick) {
   const { models, lattice } = document;
   const beside = models.flatMap((model, i) => (model.asynchronous ? [i] : []));
   const ranks = ranksOf(models, lattice).map((row) => row.filter((node) => !beside.includes(node)));
@@ -90,8 +90,8 @@ function drawLattice(document, onpick) {
     const { x, y: top, w } = boxes[i];
     const said = `${model.id}: ${SAID[model.verdict]}${model.strongest ? ", the strongest that holds" : model.weakest ? ", the weakest that is violated" : ""}`;
     drawing.append(
-      s("g", { class: `model ${model.verdict}${model.strongest ? " strongest" : ""}${model.weakest ? " weakest" : ""}`, "data-model": model.id, "data-verdict": model.verdict, tabindex: 0, role: "button", "aria-label": said,
-               onclick: () => onpick(i), onkeydown: (event) => (event.key === "Enter" || event.key === " ") && (event.preventDefault(), onpick(i)) },
+      s("g", { class: `model ${model.verdict}${model.strongest ? " strongest" : ""}${model.weakest ? " weakest" : ""}`, "data-model": model.id, "data-verdict": model.verdict, tabindex: 0, role: "button", "aria-label": said, "aria-pressed": String(model === picked),
+               onclick: () => onpick(model), onkeydown: (event) => (event.key === "Enter" || event.key === " ") && (event.preventDefault(), onpick(model)) },
         s("title", {}, `${model.title}\n${SAID[model.verdict]}${model.reason ? ": " + model.reason : ""}\n${model.meaning}\n${model.cite}`),
         model.strongest || model.weakest ? s("g", { class: "halo" }, outline(model.verdict, x - 3, top - 3, w + 6, height + 6)) : null,
         outline(model.verdict, x, top, w, height),

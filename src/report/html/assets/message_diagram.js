@@ -116,9 +116,9 @@ Timeline.prototype.paintMessageLabels = function (messages) {
   const crosses = labelled.filter((message) => message.lost || !isFinite(message.arrived)).map((message) => this.messageLine(message));
   const marks = [...crosses.map(({ x1, y1 }) => ({ x: x1, y: y1, w: 0 })), ...this.faultBoxes.slice(0, 20).map((fault) => fault.words)];
   const offLines = ({ y }) => this.nodeSpace < 30 || y < this.nodeY(0) - 9 || Math.abs((((y - this.nodeY(0)) / this.nodeSpace + 0.5) % 1) - 0.5) * this.nodeSpace > 9;
-  const span = (message) => Math.abs(message.from - message.to) * (message.lost ? 0.6 : 1);  // short arrows have few places to offer
-  const place = (message, whole) => {
-    const text = isolated(ellipsis(c, whole, LABEL_WIDTH_MAX)), w = c.measureText(text).width, { x0, y0, x1, y1 } = this.messageLine(message);
+  const span = (message) => Math.abs(message.from - message.to);  // short arrows have few places to offer
+  const place = (message, whole, fate) => {
+    const text = isolated(ellipsis(c, whole, LABEL_WIDTH_MAX) + fate), w = c.measureText(text).width, { x0, y0, x1, y1 } = this.messageLine(message);
     const along = LABEL_SHARES.map((t) => ({ dot: x0 + (x1 - x0) * t, y: y0 + (y1 - y0) * t - (y0 === y1 ? 10 : 0) }));
     const aboveNodes = message.client && !this.trace.named ? [0, 1, 2, 3, 4].map((row) => ({ dot: x0, y: this.lanesBottom + 8 + 13 * row })) : [];
     for (const spots of [aboveNodes.filter(({ y }) => y < this.nodeY(0)), along]) {
@@ -127,11 +127,13 @@ Timeline.prototype.paintMessageLabels = function (messages) {
         if (spot) return { ...spot, x: spot.dot + side, w, text };
       }
     }
-    return null;
+    const behindCross = { x: x1 + 11, y: y1, w };
+    return fate && this.tagFits(behindCross) ? { ...behindCross, dot: x1, text } : null;
   };
   c.font = this.small;
   for (const message of labelled.sort((a, b) => stressed(b) - stressed(a) || span(a) - span(b))) {
-    const tag = place(message, (message.label ??= messageLabel(this.trace, message))) ?? place(message, message.name);
+    const label = (message.label ??= messageLabel(this.trace, message)), fate = message.lost ? undelivered(this.trace, message) : "";
+    const tag = place(message, label, fate) ?? place(message, message.name, fate) ?? place(message, message.name, "");
     if (!tag) continue;
     this.tags.push({ ...tag, thing: { kind: "message", message: message.i } });
     this.paintTag(tag.text, tag, this.colours[message.lost ? "violated" : stressed(message) ? "accent" : message.client ? "satisfied" : "ink"]);

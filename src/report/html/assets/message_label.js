@@ -53,6 +53,11 @@ function fieldsGist(fields, withKey) {
   return [...ballots, values.length ? values.join(" ") : others.slice(0, GIST_FIELDS_MAX).join(", ")].filter(Boolean).join(" ");
 }
 
+/** What to add to the label of a message that has not arrived: " to n2, lost". Empty for any other. */
+function undelivered(trace, message) {
+  return message.lost || !isFinite(message.arrived) ? ` to ${trace.nodeName(message.to)}, ${message.lost ? "lost" : "in flight"}` : "";
+}
+
 function messageLabel(trace, message) {
   const body = trace.bodyOf(message);
   if (!body.startsWith("{")) return message.client && !trace.named ? message.text.replace(/ at version \d+$/, "").replace("->", "→") : body || message.name;

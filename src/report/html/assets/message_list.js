@@ -48,13 +48,14 @@ function messageTest(trace, query) {
 }
 
 function messageRoute(trace, message) {
-  const name = (node) => (message.client && node === trace.clientNode ? `${trace.named ? "worker" : "client"} ${message.session}` : trace.nodes[node]);
+  const client = () => (trace.named ? `worker ${message.session}` : message.op >= 0 ? trace.history.processText(message.op) : `client ${message.session}`);
+  const name = (node) => (message.client && node === trace.clientNode ? client() : trace.nodes[node]);
   return `${isolated(name(message.from))} → ${isolated(name(message.to))}`;
 }
 
 function messageFate(history, message) {
   if (message.lost) return `lost: ${message.because}`;
-  return message.client ? "" : isFinite(message.arrived) ? `took ${history.duration(Math.round(message.arrived - message.sent))}` : "never arrived";
+  return message.client ? "" : isFinite(message.arrived) ? `took ${history.duration(Math.round(message.arrived - message.sent))}` : "in flight";
 }
 
 function messageDetails(page, i) {

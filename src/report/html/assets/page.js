@@ -7,6 +7,7 @@
 //     #/h/2/message/7    a message of the trace
 //     #/h/2/log/7        a line of the servers' logs
 //     #/h/2/finding/1    the first finding of a test
+//     #/h/2/model/causal the answer for one model; the others may follow it, as in #/h/2/model/causal/edge/3
 
 const TABLE_ROWS = 60;
 const STORY_OPERATIONS_MAX = 50;  // a trace of so few operations starts by order,
@@ -19,7 +20,8 @@ const HELP = [
 ];
 
 class HistoryPage {
-  constructor(number, document, several) {
+  constructor(number, document, several, model = null) {
+    this.model = model;  // the id of the picked one
     this.number = number;
     this.several = several;
     this.lanes = "process";
@@ -32,8 +34,9 @@ class HistoryPage {
   get document() {
     return this.history.document;
   }
-  get violations() {
-    return this.history.document.violations;
+  /** Staleness is about real time, which most models ignore. */
+  get showsStaleness() {
+    return !this.picked || ["linearizable", "regular", "bounded-staleness"].includes(this.picked.id);
   }
   get violation() {
     return (!this.finding && this.violations[this.which]) || null;
@@ -57,20 +60,35 @@ class HistoryPage {
     this.history = new History(document);
     this.trace = document.trace ? new SpaceTime(this.history, document.trace) : null;
     this.withTrace = this.trace !== null;
-    this.which = 0;  // of the violations
-    this.edge = undefined;
     this.findings = findingsOf(this.history);
     const first = this.findings.find((finding) => finding.violation >= 0 || hasPlace(this, finding));
-    this.finding = first?.violation < 0 && (first.weight !== "warning" || !this.violations.length) ? first : null;
+    this.finding = first?.violation < 0 && (first.weight !== "warning" || !document.violations.length) ? first : null;
     this.choices = {};
     this.list?.element.replaceWith(this.logPanel, this.table);
     replace(this.hiddenNote);
     this.list = this.trace && this.history.timed ? new MessageList(this) : null;
+    this.answer();
+  }
+  /** Shows the answer for the picked model, or without one all that is violated. */
+  answer() {
+    const { document } = this;
+    this.picked = document.models.find(({ id }) => id === this.model) ?? this.defaultModel();
+    this.violations = storiesOf(document, this.picked);
+    this.proof = proofOf(document, this.picked);
+    this.which = 0;  // of the violations
+    this.edge = undefined;
     this.scope = this.subject && !this.messagesFirst() ? "core" : "whole";
     this.mode = this.violations.length ? "cycle" : "witness";
-    this.replay = document.orders.length ? new Replay(this.history, document.orders[0]) : null;
+    const [longest] = this.proof.orders.filter(({ reads }) => !reads).sort((a, b) => b.order.length - a.order.length);
+    this.replay = longest ? new Replay(this.history, longest) : null;
     this.times = undefined;
     this.fill();
+  }
+  defaultModel() {
+    return null;
+  }
+  headline() {
+    return headline(this.document);
   }
 
   /** Whether the counterexample would show none of the few messages that there are. */
@@ -139,10 +157,11 @@ class HistoryPage {
       h("h1", {}, quoted(shown(data.title || data.path))),
       h("p", { class: "sub" }, data.outcome ? quoted(shown(data.outcome.about)) : [data.title ? [quoted(shown(data.path), "path"), h("br")] : null, sizes.join(", ")]),
       data.about ? h("p", { class: "about" }, quoted(shown(data.about.replace(/\s*\n\s*/g, " ")))) : null);
-    replace(this.summary, data.outcome ? outcomeOf(this) : headline(data));
-    if (!data.outcome) replace(this.verdict, drawLattice(data, (i) => this.pickModel(i)), modelTable(data));
+    replace(this.summary, data.outcome ? outcomeOf(this) : this.headline());
+    if (!data.outcome) replace(this.verdict, drawLattice(data, this.picked, (model) => this.pickModel(model)), modelTable(data));
     else if (data.models.some((model) => model.verdict !== "not-asked")) replace(this.verdict, headline(data), modelTable(data));
     replace(this.reasons,
+      this.picked && !this.cards.length ? answerCard(this) : null,
       this.cards.length ? h("section", { class: "violations", "aria-label": "Violations" }, h("h2", {}, this.cards.length > 1 ? `${this.cards.length} reasons` : "Why"), this.cards) : null,
       findingCards(this, true),
       data.warnings.length || data.traceProblem || history.cut || this.trace?.gaps.length
@@ -263,7 +282,7 @@ class HistoryPage {
     this.choices.trace?.(!this.withTrace ? "off" : this.quiet ? "all" : "on");
     this.element.dataset.scope = this.scope;
     this.element.dataset.shown = String(kept);
-    const nothingToStep = this.named && core ? !this.violation?.cycle.length && this.violations.length < 2 : this.document.outcome && !this.violation && !this.replay;
+    const nothingToStep = (this.named && core) || (this.picked && !this.replay) ? !this.violation?.cycle.length && this.violations.length < 2 : this.document.outcome && !this.violation && !this.replay;
     this.stepper.hidden = Boolean(nothingToStep);
   }
   /** Moves the diagram to a time. Without one it goes to the subject of a Maelstrom run, to what is chosen, or to the first operation. */
@@ -323,6 +342,7 @@ class HistoryPage {
   mark() {
     const { timeline, violation } = this;
     timeline.blamed = violation?.blamed ?? -1;
+    timeline.showsStaleness = this.showsStaleness;
     timeline.marked = new Set(violation ? [...violation.operations, ...violation.focus] : []);
     timeline.edges = this.mode === "cycle" && violation ? violation.cycle : [];
     timeline.edge = this.mode === "cycle" && this.edge !== undefined ? this.edge : -1;
@@ -490,15 +510,29 @@ class HistoryPage {
     if (this.timeline.diagram && this.named) this.openDiagram();
     else this.timeline.revealAll(this.violations[first].focus);
   }
-  pickModel(i) {
-    const model = this.document.models[i];
-    const found = this.violations.findIndex((violation) => violation.models.includes(i) || violation.implied.includes(i));
-    if (found >= 0) {
-      this.goEdge(found, 0);
-      this.cards[found].scrollIntoView({ block: "nearest" });
-      return;
-    }
-    this.said.textContent = `${model.title}: ${SAID[model.verdict]}${model.reason ? ", " + model.reason : ""}. ${model.meaning}`;
+  /** Picking the same model again returns to all violations. */
+  pickModel({ id }) {
+    this.showModel(this.model === id ? null : id);
+    this.address("");
+    this.reasons.firstChild?.scrollIntoView({ block: "nearest" });
+  }
+  showModel(id) {
+    const { activeElement } = document, within = [this.summary, this.verdict].find((part) => part.contains(activeElement));
+    this.stop();
+    this.model = id;
+    this.answer();
+    this.timeline.chosen = null;
+    this.relayout();
+    this.showMode();
+    this.describe(null);
+    within?.querySelector(`[data-model="${activeElement.dataset.model}"]`)?.focus({ preventScroll: true });  // it has been drawn anew
+  }
+  playOrder(order) {
+    this.replay = new Replay(this.history, order);
+    this.times = undefined;
+    this.setMode("witness");
+    this.reasons.firstChild.replaceWith(answerCard(this));
+    this.reasons.querySelector("[aria-pressed=true]").focus({ preventScroll: true });
   }
 
   setMode(mode) {
@@ -516,22 +550,24 @@ class HistoryPage {
     this.choices.mode?.(this.mode);
     const { history } = this;
     if (this.mode === "witness" && this.replay) {
-      const { replay } = this, model = this.document.models[this.document.orders[0].model];
+      const { replay } = this, { order } = replay, model = this.picked ?? this.document.models[order.model];
       this.slider.max = String(replay.length);
       this.slider.value = String(replay.at);
       replace(this.slot, this.player, this.slider, h("span", { class: "position" }, `${grouped(replay.at)} of ${grouped(replay.length)}`));
       const ops = replay.ops(replay.at);
-      const snapshot = this.document.orders[0].snapshots?.[replay.at - 1];
+      const snapshot = order.snapshots?.[replay.at - 1];
       replace(this.said, replay.at === 0
-        ? `${model.id} holds: this order of all ${history.transactional ? "transactions" : "operations"} explains every answer${this.document.orders[0].perKey ? ", key by key" : ""}. Step through it.`
+        ? order.process === undefined
+          ? `${model.id} holds: this order explains every answer${order.perKey ? ", key by key" : ""}. Step through it.`
+          : [`${model.id} holds: the green line is the order of `, quoted(history.names.processes[order.process]), ". Step through it."]
         : [quoted(history.transactional && ops.length > 1 ? `${isolated(history.processText(ops[0]))} ${history.unitLabel(history.unit[ops[0]])}` : history.full(ops[0])), snapshot === undefined ? null : `, whose snapshot holds the first ${snapshot}`, replay.touched.some((one) => one.changed) ? ": then " : ": nothing changes", replay.touched.filter((one) => one.changed).map((one, i) => [i ? ", " : "", quoted(history.names.keys[one.key] || "it"), " holds ", quoted(replay.held(one.key))])]);
       const keys = [...replay.state.keys()].reverse().slice(0, 16), changed = new Set(replay.touched.filter((one) => one.changed).map((one) => one.key));
       replace(this.held, h("h3", {}, "State after this step"), keys.length ? h("dl", { class: "facts state" }, keys.map((key) => h("div", { class: changed.has(key) ? "changed" : null }, h("dt", {}, quoted(history.names.keys[key] || "it")), h("dd", {}, quoted(replay.held(key)))))) : h("p", { class: "sub" }, "Nothing has happened yet."), replay.state.size > 16 ? h("p", { class: "sub" }, `and ${replay.state.size - 16} more keys, which changed earlier`) : null);
-      this.held.hidden = this.story && replay.at === 0;
+      this.held.hidden = (this.story || Boolean(this.picked)) && replay.at === 0;
     } else {
       this.held.hidden = true;
       const violation = this.violation, length = violation?.cycle.length || 0;
-      replace(this.slot, h("span", { class: "position" }, this.edge === undefined || !length ? count(length, "edge") : `edge ${this.edge + 1} of ${length}`, this.violations.length > 1 ? `, reason ${this.which + 1} of ${this.violations.length}` : null));
+      replace(this.slot, h("span", { class: "position" }, [length && (this.edge === undefined ? count(length, "edge") : `edge ${this.edge + 1} of ${length}`), this.violations.length > 1 && `reason ${this.which + 1} of ${this.violations.length}`].filter(Boolean).join(", ")));
       const edge = this.edge === undefined ? null : violation?.cycle[this.edge];
       if (edge) replace(this.said, quoted(history.full(edge.from), "op"), " comes before ", quoted(history.full(edge.to), "op"), edge.because ? [", because ", quoted(shown(edge.because))] : null, this.edge === length - 1 ? " — and so round again: a contradiction." : ".");
       else if (this.finding) replace(this.slot), replace(this.said, quoted(shown(this.finding.text)));
@@ -608,7 +644,7 @@ class HistoryPage {
   }
 
   address(rest) {
-    const hash = `#/h/${this.number}${rest ? "/" + rest : ""}`;
+    const hash = `#/h/${this.number}${this.model ? `/model/${this.model}` : ""}${rest ? "/" + rest : ""}`;
     if (location.hash === hash) return;
     try {
       history.replaceState(null, "", hash);
@@ -618,6 +654,9 @@ class HistoryPage {
   }
   /** Goes where the address says. */
   follow(parts) {
+    const model = parts[0] === "model" && !this.document.outcome ? parts[1] : null;
+    if (model !== this.model) this.showModel(model);
+    if (model) parts = parts.slice(2);
     let which = 0;
     if (parts[0] === "violation") {
       which = Number(parts[1]) - 1;
@@ -666,13 +705,13 @@ function legend(page) {
   const { history } = page, used = new Set(page.violations.flatMap((violation) => violation.cycle.map((edge) => edge.relation)));
   const swatch = (className, text) => h("span", {}, h("i", { class: `swatch ${className}`, "aria-hidden": "true" }), text);
   if (page.named) return h("div", { class: "legend" }, swatch("message", "message"), swatch("client", "request, reply"), swatch("leads", "of the operations shown"), swatch("lost", "lost"), swatch("late", "late"), swatch("fault", "fault"), swatch("logged", "log line"), [...used].map((relation) => h("span", {}, relationMark(relation), relation)), page.hiddenNote);
-  const kinds = ["queue", "stack"].includes(history.object) ? ["puts in", "takes out"] : history.object === "mutex" ? ["acquires, releases", null] : ["changes", "observes"];
+  const kinds = ["queue", "stack"].includes(history.object) ? ["puts in", "takes out"] : history.object === "register" ? ["write", "read"] : history.object === "mutex" ? ["acquires, releases", null] : ["changes", "observes"];
   return h("div", { class: "legend" },
     swatch("write", kinds[0]), kinds[1] ? swatch("read", kinds[1]) : null,
     history.outcome.includes("u") ? swatch("open", "unknown: without end") : null, history.outcome.includes("f") ? swatch("failed", "failed") : null,
-    page.violations.length ? swatch("marked", "of the counterexample") : null, page.violations.some((violation) => violation.blamed !== undefined) ? swatch("blamed", "most likely at fault") : null, history.stale.size ? swatch("stale", "certainly stale") : null, history.final.size ? swatch("final", "marked final") : null,
+    page.violations.length ? swatch("marked", "of the counterexample") : null, page.violations.some((violation) => violation.blamed !== undefined) ? swatch("blamed", "most likely at fault") : null, history.stale.size && page.showsStaleness ? swatch("stale", "certainly stale") : null, history.final.size ? swatch("final", "marked final") : null,
     [...used].map((relation) => h("span", {}, relationMark(relation), relation)),
-    page.trace ? [swatch("lost", "message lost"), swatch("late", "late or not arrived"), swatch("fault", "fault"), page.trace.ofServers ? swatch("logged", "log line") : swatch("leads", "leads")] : page.document.annotations?.length === 0 ? null : swatch("fault", "annotation"),
+    page.trace ? [swatch("lost", "message lost"), swatch("late", "late"), swatch("flying", "in flight"), swatch("fault", "fault"), page.trace.ofServers ? swatch("logged", "log line") : swatch("leads", "leads")] : page.document.annotations?.length === 0 ? null : swatch("fault", "annotation"),
     page.hiddenNote);
 }
 

@@ -154,7 +154,7 @@ function operationDetails(page, op) {
   const stale = history.stale.get(op);
   if (stale) row("staleness", `at least ${count(stale.versions, "version")}, ${history.duration(stale.time)}`);
   const edges = [];
-  history.document.violations.forEach((violation, v) => violation.cycle.forEach((edge, e) => {
+  page.violations.forEach((violation, v) => violation.cycle.forEach((edge, e) => {
     if (edge.from === op || edge.to === op) edges.push(h("button", { type: "button", class: "link", onclick: () => page.goEdge(v, e) }, `${edge.from === op ? "before" : "after"} ${history.full(edge.from === op ? edge.to : edge.from)} (${edge.relation})`));
   }));
   if (edges.length) row("in the cycle", edges.map((edge, i) => [i ? ", " : "", edge]));
@@ -177,7 +177,7 @@ function missedText(page, missed) {
   return h("p", { class: "cause" }, "It missed ", opLink(page, missed.write, history.full(missed.write)), `, acknowledged at ${history.time(missed.acknowledged)}: `,
     `${node === undefined ? "the replica" : trace.nodes[node]} answered at ${history.time(missed.answered)}, `,
     isFinite(missed.applied) ? `but applied it only at ${history.time(missed.applied)}. ` : "and did not hold it. ",
-    message ? (message.lost ? `The message that would have brought it was lost (${message.because}). ` : isFinite(message.arrived) ? (Math.round(message.sent) > missed.answered ? `The message that brought it was sent only at ${history.time(message.sent)}. ` : "The message that brought it was still on its way. ") : "The message that would have brought it never arrived. ") : null,
+    message ? (message.lost ? `The message that would have brought it was lost (${message.because}). ` : isFinite(message.arrived) ? (Math.round(message.sent) > missed.answered ? `The message that brought it was sent only at ${history.time(message.sent)}. ` : "The message that brought it was still on its way. ") : "The message that would have brought it had not arrived when the trace ended. ") : null,
     messageLink(page, missed));
 }
 
@@ -192,7 +192,7 @@ function tooltipOf(page, thing) {
   if (thing.kind === "log") return logTooltip(page, thing.log);
   if (thing.kind === "note") return [h("strong", {}, `${trace.nodes[thing.note.node]} ${thing.note.what}`), h("div", { class: "sub" }, `t=${history.time(thing.note.at)}`), h("div", {}, quoted(thing.note.text))];
   if (thing.kind === "fault") return [h("strong", {}, quoted(trace.faults[thing.fault].text))];
-  const { op } = thing, from = history.source[op], stale = history.stale.get(op);
+  const { op } = thing, from = history.source[op], stale = page.showsStaleness && history.stale.get(op);
   return [
     h("strong", {}, quoted(history.full(op))),
     h("div", { class: "sub" }, `op ${history.id[op]}, ${history.outcomeWord(op)}`, history.timed ? `, ${history.time(history.call[op])} to ${isFinite(history.end[op]) ? history.time(history.end[op]) : "…"}` : null, history.nodeText(op) ? [", at ", quoted(history.nodeText(op))] : null),

@@ -96,7 +96,7 @@ function text(value) {
   return value === "null" || value === undefined ? "" : String(value);
 }
 
-/** Where operations take effect, around the step that is played: a dot at the foot of each bar, joined in their order. */
+/** Where operations take effect, around the step that is played: a dot at the foot of each bar, numbered where there is room, and joined in their order. */
 Timeline.prototype.paintPoints = function () {
   if (!this.points || (this.diagram && this.points.replay.at === 0)) return;
   const { replay, times } = this.points, c = this.context, low = Math.max(1, replay.at - 12), high = Math.min(replay.length, replay.at + 12);
@@ -129,9 +129,16 @@ Timeline.prototype.paintPoints = function () {
     c.strokeStyle = this.colours.satisfied;
     c.lineWidth = 1.5;
     c.beginPath();
-    c.arc(point.x, point.y, now ? 6 : 4, 0, 7);
+    const numbered = replay.length < 100 && point.box.h >= 18;
+    c.arc(point.x, point.y + (numbered ? 3 : 0), numbered ? 8 : now ? 6 : 4, 0, 7);
     c.fill();
     c.stroke();
+    if (numbered) {
+      c.fillStyle = step <= replay.at ? this.colours.panel : this.colours.satisfied;
+      c.font = this.small;
+      c.textAlign = "center";
+      c.fillText(step, point.x, point.y + 3.5);
+    }
     if (now) {
       c.strokeStyle = this.colours.satisfied;
       c.lineWidth = 2.5;

@@ -63,6 +63,7 @@ class Timeline {
     this.edges = [];         // of the cycle: { from, to, relation, because, number }
     this.edge = -1;
     this.marked = new Set(); // operations of the counterexample
+    this.showsStaleness = true;
     this.blamed = -1;        // the one that is most likely at fault
     this.annotations = [];   // { from, until, text, row }
     this.annotationRows = 0;
@@ -505,7 +506,7 @@ class Timeline {
       }
     }
     if (transaction) return this.paintParts(bar, x0, x1, y, h);
-    if (w > 7 && history.stale.has(op)) {  // a corner for what is certainly stale
+    if (w > 7 && this.showsStaleness && history.stale.has(op)) {  // a corner for what is certainly stale
       c.fillStyle = this.colours.late;
       c.beginPath();
       c.moveTo(to - 8, y), c.lineTo(to, y), c.lineTo(to, y + 8);

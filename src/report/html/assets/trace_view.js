@@ -1,4 +1,4 @@
-// The space-time diagram below the lanes: a line a node, messages as slanted lines, lost ones ending in a cross, late ones thick; faults as bands over everything that they last.
+// The space-time diagram below the lanes: a line a node, messages as slanted lines, lost ones ending in a cross, those in flight in a ring, late ones thick; faults as bands over everything that they last.
 
 const MESSAGES_MAX = 2000, MESSAGE_SPACING = 4;  // beyond so many in view, those of one link and kind are drawn so many pixels apart
 
@@ -19,13 +19,13 @@ Timeline.prototype.endY = function (message, node) {
   return box ? box.y + box.h : this.lanesBottom;
 };
 
-/** A message from where to where; one that is lost, or never seen to arrive, ends on the way. */
+/** A message from where to where. One that is lost or in flight ends just before its receiver, so that it does not seem meant for a node in between. */
 Timeline.prototype.messageLine = function (message) {
   const to = this.layout.scale.to.bind(this.layout.scale);
   const x0 = this.x(to(message.sent)), y0 = this.endY(message, message.from), y1 = this.endY(message, message.to);
   if (!message.lost && isFinite(message.arrived)) return { x0, y0, x1: this.x(to(message.arrived)), y1 };
   const until = isFinite(message.arrived) ? this.x(to(message.arrived)) : x0;
-  return { x0, y0, x1: x0 + Math.max(18, (until - x0) * 0.6), y1: y0 + (y1 - y0) * 0.6 };
+  return { x0, y0, x1: x0 + Math.max(18, (until - x0) * 0.6), y1: y1 - clamp((y1 - y0) * 0.3, -9, 9) };
 };
 
 /** Faults that last at the same time stand below each other. Answers how many rows that takes; beyond five the rest shares the last. */
@@ -150,10 +150,10 @@ Timeline.prototype.thinned = function (messages) {
 };
 
 Timeline.prototype.paintMessages = function (shownMessages) {
-  const c = this.context, plain = [], late = [], lost = [], clients = [], stressed = [];
+  const c = this.context, plain = [], flying = [], late = [], lost = [], clients = [], stressed = [];
   const isStressed = (message) => this.diagram && this.traceFocus.messages.has(message.i);
   this.drawn.messages = shownMessages.length;
-  for (const message of shownMessages) (isStressed(message) ? stressed : message.client ? clients : message.lost ? lost : message.late || !isFinite(message.arrived) ? late : plain).push(message);
+  for (const message of shownMessages) (isStressed(message) ? stressed : message.client ? clients : message.lost ? lost : !isFinite(message.arrived) ? flying : message.late ? late : plain).push(message);
   const stroke = (messages, colour, width, dash, alpha) => {
     c.strokeStyle = colour;
     c.lineWidth = width;
@@ -172,16 +172,25 @@ Timeline.prototype.paintMessages = function (shownMessages) {
   const many = shownMessages.length > 600;
   stroke(clients, this.colours.satisfied, 1, [], many ? 0.15 : 0.4);
   stroke(plain, this.colours.message, 1, [], many ? 0.35 : this.diagram ? 1 : 0.7);
+  stroke(flying, this.colours.message, 1, [2, 2], 1);
   stroke(late, this.colours.late, many ? 1.2 : 2, [], 0.95);
   stroke(lost, this.colours.violated, many ? 1 : 1.5, [3, 3], 0.9);
   stroke(stressed, this.colours.accent, 2, [], 1);
   for (const message of many ? shownMessages.filter((one) => one.i === this.chosen?.message) : shownMessages) {
     const { x0, y0, x1, y1 } = this.messageLine(message);
-    if (message.lost || !isFinite(message.arrived)) {
-      c.strokeStyle = message.lost ? this.colours.violated : this.colours.late;
+    if (message.lost) {
+      c.strokeStyle = this.colours.violated;
       c.lineWidth = 2;
       c.beginPath();
       c.moveTo(x1 - 4, y1 - 4), c.lineTo(x1 + 4, y1 + 4), c.moveTo(x1 - 4, y1 + 4), c.lineTo(x1 + 4, y1 - 4);
+      c.stroke();
+    } else if (!isFinite(message.arrived)) {
+      c.strokeStyle = this.colours.message;
+      c.fillStyle = this.colours.panel;
+      c.lineWidth = 1.5;
+      c.beginPath();
+      c.arc(x1, y1, 3, 0, 7);
+      c.fill();
       c.stroke();
     } else {
       const angle = Math.atan2(y1 - y0, x1 - x0);
@@ -204,8 +213,8 @@ Timeline.prototype.paintMessages = function (shownMessages) {
     }
     if (this.explainsMessages() || (chosen && !this.trace.named && !this.diagram)) {
       c.font = this.small;
-      const text = `${message.name}${this.trace.ofServers || message.client ? "" : " " + message.number}${message.lost ? ", lost" : !isFinite(message.arrived) ? ", never arrived" : message.late ? ", late" : ""}`, w = c.measureText(text).width;
-      const x = clamp((x0 + x1) / 2 + 6, this.gutter + 4, this.width - w - 4), y = (y0 + y1) / 2;
+      const text = `${message.name}${this.trace.ofServers || message.client ? "" : " " + message.number}${undelivered(this.trace, message) || (message.late ? ", late" : "")}`, w = c.measureText(text).width;
+      const x = clamp((message.lost ? x1 : (x0 + x1) / 2) + 6, this.gutter + 4, this.width - w - 4), y = message.lost ? y1 - Math.sign(y1 - y0) * 4 : (y0 + y1) / 2;
       c.fillStyle = this.colours.panel;
       c.globalAlpha = 0.85;
       c.fillRect(x - 2, y - 7, w + 4, 14);
