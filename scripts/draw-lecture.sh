@@ -8,25 +8,54 @@ clio=${CLIO:-build/bin/clio}
 docs=${1:-docs}
 mkdir -p "$docs/pictures"
 
-# models_in MEMBER JSON: the models in that list of the JSON, as "a, b and c".
-models_in() {
-  sed -n "s/.*\"$1\":\[\([^]]*\)\].*/\1/p" <<<"$2" | sed 's/"//g; s/,\([^,]*\)$/ and \1/; s/,/, /g'
+# answer MODEL HISTORY: yes or no.
+answer() {
+  local status=0
+  "$clio" check -m "$1" "$2" >/dev/null || status=$?
+  case $status in
+    0) echo yes ;;
+    1) echo no ;;
+    *) return "$status" ;;
+  esac
+}
+
+# evidence MODEL HISTORY PICTURE: draws why the model holds or is violated, and prints what the page shows of that.
+evidence() {
+  local link=pictures/${3##*/}
+  if [[ $(answer "$1" "$2") == no ]]; then
+    "$clio" draw "$2" -m "$1" --what counterexample --whole -o "$3"
+    echo "![Why $1 is violated]($link)"
+  elif [[ $1 == causal ]]; then
+    "$clio" draw "$2" -o "$3"
+    echo "![The history]($link)"
+    echo
+    echo "Each client has an order that explains its answers:"
+    echo
+    "$clio" check -m causal --witness "$2" | sed -n '/holds in these orders/,$p' | grep -E '^    [A-Z][0-9]+:'
+  elif [[ $1 == eventual ]]; then
+    "$clio" draw "$2" -o "$3"
+    echo "![The final reads agree]($link)"
+  else
+    "$clio" draw "$2" -m "$1" --what witness -o "$3"
+    echo "![The order that shows why $1 holds]($link)"
+  fi
 }
 
 # show NAME...: draws these histories and prints a section for each. Its title omits the topic, which the heading above it names.
 show() {
-  local name history picture shown title verdicts strongest weakest
+  local name history about model models said title verdicts
   for name in "$@"; do
     history=histories/lecture/$name.history
-    picture=$docs/pictures/$name.svg
-    shown="The violation"
-    if ! "$clio" draw "$history" --what counterexample --whole -o "$picture" 2>/dev/null; then
-      shown="The order"
-      "$clio" draw "$history" --what witness -o "$picture"
-    fi
-    verdicts=$("$clio" check --json "$history" || true)
-    strongest=$(models_in strongest "$verdicts")
-    weakest=$(models_in weakest_violated "$verdicts")
+    about=$(sed -n "s/^$name //p" src/playground/page/lecture_models.txt)
+    about=${about:-linearizable}
+    models=(linearizable sequential causal)
+    [[ $about != eventual ]] || models+=(eventual)
+    verdicts=
+    for model in "${models[@]}"; do
+      said="$model: $(answer "$model" "$history")"
+      [[ $model != "$about" ]] || said="**$said**"
+      verdicts+=${verdicts:+, }$said
+    done
     title=$(sed -n 's/^# name: //p' "$history" | sed 's/^[^,:]*[,:] //' | awk '{ print toupper(substr($0, 1, 1)) substr($0, 2) }')
     echo
     echo "### $title"
@@ -35,9 +64,9 @@ show() {
     echo
     grep -v '^#' "$history" | sed 's/^/    /'
     echo
-    echo "Holds: ${strongest:-none}.${weakest:+ Violated: $weakest.}"
+    echo "$verdicts"
     echo
-    echo "![$shown](pictures/$name.svg)"
+    evidence "$about" "$history" "$docs/pictures/$name.svg"
   done
 }
 
@@ -63,7 +92,7 @@ There are [more models](models.md), and a [glossary](../GLOSSARY.md). In a histo
 | `---`, `?` | still running; timed out |
 | `:final` | read after the store had settled |
 
-Each example names the strongest models that hold and the weakest that are violated. Its picture shows a violation, usually as a cycle of "came before" arrows, or else an order that explains every answer. `clio check histories/lecture` explains them all.
+Each example says yes or no for these models, and shows why for the one in bold. A violation is usually a cycle of "came before" arrows. Where the model holds, an order explains every answer. `clio check histories/lecture` explains them all.
 
 On the manual's site, links to exercises and runs open the [playground](playground.md). Elsewhere, point at a link to see its address, and append that to your `clio.html`.
 
