@@ -36,7 +36,7 @@ constexpr std::array<std::pair<std::string_view, Does>, 14> kStepWords{{{"r", Do
 std::optional<Does> take_step_word(LineCursor& cursor) {
   const std::string_view rest = cursor.rest();
   const auto* const end = std::find_if(rest.begin(), rest.end(), [](unsigned char letter) { return std::isalpha(letter) == 0; });
-  const std::string word = names::plain_word(std::string_view(rest.begin(), end));
+  const std::string word = names::plain_word(rest.substr(0, static_cast<std::size_t>(end - rest.begin())));
   for (const auto& [spelling, does] : kStepWords) {
     if (word != spelling && word != std::string(spelling) + "t") continue;
     cursor.go_to(cursor.position() + spelling.size());
