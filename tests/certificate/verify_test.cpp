@@ -140,8 +140,9 @@ TEST(Verifier, StopsWhenItsStepsAreSpent) {
   EXPECT_LT(refused, 2000u);
 }
 
-TEST(Verifier, KnowsEveryModelOfTheTableButFour) {
-  for (const Model* model : catalogue()) EXPECT_EQ(row_named(model->id) == nullptr, model == &kRegular || model == &kEventual || model == &kStrongSnapshotIsolation || model->id == "kafka") << model->id;
+TEST(Verifier, KnowsEveryModelOfTheTableButSix) {
+  const std::set<std::string_view> unknown = {"regular", "eventual", "strong-snapshot-isolation", "kafka", "conflict-serializable", "view-serializable"};
+  for (const Model* model : catalogue()) EXPECT_EQ(row_named(model->id) == nullptr, unknown.contains(model->id)) << model->id;
 }
 
 TEST(Digests, DependOnWhatVerdictsDependOnAndOnNothingElse) {

@@ -17,6 +17,7 @@
 
 #include "adapters/formats/native/native.hpp"
 #include "checker/check.hpp"
+#include "src/judgement/asynchrony.hpp"
 #include "src/judgement/violations.hpp"
 #include "tests/evidence/random_evidence.hpp"
 
@@ -149,7 +150,14 @@ TEST_P(PlantedFaultsWithoutAModel, AreNamedAndBlamedInOneBlock) {
     if (telling_violations(judgement).empty()) judgement = judge_within(faulty.history, 4 << 20);
     const std::vector<TellingViolation> told = telling_violations(judgement);
     ASSERT_FALSE(told.empty());
-    if (told.size() > 1) ++told_twice;
+    // A second block is due if the first one's picture does not show why sequential or causal is violated.
+    const auto is_unexplained = [&](const Model& model) {
+      const Verdict* const verdict = verdict_on(judgement, model);
+      const std::vector<const Verdict*>& first = told.front().verdicts;
+      return verdict->counterexample &&
+             std::none_of(first.begin(), first.end(), [&](const Verdict* v) { return implies(model, *v->model); });
+    };
+    if (told.size() > 1 && !is_unexplained(kSequential) && !is_unexplained(kCausal)) ++told_twice;
     note_if_wrong(faulty, *told.front().verdicts.front());
   }
   expect_few_mistakes("without a model (" + std::to_string(told_twice) + " told twice)", count);
