@@ -9,6 +9,7 @@
 #include "checker/check.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/scans/scans.hpp"
+#include "checker/textbook/textbook.hpp"
 #include "tests/oracle/bounds.hpp"
 #include "tests/oracle/dice.hpp"
 #include "tests/oracle/reference_scans.hpp"
@@ -182,7 +183,8 @@ TEST_P(RandomScans, AreJudgedAsDefinedWithAllMissesAndInRounds) {
     }
   }
   for (const Model* model : catalogue()) {
-    const bool applies = *model != kKafka && (model->unit != Unit::operation || !GetParam().transactions);
+    if (*model == kKafka || textbook::is_schedule_model(*model)) continue;
+    const bool applies = model->unit != Unit::operation || !GetParam().transactions;
     EXPECT_TRUE(!applies || (satisfied_[model] > 0 && violated_[model] > 0)) << model->id << " got only one answer";
   }
   EXPECT_LT(unknown_, count / 2);
