@@ -244,7 +244,8 @@ TEST_P(RandomPrograms, HaveTheOutcomesThatTheReferenceAllows) {
     }
     for (const ForbiddenPattern& pattern : together.patterns) expect_minimal_and_explained(space, pattern);
   }
-  EXPECT_EQ(seen.size(), GetParam().transactions ? transaction_models().size() + 1 : catalogue().size() - (GetParam().final_reads ? 1 : 2));
+  const std::size_t left_out = GetParam().final_reads ? 3 : 4;  // kafka, the two models of schedules, and perhaps eventual
+  EXPECT_EQ(seen.size(), GetParam().transactions ? transaction_models().size() + 1 : catalogue().size() - left_out);
   if (GetParam().final_reads) std::erase_if(seen, [](const auto& entry) { return entry.first != kEventual.id; });
   for (const auto& [model, answers] : seen) EXPECT_EQ(answers.size(), 2U) << model << " always gave the same answer";
 }
