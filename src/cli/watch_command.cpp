@@ -312,6 +312,12 @@ class WatchCommand final : public Command {
       event["warning_codes"].push_back("cut-off");
       text += "  warning: " + watch.cut_off() + "\n";
     }
+    if (const Need* const need = outcome == ExitStatus::holds ? watch.lack() : nullptr) {
+      const Warning warning = warning_of(*need);
+      event["warnings"].push_back(warning.text);
+      event["warning_codes"].push_back(warning.code);
+      text += "  warning: " + warning.text + "\n";
+    }
     console.out << (json_ ? json_line(event) + "\n" : text);
     return outcome;
   }

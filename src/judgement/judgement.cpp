@@ -148,7 +148,7 @@ void answer(Judgement& judgement, const BaseRelations& relations, const Question
   };
   // A script that lacks an argument judges another question.
   const auto unless_misread = [&](const Verdict& verdict) {
-    const auto unread = refuses && verdict.answer == Answer::violated ? unread_member_of(relations.history()) : std::nullopt;
+    const auto unread = refuses && verdict.answer != Answer::unknown ? unread_member_of(relations.history()) : std::nullopt;
     if (!unread || !unread->may_be_argument) return verdict;
     const std::string advice = "; use the arguments that the script names, or add --allow-untested if this one does not matter";
     return Verdict{.model = verdict.model, .reason = unread->text + advice, .applies = false, .spent = verdict.spent};
@@ -157,7 +157,8 @@ void answer(Judgement& judgement, const BaseRelations& relations, const Question
     options.decided = [&](const Verdict& verdict) {
       const Need* const need = unmet_need(verdict);
       if (need != nullptr) return question.decided(judgement, untested(verdict, *need));
-      verdict.answer == Answer::violated ? question.decided(judgement, unless_misread(verdict)) : question.decided(judgement, verdict);
+      const bool has_script = relations.history().header().user != nullptr;
+      has_script ? question.decided(judgement, unless_misread(verdict)) : question.decided(judgement, verdict);
     };
   }
   judgement.verdicts = judgement.classified ? classify(relations, options) : check(relations, question.models, options);
@@ -167,7 +168,7 @@ void answer(Judgement& judgement, const BaseRelations& relations, const Question
     return;
   }
   for (Verdict& verdict : judgement.verdicts) {
-    if (verdict.answer == Answer::violated) verdict = unless_misread(verdict);
+    if (relations.history().header().user) verdict = unless_misread(verdict);
     const Need* const need = unmet_need(verdict);
     if (need == nullptr) continue;
     verdict = untested(verdict, *need);

@@ -85,6 +85,8 @@ class Watch {
   void abandon(const std::string& why);
   /// Makes a model unknown if the recording could not have violated it. Call it after finish().
   void doubt_untested();
+  /// What the recording lacks to test any model, or null. Call it after doubt_untested().
+  [[nodiscard]] const Need* lack() const { return gaps_.first(); }
   /// What finish() left out of a torn last line, in words; empty: nothing.
   [[nodiscard]] const std::string& cut_off() const { return cut_off_; }
 
