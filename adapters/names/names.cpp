@@ -47,7 +47,8 @@ constexpr std::array<Words<Field>, 16> kFieldWords{{
     {Field::type, " type event eventtype phase kind "},
     {Field::time, " time timestamp ts t datetime when clock eventtime "},
     {Field::error,
-     " error errors err exception iserror haserror failure errormessage errormsg errortext errorcode errcode errno failed timedout "},
+     " error errors err exception iserror haserror failure errormessage errormsg errortext errorcode sqlstate errcode errno failed "
+     "timedout "},
     {Field::duration, " duration latency elapsed elapsedtime took responsetime roundtrip roundtriptime rtt "},
     {Field::ignore, " port logger "},
 }};

@@ -9,6 +9,7 @@
 #include <iterator>
 
 #include "adapters/table/cells.hpp"
+#include "adapters/table/statements.hpp"
 #include "adapters/table/times.hpp"
 #include "adapters/text/digits.hpp"
 
@@ -145,7 +146,11 @@ bool Columns::all_outcomes(const Column& column) const {
   return all_words(column, [&](const std::string& word) { return names_.outcome(word).has_value(); });
 }
 bool Columns::all_operations(const Column& column) const {
-  return all_words(column, [&](const std::string& word) { return names_.operation(word).has_value(); });
+  const auto is_operation = [&](const std::string& word) { return names_.operation(word) || names::plain_word(word) == "scan"; };
+  const auto is_statement = [&](const std::string& word) {
+    return is_operation(word) || Statements::boundary_named(names_.statement(word));
+  };
+  return all_words(column, is_statement) && std::any_of(column.words.begin(), column.words.end(), is_operation);
 }
 bool Columns::some_invoke(const Column& column) const {
   return !column.more && std::any_of(column.words.begin(), column.words.end(),
@@ -168,6 +173,8 @@ std::string Columns::settle() {
   find_levels();
   if (std::string wrong = missing(); !wrong.empty()) return wrong;
   if (std::string wrong = perhaps_events(); !wrong.empty()) return wrong;
+  if (std::string wrong = conditions(); !wrong.empty()) return wrong;
+  if (std::string wrong = no_transaction(); !wrong.empty()) return wrong;
   return misspelt();
 }
 
@@ -437,7 +444,7 @@ std::vector<std::size_t> Columns::unknown() const {
     const bool counts = name.empty() || name.starts_with("unnamed") || name == "id" || name == "index" || name == "no" || name == "nr" ||
                         name == "row" || name == "seq";
     const bool labels = name.empty() || name.starts_with("unnamed");  // of the rows that pandas has kept, without a name
-    const bool numbers_rows = (column.row_numbers && counts) ||
+    const bool numbers_rows = (column.row_numbers && counts && !names_.part_of_scan(column.name)) ||
                               (labels && !column.repeats && std::all_of(column.words.begin(), column.words.end(), is_whole_number));
     const bool needless = names_.field(column.name) == Field::ignore || names_.field(column.name) == Field::duration;
     if (!column.used && column.filled != 0 && !numbers_rows && !needless) unknown.push_back(c);
@@ -521,6 +528,35 @@ std::string Columns::perhaps_events() const {
            command(options_, guesses) + " (otherwise " + typed("ignore", column.name) + ")";
   }
   return {};
+}
+
+/// A write with a condition is a compare-and-set. Taken for a plain write, it could never be wrong.
+std::string Columns::conditions() const {
+  constexpr std::string_view kConditions =
+      " ifmatch ifnonematch ifunmodifiedsince ifgenerationmatch ifversion ifexists ifnotexists ifabsent precondition conditionexpression "
+      "expectedversion expectedrevision prevexist prevvalue previndex ";
+  for (const std::size_t c : options_.object ? std::vector<std::size_t>() : unknown()) {
+    const std::string& name = columns_[c].name;
+    if (kConditions.find(" " + names::plain_word(name.substr(name.rfind('.') + 1)) + " ") == std::string_view::npos) continue;
+    return "found the condition " + shown(name) + ", such as " + shown(columns_[c].words.front()) +
+           ", which Clio does not judge; expected such a write as a cas, with the value that it needs in a column expected (null for "
+           "none). To judge plain writes, type: " +
+           command(options_, {{"ignore", name}});
+  }
+  return {};
+}
+
+/// PostgreSQL logs the id 0 outside of a transaction, and until its first write. Ids that count from 0 go on with 1.
+std::string Columns::no_transaction() const {
+  const std::vector<std::string>& ids = (*this)[Field::txn].words;
+  const std::vector<std::string>& operations = (*this)[Field::op].words;
+  const auto is_boundary = [&](const std::string& word) { return Statements::boundary_named(names_.statement(word)).has_value(); };
+  if (std::count(ids.begin(), ids.end(), "0") == 0 || std::count(ids.begin(), ids.end(), "1") != 0 ||
+      !names_.columns_of(Field::txn).empty() || std::any_of(operations.begin(), operations.end(), is_boundary))
+    return {};
+  const std::string& name = (*this)[Field::txn].name;
+  return "found the transaction 0 in the column " + shown(name) +
+         ", which may mean none. If so, leave these cells empty; if it is one, type: " + command(options_, {{"txn", name}});
 }
 
 /// A misspelt name would change a verdict in silence.

@@ -91,6 +91,8 @@ class Columns {
   void decide_events();
   [[nodiscard]] std::string missing() const;
   [[nodiscard]] std::string perhaps_events() const;
+  [[nodiscard]] std::string conditions() const;
+  [[nodiscard]] std::string no_transaction() const;
   [[nodiscard]] std::string misspelt() const;
 
   void take(Field field, std::size_t column);

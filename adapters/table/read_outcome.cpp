@@ -23,7 +23,7 @@ std::string mapped_as(Outcome outcome) { return std::string(name_of(status_after
 bool says_no_error(std::string_view text) {
   const std::string plain = names::plain_word(text);
   return plain == "none" || plain == "no" || plain == "undefined" || plain == "noerror" || text == "0.0" || plain == "false" ||
-         plain == "0" || (plain.empty() && text.find('{') == std::string_view::npos);
+         plain == "0" || plain == "00000" || (plain.empty() && text.find('{') == std::string_view::npos);
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "adapters/table/table_reader.hpp"
+#include "adapters/text/digits.hpp"
 
 namespace clio::table {
 namespace {
@@ -25,6 +26,19 @@ bool is_trouble(std::string_view word) {
     if (word.find(sign) != std::string_view::npos) return true;
   }
   return false;
+}
+
+bool is_about_a_savepoint(std::string_view word) {
+  const std::string plain = names::plain_word(word);
+  return plain.find("savepoint") != std::string::npos || plain.starts_with("rollbackto");
+}
+
+/// Whether a text has several words in small letters, as a message has and a tag such as "INSERT 0 1" has not.
+bool is_message(std::string_view text) {
+  const auto is_small = [](char c) { return c >= 'a' && c <= 'z'; };
+  const std::size_t blank = text.find(' ');
+  return blank != std::string_view::npos && text.front() != '{' && text.front() != '[' &&
+         std::any_of(text.begin(), text.begin() + blank, is_small) && std::any_of(text.begin() + blank, text.end(), is_small);
 }
 
 }  // namespace
@@ -105,6 +119,7 @@ std::string TableReader::say_what_words_mean(Field field) const {
     if (mapping.size() == kMappedMax || (field == Field::op ? names_.operation(word).has_value() : names_.status(word).has_value()))
       continue;
     if (field == Field::op && (Statements::boundary_named(names_.statement(word)) || names::plain_word(word) == "scan")) continue;
+    if (field == Field::op && is_about_a_savepoint(word)) continue;
     mapping.emplace_back(field == Field::op ? guess_operation(word) : guess_outcome(word, ok_known), word);
     ok_known = ok_known || mapping.back().first == "ok";
   }
@@ -129,6 +144,9 @@ std::string TableReader::read_kind(Operation& row) {
   const std::optional<Kind> kind = kind_of(word);
   if (!kind && Statements::boundary_named(names_.statement(word)))
     return "found " + shown(word) + " among events; expected one row for each statement where there are transactions";
+  if (!kind && !calls_ && is_about_a_savepoint(word)) {
+    return "found " + shown(word) + ", and Clio does not judge savepoints; remove their rows, and the statements that they undid";
+  }
   if (!kind && calls_) return unknown_operation(*options_.object, word);
   if (!kind)
     return "found the operation " + shown(word) +
@@ -407,7 +425,8 @@ std::string TableReader::read_result_of_change(Operation& row) {
     if (*said != Outcome::ok && row.status != Status::fail) row.status = *said == Outcome::fail ? Status::fail : Status::unknown;
     return {};
   }
-  if (!counted && (text.text == cell(Field::value).text || truth_of(text) == true)) return {};
+  const bool may_be_sum = row.kind == Kind::add && text.text == cell(Field::value).text && is_digit(text.text.front());
+  if (!counted && !may_be_sum && (text.text == cell(Field::value).text || truth_of(text) == true)) return {};
   if (row.kind == Kind::acquire && truth_of(text) == false) {
     row.status = Status::fail;  // the lock was taken
     return {};
@@ -416,6 +435,17 @@ std::string TableReader::read_result_of_change(Operation& row) {
     return "found the result " + shown(text.text) + " of " + std::string(name_of(row.kind)) +
            ". Say whether nobody knows if it took effect, or that it did not: " + type("unknown", text.text) +
            " (or fail=" + std::string(text.text) + ")";
+  }
+  // A commit may answer with a position in a log, but five characters may be an SQLSTATE.
+  const bool ends = boundary_of(cell(Field::op).text) == Statements::Boundary::commit;
+  const std::vector<std::string>& values = columns_[Field::value].words;  // a write may answer with the previous one
+  const bool may_be_error = (is_message(text.text) && std::count(values.begin(), values.end(), text.text) == 0) ||
+                            (ends && (text.text.size() == 5 || !is_digit(text.text.front())));
+  if (may_be_error && row.status == Status::ok && !names_.has_only_answers()) {
+    return "found the result " + shown(text.text) + " of " + shown(cell(Field::op).text) +
+           ", which may be an error. If it had no effect, type: " + type("fail", text.text) +
+           " (if nobody knows: " + typed("unknown", text.text) +
+           "; if no result says how an operation ended: " + typed("answer", columns_[Field::result].name) + ")";
   }
   if (results_left_out_++ == 0) a_result_ = text.text;
   return {};
@@ -447,8 +477,7 @@ std::optional<Statements::Boundary> TableReader::boundary_of(std::string_view wo
 
 std::string TableReader::read_boundary(Statements::Boundary boundary) {
   if (given(Field::key) || given(Field::value))
-    return "found a key or a value of " + shown(cell(Field::op).text) +
-           "; expected neither, or else say what it is, such as: " + type("write", cell(Field::op).text);
+    return "found a key or a value of " + shown(cell(Field::op).text) + "; expected neither. Clio does not judge savepoints";
   Operation row{.kind = Kind::write};
   if (std::string wrong = read_process(row); !wrong.empty()) return wrong;
   if (std::string wrong = read_times(row); !wrong.empty()) return wrong;

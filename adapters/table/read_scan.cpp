@@ -24,10 +24,10 @@ std::string TableReader::read_range(Operation& row) {
     const std::optional<std::string> part = names_.part_of_scan(column);
     if (!part) {
       const bool has_rows = given(Field::value) || given(Field::result) || !cells_[c].text.starts_with('[');
-      const char* const next_bound = request.empty() ? "from" : "to";
-      return "found the column " + shown(column) +
-             " of a scan; expected from, to, prefix, limit, where or result. Say which it is, such as: " +
-             type(has_rows ? next_bound : "result", column) + " (if it does not matter: " + typed("ignore", column) + ")";
+      return "found " + shown(cells_[c].text) + " of a scan in the column " + shown(column) + ", which Clio does not know. " +
+             (has_rows ? "Say what it holds with --columns: from, to, prefix, limit, where, status or error"
+                       : "If it holds the rows, type: " + type("result", column)) +
+             " (if it does not matter: " + typed("ignore", column) + ")";
     }
     columns_.use(c);
     ValueId member = kNull;

@@ -302,7 +302,7 @@ std::string TableReader::look_for_keys() const {
   if (!columns_.has(Field::value) && needs_values()) {
     std::vector<std::size_t> open;
     std::copy_if(unknown_.begin(), unknown_.end(), std::back_inserter(open),
-                 [&](std::size_t c) { return !names_.field(columns_[c].name); });
+                 [&](std::size_t c) { return !names_.field(columns_[c].name) && !names_.part_of_scan(columns_[c].name); });
     if (open.size() < 2) return {};  // that is where the values are
     // A wrong suggestion can make a violated history pass. So Clio names only two columns whose order and variety both suit key and value.
     const bool is_clear = open.size() == 2 && columns_[open[0]].words.size() <= columns_[open[1]].words.size();
@@ -315,7 +315,7 @@ std::string TableReader::look_for_keys() const {
   for (const std::size_t c : unknown_) {
     const Column& column = columns_[c];
     const bool all_rows = column.filled >= columns_[Field::op].filled, several = column.more || column.words.size() > 1;
-    if (!all_rows || !several || !column.repeats || names_.field(column.name)) continue;
+    if (!all_rows || !several || !column.repeats || names_.field(column.name) || names_.part_of_scan(column.name)) continue;
     return "found no column for the key, and one that Clio does not know, " + shown(column.name) +
            ". If it holds the keys, type: " + type("key", column.name) +
            " (if it says nothing of the operations: " + typed("ignore", column.name) + ")";

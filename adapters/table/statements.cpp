@@ -49,6 +49,10 @@ std::string Statements::add(const Operation& statement, std::string_view name) {
   Transaction* transaction = open_one(statement.process);
   const bool is_enclosed = transaction != nullptr && transaction->has_begin;
   if (is_enclosed && transaction->name.empty()) transaction->name = name;
+  if (is_enclosed && !name.empty() && transaction->name != name) {
+    return "found transaction " + shown(name) + " between the begin and the end of " + shown(transaction->name) +
+           "; expected one id. If the id comes only with the first write, leave it empty until then";
+  }
   if (transaction == nullptr || (name.empty() ? !is_enclosed : transaction->name != name)) {
     if (std::string wrong = open(statement, name); !wrong.empty()) return wrong;
     transaction = &transactions_.back();
@@ -99,6 +103,7 @@ std::string Statements::end(Boundary boundary, const Operation& statement, std::
 void Statements::finish(HistoryBuilder& builder) {
   std::string without_end;  // where the first one stands
   bool lacks_commits = false;
+  std::size_t reads_left_out = 0;
   for (Transaction& transaction : transactions_) {
     std::vector<Operation>& rows = transaction.rows;
     if (transaction.is_plain) builder.add(rows.front());
@@ -114,6 +119,8 @@ void Statements::finish(HistoryBuilder& builder) {
     if (status == Status::unknown) std::erase_if(rows, has_failed);
     if (rows.empty()) continue;
     for (Operation& row : rows) {
+      const bool answered = row.status == Status::ok && (row.kind == Kind::read || row.kind == Kind::scan);
+      reads_left_out += answered && status != Status::ok ? 1 : 0;
       row.status = status;
       row.call = transaction.call;
       row.response = status == Status::unknown || !builder.timed() ? kNever : transaction.response;
@@ -124,6 +131,10 @@ void Statements::finish(HistoryBuilder& builder) {
     add_note(builder.header(),
              {"no-end", "transactions that neither commit nor roll back are taken as unknown (first: " + without_end + ")",
               "transactions without a commit or rollback are taken as unknown"});
+  }
+  if (reads_left_out != 0) {
+    add_note(builder.header(), {"reads-left-out", std::to_string(reads_left_out) + (reads_left_out == 1 ? " read is" : " reads are") +
+                                                      " not judged, because the transaction rolled back or may not have committed"});
   }
   if (lacks_commits) {
     add_note(builder.header(),

@@ -63,7 +63,9 @@ void require_same_object(const JoinedFile& a, const JoinedFile& b) {
   }
   if (one.initial != other.initial || one.initial_of != other.initial_of)
     throw CannotJoin(both_paths(a, b) + " have different initial values; expected the same, which --initial can give");
-  const auto keyless = [](const History& history) { return history.key_count() == 1 && history.key_name(KeyId{}).is_null(); };
+  const auto keyless = [](const History& history) {
+    return history.key_count() == 1 && history.key_name(KeyId{}).is_null() && !history.has_scans();
+  };
   if (!one.user && keyless(a.history) != keyless(b.history))
     throw CannotJoin("only one of " + both_paths(a, b) + " names keys; expected a key on all operations or on none");
 }

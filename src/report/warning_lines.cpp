@@ -65,8 +65,9 @@ bool is_needless(std::string_view code, const Judgement& judgement) {
     return std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(),
                         [](const Verdict& verdict) { return verdict.answer == Answer::satisfied; });
   }
-  if (judgement.history().header().typed.as == Typed::As::schedule) {  // its order is its time, and it may be about writes alone
-    if (code == "order-for-times" || (code == "no-reads" && exit_status_of(judgement) != ExitStatus::unusable)) return true;
+  if (judgement.history().header().typed.as == Typed::As::schedule) {  // these are the rules of any schedule
+    if (code == "order-for-times" || code == "reads-left-out" || (code == "no-reads" && exit_status_of(judgement) != ExitStatus::unusable))
+      return true;
   }
   if (code != "unwritten-values") return false;
   const std::vector<TellingViolation> told = telling_violations(judgement);

@@ -48,6 +48,37 @@ TEST(StatementLogs, TakeTheOutcomeOfTheEnd) {
             Status::fail);
 }
 
+TEST(StatementLogs, RefuseWhatCouldChangeTheVerdict) {
+  const std::string begun = "session,txn,op,key,value,result\na,0,begin,,,\na,0,write,x,1,\n";
+  for (const char* result : {"could not serialize access", "40001", "retry"}) {
+    EXPECT_NE(error_in_log(begun + "a,0,commit,,," + result + "\n").find("which may be an error"), std::string::npos) << result;
+  }
+  EXPECT_EQ(error_in_log(begun + "a,0,commit,,,8812734\n"), "");
+  EXPECT_NE(error_in_log(begun + "a,0,write,y,1,disk is full\n").find("which may be an error"), std::string::npos);
+  EXPECT_EQ(error_in_log(begun + "a,0,write,y,1,INSERT 0 1\n"), "");
+  EXPECT_TRUE(error_in_log(begun + "a,701,write,y,1,\n").starts_with("found transaction '701' between the begin and the end of '0'"));
+  EXPECT_NE(error_in_log(begun + "a,0,rollback to savepoint,,,\n").find("does not judge savepoints"), std::string::npos);
+  EXPECT_TRUE(error_in_log("session,txn,op,key,value\na,0,write,x,1\na,0,write,x,2\n").starts_with("found the transaction 0"));
+  EXPECT_EQ(error_in_log("session,txn,op,key,value\na,0,write,x,1\na,1,write,x,2\n"), "");
+  EXPECT_TRUE(error_in_log("session,op,key,value,If-None-Match\na,put,x,1,*\n").starts_with("found the condition 'If-None-Match'"));
+}
+
+TEST(StatementLogs, TakeAnSqlstateForAnError) {
+  const auto status = [](const std::string& state) {
+    const std::string rows = "session,operation,key,value,sqlstate\na,begin,,,00000\na,write,x,1,00000\na,commit,,," + state + "\n";
+    return test::history_of(read_csv, rows, {}).status(OpId{});
+  };
+  EXPECT_EQ(status("00000"), Status::ok);
+  EXPECT_EQ(status("40001"), Status::unknown);
+}
+
+TEST(StatementLogs, CountTheReadsThatAreNotJudged) {
+  const History history = test::history_of(read_csv, "session,op,key,value\na,begin,,\na,read,x,1\na,read,x,2\na,rollback,,\n", {});
+  const Warning* const note = find_note(history.header(), "reads-left-out");
+  ASSERT_NE(note, nullptr);
+  EXPECT_TRUE(note->text.starts_with("2 reads are not judged"));
+}
+
 TEST(StatementLogs, RefuseWhatDatabasesReadDifferently) {
   const std::string head = "session,op,key,value,status\n";
   EXPECT_TRUE(error_in_log(head + "a,write,x,1,ok\na,commit,,,ok\n").starts_with("found commit outside of a transaction"));

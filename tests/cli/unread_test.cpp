@@ -43,6 +43,43 @@ TEST_F(Unread, AnArgumentThatTheScriptNeverReadsKeepsAViolationOpen) {
   EXPECT_TRUE(says("never reads the member \"span\""));
 }
 
+TEST_F(Unread, BoundsThatTheScriptNeverReadsKeepASuccessOpen) {
+  EXPECT_EQ(check("h.jsonl",
+                  R"({"process":1,"op":"put","key":9,"value":"i","call":0,"return":1})"
+                  "\n"
+                  R"({"process":2,"op":"scan","end_key":5,"result":[[9,"i"]],"call":4,"return":5})",
+                  {"-m", "linearizable", "--object", "sorted-map"}),
+            2);
+  EXPECT_TRUE(says("never reads the member \"end_key\" of scan"));
+}
+
+TEST_F(Unread, AnAddThatAnswersItsOwnAmountIsNamed) {
+  EXPECT_EQ(check("h.csv", "process,op,value,result\na,add,2,2\na,add,2,2\na,read,,4\n", {"-m", "sequential"}), 0);
+  EXPECT_TRUE(says("what changes returned was left out"));
+}
+
+TEST_F(Unread, ABoundIsReadAlthoughItLooksLikeTheRowsNumber) {
+  const std::string log = "session,op,key,id,value\nA,write,1,,10\nA,write,5,,20\nA,scan,,3,\"[[5,20]]\"\n";
+  EXPECT_EQ(check("h.csv", log, {"-m", "sequential", "--columns", "from=id"}), 0) << text_;
+}
+
+TEST_F(Unread, ALogOfEmptyScansCanBeJoined) {
+  EXPECT_EQ(run({"check", "--join", "--join-times", "shared", "-m", "linearizable",
+                 folder_.write("w.csv", "process,op,key,value,call,return\nw,write,7,1,100,200\n"),
+                 folder_.write("r.csv", "process,op,from,to,result,call,return\nr,scan,1,9,[],300,400\n")}),
+            1)
+      << text_;
+}
+
+TEST_F(Unread, AWatchSaysThatNothingWasAnswered) {
+  const std::string recording = R"({"clio_recording":1}
+{"invoke":0,"process":0,"op":"read","key":"x","time":1}
+{"complete":0,"status":"fail","time":2}
+)";
+  EXPECT_EQ(run({"watch", "--idle", "0", folder_.write("r.rec", recording)}), 0);
+  EXPECT_TRUE(says("no operation returned anything"));
+}
+
 TEST_F(Unread, AnAnswerOfAnUpdateIsNamed) {
   EXPECT_EQ(check("h.edn",
                   "{:process 0 :type :invoke :f :add :value 2}\n{:process 0 :type :ok :f :add :value 2 :output 9}\n"

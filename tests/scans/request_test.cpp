@@ -154,7 +154,8 @@ TEST(ScanRequests, AreRefusedWhereTheyAreWrongOrAmbiguous) {
                              R"({"process":1,"op":"scan","value":[]})")
                 .find("for all keys"),
             std::string::npos);
-  EXPECT_NE(test::refusal_of("process,op,key,lo,value\n1,write,b,,1\n1,scan,,c,[]\n").find("the column 'lo' of a scan"), std::string::npos);
+  EXPECT_NE(test::refusal_of("process,op,key,lo,value\n1,write,b,,1\n1,scan,,c,[]\n").find("of a scan in the column 'lo'"),
+            std::string::npos);
 }
 
 TEST(ScanRequests, AreRefusedByFormatsThatCannotHoldThem) {

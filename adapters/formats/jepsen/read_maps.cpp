@@ -363,7 +363,8 @@ void MapReader::take_result() {
     return;
   }
   const std::string_view result = result_.of(text_);
-  if (event_.type != Type::ok || is_nil(result) || result == value || result == "true") return;
+  if (event_.type != Type::ok || is_nil(result) || result == "true") return;
+  if (result == value && event_.function != Function::add) return;  // an add may answer with the sum
   const bool reads = event_.function == Function::read || event_.function == Function::dequeue || event_.function == Function::pop;
   if (reads ? words_.names().outcome(result) != names::Outcome::ok : event_.function == Function::cas && result == "false") {
     const std::string& name = members_[static_cast<std::size_t>(Field::result)].name;

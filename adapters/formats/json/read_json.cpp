@@ -285,6 +285,8 @@ class JsonSource : public table::Source {
     if (called_transaction || (outer_.operation && outer_.timed)) {
       transaction_ = std::to_string(++transactions_);
       transaction_column_ = called_transaction ? outer_.inner_column : column_of("txn", outer_.inner_column).value_or(outer_.inner_column);
+    } else if (outer_.operation && fields_[outer_.inner_column] == names::Field::result) {
+      return refuse("found objects in the member " + table::shown(name) + R"(; expected the rows of a scan as pairs, such as [["b",1]])");
     } else if (outer_.operation && !names_a_list(name)) {
       return refuse("found objects in the member " + table::shown(name) +
                     ", which may be a transaction or operations one after the other; if it is a transaction, type: " +
