@@ -8,8 +8,8 @@ Header bare_header(const History& history) {
   // The binding stops compiling if Header gets another member.
   const auto& [name, about, object, initial, initial_of, expect, clock_uncertainty, one_clock, cut_off, order_for_times, annotations, notes,
                user, time_unit, staleness, coded_notes, typed] = history.header();
-  return {name,    about,           object, initial, initial_of, expect,    clock_uncertainty, one_clock,
-          cut_off, order_for_times, {},     notes,   user,       time_unit, staleness,         coded_notes, typed};
+  return {name,  about, object,    initial,   initial_of,  expect, clock_uncertainty, one_clock, cut_off, order_for_times, {},
+          notes, user,  time_unit, staleness, coded_notes, typed};
 }
 
 SubHistory bare_part(const History& history, std::span<const OpId> operations) {

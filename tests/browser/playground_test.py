@@ -185,6 +185,11 @@ class PickedModelTest(PlaygroundTest):
         self.write("C1: W(x)1 W(x)2\nC2:             R(x)2 R(x)1")
         self.assertIn("monotonic-reads is violated", self.text(".violation h3"))
 
+    def test_a_schedule_opens_on_the_two_models_of_textbooks(self):
+        self.open()
+        self.write("r1(A); w2(A); w1(A)")
+        self.assertEqual(self.answers()[:2], ["✗ conflict-serializable: no", "✗ view-serializable: no"])
+
     def test_a_read_without_an_answer_lists_what_it_may_return(self):
         self.open()
         self.write("A: W(x)1 R(y)?\nB: W(y)1 R(x)?")
