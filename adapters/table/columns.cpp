@@ -114,6 +114,8 @@ void Columns::look(const std::vector<std::string>& names, const std::vector<Cell
     if (cells[c].type == Cell::Type::bare) note_spelling(column, cells[c], integer);
     if (column.may_be_time && !integer) column.whole_numbers = false;
     if (column.row_numbers) column.row_numbers = text == std::to_string(rows_) || text == std::to_string(rows_ + 1);
+    if (text.size() == 1 && text.front() == '0') column.has_zero = true;
+    if (text.size() == 1 && text.front() == '1') column.has_one = true;
     if (column.more && (column.repeats || column.known)) continue;
     const auto same = [&](const std::string& word) {
       return word.size() == text.size() && word.back() == text.back() && word == text;  // most differ there: 11, 12, 13
@@ -548,11 +550,11 @@ std::string Columns::conditions() const {
 
 /// PostgreSQL logs the id 0 outside of a transaction, and until its first write. Ids that count from 0 go on with 1.
 std::string Columns::no_transaction() const {
-  const std::vector<std::string>& ids = (*this)[Field::txn].words;
+  const Column& ids = (*this)[Field::txn];
   const std::vector<std::string>& operations = (*this)[Field::op].words;
   const auto is_boundary = [&](const std::string& word) { return Statements::boundary_named(names_.statement(word)).has_value(); };
-  if (std::count(ids.begin(), ids.end(), "0") == 0 || std::count(ids.begin(), ids.end(), "1") != 0 ||
-      !names_.columns_of(Field::txn).empty() || std::any_of(operations.begin(), operations.end(), is_boundary))
+  if (!ids.has_zero || ids.has_one || !names_.columns_of(Field::txn).empty() ||
+      std::any_of(operations.begin(), operations.end(), is_boundary))
     return {};
   const std::string& name = (*this)[Field::txn].name;
   return "found the transaction 0 in the column " + shown(name) +

@@ -22,10 +22,11 @@ struct Column {
   std::vector<std::string> words;  ///< the first different texts
   bool more = false;               ///< there are more than these
   bool repeats = false;            ///< some text stands there twice
-  bool may_be_time = false;        ///< by its name
-  bool whole_numbers = true;       ///< of columns that may be times
-  bool row_numbers = true;         ///< 0, 1, 2, ... or 1, 2, 3, ...
-  bool levels = false;             ///< of a log: what is serious there went wrong
+  bool has_zero = false, has_one = false;
+  bool may_be_time = false;   ///< by its name
+  bool whole_numbers = true;  ///< of columns that may be times
+  bool row_numbers = true;    ///< 0, 1, 2, ... or 1, 2, 3, ...
+  bool levels = false;        ///< of a log: what is serious there went wrong
   bool used = false;
   bool data = false;      ///< its name says nothing else than that it may hold the client's data, where the JSON string "None" is a string
   bool keys = false;      ///< by its name

@@ -414,6 +414,7 @@ std::string TableReader::word_for_true() const {
 
 /// What a write and the like were answered: how it went, or something that no object of Clio's returns.
 std::string TableReader::read_result_of_change(Operation& row) {
+  if (columns_.has(Field::result) && is_message(cell(Field::value).text)) messages_written_.emplace(cell(Field::value).text);
   if (!given(Field::result)) return {};
   const Cell& text = cell(Field::result);
   const bool counted = row.kind == Kind::add && text.text == "1" && names::plain_word(cell(Field::op).text).starts_with("inc");
@@ -438,8 +439,8 @@ std::string TableReader::read_result_of_change(Operation& row) {
   }
   // A commit may answer with a position in a log, but five characters may be an SQLSTATE.
   const bool ends = boundary_of(cell(Field::op).text) == Statements::Boundary::commit;
-  const std::vector<std::string>& values = columns_[Field::value].words;  // a write may answer with the previous one
-  const bool may_be_error = (is_message(text.text) && std::count(values.begin(), values.end(), text.text) == 0) ||
+  // A write may answer with the previous value.
+  const bool may_be_error = (is_message(text.text) && !messages_written_.contains(text.text)) ||
                             (ends && (text.text.size() == 5 || !is_digit(text.text.front())));
   if (may_be_error && row.status == Status::ok && !names_.has_only_answers()) {
     return "found the result " + shown(text.text) + " of " + shown(cell(Field::op).text) +

@@ -266,7 +266,8 @@ class TableReader {
   std::size_t column_of_error_ = 0;  ///< where an_error_ stands
   std::string an_error_, a_result_;
   std::size_t results_left_out_ = 0;
-  std::size_t rows_left_out_ = 0, first_left_out_ = 0;  ///< those that says_nothing(), and the line of the first
+  std::set<std::string, std::less<>> messages_written_;  // values that look like error messages
+  std::size_t rows_left_out_ = 0, first_left_out_ = 0;   ///< those that says_nothing(), and the line of the first
 };
 
 }  // namespace clio::table

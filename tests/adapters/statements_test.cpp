@@ -63,6 +63,16 @@ TEST(StatementLogs, RefuseWhatCouldChangeTheVerdict) {
   EXPECT_TRUE(error_in_log("session,op,key,value,If-None-Match\na,put,x,1,*\n").starts_with("found the condition 'If-None-Match'"));
 }
 
+TEST(StatementLogs, AreReadAlikeHoweverLongTheyAre) {
+  std::string ids = "session,txn,op,key,value\n", texts = "session,op,key,value,result\na,write,x,some text 700,\n";
+  for (int i = 701; i < 800; ++i) {
+    ids += "a," + std::to_string(i) + ",write,x,5\n";
+    texts += "a,write,x,some text " + std::to_string(i) + ",some text " + std::to_string(i - 1) + "\n";
+  }
+  EXPECT_TRUE(error_in_log(ids + "a,0,write,x,6\n").starts_with("found the transaction 0"));
+  EXPECT_EQ(error_in_log(texts), "");
+}
+
 TEST(StatementLogs, TakeAnSqlstateForAnError) {
   const auto status = [](const std::string& state) {
     const std::string rows = "session,operation,key,value,sqlstate\na,begin,,,00000\na,write,x,1,00000\na,commit,,," + state + "\n";
