@@ -34,7 +34,8 @@ constexpr std::size_t kOkForDurationsMin = 20;  // fewer say nothing about what 
 
 class Linter {
  public:
-  explicit Linter(const BaseRelations& relations) : history_(relations.history()), base_(relations), clocked_(relations.history().timed() && !times_are_places(relations.history()) && !is_typed(relations.history())) {}
+  /// Keys from `keys_in_file` on are shadows (checker/scans/expansion.hpp).
+  Linter(const BaseRelations& relations, std::size_t keys_in_file) : history_(relations.history()), base_(relations), keys_in_file_(keys_in_file), clocked_(relations.history().timed() && !times_are_places(relations.history()) && !is_typed(relations.history())) {}
 
   std::vector<LintFinding> run() &&;
 
@@ -60,6 +61,8 @@ class Linter {
     findings_.push_back({rule, std::move(message), tally.first, tally.count, std::move(brief)});
   }
   [[nodiscard]] bool is_register() const { return history_.object() == Object::register_; }
+  [[nodiscard]] bool is_shadow(KeyId key) const { return index(key) >= keys_in_file_; }
+  [[nodiscard]] bool writes_shadow(OpId op) const { return is_shadow(history_.key(op)) && history_.kind(op) != Kind::read; }
   [[nodiscard]] bool reads_exactly(OpId op) const { return base_.participates(op) && base_.reads(op) && !base_.reads_other(op); }
   [[nodiscard]] std::string of_key(OpId op) const {
     const Value& name = name_in_file(history_.key_name(history_.key(op)));
@@ -75,6 +78,7 @@ class Linter {
 
   const History& history_;
   const BaseRelations& base_;
+  std::size_t keys_in_file_;
   bool clocked_;  // its times were taken by clocks
   std::vector<LintFinding> findings_;
   std::vector<OpId> too_early_;  // reads before any write of their value
@@ -228,7 +232,7 @@ void Linter::look_at_slow_failures() {
   const Time suspicious = std::max(slow, median > kNever / 10 ? kNever : median * 10);
   Tally tally;
   for_each_operation([&](OpId op) {
-    if (history_.status(op) != Status::fail || history_.kind(op) == Kind::read || duration(op) <= suspicious) return;
+    if (history_.status(op) != Status::fail || history_.kind(op) == Kind::read || duration(op) <= suspicious || writes_shadow(op)) return;
     if (!kafka::is_kafka(history_.header()) || operation_name(history_, op) == "send") tally.add(op);
   });
   if (tally.count == 0) return;
@@ -259,7 +263,7 @@ void Linter::look_at_repeated_values() {
       const CellId cell = id_at<CellId>(c);
       std::optional<OpId> before;
       for (const OpId op : base_.writers(cell)) {
-        if (history_.kind(op) == Kind::erase) continue;
+        if (history_.kind(op) == Kind::erase || writes_shadow(op)) continue;
         if ((before || base_.is_initial(cell)) && tally.add(op)) {
           earlier = before.value_or(op);
           initial = !before;
@@ -334,8 +338,9 @@ void Linter::look_at_sessions() {
     const auto session = base_.session(id_at<ProcessId>(p));
     OpId before = kNoOp;  // the last that precedes what follows
     for (const OpId op : session) {
+      if (writes_shadow(op)) continue;
       if (base_.optional(op)) {
-        if (history_.transaction(op) != history_.transaction(session.back())) abandoned.add(op);
+        if (history_.transaction(op) != history_.transaction(session.back()) && !are_one_write(history_, op, session.back())) abandoned.add(op);
       }
       if (before != kNoOp && history_.transaction(before) != history_.transaction(op) && !are_of_one_scan(history_, before, op) &&
           !base_.before_in_real_time(before, op)) touching.add(op);
@@ -389,7 +394,8 @@ void Linter::look_at_clocks() {
 }
 
 void Linter::look_at_final_reads() {
-  const FinalReads finals = final_reads(history_);
+  FinalReads finals = final_reads(history_);
+  std::erase_if(finals.unread, [&](KeyId key) { return is_shadow(key); });
   if (!finals.early.empty()) {
     const auto [read, update] = finals.early.front();
     const std::string subject = counted(finals.early.size(), "read is", "reads are");
@@ -476,9 +482,10 @@ Warning warning_of(const LintFinding& finding) {
 std::vector<LintFinding> lint(const History& history) { return lint(BaseRelations(history)); }
 
 std::vector<LintFinding> lint(const BaseRelations& relations) {
-  if (!relations.history().has_scans()) return Linter(relations).run();
+  const std::size_t keys = relations.history().key_count();
+  if (!relations.history().has_scans()) return Linter(relations, keys).run();
   const SubHistory reads = scans::with_reads(relations.history());
-  std::vector<LintFinding> findings = lint(reads.history);
+  std::vector<LintFinding> findings = Linter(BaseRelations(reads.history), keys).run();
   for (LintFinding& finding : findings) {
     if (finding.first) finding.first = reads.origin[index(*finding.first)];
   }

@@ -19,6 +19,7 @@
 #include "checker/explain/small.hpp"
 #include "checker/explain/story.hpp"
 #include "checker/explain/version_words.hpp"
+#include "checker/history/grouped.hpp"
 #include "checker/scans/read_of_scan.hpp"
 #include "checker/support/listed.hpp"
 
@@ -185,7 +186,7 @@ class HeadlineWriter {
 
   /// "P2's transaction (line 7)", or "P2 (line 7)".
   [[nodiscard]] std::string actor(OpId op) const {
-    return words_.process(op) + (history_.transactional() ? "'s transaction" : "") + say_.where(op);
+    return words_.process(op) + (has_transactions_in_file(history_) ? "'s transaction" : "") + say_.where(op);
   }
   /// " after", ", 2 ms after".
   [[nodiscard]] static std::string set_off(const std::string& gap) { return (gap.find(' ') == std::string::npos ? " " : ", ") + gap + " "; }
@@ -292,7 +293,8 @@ class HeadlineWriter {
       return after(write) + node + " had acknowledged " +
              (by_value ? "the newer " + words_.written(write) + words_.place(write) : the_write_of(write, read));
     }
-    if (timed && history_.transactional()) return after(write) + say_.the_write(write, how) + words_.place(write) + " had committed";
+    if (timed && has_transactions_in_file(history_))
+      return after(write) + say_.the_write(write, how) + words_.place(write) + " had committed";
     return after(write) + (history_.kind(read) == Kind::cas ? words_.process(write) : words_.whose(write, read)) + " " +
            say_.wrote(write, how) + say_.where(write);
   }
@@ -319,7 +321,7 @@ class HeadlineWriter {
     }
     if (const std::optional<std::size_t> seen = last_seen(miss)) {
       const OpId other = link(*seen).op_to, shown = link(*seen).op_from;
-      if (shown == write || are_one_write(history_, shown, write)) return read_twice(read, other, write);
+      if (are_one_write(history_, shown, write)) return together(other, read) ? read_twice(read, other, write) : read_after(miss, false);
       const Trail before(miss.known.begin(), std::find(miss.known.begin(), miss.known.end(), *seen));
       const std::string first = !together(other, read)
                                     ? read_after(miss, false)
@@ -504,10 +506,10 @@ class HeadlineWriter {
     const Link& second = link(reads.back());
     if (reads.size() == 2 && own(read, second.op_from) && own(write, second.op_to) && !own(read, write)) {
       return found + ", and " + say_.finding(second.op_to, second.op_from) + ". Each saw the other's " + say_.noun(write) +
-             (history_.transactional() ? ", so neither can have come first" : " before making its own");
+             (has_transactions_in_file(history_) ? ", so neither can have come first" : " before making its own");
     }
     return found + ", but " + the_write_of(write, read) + came_after(read, write) + "that " +
-           (history_.transactional() ? "transaction" : "read") + by_way_of(rest_of(cycle, reads.front()));
+           (has_transactions_in_file(history_) ? "transaction" : "read") + by_way_of(rest_of(cycle, reads.front()));
   }
   [[nodiscard]] Headline list_out_of_order(const Trail& cycle, const Trail& orders) const {
     const Link &order = link(orders.front()), &back = link(orders.back());

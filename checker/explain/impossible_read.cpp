@@ -15,6 +15,7 @@
 #include "checker/explain/phrases.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/explain/version_words.hpp"
+#include "checker/history/grouped.hpp"
 #include "checker/scans/read_of_scan.hpp"
 
 namespace clio {
@@ -126,10 +127,10 @@ class ImpossibleRead {
     if (is_failed_cas(history_, read_)) return told(Anomaly::thin_air_read, found + ", but nothing else was ever written" + there);
     if (const std::vector<OpId> failed = failed_writes(*value); !failed.empty()) {
       const OpId write = failed.back();
-      const std::string unit = history_.transactional() ? "transaction" : say_.noun(write);
+      const std::string unit = has_transactions_in_file(history_) ? "transaction" : say_.noun(write);
       std::string but =
           "only " + words_.process(write) + " " + put() + " " + text + there + words_.where(write) + ", and that " + unit + " failed";
-      const std::string attempt = unit + (history_.transactional() ? " that " + put() : " of") + " " + text + there;
+      const std::string attempt = unit + (has_transactions_in_file(history_) ? " that " + put() : " of") + " " + text + there;
       if (has_unfailed_twin(write)) {
         but = words_.process(write) + "'s " + attempt + words_.where(write) + " failed";
       } else if (failed.size() > 1) {

@@ -19,6 +19,7 @@
 #include "checker/explain/small.hpp"
 #include "checker/explain/suspect.hpp"
 #include "checker/history/bare_part.hpp"
+#include "checker/history/grouped.hpp"
 #include "checker/judged_as.hpp"
 #include "checker/scans/read_of_scan.hpp"
 #include "checker/support/listed.hpp"
@@ -117,7 +118,7 @@ void count_the_rest(const History& history, std::span<const OpId> operations, Op
   }
   for (const OpId op : shown) timed_out.erase(history.transaction(op));
   if (timed_out.empty()) return;
-  story.remarks.push_back(how_many(timed_out.size(), history.transactional() ? "timed-out transaction" : "timed-out operation") +
+  story.remarks.push_back(how_many(timed_out.size(), has_transactions_in_file(history) ? "timed-out transaction" : "timed-out operation") +
                           " cannot explain it either.");
 }
 

@@ -5,6 +5,7 @@
 #include <limits>
 #include <tuple>
 
+#include "checker/history/grouped.hpp"
 #include "checker/history/scan.hpp"
 #include "checker/history/user_initial.hpp"
 #include "checker/support/assert.hpp"
@@ -152,6 +153,7 @@ History rearranged(const History& history, HistoryColumns columns, std::span<con
   other.header_ = history.header_;
   other.timed_ = history.timed_;
   other.transactional_ = !columns.txn_begin.empty();
+  if (other.transactional_ && !history.transactional_) other.header_.coded_notes.push_back({.code = std::string(kGroupedOperations)});
   other.columns_ = std::move(columns);
   other.processes_ = history.processes_;
   other.processes_.insert(other.processes_.end(), processes.begin(), processes.end());

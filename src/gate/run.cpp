@@ -89,10 +89,13 @@ std::string bug_of(const Run& run, const Case& one, const Config& config) {
 
 /// Only a run that violates linearizable needs measuring. The answer never changes the run's finding.
 std::optional<LeastBound> staleness_of_run(const Run& run, const Case& one, const Config& config) {
-  if (run.ok == 0 || !not_applicable(*run.history, kRegular).empty()) return std::nullopt;  // as for bounded-staleness, without a bound
+  if (run.ok == 0) return std::nullopt;
+  const bool scans = run.history->has_scans();  // such a run cannot be measured, but it must not count as 0
+  if (!not_applicable(*run.history, scans ? kLinearizable : kRegular).empty()) return std::nullopt;  // as for bounded-staleness, without a bound
   if (run.strongest == &kLinearizable) return LeastBound{.seed = run.seed};
   if (!run.history->header().order_for_times.empty() || !moved_times(run.history->header()).empty()) return std::nullopt;
   const LeastBound unknown{.kind = LeastBound::Kind::at_least, .seed = run.seed};
+  if (scans) return unknown;
   try {
     return contains(run.violated, &kLinearizable) ? least_bound(*run.history, run.seed, check_options(one, config, false).limits) : unknown;
   } catch (const UserObjectError&) {  // the script fails in an order that no model has tried

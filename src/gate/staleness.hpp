@@ -14,7 +14,7 @@ namespace clio::gate {
 struct LeastBound {
   enum class Kind : std::uint8_t {
     exact,
-    at_least,  ///< a limit ended the measuring of some run
+    at_least,  ///< a limit ended the measuring of some run, or it had scans
     none,      ///< no bound holds
   };
   Kind kind = Kind::exact;

@@ -112,6 +112,11 @@ TEST_F(AsynchronousGate, ARunThatDoesNotConvergeIsShrunkWithItsFinalReads) {
 /// Times are in seconds, but the file does not say so. The first read is 0.75 stale, and the last one misses the write too.
 const char* const kNeverSeen = "process,op,key,value,call,return\n1,write,x,1,0.5,1.25\n2,read,x,,2,2.5\n2,read,x,,9,9.5\n";
 
+TEST_F(AsynchronousGate, AStaleScanDoesNotCountAsNoStaleness) {
+  const char* const history = "process,op,key,value,call,return\n1,write,x,1,0,1\n2,scan,,[],5,6\n";
+  EXPECT_EQ(bound_text(gate(writing(history) + R"("keeps": ["sequential"])", 1).cases[0].staleness.value()), "at least 0");
+}
+
 TEST_F(AsynchronousGate, ACommandKeepsABoundInTheUnitOfItsHistory) {
   const GateResult kept = gate(writing(kNeverSeen) + R"("keeps": ["bounded-staleness"], "staleness": 7.75)", 1);
   EXPECT_EQ(exit_status_of(kept), ExitStatus::holds) << text_report(kept);

@@ -155,6 +155,9 @@ class RandomScans : public testing::TestWithParam<ScanMixture> {
     const Counterexample& found = *verdict.counterexample;
     EXPECT_TRUE(found.validated && !found.disputed) << found.degraded;
     EXPECT_EQ((found.explanation + found.proof).find("shadow"), std::string::npos) << found.explanation << found.proof;
+    const bool has_transactions = history.transactional() || verdict.model->unit == Unit::transaction;
+    EXPECT_TRUE(has_transactions || (found.explanation + found.proof).find("transaction") == std::string::npos)
+        << found.explanation << found.proof;
     if (*verdict.model == kEventual) return;
     EXPECT_EQ(oracle::verdict_with_scans(sub_history(history, found.operations).history, *verdict.model), false) << found.explanation;
   }

@@ -107,6 +107,15 @@ TEST(ScanRequests, GetAWarningOnlyIfNoneCanMatch) {
     EXPECT_EQ(warnings(request), "scans-match-nothing") << request;
 }
 
+TEST(ScanRequests, GetNoWarningAboutShadows) {
+  const History history = test::history_in(R"({"process":0,"op":"write","key":"a","value":1,"call":0,"return":10}
+{"process":0,"op":"write","key":"a","value":7,"call":20,"return":30}
+{"process":1,"op":"scan","where":["<",5],"value":[],"call":35,"return":38}
+{"process":0,"op":"write","key":"a","value":8,"call":40,"status":"unknown"}
+{"process":1,"op":"scan","value":[["a",7]],"final":true,"call":50,"return":60})");
+  for (const LintFinding& finding : lint(history)) ADD_FAILURE() << finding.message;
+}
+
 TEST(ScanRequests, StandAloneInARecording) {
   const History history = test::history_in(R"({"clio_recording":1}
 {"invoke":0,"process":1,"op":"scan","prefix":"m","time":0}
