@@ -26,6 +26,12 @@ std::optional<long double> number_in(const Value& value) {
       value.data());
 }
 
+std::partial_ordering compare_numbers(const Value& a, const Value& b) {
+  if (a.as_int() != nullptr && b.as_int() != nullptr) return *a.as_int() <=> *b.as_int();
+  if (is_integer(a) && is_integer(b)) return a <=> b;
+  return *number_in(a) <=> *number_in(b);
+}
+
 std::string cut_text(const Value& value) {
   constexpr std::size_t kBytesMax = 60;
   std::string text = value.to_json();
@@ -120,7 +126,7 @@ bool Scan::ends_before(const Value& key) const {
 bool matches(const Value* where, const Value& value) {
   if (where == nullptr || value.is_null()) return !value.is_null();
   const Value::Array& parts = *where->as_array();
-  const std::string& test = *parts.front().as_string();
+  const std::string_view test = *parts.front().as_string();
   if (test == "=" || test == "!=") return (value == parts.back()) == (test == "=");
   if (test == "mod") {
     const std::int64_t modulus = *parts[1].as_int();
@@ -129,9 +135,8 @@ bool matches(const Value* where, const Value& value) {
       return *large % static_cast<std::uint64_t>(modulus) == static_cast<std::uint64_t>(wanted);
     return value.as_int() != nullptr && (*value.as_int() % modulus == wanted || *value.as_int() % modulus == wanted - modulus);
   }
-  if (!number_in(value)) return false;
-  const std::partial_ordering order =
-      is_integer(value) && is_integer(parts.back()) ? value <=> parts.back() : *number_in(value) <=> *number_in(parts.back());
+  if (value.as_int() == nullptr && !number_in(value)) return false;
+  const std::partial_ordering order = compare_numbers(value, parts.back());
   return order == std::partial_ordering::equivalent ? test.back() == '=' : (order == std::partial_ordering::less) == (test.front() == '<');
 }
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <numeric>
 #include <optional>
 #include <unordered_map>
 
@@ -15,16 +16,6 @@
 #include "checker/support/sort_and_unique.hpp"
 
 namespace clio::scans {
-namespace {
-
-/// Whether the operation may have written its key.
-bool may_write(const History& history, OpId op) {
-  const Kind kind = history.kind(op);
-  if (kind == Kind::read || kind == Kind::scan || history.status(op) == Status::fail) return false;
-  return kind != Kind::cas || history.status(op) == Status::unknown || history.success(op);
-}
-
-}  // namespace
 
 /// The keys that misses read under predicates.
 class Shadows {
@@ -87,11 +78,11 @@ class Shadows {
 class Expansion {
  public:
   Expansion(const Expander& expander, Reading reading)
-      : expander_(expander), history_(expander.history_), reading_(reading), shadows_(history_) {}
+      : expander_(expander), history_(expander.history_), ranges_(expander.ranges_), reading_(reading), shadows_(history_) {}
 
   SubHistory make(const Misses& misses) {
     std::vector<std::size_t> ends;  // of each scan's reads
-    for (const Expander::Range& range : expander_.ranges_) {
+    for (const Range& range : ranges_.all()) {
       list_reads(range, misses);
       ends.push_back(reads_.size());
     }
@@ -124,27 +115,25 @@ class Expansion {
   }
 
  private:
-  using Rank = Expander::Rank;
-
   [[nodiscard]] bool is_atomic() const { return reading_ == Reading::at_once || reading_ == Reading::in_real_time; }
 
-  void list_reads(const Expander::Range& range, const Misses& misses) {
-    const auto first_row = expander_.rows_.begin() + static_cast<std::ptrdiff_t>(range.first_row);
-    const auto end_row = expander_.rows_.begin() + static_cast<std::ptrdiff_t>(range.end_row);
+  void list_reads(const Range& range, const Misses& misses) {
+    if (misses.window && (history_.call(range.scan) < misses.window->first || history_.call(range.scan) > misses.window->second)) return;
+    const std::span<const RankedRow> rows = ranges_.rows(range);
     ranks_.clear();
     if (misses.all || history_.marked_final(range.scan)) {
       for (Rank rank = range.begin; rank < range.end; ++rank) ranks_.push_back(rank);
     } else {
-      for (auto row = first_row; row != end_row; ++row) ranks_.push_back(row->first);
+      for (const RankedRow& row : rows) ranks_.push_back(row.first);
       auto miss = std::lower_bound(misses.some.begin(), misses.some.end(), Miss{range.scan});
-      for (; miss != misses.some.end() && miss->scan == range.scan; ++miss) ranks_.push_back(expander_.ranks_[index(miss->key)]);
+      for (; miss != misses.some.end() && miss->scan == range.scan; ++miss) ranks_.push_back(ranges_.rank(miss->key));
       sort_and_unique(ranks_);
     }
-    const Value* const where = Scan(history_, range.scan).where;
-    auto row = first_row;
+    const Value* const where = range.where;
+    auto row = rows.begin();
     for (const Rank rank : ranks_) {
-      const KeyId key = expander_.keys_[rank];
-      if (row != end_row && row->first == rank) {
+      const KeyId key = ranges_.key(rank);
+      if (row != rows.end() && row->first == rank) {
         reads_.emplace_back(key, (row++)->second);
       } else if (const std::optional<KeyId> read = where == nullptr ? key : shadows_.of(*where, key)) {
         reads_.emplace_back(*read, kNull);
@@ -206,6 +195,7 @@ class Expansion {
 
   const Expander& expander_;
   const History& history_;
+  const Ranges& ranges_;
   Reading reading_;
   Shadows shadows_;
   std::vector<Rank> ranks_;                       // that the current scan reads
@@ -216,45 +206,26 @@ class Expansion {
   std::vector<OpId> origin_;
 };
 
-Expander::Expander(const History& history) : history_(history), ranks_(history.key_count()) {
-  for (std::size_t k = 0; k < history.key_count(); ++k) keys_.push_back(id_at<KeyId>(k));
-  std::sort(keys_.begin(), keys_.end(), [&](KeyId a, KeyId b) { return history.key_name(a) < history.key_name(b); });
-  for (Rank rank = 0; rank < keys_.size(); ++rank) ranks_[index(keys_[rank])] = rank;
-  // The first rank from `begin` up to `end` whose key does not have the property.
-  const auto first_without = [&](Rank begin, Rank end, const auto& property) {
-    const auto has_it = [&](KeyId key) { return property(history.key_name(key)); };
-    return static_cast<Rank>(std::partition_point(keys_.begin() + begin, keys_.begin() + end, has_it) - keys_.begin());
-  };
-  const auto count = static_cast<Rank>(keys_.size());
-  for (std::size_t i = 0; i < history.size(); ++i) {
-    const OpId op = id_at<OpId>(i);
-    if (history.kind(op) != Kind::scan) continue;
-    Range& range = ranges_.emplace_back(Range{.scan = op, .first_row = rows_.size(), .end_row = rows_.size()});
-    if (history.status(op) != Status::ok) continue;
-    const Scan scan(history, op);
-    const Value* const last = cut_at(history, op);
-    range.begin = first_without(0, count, [&](const Value& key) { return scan.starts_after(key); });
-    range.end =
-        first_without(range.begin, count, [&](const Value& key) { return last != nullptr ? key <= *last : !scan.ends_before(key); });
-    covered_ += range.end - range.begin;
-    for (const Value& row : rows_of(history, op)) {
-      ValueId value{};
-      CLIO_ASSERT(history.values().find(row.as_array()->back(), value));
-      rows_.emplace_back(first_without(range.begin, range.end, [&](const Value& key) { return key < row.as_array()->front(); }), value);
-    }
-    range.end_row = rows_.size();
-    std::sort(rows_.begin() + static_cast<std::ptrdiff_t>(range.first_row), rows_.end());
-  }
+Expander::Expander(const History& history) : history_(history), ranges_(history) {
+  for (const Range& range : ranges_.all()) covered_ += range.end - range.begin;
+  count_shadow_writes();
   // Beside recorded nodes, guessed versions would become false causes of a violation.
   if (history.node_count() == 0 && history.columns().version.empty() && !sessions_listed_apart(history)) guess_versions();
 }
 
-/// Whether the scan's answer for a key in its range is right if the key holds this value.
-bool Expander::fits(const Range& range, const Value* where, Rank rank, ValueId value) const {
-  const auto end = rows_.begin() + static_cast<std::ptrdiff_t>(range.end_row);
-  const auto row = std::lower_bound(rows_.begin() + static_cast<std::ptrdiff_t>(range.first_row), end, std::pair(rank, ValueId{}));
-  Value small;
-  return row != end && row->first == rank ? row->second == value : !matches(where, history_.values().at(value, small));
+/// Each predicate may give each write in its ranges a shadow.
+void Expander::count_shadow_writes() {
+  writes_below_.assign(history_.key_count() + 1, 0);
+  for (std::size_t i = 0; i < history_.size(); ++i) {
+    if (may_write(history_, id_at<OpId>(i))) ++writes_below_[ranges_.rank(history_.key(id_at<OpId>(i))) + 1];
+  }
+  std::partial_sum(writes_below_.begin(), writes_below_.end(), writes_below_.begin());
+  const auto hash = [](const Value& where) { return hash_value(where); };
+  std::unordered_map<Value, std::uint64_t, decltype(hash)> by_predicate;
+  for (const Range& range : ranges_.all()) {
+    if (range.where != nullptr) by_predicate[*range.where] += writes_below_[range.end] - writes_below_[range.begin];
+  }
+  for (const auto& [where, writes] : by_predicate) shadow_writes_ += std::min(writes, writes_below_.back());
 }
 
 /// A miss of a row that lived only briefly may have come before its insert or after its delete, and times alone often guess wrongly. So
@@ -278,17 +249,16 @@ void Expander::guess_versions() {
       writes.emplace_back(op, std::exchange(state[index(history_.key(op))], history_.value(op)));
     }
     if (history_.kind(op) != Kind::scan) continue;
-    const Range& range = *std::partition_point(ranges_.begin(), ranges_.end(), [&](const Range& other) { return other.scan < op; });
-    const Value* const where = Scan(history_, op).where;
+    const Range& range = ranges_.of(op);
     versions_[index(op)] = version - 1;
     int gain = 0;  // of undoing the writes since the best state so far
     for (std::size_t i = writes.size(); i-- > 0 && writes.size() - i <= kWritesBackMax;) {
       const auto [write, before] = writes[i];
       if (versions_[index(write)] == version) continue;
       if (history_.timed() ? returned(write) < history_.call(op) : history_.process(write) == history_.process(op)) break;
-      const Rank rank = ranks_[index(history_.key(write))];
+      const Rank rank = ranges_.rank(history_.key(write));
       if (rank >= range.begin && rank < range.end)
-        gain += (fits(range, where, rank, before) ? 1 : 0) - (fits(range, where, rank, history_.value(write)) ? 1 : 0);
+        gain += (ranges_.fits(range, rank, before) ? 1 : 0) - (ranges_.fits(range, rank, history_.value(write)) ? 1 : 0);
       if (gain <= 0 || (i > 0 && versions_[index(writes[i - 1].first)] == versions_[index(write)])) continue;
       versions_[index(op)] = versions_[index(write)] - 1;
       gain = 0;
@@ -296,9 +266,19 @@ void Expander::guess_versions() {
   }
 }
 
+std::uint64_t Expander::added_at_most(const Misses& misses) const {
+  if (misses.all) return covered_ + shadow_writes_;
+  std::uint64_t writes = 0;
+  for (const Miss& miss : misses.some) {
+    const Rank rank = ranges_.rank(miss.key);
+    if (ranges_.of(miss.scan).where != nullptr) writes += writes_below_[rank + 1] - writes_below_[rank];
+  }
+  return misses.some.size() + std::min(writes, shadow_writes_);
+}
+
 bool Expander::has_few_misses() const {
   constexpr std::uint64_t kAlwaysFew = 100'000;
-  return covered_ <= kAlwaysFew + 3 * (std::uint64_t{history_.size()} + rows_.size());
+  return added_at_most({.all = true}) <= kAlwaysFew + 3 * (std::uint64_t{history_.size()} + ranges_.row_count());
 }
 
 SubHistory Expander::expand(Reading reading, const Misses& misses) const { return Expansion(*this, reading).make(misses); }
@@ -308,10 +288,10 @@ bool Expander::add_misses_of_seen_writes(Misses& misses, std::size_t most) const
   std::vector<std::pair<TxnId, Rank>> written;
   for (std::size_t i = 0; i < history_.size(); ++i) {
     const OpId op = id_at<OpId>(i);
-    if (may_write(history_, op)) written.emplace_back(history_.transaction(op), ranks_[index(history_.key(op))]);
+    if (may_write(history_, op)) written.emplace_back(history_.transaction(op), ranges_.rank(history_.key(op)));
   }
-  for (const KeyId key : keys_) {
-    if (history_.initial(key) != kNull) written.emplace_back(initial, ranks_[index(key)]);
+  for (Rank rank = 0; rank < history_.key_count(); ++rank) {
+    if (history_.initial(ranges_.key(rank)) != kNull) written.emplace_back(initial, rank);
   }
   sort_and_unique(written);
 
@@ -320,7 +300,7 @@ bool Expander::add_misses_of_seen_writes(Misses& misses, std::size_t most) const
     before = misses.some.size();
     const SubHistory expanded = expand(Reading::at_once, misses);
     const BaseRelations relations(expanded.history);
-    for (const Range& range : ranges_) {
+    for (const Range& range : ranges_.all()) {
       const TxnId own = history_.transaction(range.scan);
       std::vector<TxnId> seen{initial, own};
       for (std::size_t i = index(expanded.history.first_of(own)); expanded.origin[i] != range.scan; ++i) {
@@ -334,12 +314,16 @@ bool Expander::add_misses_of_seen_writes(Misses& misses, std::size_t most) const
       for (const TxnId writer : seen) {
         auto write = std::lower_bound(written.begin(), written.end(), std::pair(writer, range.begin));
         for (; write != written.end() && *write < std::pair(writer, range.end); ++write)
-          misses.some.push_back({range.scan, keys_[write->second]});
+          misses.some.push_back({range.scan, ranges_.key(write->second)});
       }
       if (misses.some.size() > before + most) {
         misses.some.resize(before);
         return false;
       }
+    }
+    if (added_at_most(misses) > most) {
+      misses.some.resize(before);
+      return false;
     }
   }
   return true;

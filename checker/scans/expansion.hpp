@@ -3,11 +3,12 @@
 #include <compare>
 #include <cstddef>
 #include <cstdint>
-#include <span>
+#include <optional>
 #include <utility>
 #include <vector>
 
 #include "checker/history/history.hpp"
+#include "checker/scans/ranges.hpp"
 
 namespace clio::scans {
 
@@ -23,6 +24,8 @@ struct Miss {
 struct Misses {
   bool all = false;
   std::vector<Miss> some = {};  ///< sorted; it may also have keys that were returned
+  /// If set, a scan that was called outside these times reads nothing, not even its rows.
+  std::optional<std::pair<Time, Time>> window = std::nullopt;
 };
 
 /// How the reads of a scan hang together.
@@ -43,8 +46,11 @@ class Expander {
   /// Cost: O((keys + operations + rows) log keys).
   explicit Expander(const History& history);
 
+  [[nodiscard]] const Ranges& ranges() const { return ranges_; }
   /// The keys in the ranges of all ok scans together.
   [[nodiscard]] std::uint64_t covered() const { return covered_; }
+  /// A bound on the reads and the writes of shadows that these misses add.
+  [[nodiscard]] std::uint64_t added_at_most(const Misses& misses) const;
   /// Whether all misses make the history only a few times as long.
   [[nodiscard]] bool has_few_misses() const;
 
@@ -52,29 +58,21 @@ class Expander {
   [[nodiscard]] SubHistory expand(Reading reading, const Misses& misses) const;
 
   /// Adds the misses that cannot be taken for reads of the initial value under `read-committed`: of keys that exist at first, that the
-  /// scan's transaction writes, or that a possible source of its earlier reads writes. False if they are more than `most`.
+  /// scan's transaction writes, or that a possible source of its earlier reads writes. False if they add more than `most`.
   [[nodiscard]] bool add_misses_of_seen_writes(Misses& misses, std::size_t most) const;
 
  private:
   friend class Expansion;
-  using Rank = std::uint32_t;  ///< the place of a key in the order of keys
 
-  struct Range {
-    OpId scan{};
-    Rank begin = 0, end = 0;
-    std::size_t first_row = 0, end_row = 0;
-  };
-
+  void count_shadow_writes();
   void guess_versions();
-  [[nodiscard]] bool fits(const Range& range, const Value* where, Rank rank, ValueId value) const;
 
   const History& history_;
-  std::vector<KeyId> keys_;                     // by rank
-  std::vector<Rank> ranks_;                     // by key
-  std::vector<Range> ranges_;                   // of all scans in the file's order; empty unless the scan is ok
-  std::vector<std::pair<Rank, ValueId>> rows_;  // of each scan by rank
+  Ranges ranges_;
   std::uint64_t covered_ = 0;
-  std::vector<std::int64_t> versions_;  // by operation, to steer the engines' guesses of sources; empty: the history's stay
+  std::uint64_t shadow_writes_ = 0;          // with all misses, at most
+  std::vector<std::uint64_t> writes_below_;  // by rank: the writes of all lower keys
+  std::vector<std::int64_t> versions_;       // by operation, to steer the engines' guesses of sources; empty: the history's stay
 };
 
 /// The history with reads for its scans, for what only counts or warns. If the misses are many, it has only those of final scans.

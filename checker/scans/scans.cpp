@@ -1,4 +1,5 @@
-// Decides a history with scans by deciding one in which reads stand for them.
+// Decides a history with scans. An order that keeps real time and session order settles nearly every model, so that is tried first
+// (timed_order.hpp). What is left is decided on a history in which reads stand for the scans.
 //
 // With a read for every miss that is exact, but it costs scans times keys. So if the misses are many, it starts with none. Fewer reads ask
 // for less, so a violation stands. An order that satisfies them is run on whole states, which shows the misses that it contradicts, and
@@ -8,7 +9,10 @@
 #include "checker/scans/scans.hpp"
 
 #include <algorithm>
+#include <array>
+#include <iterator>
 #include <new>
+#include <numeric>
 #include <optional>
 #include <utility>
 
@@ -18,6 +22,7 @@
 #include "checker/platform/platform.hpp"
 #include "checker/scans/expansion.hpp"
 #include "checker/scans/read_of_scan.hpp"
+#include "checker/scans/timed_order.hpp"
 #include "checker/support/assert.hpp"
 #include "checker/support/limit_reached.hpp"
 #include "checker/support/listed.hpp"
@@ -30,6 +35,7 @@ namespace {
 constexpr int kRoundsMax = 100;
 constexpr std::size_t kReadsMax = 10'000'000;
 constexpr std::size_t kBytesOfARead = 150;  // in the history, its relations and an engine's tables
+constexpr std::array kReadings{Reading::in_real_time, Reading::at_once, Reading::key_by_key, Reading::twice};
 
 Reading reading_for(const Model& model) {
   if (model == kLinearizable) return Reading::in_real_time;
@@ -69,14 +75,26 @@ bool has_certain_sources(const BaseRelations& relations) {
   return true;
 }
 
+/// The verdict of a model that one serial order of the transactions satisfies.
+Verdict by_serial_order(const Model& model, std::span<const OpId> order) {
+  Verdict verdict{.answer = Answer::satisfied, .engine = "order along the times"};
+  if (stand_in(model).unit == Unit::operation) return verdict;
+  if (model.agreed_by == Agreement::everyone) verdict.witness.assign(order.begin(), order.end());
+  if (has_states(model) && model.sees != Visibility::arbitrated_before) verdict.snapshots.resize(order.size());
+  std::iota(verdict.snapshots.begin(), verdict.snapshots.end(), 0U);
+  return verdict;
+}
+
 class ScanDecisions {
  public:
   ScanDecisions(const History& history, std::span<const Model* const> models, const CheckOptions& options, Method method)
       : history_(history),
         options_(options),
+        method_(method),
+        relations_(history),
         expander_(history),
         replay_(history),
-        at_once_(method == Method::automatic && expander_.has_few_misses()),
+        at_once_(method != Method::in_rounds && expander_.has_few_misses()),
         asked_(models.size()) {
     for (const Model* model : models) rows_.push_back({.verdict = {.model = model}});
     for (const Model* model : models) {
@@ -92,10 +110,12 @@ class ScanDecisions {
       const std::string why = clio::not_applicable(history_, *row.verdict.model);
       if (!why.empty()) close(row, {.reason = why, .applies = false});
     }
-    for (const Reading reading : {Reading::in_real_time, Reading::at_once, Reading::key_by_key, Reading::twice}) {
+    if (method_ == Method::automatic && history_.timed()) decide_by_timed_order();
+    for (const Reading reading : kReadings) {
       try {
+        decide_near_obstacles(reading);
         if (!at_once_) decide_with_few_misses(reading);
-        decide_with_all_misses(open_rows(reading));
+        decide(open_rows(reading), {.all = true});
       } catch (const std::bad_alloc&) {
         platform::give_back_memory();
         for (Row* row : open_rows(reading)) close(*row, {.reason = "out of memory", .limit = SpentLimit{SpentLimit::Kind::process_memory}});
@@ -125,6 +145,56 @@ class ScanDecisions {
     return rows;
   }
 
+  /// Without an order, the rounds begin with the misses that stood in its way.
+  void decide_by_timed_order() try {
+    Rows rows;
+    for (const Reading reading : kReadings) {
+      const Rows open = open_rows(reading);
+      std::copy_if(open.begin(), open.end(), std::back_inserter(rows), [](const Row* row) { return *row->verdict.model != kEventual; });
+    }
+    if (rows.empty()) return;
+    std::stable_partition(rows.begin(), rows.end(), [](const Row* row) { return has_states(*row->verdict.model); });  // the strongest
+    const Budget::Clock::time_point start = Budget::Clock::now();
+    Budget budget(options_.limits);
+    TimedOrder found = find_timed_order(relations_, expander_.ranges(), budget);
+    misses_.some = found.obstacles;
+    obstacles_ = std::move(found.obstacles);
+    const bool holds = found.order && is_validated(*found.order, budget);
+    rows.front()->verdict.spent += Budget::Clock::now() - start;
+    for (Row* row : holds ? rows : Rows()) {
+      if (row->open) close(*row, by_serial_order(*row->verdict.model, *found.order));
+    }
+  } catch (const std::bad_alloc&) {
+    platform::give_back_memory();
+  }
+
+  /// False if a limit is reached first. A wrong order is our own bug.
+  bool is_validated(std::span<const OpId> order, Budget& budget) try {
+    const std::string wrong = replay_.wrong_timed_order(order, budget);
+    if (!wrong.empty()) assertion_failed("witness is valid: " + wrong, __FILE__, __LINE__);
+    return true;
+  } catch (const LimitReached&) {
+    return false;
+  }
+
+  /// The scans around the obstacles often show a violation by themselves, at a small part of the cost.
+  void decide_near_obstacles(Reading reading) {
+    constexpr std::ptrdiff_t kNeighbours = 100;  // scans on each side
+    Rows rows = open_rows(reading);
+    std::erase_if(rows, [](const Row* row) { return !has_states(*row->verdict.model); });
+    if (rows.empty() || obstacles_.empty() || std::ssize(expander_.ranges().all()) < 10 * kNeighbours) return;
+    std::vector<Time> calls;
+    for (const Range& range : expander_.ranges().all()) calls.push_back(history_.call(range.scan));
+    std::sort(calls.begin(), calls.end());
+    std::ptrdiff_t first = std::ssize(calls), last = 0;
+    for (const Miss& obstacle : obstacles_) {
+      const std::ptrdiff_t place = std::lower_bound(calls.begin(), calls.end(), history_.call(obstacle.scan)) - calls.begin();
+      first = std::min(first, std::max<std::ptrdiff_t>(place - kNeighbours, 0));
+      last = std::max(last, std::min(place + kNeighbours, std::ssize(calls) - 1));
+    }
+    decide(rows, {.some = obstacles_, .window = std::pair(calls.begin()[first], calls.begin()[last])});
+  }
+
   void decide_with_few_misses(Reading reading) {
     for (Row* row : open_rows(reading)) {
       if (has_states(*row->verdict.model)) decide_in_rounds(*row);
@@ -146,21 +216,24 @@ class ScanDecisions {
     }
   }
 
-  void decide_with_all_misses(const Rows& rows) {
-    if (rows.empty()) return;
+  /// Closes the rows as unknown unless the limits allow the expansion.
+  bool has_room(const Rows& rows, const Misses& misses) {
+    if (at_once_) return true;
     Budget budget(options_.limits);
-    if (!at_once_ && expander_.covered() <= kReadsMax) budget.hold(kBytesOfARead * static_cast<std::size_t>(expander_.covered()));
-    if (at_once_ || (expander_.covered() <= kReadsMax && !budget.spent_now())) return decide(rows, {.all = true});
+    const std::uint64_t added = expander_.added_at_most(misses);
+    if (added <= kReadsMax) budget.hold(kBytesOfARead * static_cast<std::size_t>(added));
+    if (added <= kReadsMax && !budget.spent_now()) return true;
     const std::string why = budget.spent_now() && !budget.out_of_memory()
                                 ? budget.reason()
                                 : "the ranges of the scans hold " + std::to_string(expander_.covered()) +
                                       " keys in all, which is too many for this model; scan narrower ranges, or record shorter histories";
     for (Row* row : rows) close(*row, {.reason = why, .limit = budget.limit()});
+    return false;
   }
 
   /// Closes the rows that these misses decide. Precondition: the rows have one reading.
   void decide(const Rows& rows, const Misses& misses) {
-    if (rows.empty()) return;
+    if (rows.empty() || !has_room(rows, misses)) return;
     const Budget::Clock::time_point start = Budget::Clock::now();
     const Reading reading = reading_for(*rows.front()->verdict.model);
     const SubHistory expanded = expander_.expand(reading, misses);
@@ -181,6 +254,8 @@ class ScanDecisions {
       in_file(verdict, expanded, *row.verdict.model);
       if (verdict.answer != Answer::satisfied) {
         if (row.open) close(row, std::move(verdict));
+      } else if (misses.window) {
+        continue;  // most scans were left out
       } else if (has_states(*row.verdict.model)) {
         replay(row, std::move(verdict), misses.all);
       } else if (misses.all && reading == Reading::twice && !has_certain_sources(relations)) {
@@ -266,9 +341,10 @@ class ScanDecisions {
   }
 
   /// Whether a history that satisfies the first model satisfies the second. Eventual may turn out not to apply, so it is always decided.
-  [[nodiscard]] static bool follows(const Model& stronger, const Model& weaker) {
+  [[nodiscard]] bool follows(const Model& stronger, const Model& weaker) const {
     if (weaker == kEventual) return false;
-    return implies(stronger, weaker, false) || (stronger == kSequential && implies(kSerializable, weaker));
+    const bool gaps = relations_.gaps();
+    return implies(stronger, weaker, gaps) || (implies(stronger, kSequential, gaps) && implies(kSerializable, weaker));
   }
 
   /// Also answers the rows that the verdict settles.
@@ -287,22 +363,27 @@ class ScanDecisions {
     for (Row& other : rows_) {
       if (other.verdict.answer != Answer::unknown || !other.verdict.applies || (!holds && other.open)) continue;
       if (!(holds ? follows(*by.model, *other.verdict.model) : follows(*other.verdict.model, *by.model))) continue;
-      close(other, {.answer = by.answer,
-                    .unchecked = by.unchecked,
-                    .counterexample = by.counterexample,
-                    .engine = std::string(by.model->id) + (holds ? " holds" : " is violated"),
-                    .implied_by = by.model});
+      const bool shares_order = options_.witness && by.model->sees == Visibility::arbitrated_before && !by.witness.empty();
+      Verdict settled = shares_order ? by_serial_order(*other.verdict.model, by.witness) : Verdict{.answer = by.answer};
+      settled.unchecked = by.unchecked;
+      settled.counterexample = by.counterexample;
+      settled.engine = std::string(by.model->id) + (holds ? " holds" : " is violated");
+      settled.implied_by = by.model;
+      close(other, std::move(settled));
     }
   }
 
   const History& history_;
   const CheckOptions& options_;
+  Method method_;
+  BaseRelations relations_;
   Expander expander_;
   validate::ScanReplay replay_;
   bool at_once_;       // with all misses
   std::size_t asked_;  // the first rows; helpers follow
   std::vector<Row> rows_;
-  Misses misses_;  // those that have mattered so far
+  Misses misses_;                // those that have mattered so far
+  std::vector<Miss> obstacles_;  // to an order along the times
   bool has_seen_misses_ = false;
 };
 

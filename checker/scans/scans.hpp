@@ -9,10 +9,11 @@
 
 namespace clio::scans {
 
-/// How misses become reads.
+/// How a history is decided. Tests force the last two.
 enum class Method : std::uint8_t {
-  automatic,  ///< all at once if they are few
-  in_rounds,  ///< as if they were many; tests force it
+  automatic,  ///< by an order along the times if there is one, and otherwise by reads
+  by_reads,   ///< with all misses at once if they are few
+  in_rounds,  ///< as if they were many
 };
 
 /// What check() does with a history that has scans. The verdicts are in the order of `models`.

@@ -4,6 +4,7 @@
 #include "checker/validate/scans.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <numeric>
 
 #include "checker/history/scan.hpp"
@@ -39,6 +40,36 @@ ScanReplay::Outcome ScanReplay::run(std::span<const OpId> order, std::span<const
     if (!outcome.wrong.empty()) break;
   }
   return outcome;
+}
+
+std::string ScanReplay::wrong_timed_order(std::span<const OpId> order, Budget& budget) {
+  std::vector<bool> listed(history_.transaction_count());
+  Time latest_call = std::numeric_limits<Time>::min();
+  std::vector furthest(history_.process_count(), std::pair(latest_call, OpId{}));  // in each session
+  for (const OpId first : order) {
+    const TxnId transaction = history_.transaction(first);
+    if (history_.first_of(transaction) != first || history_.status(first) == Status::fail || listed[index(transaction)])
+      return named(first) + " may not be listed there";
+    listed[index(transaction)] = true;
+    if (latest_end(history_, first) < latest_call) return named(first) + " stands after one that was called only when it had returned";
+    latest_call = std::max(latest_call, history_.call(first));
+    const std::pair place(history_.call(first), first);
+    auto& of_session = furthest[index(history_.process(first))];
+    if (history_.status(first) == Status::ok && place < of_session) return named(first) + " stands after a later one of its process";
+    of_session = std::max(of_session, place);
+  }
+  for (std::size_t t = 0; t < listed.size(); ++t) {
+    const OpId first = history_.first_of(id_at<TxnId>(t));
+    if (!listed[t] && history_.status(first) == Status::ok) return named(first) + " took effect, but is not listed";
+  }
+  // Models differ on whether a timed-out compare-and-set has to find what it expects.
+  const auto is_timed_out = [&](OpId first) { return history_.status(first) == Status::unknown; };
+  for (const UnknownCas unknown_cas : {UnknownCas::wrote, UnknownCas::found_expected}) {
+    const Outcome outcome = run(order, {}, unknown_cas, budget);
+    if (!outcome.missed.empty()) return named(outcome.missed.front().first) + " lacks a row";
+    if (!outcome.wrong.empty() || std::none_of(order.begin(), order.end(), is_timed_out)) return outcome.wrong;
+  }
+  return {};
 }
 
 bool ScanReplay::says(OpId scan, const Value& key, const Value& value) const {

@@ -29,6 +29,10 @@ class ScanReplay {
   /// Throws LimitReached.
   [[nodiscard]] Outcome run(std::span<const OpId> order, std::span<const std::uint32_t> snapshots, UnknownCas unknown_cas, Budget& budget);
 
+  /// What keeps the order from being a serial one of all ok transactions that keeps real time and session order, and gives their answers.
+  /// Empty if nothing does. Precondition: the history is timed. Throws LimitReached.
+  [[nodiscard]] std::string wrong_timed_order(std::span<const OpId> order, Budget& budget);
+
   /// Whether the scan says that the key held this value. Null stands for any that it would not have returned.
   [[nodiscard]] bool says(OpId scan, const Value& key, const Value& value) const;
 

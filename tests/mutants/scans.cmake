@@ -4,7 +4,7 @@ set(scans_tests "*RandomScans*")
 mutant(NAME scans_miss_nothing TESTS clio_scans_tests FILE checker/scans/expansion.cpp
   FIND "if (misses.all || history_.marked_final(range.scan)) {" REPLACE "if (false) {"
   CAUGHT_BY "${scans_tests}")
-mutant(NAME scans_go_on_beyond_their_limit TESTS clio_scans_tests FILE checker/scans/expansion.cpp
+mutant(NAME scans_go_on_beyond_their_limit TESTS clio_scans_tests FILE checker/scans/ranges.cpp
   FIND "last != nullptr ? key <= *last : " REPLACE "last != nullptr && false ? true : "
   CAUGHT_BY "${scans_tests}")
 mutant(NAME predicates_miss_only_absent_rows TESTS clio_scans_tests FILE checker/scans/expansion.cpp

@@ -7,8 +7,10 @@
 #include <vector>
 
 #include "checker/check.hpp"
+#include "checker/history/parts.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/scans/scans.hpp"
+#include "checker/scans/timed_order.hpp"
 #include "checker/textbook/textbook.hpp"
 #include "tests/oracle/bounds.hpp"
 #include "tests/oracle/dice.hpp"
@@ -140,6 +142,15 @@ bool may_stay_unknown(const Verdict& verdict) {
          verdict.reason.starts_with("it is violated if a compare-and-set");
 }
 
+/// The search may overlook an order only if it needs an operation that timed out.
+void expect_timed_order_if_there_is_one(const History& history) {
+  const std::vector<OpId> all = all_operations(history);
+  if (!history.timed() || std::any_of(all.begin(), all.end(), [&](OpId op) { return history.status(op) == Status::unknown; })) return;
+  Budget budget{Limits{}};
+  EXPECT_EQ(scans::find_timed_order(BaseRelations(history), scans::Ranges(history), budget).order.has_value(),
+            oracle::verdict_with_scans(history, kStrictSerializable));
+}
+
 class RandomScans : public testing::TestWithParam<ScanMixture> {
  protected:
   void compare(const History& history, const Verdict& verdict, std::optional<bool> holds) {
@@ -178,10 +189,11 @@ TEST_P(RandomScans, AreJudgedAsDefinedWithAllMissesAndInRounds) {
     std::copy_if(catalogue().begin(), catalogue().end(), std::back_inserter(models),
                  [&](const Model* model) { return not_applicable(history, *model).empty(); });
     const std::vector<Verdict> together = check(history, models, {.explain = i % 4 == 0});
+    expect_timed_order_if_there_is_one(history);
     for (std::size_t m = 0; m < models.size(); ++m) {
       const std::optional<bool> holds = oracle::verdict_with_scans(history, *models[m]);
       compare(history, together[m], holds);
-      const scans::Method method = i % 3 == 0 ? scans::Method::automatic : scans::Method::in_rounds;
+      const scans::Method method = i % 3 == 0 ? scans::Method::by_reads : scans::Method::in_rounds;
       compare(history, scans::decide(history, std::span(&models[m], 1), {.explain = i % 4 == 1}, method).front(), holds);
     }
   }
