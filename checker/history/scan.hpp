@@ -48,7 +48,7 @@ inline constexpr std::string_view kScansSpanKeys =
 
 // For HistoryBuilder.
 
-/// What is wrong with the request, or with the rows whatever the store held; empty if nothing.
+/// What is wrong with the request, or with the form of the rows; empty if nothing.
 [[nodiscard]] std::string wrong_scan(const History& history, OpId scan);
 /// Gives the builder of `history` the keys and values of the rows, and the keys that have an initial value.
 void name_scanned_keys(const History& history, HistoryBuilder& builder);

@@ -32,10 +32,14 @@ Ranges::Ranges(const History& history) : history_(history), ranks_(history.key_c
     for (const Value& row : rows_of(history, op)) {
       ValueId value{};
       CLIO_ASSERT(history.values().find(row.as_array()->back(), value));
-      rows_.emplace_back(first_without(range.begin, range.end, [&](const Value& key) { return key < row.as_array()->front(); }), value);
+      const Value& key = row.as_array()->front();
+      const Rank rank = first_without(range.begin, range.end, [&](const Value& other) { return other < key; });
+      if (rank < range.end && history.key_name(keys_[rank]) == key) rows_.emplace_back(rank, value);
     }
+    const auto first_row = rows_.begin() + static_cast<std::ptrdiff_t>(range.first_row);
+    std::sort(first_row, rows_.end());
+    rows_.erase(std::unique(first_row, rows_.end(), [](RankedRow a, RankedRow b) { return a.first == b.first; }), rows_.end());
     range.end_row = rows_.size();
-    std::sort(rows_.begin() + static_cast<std::ptrdiff_t>(range.first_row), rows_.end());
   }
 }
 

@@ -21,6 +21,7 @@
 #include "checker/history/scan.hpp"
 #include "checker/platform/platform.hpp"
 #include "checker/scans/expansion.hpp"
+#include "checker/scans/impossible_answer.hpp"
 #include "checker/scans/read_of_scan.hpp"
 #include "checker/scans/timed_order.hpp"
 #include "checker/support/assert.hpp"
@@ -110,6 +111,7 @@ class ScanDecisions {
       const std::string why = clio::not_applicable(history_, *row.verdict.model);
       if (!why.empty()) close(row, {.reason = why, .applies = false});
     }
+    refute_by_impossible_answer();
     if (method_ == Method::automatic && history_.timed()) decide_by_timed_order();
     for (const Reading reading : kReadings) {
       try {
@@ -143,6 +145,13 @@ class ScanDecisions {
       }
     }
     return rows;
+  }
+
+  void refute_by_impossible_answer() {
+    const std::optional<Counterexample> found = impossible_answer(history_);
+    for (Row& row : rows_) {
+      if (found && row.open) close(row, {.answer = Answer::violated, .counterexample = found, .engine = "rows of a scan"});
+    }
   }
 
   /// Without an order, the rounds begin with the misses that stood in its way.

@@ -134,18 +134,12 @@ TEST(ScanRequests, ComeFromEllesPredicateReads) {
 
 TEST(ScanRequests, AreRefusedWhereTheyAreWrongOrAmbiguous) {
   const std::pair<const char*, const char*> cases[] = {
-      {R"("from":"c","value":[["b",1]])", "outside its range"},
-      {R"("to":"b","value":[["b",1]])", "outside its range"},
-      {R"("prefix":"bb","value":[["b",1]])", "outside its range"},
-      {R"("value":[["b",1],["b",1]])", "returned the key \"b\" twice"},
-      {R"("limit":1,"value":[["a",1],["b",1]])", "at most its limit of 1"},
       {R"("limit":2,"value":[["b",1],["a",1]])", "ascending order"},
       {R"("limit":0,"value":[])", "an integer above 0"},
       {R"("from":"m","to":"a","value":[])", "the lower key in \"from\""},
       {R"("to":"","value":[])", "not empty"},
       {R"("from":1,"value":[])", "but all keys are strings"},
       {R"("where":["mod",2,2],"value":[])", "a test of the value"},
-      {R"("where":["=",2],"value":[["b",1]])", "only values that match"},
       {R"("value":[["b",null]])", "a key that holds null is no row"},
       {R"("limit":2,"value":[[10,1],["b",1]])", "some keys are integers and others strings"},
       {R"("value":["b"])", "keys with their values"},
@@ -165,6 +159,26 @@ TEST(ScanRequests, AreRefusedWhereTheyAreWrongOrAmbiguous) {
             std::string::npos);
   EXPECT_NE(test::refusal_of("process,op,key,lo,value\n1,write,b,,1\n1,scan,,c,[]\n").find("of a scan in the column 'lo'"),
             std::string::npos);
+}
+
+TEST(ScanRequests, ViolateEveryModelIfNoStateGivesTheirAnswer) {
+  const std::pair<const char*, const char*> cases[] = {
+      {R"("from":"c","value":[["b",1]])", "key b, which is outside its range"},
+      {R"("to":"b","value":[["b",1]])", "key b, which is outside its range"},
+      {R"("prefix":"bb","limit":1,"value":[["b",1]])", "key b, which is outside its range"},
+      {R"("where":["=",2],"value":[["b",1]])", "1 for key b, which does not match"},
+      {R"("value":[["b",1],["b",1]])", "key b twice"},
+      {R"("limit":3,"value":[["a",1],["b",1],["a",2]])", "key a twice"},
+      {R"("limit":1,"value":[["a",1],["b",1]])", "2 rows, but its limit is 1"},
+  };
+  for (const auto& [members, story] : cases) {
+    const History history = test::history_in(kHeader + kWrite + R"({"process":1,"op":"scan",)" + members + "}");
+    static_cast<void>(lint(history));
+    for (const Verdict& verdict : classify(history)) {
+      ASSERT_TRUE(verdict.counterexample) << members << ": " << verdict.model->id;
+      EXPECT_NE(verdict.counterexample->explanation.find(story), std::string::npos) << verdict.counterexample->explanation;
+    }
+  }
 }
 
 TEST(ScanRequests, AreRefusedByFormatsThatCannotHoldThem) {
