@@ -34,7 +34,8 @@ clio_tiered_library(clio_adapters SOURCES ${clio_adapters_sources}
   # What looks at a file once, or at few lines of it, and formats whose files are small.
   ONCE adapters/format asked_durations moved_times folder_contents session_files "input/(files|other_files|temporary|unrecognised)"
        configuration_text shell_word shipped object_workload native_header recording/torn "jepsen/(advice|nemesis)"
-       "formats/(axe|etcd|fastlin|lecture|limo|maelstrom|porcupine|schedule|viper)/[a-z_]+" "table/(command|read_as|skipped_lines)")
+       "formats/(axe|etcd|fastlin|lecture|limo|maelstrom|porcupine|schedule|viper)/[a-z_]+" "table/(advice|column_questions|command|read_as|skipped_lines|write_results)"
+       names/hints adapters/rereading)
 target_sources(clio_adapters PRIVATE ${clio_shipped})
 target_include_directories(clio_adapters SYSTEM PRIVATE ${CLIO_LUA_HEADERS})
 add_library(clio::adapters ALIAS clio_adapters)

@@ -33,6 +33,7 @@
 #include "adapters/input/other_files.hpp"
 #include "adapters/input/unrecognised.hpp"
 #include "adapters/objects/shipped.hpp"
+#include "adapters/rereading.hpp"
 #include "adapters/session_files.hpp"
 #include "adapters/text/encoding.hpp"
 #include "adapters/text/plain_text.hpp"
@@ -250,10 +251,7 @@ Unexpected<std::vector<InputError>> unknown_format(std::string_view text, const 
   return Unexpected(std::vector<InputError>{{0, about_unrecognised(text, path), InputError::Kind::unknown_format}});
 }
 
-/// What load() does with an input once it is there.
-Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Result<InputText, InputError> input, const Format* format, const ReadOptions& options) {
-  if (!input) return Unexpected(std::vector<InputError>{std::move(input).error()});
-  const auto kept = std::make_shared<const InputText>(std::move(*input));
+Result<Loaded, std::vector<InputError>> load_text(const std::string& path, const std::shared_ptr<const InputText>& kept, const Format* format, const ReadOptions& options) {
   const std::string_view text = kept->text();
   const bool given = format != nullptr;
   const bool blank = text.find_first_not_of(" \t\r\n") == std::string_view::npos;
@@ -313,11 +311,32 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
   return Loaded{std::move(history).value(), format, std::move(read_as)};
 }
 
+/// Calls `read`, and lets the readers call it again to try their advice.
+template <class Read>
+auto with_rereading(ReadOptions options, std::string_view format, const Read& read) {
+  const auto first_error = [&](const ReadOptions& other) {
+    const auto result = read(other);
+    return result ? std::nullopt : std::optional(result.error().front());
+  };
+  Rereading rereading(first_error, format);
+  options.rereading = &rereading;
+  return read(options);
+}
+
+/// What load() does with an input once it is there.
+Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Result<InputText, InputError> input, const Format* format, const ReadOptions& options) {
+  if (!input) return Unexpected(std::vector<InputError>{std::move(input).error()});
+  const auto kept = std::make_shared<const InputText>(std::move(*input));
+  return with_rereading(options, format != nullptr ? format->id : "", [&](const ReadOptions& with) { return load_text(path, kept, format, with); });
+}
+
 }  // namespace
 
 HistoryOrErrors read_text(const Format& format, std::string_view text, const ReadOptions& options) {
-  HistoryOrErrors history = unless_initial_is_wrong(read_as_object(format, text, options), options);
-  return history ? with_asked_durations(*std::move(history), &format, options) : std::move(history);
+  return with_rereading(options, "", [&](const ReadOptions& with) {
+    HistoryOrErrors history = unless_initial_is_wrong(read_as_object(format, text, with), with);
+    return history ? with_asked_durations(*std::move(history), &format, with) : std::move(history);
+  });
 }
 
 Result<Loaded, std::vector<InputError>> load_bytes(const std::string& name, std::string_view bytes, const ReadOptions& options) {

@@ -20,6 +20,8 @@ namespace clio {
 
 using HistoryOrErrors = Result<History, std::vector<InputError>>;
 
+class Rereading;
+
 /// What a format leaves open, as options; each has the format's usual meaning as its default.
 struct ReadOptions {
   std::size_t errors_max = 1;  ///< stop after so many errors; 0: find all
@@ -41,6 +43,7 @@ struct ReadOptions {
   std::string* read_as = nullptr;                        ///< borrowed; readers of tables put there what Loaded::read_as says; load() sets it
   std::optional<Duration> staleness = std::nullopt;      ///< overrides the history's bound for bounded-staleness
   std::optional<Duration> settled_after = std::nullopt;  ///< marks as final the reads that were called so long after the last ok update of their key had returned
+  Rereading* rereading = nullptr;                        ///< borrowed; tries a mapping before a message suggests it; load() and read_text() set it
 };
 
 /// What a writer may leave out.

@@ -185,7 +185,7 @@ class Recorder:
         return self._invoke(process, op, fields)
 
     def scan(self, process: Name, start: Optional[Name] = None, end: Optional[Name] = None, *, prefix: Optional[str] = None,
-             limit: Optional[int] = None, where: Json = None) -> Operation:
+             limit: Optional[int] = None, where: Json = None, descending: bool = False) -> Operation:
         """The same for a scan of the registers from `start` up to, not including, `end`. Its answer is a list of (key, value)."""
         if "cas" not in self._operations:
             raise ValueError("only registers can be scanned")
@@ -193,6 +193,8 @@ class Recorder:
         fields: Dict[str, Any] = {name: _name(given) for name, given in asked.items() if given is not None}
         if where is not None:
             fields["where"] = _value(where)
+        if descending:
+            fields["descending"] = True
         return self._invoke(process, "scan", {"process": _name(process), "op": "scan", **fields})
 
     def _invoke(self, process: Name, op: str, fields: Dict[str, Any]) -> Operation:
@@ -659,7 +661,7 @@ def _judged_by_program(source: _Source, models: str, columns: Optional[Dict[str,
 # Fields of a native history.
 _OF_HEADER = {"clio", "name", "about", "object", "initial", "expect", "clock", "time_unit", "staleness"}
 _OF_OPERATION = {"process", "op", "key", "expected", "value", "success", "call", "return", "status", "node", "version", "txn", "final",
-                 "from", "to", "prefix", "limit", "where"}
+                 "from", "to", "prefix", "limit", "where", "descending"}
 
 
 def _operations(source: _Source, ids: List[int]) -> List[Dict[str, Any]]:

@@ -17,7 +17,7 @@
 #include "adapters/events/trial.hpp"
 #include "adapters/names/names.hpp"
 #include "adapters/objects/call_rows.hpp"
-#include "adapters/table/table.hpp"
+#include "adapters/table/advice.hpp"
 #include "adapters/text/utf8.hpp"
 
 namespace clio::events {
@@ -168,9 +168,9 @@ class ValueSorter {
   }
 
   void ask(const Operation& row, const Call& call, const std::string& value, const std::string& doubt) {
-    errors_.push_back({row.line, "found that " + call.operation + " is always completed with " + value + ", " + doubt +
-                                     ". If these values are answers, add --columns " + table::typed("result", field_.name) +
-                                     " ; if they are not, add --columns ignore=result"});
+    errors_.push_back({row.line, "found that " + call.operation + " is always completed with " + value + ", " + doubt + ". " +
+                                     table::offer(options_, {{"these values are answers", {{"result", std::string(field_.name)}}},
+                                                             {"they are not", {{"ignore", "result"}}}})});
   }
 
   static std::string shown(const Value& value) { return shortened(value.to_json(), 40); }

@@ -10,6 +10,7 @@
 #include <cctype>
 
 #include "adapters/format.hpp"
+#include "adapters/names/hints.hpp"
 #include "adapters/text/plain_text.hpp"
 #include "checker/history/scan.hpp"
 #include "checker/history/user_object.hpp"
@@ -63,7 +64,8 @@ constexpr std::string_view kSeriousLevels = " error err erro eror fatal fata ftl
 constexpr std::string_view kHarmlessLevels = " trace debug dbg verbose fine finer finest info inf information notice success 10 20 30 ";
 constexpr std::string_view kWarningLevels = " warn warning wrn ";
 constexpr std::string_view kTroubleWords =
-    " timeout timed timedout deadline fail failed failure error exception refused rejected aborted unavailable unreachable disconnected ";
+    " timeout timed timedout deadline fail failed failure error exception refused rejected aborted unavailable unreachable disconnected "
+    "deadlock conflict serialize serialization ";
 
 /// Of times: also with "time", "timestamp", "ts" or "at" around them, and with a unit behind.
 constexpr std::array<Words<Field>, 2> kTimeWords{{
@@ -169,7 +171,7 @@ std::string known_words() {
   std::string text;
   for (const std::string_view name : kFieldNames) text += std::string(text.empty() ? "" : ", ") + std::string(name);
   return text +
-         ", from, to, prefix, limit, where, answer, final, exact, loose, ties, an operation (read, write, ...), begin, commit, "
+         ", from, to, prefix, limit, where, descending, answer, final, exact, loose, ties, an operation (read, write, ...), begin, commit, "
          "rollback, or ok, fail, unknown or invoke";
 }
 
@@ -235,14 +237,7 @@ std::string plain_word(std::string_view word) {
   return plain;
 }
 
-std::string_view likely_operation(std::string_view word) {
-  const std::string plain = plain_word(word);
-  for (const std::string_view part : {"read", "get", "fetch", "load", "select", "query", "find", "look", "head", "peek", "scan", "show",
-                                      "view", "exist", "lese", "lies", "lire", "leer", "legg"}) {
-    if (plain.find(part) != std::string::npos) return "read";
-  }
-  return "write";
-}
+std::string_view likely_operation(std::string_view word) { return hinted_operation(word) == "read" ? "read" : "write"; }
 
 bool names_a_place(std::string_view column) { return is_among(kPlaces, plain_word(column)); }
 bool counts_at_each_place(std::string_view column) { return is_among(kCountedAtEachPlace, plain_word(column)); }
@@ -429,7 +424,7 @@ bool Names::is_member(std::string_view word) const {
 
 std::optional<std::string> Names::part_of_scan(std::string_view column) const {
   if (const std::string* mapped = find(parts_of_scans_, column)) return *mapped;
-  const std::string plain = plain_word(column);
+  const std::string plain = plain_word(column) == "reverse" ? "descending" : plain_word(column);
   return is_member_of_scan(plain) && !maps_field(column) ? std::optional(plain) : std::nullopt;
 }
 

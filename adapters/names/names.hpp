@@ -60,7 +60,7 @@ enum class Level : std::uint8_t { harmless, warning, serious };
 /// The text with ASCII's characters in the place of those in full width, as East Asian keyboards write them; nothing where it has none.
 [[nodiscard]] std::optional<std::string> half_width(std::string_view text);
 
-/// A guess at what a word for an operation means that nobody knows: "read" or "write".
+/// A guess at what a word for an operation means that nobody knows: "read" or "write". Only for programs of earlier releases.
 [[nodiscard]] std::string_view likely_operation(std::string_view word);
 
 /// Whether a column of this name says where somebody ran, or where something was asked: host, pod, region.
@@ -106,7 +106,7 @@ class Names {
   [[nodiscard]] std::optional<std::string> call(std::string_view word) const;
   /// Whether that object asks for a member of this name, which then is one, whatever it means elsewhere.
   [[nodiscard]] bool is_member(std::string_view word) const;
-  /// Which part of a scan's request a column holds: "from", "to", "prefix", "limit" or "where".
+  /// Which part of a scan's request a column holds: "from", "to", "prefix", "limit", "where" or "descending".
   [[nodiscard]] std::optional<std::string> part_of_scan(std::string_view column) const;
   /// "begin", "commit" or "rollback" if the mapping gives the word that meaning, and otherwise the word.
   [[nodiscard]] std::string_view statement(std::string_view word) const;

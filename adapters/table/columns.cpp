@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "adapters/table/advice.hpp"
 #include "adapters/table/cells.hpp"
 #include "adapters/table/statements.hpp"
 #include "adapters/table/times.hpp"
@@ -18,7 +19,6 @@ namespace {
 
 constexpr std::size_t kWordsMax = 32;
 
-constexpr std::array kRequired{Field::process, Field::op};
 /// The fields that columns had before names with one meaning were known; a column of such a name is that field, whatever it holds.
 constexpr std::array kOwnNames{Field::process, Field::op,       Field::key,    Field::value, Field::expected, Field::success,
                                Field::call,    Field::response, Field::status, Field::txn,   Field::node,     Field::version};
@@ -45,18 +45,6 @@ bool holds_a_time(const Column& column) {
   const auto begins_with_digit = [](const std::string& word) { return !word.empty() && word.front() >= '0' && word.front() <= '9'; };
   return std::any_of(column.words.begin(), column.words.end(), [](const std::string& word) { return Times().look(word); }) ||
          (!column.words.empty() && std::all_of(column.words.begin(), column.words.end(), begins_with_digit));
-}
-
-/// Whether one letter more, less, changed or exchanged with its neighbour makes one word the other.
-bool nearly(std::string_view a, std::string_view b) {
-  if (a.size() > b.size()) std::swap(a, b);
-  if (b.size() - a.size() > 1 || a == b) return false;
-  std::size_t same = 0;
-  while (same < a.size() && a[same] == b[same]) ++same;
-  if (a.size() < b.size()) return a.substr(same) == b.substr(same + 1);
-  const bool exchanged =
-      same + 1 < a.size() && a[same] == b[same + 1] && a[same + 1] == b[same] && a.substr(same + 2) == b.substr(same + 2);
-  return exchanged || a.substr(same + 1) == b.substr(same + 1);
 }
 
 /// Notes how a bare cell spells a number, for Spellings.
@@ -176,7 +164,6 @@ std::string Columns::settle() {
   if (std::string wrong = missing(); !wrong.empty()) return wrong;
   if (std::string wrong = perhaps_events(); !wrong.empty()) return wrong;
   if (std::string wrong = conditions(); !wrong.empty()) return wrong;
-  if (std::string wrong = no_transaction(); !wrong.empty()) return wrong;
   return misspelt();
 }
 
@@ -337,8 +324,11 @@ std::string Columns::take_known_names() {
     if (columns.size() == 1) {
       take(field, columns.front());
     } else if (field != Field::node && field != Field::version) {
-      return "found the columns " + list(columns) + ", each of which may be the " + std::string(name_of(field)) +
-             ". Say which one is: " + command(options_, {{std::string(name_of(field)), columns_[columns.front()].name}});
+      std::vector<Reading> readings;
+      for (std::size_t i = 0; i < std::min(columns.size(), kListedMax); ++i)
+        readings.push_back({"it is " + shown(columns_[columns[i]].name), {{std::string(name_of(field)), columns_[columns[i]].name}}});
+      return "found the columns " + list(columns) + ", each of which may be the " + std::string(name_of(field)) + ". " +
+             offer(options_, readings);
     }
   }
   return {};
@@ -381,9 +371,8 @@ std::string Columns::find_status() {
     return !names_.maps_outcome(word) && kVague.find(" " + names::plain_word(word) + " ") != std::string_view::npos;
   });
   if (vague) {
-    return "found the column " + shown(column.name) +
-           ", which may say how operations ended. If it does, type: " + command(options_, {{"status", column.name}}) +
-           " ; if it does not: " + command(options_, {{"ignore", column.name}});
+    return "found the column " + shown(column.name) + ", which may say how operations ended. " +
+           offer(options_, {{"it does", {{"status", column.name}}}, {"it does not", {{"ignore", column.name}}}});
   }
   take(Field::status, found.front());
   return {};
@@ -462,118 +451,6 @@ bool Columns::says_the_same_everywhere(std::size_t c) const {
 bool Columns::has_unique_name(std::size_t c) const {
   const auto same = [&](const Column& column) { return column.name == columns_[c].name; };
   return !columns_[c].name.empty() && std::count_if(columns_.begin(), columns_.end(), same) == 1;
-}
-
-std::string Columns::list(const std::vector<std::size_t>& columns) const {
-  std::string text;
-  const std::size_t listed = std::min(columns.size(), kListedMax);
-  for (std::size_t i = 0; i < listed; ++i) {
-    text += i == 0 ? "" : i + 1 == columns.size() ? " and " : ", ";
-    text += shown(columns_[columns[i]].name);
-  }
-  return listed == columns.size() ? text : text + " and " + std::to_string(columns.size() - listed) + " more";
-}
-
-std::string Columns::missing() const {
-  std::vector<std::pair<std::string, std::string>> guesses;
-  std::string fields;
-  std::vector<std::size_t> left = unknown();
-  for (const Field field : kRequired) {
-    if (has(field)) continue;
-    const auto empty = std::find_if(columns_.begin(), columns_.end(),
-                                    [&](const Column& column) { return column.filled == 0 && names_.field(column.name) == field; });
-    if (empty != columns_.end() && guesses.empty())
-      return "found nothing in the column " + shown(empty->name) + "; expected the " + std::string(name_of(field)) + " in each row";
-    fields += (fields.empty() ? "" : " and no ") + std::string("column for the ") + std::string(name_of(field));
-    // Processes and operations repeat and vary. The ids of requests do not repeat, and a label of the whole log does not vary.
-    std::stable_partition(left.begin(), left.end(), [&](std::size_t c) { return columns_[c].repeats && columns_[c].words.size() > 1; });
-    const auto likely = std::find_if(left.begin(), left.end(), [&](std::size_t c) {
-      const Column& column = columns_[c];
-      if (column.words.front().starts_with('{') || column.words.front().starts_with('[')) return false;
-      const bool words = !column.more && !is_whole_number(column.words.front());
-      return field == Field::op ? all_operations(column) || words : !all_operations(column);
-    });
-    guesses.emplace_back(name_of(field), likely == left.end() ? "COLUMN" : columns_[*likely].name);
-    if (likely != left.end()) left.erase(likely);
-  }
-  if (guesses.empty()) return {};
-  const bool data = std::any_of(columns_.begin(), columns_.end(), [&](const Column& column) {
-    return is_whole_number(column.name) || names_.operation(column.name) == Kind::write;
-  });
-  if (data && guesses.size() == kRequired.size())
-    return "found no row with the names of the columns; expected one above the others, such as process,op,key,value,call,return";
-  std::vector<std::size_t> all;
-  for (std::size_t c = 0; c < columns_.size(); ++c) all.push_back(c);
-  return "found no " + fields + "; the columns are " + (all.empty() ? "none" : list(all)) +
-         ". Say which one it is: " + command(options_, guesses);
-}
-
-/// Calls and answers taken for operations would be judged as what nobody did, so words for them that nobody knows are asked for.
-std::string Columns::perhaps_events() const {
-  constexpr std::size_t kEventsMax = 8;
-  if (events_ || (has(Field::call) && has(Field::response)) || has(Field::duration)) return {};
-  for (const std::size_t c : unknown()) {
-    const Column& column = columns_[c];
-    const bool named = names_.field(column.name) == Field::type;
-    const auto is_ok = [&](const std::string& word) { return names_.outcome(word) == names::Outcome::ok; };
-    if (named ? column.filled < (*this)[Field::op].filled || column.words.size() < 2 || column.words.size() > kEventsMax
-              : !some_invoke(column) || std::none_of(column.words.begin(), column.words.end(), is_ok))
-      continue;
-    std::vector<std::pair<std::string, std::string>> guesses;
-    if (!named) guesses.emplace_back("type", column.name);
-    for (const std::string& word : column.words) {
-      if (!names_.outcome(word)) guesses.emplace_back(!named ? "ignore" : guesses.empty() && !some_invoke(column) ? "invoke" : "ok", word);
-    }
-    return "found the column " + shown(column.name) +
-           ", which may say of each row whether it is a call or an answer, in words that Clio does not know. If it does, say which, such "
-           "as: " +
-           command(options_, guesses) + " (otherwise " + typed("ignore", column.name) + ")";
-  }
-  return {};
-}
-
-/// A write with a condition is a compare-and-set. Taken for a plain write, it could never be wrong.
-std::string Columns::conditions() const {
-  constexpr std::string_view kConditions =
-      " ifmatch ifnonematch ifunmodifiedsince ifgenerationmatch ifversion ifexists ifnotexists ifabsent precondition conditionexpression "
-      "expectedversion expectedrevision prevexist prevvalue previndex ";
-  for (const std::size_t c : options_.object ? std::vector<std::size_t>() : unknown()) {
-    const std::string& name = columns_[c].name;
-    if (kConditions.find(" " + names::plain_word(name.substr(name.rfind('.') + 1)) + " ") == std::string_view::npos) continue;
-    return "found the condition " + shown(name) + ", such as " + shown(columns_[c].words.front()) +
-           ", which Clio does not judge; expected such a write as a cas, with the value that it needs in a column expected (null for "
-           "none). To judge plain writes, type: " +
-           command(options_, {{"ignore", name}});
-  }
-  return {};
-}
-
-/// PostgreSQL logs the id 0 outside of a transaction, and until its first write. Ids that count from 0 go on with 1.
-std::string Columns::no_transaction() const {
-  const Column& ids = (*this)[Field::txn];
-  const std::vector<std::string>& operations = (*this)[Field::op].words;
-  const auto is_boundary = [&](const std::string& word) { return Statements::boundary_named(names_.statement(word)).has_value(); };
-  if (!ids.has_zero || ids.has_one || !names_.columns_of(Field::txn).empty() ||
-      std::any_of(operations.begin(), operations.end(), is_boundary))
-    return {};
-  const std::string& name = (*this)[Field::txn].name;
-  return "found the transaction 0 in the column " + shown(name) +
-         ", which may mean none. If so, leave these cells empty; if it is one, type: " + command(options_, {{"txn", name}});
-}
-
-/// A misspelt name would change a verdict in silence.
-std::string Columns::misspelt() const {
-  for (const std::size_t c : unknown()) {
-    const std::string name = names::plain_word(columns_[c].name);
-    for (const Field field :
-         {Field::value, Field::expected, Field::success, Field::response, Field::status, Field::result, Field::error, Field::key}) {
-      const std::string_view own = name_of(field);
-      if (name.size() < 3 || (own.size() == 3 && name.size() == 3) || !nearly(name, own)) continue;
-      return "found the column " + shown(columns_[c].name) + ", which Clio does not know. If it holds the " + std::string(own) +
-             ", type: " + command(options_, {{std::string(own), columns_[c].name}}) + " (or " + typed("ignore", columns_[c].name) + ")";
-    }
-  }
-  return {};
 }
 
 }  // namespace clio::table

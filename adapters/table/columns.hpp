@@ -77,6 +77,12 @@ class Columns {
   [[nodiscard]] bool has_unique_name(std::size_t column) const;
   /// "'who', 'what' and 'when'".
   [[nodiscard]] std::string list(const std::vector<std::size_t>& columns) const;
+  /// The same, with two values of each column that has no field.
+  [[nodiscard]] std::string with_values(const std::vector<std::size_t>& columns) const;
+  /// The name of the only one of these columns whose name or words hint at the field; empty if there is none.
+  [[nodiscard]] std::string hinted(Field field, const std::vector<std::size_t>& columns) const;
+  /// Asks which of these columns hold the fields.
+  [[nodiscard]] std::string ask_for(const std::vector<Field>& fields, const std::vector<std::size_t>& columns) const;
 
  private:
   [[nodiscard]] std::string take_mapped();
@@ -93,7 +99,6 @@ class Columns {
   [[nodiscard]] std::string missing() const;
   [[nodiscard]] std::string perhaps_events() const;
   [[nodiscard]] std::string conditions() const;
-  [[nodiscard]] std::string no_transaction() const;
   [[nodiscard]] std::string misspelt() const;
 
   void take(Field field, std::size_t column);

@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <map>
 
-#include "adapters/names/names.hpp"
 #include "adapters/objects/shipped.hpp"
+#include "adapters/rereading.hpp"
+#include "adapters/table/advice.hpp"
 #include "adapters/table/table.hpp"
 #include "adapters/text/plain_text.hpp"
 #include "adapters/text/shell_word.hpp"
@@ -51,22 +52,15 @@ std::string columns_option(const ReadOptions& options, const std::vector<std::pa
 std::string command(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more) {
   const bool named = std::none_of(options.file.begin(), options.file.end(), is_control) && !options.file.empty() && options.file != "-" &&
                      options.file.size() <= kShownInCommand && !first_invalid_utf8(options.file);
-  return "clio check " + columns_option(options, more) + " " + (named ? shell_quoted(options.file) : "FILE");
+  std::string kept;
+  if (options.rereading != nullptr && !options.rereading->format().empty()) kept += " --format " + std::string(options.rereading->format());
+  if (const std::string initial = options.initial ? options.initial->to_json() : ""; !initial.empty())
+    kept += " --initial " + (initial.size() <= kShownInCommand ? shell_quoted(initial) : "VALUE");
+  return "clio check " + columns_option(options, more) + kept + " " + (named ? shell_quoted(options.file) : "FILE");
 }
 
 std::string mapping_text(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more) {
-  std::vector<std::pair<std::string, std::string>> all;
-  for (const auto& [clio, words] : options.columns) {
-    const auto replaces = [&clio = clio, &words = words](const auto& pair) {
-      const auto is_single = [](const std::string& word) {
-        return word == "answer" || (names::is_field_name(word) && word != "ignore" && word != "error");
-      };
-      return is_single(clio) && is_single(pair.first) && (pair.first == clio || pair.second == words);
-    };
-    if (std::any_of(more.begin(), more.end(), replaces)) continue;
-    for (const std::string_view word : lines_of(words)) all.emplace_back(clio, word);
-  }
-  all.insert(all.end(), more.begin(), more.end());
+  const Mapping all = with_earlier_answers(options, more);
   std::string mapping;
   const auto needs_json = [](const auto& pair) {
     return std::any_of(pair.second.begin(), pair.second.end(), [](char c) { return c == ',' || c == '=' || is_control(c); });

@@ -3,6 +3,7 @@
 #include <map>
 #include <set>
 
+#include "adapters/table/advice.hpp"
 #include "adapters/table/table_reader.hpp"
 
 namespace clio::table {
@@ -71,8 +72,8 @@ std::string TableReader::read_empty_result(const Operation& row, const std::stri
   is_null = names_.has_only_answers();
   if (!names_.columns_of(Field::result).empty()) return {};
   const std::string& name = columns_[Field::result].name;
-  return "found an empty result of " + operation + ", which may be null or an answer that was not recorded. If it is null, add --columns " +
-         typed("answer", name) + " ; if it was not recorded, add --columns " + typed("result", name);
+  return "found an empty result of " + operation + ", which may be null or an answer that was not recorded. " +
+         offer(options_, {{"it is null", {{"answer", name}}}, {"it was not recorded", {{"result", name}}}});
 }
 
 /// The answer stands where a native line has it. An ok read with empty cells found nothing.

@@ -5,9 +5,12 @@
 // Tested by tests/adapters/table_test.cpp and table_guesses_test.cpp.
 #include <algorithm>
 
+#include "adapters/names/hints.hpp"
+#include "adapters/table/advice.hpp"
 #include "adapters/table/table_reader.hpp"
 #include "adapters/text/digits.hpp"
 #include "checker/history/user_object.hpp"
+#include "checker/support/listed.hpp"
 
 namespace clio::table {
 namespace {
@@ -92,9 +95,10 @@ std::string TableReader::survey_results() {
   for (const std::string& word : all) {
     const auto in_script = [&](char quote) { return options_.object->source().find(quote + word + quote) != std::string_view::npos; };
     if (!never_stored(word) || in_script('"') || in_script('\'') || (outcome(word) == Outcome::ok && !only_outcomes)) continue;
-    return "found " + shown(word) + " in the column " + shown(column.name) +
-           ", which may be an answer or say how the operation ended. If the column holds answers, type: " + type("answer", column.name) +
-           (only_outcomes ? " ; if it holds outcomes: " + type("status", column.name) : " ; outcomes need a column of their own, status");
+    std::vector<Reading> readings{{"the column holds answers", {{"answer", column.name}}}};
+    if (only_outcomes) readings.push_back({"it holds outcomes", {{"status", column.name}}});
+    return "found " + shown(word) + " in the column " + shown(column.name) + ", which may be an answer or say how the operation ended. " +
+           offer(options_, readings) + (only_outcomes ? "" : " ; outcomes need a column of their own, status");
   }
   return {};
 }
@@ -128,9 +132,9 @@ std::string TableReader::read_result_outcome(const Operation& row, std::optional
     note_meaning(mapped_as(*said), word);
   } else {
     return "found " + shown(word) + " in the column " + shown(columns_[Field::result].name) + ", which may be the answer of " +
-           std::string(name_of(row.kind)) +
-           " or say how it ended. If it is the answer, type: " + type("answer", columns_[Field::result].name) +
-           " ; if it is the outcome: " + type(mapped_as(*said), word);
+           std::string(name_of(row.kind)) + " or say how it ended. " +
+           offer(options_, {{"it is the answer", {{"answer", columns_[Field::result].name}}},
+                            {"it is the outcome", {{mapped_as(*said), std::string(word)}}}});
   }
   return {};
 }
@@ -139,9 +143,7 @@ std::string TableReader::read_outcome(Operation& row) {
   if (given(Field::status)) {
     const Cell& text = cell(Field::status);
     const std::optional<Outcome> said = statuses_.of(text.text, [&](std::string_view w) { return names_.status(w); });
-    if (!said)
-      return "found the status " + shown(text.text) +
-             "; expected ok, fail or unknown. Say which it is, such as: " + say_what_words_mean(Field::status);
+    if (!said) return "found the status " + shown(text.text) + "; expected ok, fail or unknown. " + ask_what_words_mean(Field::status);
     row.status = status_after(*said);
   }
   bool told = columns_.has(Field::status), by_text = false;
@@ -155,6 +157,7 @@ std::string TableReader::read_outcome(Operation& row) {
   }
   if (row.status != Status::ok) return {};
   if (std::string wrong = row.kind == Kind::cas ? look_for_success() : ""; !wrong.empty()) return wrong;
+  if (std::string wrong = row.kind == Kind::write && !unknown_.empty() ? look_for_effect() : ""; !wrong.empty()) return wrong;
   return told ? std::string() : read_message(row);
 }
 
@@ -162,9 +165,30 @@ std::string TableReader::read_outcome(Operation& row) {
 std::string TableReader::look_for_success() const {
   for (const std::size_t column : unknown_) {
     if (columns_.has(Field::success) || column >= cells_.size() || names::plain_word(cells_[column].text) != "false") continue;
-    return "found " + shown(cells_[column].text) + " beside a cas in the column " + shown(columns_[column].name) +
-           ", which Clio does not know. If it says whether the cas succeeded, type: " + type("success", columns_[column].name) +
-           " ; if it does not matter: " + type("ignore", columns_[column].name);
+    const std::string& name = columns_[column].name;
+    return "found " + shown(cells_[column].text) + " beside a cas in the column " + shown(name) + ", which Clio does not know. " +
+           offer(options_, {{"it says whether the cas succeeded", {{"success", name}}}, {"it does not matter", {{"ignore", name}}}});
+  }
+  return {};
+}
+
+/// A write or a commit counts as done unless a column says otherwise, so one that Clio does not know must not hint that it was not.
+std::string TableReader::look_for_effect() const {
+  for (const std::size_t column : unknown_) {
+    if (column >= cells_.size() || is_blank(cells_[column])) continue;
+    const std::string text(cells_[column].text);
+    const Column& all = columns_[column];
+    const bool denies = truth_of(cells_[column]) == false && names::hints_at_effect(all.name);
+    const bool has_code = text.size() == 5 && text.starts_with("40") && names::plain_word(all.name).ends_with("code");  // an SQLSTATE
+    if (!denies && !has_code && Statements::boundary_named(text) != Statements::Boundary::rollback) continue;
+    Mapping failed{{"error", all.name}, {"fail", text}};
+    for (const std::string& word : all.words) {
+      if (truth_of({Cell::Type::bare, word}) == true || Statements::boundary_named(word) == Statements::Boundary::begin)
+        failed.emplace_back("ok", word);
+    }
+    return "found " + shown(text) + " beside " + shown(cell(Field::op).text) + " in the column " + shown(all.name) +
+           ", which Clio does not know. " +
+           offer(options_, {{"the operation had no effect", failed}, {"the column does not matter", {{"ignore", all.name}}}});
   }
   return {};
 }
@@ -177,9 +201,10 @@ std::string TableReader::read_error(Operation& row, std::size_t column) {
     if (outcome(text) != Outcome::ok) row.status = status_after(*outcome(text));
     return {};
   }
-  const auto ask = [&](const std::string& what) {
-    return "found " + shown(text) + " in the column " + shown(errors.name) + ", " + what +
-           ". If the operation went well, type: " + type("ok", text) + " ; if nobody knows: " + type("unknown", text);
+  const auto ask = [&](const std::string& what, std::vector<Reading> readings = {}) {
+    readings.insert(readings.begin(),
+                    {{"the operation went well", {{"ok", std::string(text)}}}, {"nobody knows", {{"unknown", std::string(text)}}}});
+    return "found " + shown(text) + " in the column " + shown(errors.name) + ", " + what + ". " + offer(options_, readings);
   };
   const bool read = reads(row.kind) && row.status == Status::ok, answered = given(Field::value) || given(Field::result);
   if (errors.levels) {
@@ -203,7 +228,7 @@ std::string TableReader::read_error(Operation& row, std::size_t column) {
         std::none_of(errors.words.begin(), errors.words.end(), harmless))
       return ask("where every row has a text, so it may say that there was no error");
     if (read && names::says_not_found(text) && !names_.maps_field(errors.name))
-      return ask("which may say that the read found nothing") + " ; if no text there is an answer: " + type("error", errors.name);
+      return ask("which may say that the read found nothing", {{"no text there is an answer", {{"error", errors.name}}}});
   }
   if (row.status == Status::fail) return {};
   row.status = Status::unknown;
@@ -223,14 +248,39 @@ std::string TableReader::read_message(Operation& row) {
     if (!said || said == Outcome::ok || said == Outcome::invoke) continue;
     const std::string& name = columns_[column].name;
     if (!names_.maps_outcome(text)) {
-      return "found " + shown(text) + " in the column " + shown(name) +
-             ", which Clio does not know. If nobody knows whether this operation took effect, type: " + type("unknown", text) +
-             " ; if the column does not matter: " + type("ignore", name);
+      return "found " + shown(text) + " in the column " + shown(name) + ", which Clio does not know. " +
+             offer(options_, {{"nobody knows whether this operation took effect", {{"unknown", std::string(text)}}},
+                              {"the column does not matter", {{"ignore", name}}}});
     }
     columns_.use(column);
     row.status = status_after(*said);
   }
   return {};
+}
+
+void TableReader::note_result(const Operation& row, WriteResults::Sort sort) {
+  if (row.kind != Kind::write || row.status != Status::ok || !columns_.has(Field::result) || names_.has_only_answers()) return;
+  write_results_.add(given(Field::op) ? cell(Field::op).text : "write", sort, cell(Field::result).text, source_.line());
+}
+
+// After the rows.
+
+void TableReader::look_at_results() {
+  if (!write_results_.doubt()) return;
+  if (options_.initial) write_results_.explain(options_.initial->to_json());
+  source_.restart();
+  while (next_row()) {
+    const std::optional<Kind> kind = kind_of(cell(Field::op).text);
+    write_results_.explain(cell(Field::value).text);
+    if (kind && reads(*kind)) write_results_.explain(cell(Field::result).text);
+  }
+  const std::optional<WriteResults::Doubt> doubt = write_results_.doubt();
+  if (!doubt) return;
+  errors_.push_back(
+      {doubt->line, "found results of " + shown(doubt->operation) + " that differ, such as " + listed(doubt->results, "and", shown) +
+                        ", so they may say whether it took effect. " +
+                        offer(options_, {{"they do", {{"ok", ""}, {"fail", ""}, {"unknown", ""}}},
+                                         {"no result says how an operation ended", {{"answer", columns_[Field::result].name}}}})});
 }
 
 }  // namespace clio::table

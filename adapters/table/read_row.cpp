@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <limits>
 
+#include "adapters/names/hints.hpp"
+#include "adapters/table/advice.hpp"
 #include "adapters/table/table_reader.hpp"
 #include "adapters/text/digits.hpp"
+#include "checker/support/listed.hpp"
 
 namespace clio::table {
 namespace {
@@ -26,6 +29,14 @@ bool is_trouble(std::string_view word) {
     if (word.find(sign) != std::string_view::npos) return true;
   }
   return false;
+}
+
+/// What a word for an outcome may mean; empty if nothing hints at it.
+std::string hinted_outcome(const std::string& word) {
+  const std::string plain = names::plain_word(word);
+  const std::optional<bool> truth = truth_of({Cell::Type::bare, word});
+  if (plain == "404" || (truth == true && !is_digit(word.front()))) return "ok";  // where nothing is, a read found nothing
+  return (truth == false && !is_digit(word.front())) || is_trouble(plain) ? "unknown" : "";
 }
 
 bool is_about_a_savepoint(std::string_view word) {
@@ -88,42 +99,38 @@ std::string TableReader::see_names() {
   return wrong;
 }
 
-/// A guess at what a word for an operation means; "true" in a column such as is_write has the column's meaning.
-std::string TableReader::guess_operation(const std::string& word) const {
-  const std::string plain = names::plain_word(word);
-  for (const char* boundary : {"begin", "commit", "rollback"}) {
-    if (plain.starts_with(boundary)) return boundary;
-  }
-  if (plain.find("range") != std::string::npos || plain.find("scan") != std::string::npos) return "scan";
+/// What a word for an operation may mean; "true" in a column such as is_write has the column's meaning.
+std::string TableReader::hinted_operation(const std::string& word) const {
   const std::optional<bool> truth = truth_of({Cell::Type::bare, word});
-  const std::string said(names::likely_operation(truth ? columns_[Field::op].name : word));
-  return truth != false ? said : said == "read" ? "write" : "read";
+  const std::string said(names::hinted_operation(truth ? columns_[Field::op].name : word));
+  return truth != false ? said : said == "read" ? "write" : said == "write" ? "read" : "";
 }
 
-/// A guess at what a word for an outcome means: one word of a column says that all went well, and behind any other nobody knows.
-std::string TableReader::guess_outcome(const std::string& word, bool ok_known) {
-  const std::string plain = names::plain_word(word);
-  const std::optional<bool> truth = truth_of({Cell::Type::bare, word});
-  const bool http = plain.size() == 3 && plain.front() == '4';
-  if (truth || http) return truth == true || plain == "404" ? "ok" : "unknown";  // where nothing is, a read found nothing
-  return ok_known || is_trouble(plain) ? "unknown" : "ok";
-}
-
-/// The command that maps the words of this column that nobody knows, with a first guess at each.
-std::string TableReader::say_what_words_mean(Field field) const {
+/// Asks about the word in this row, and about the others of its column that Clio does not know.
+std::string TableReader::ask_what_words_mean(Field field) const {
   constexpr std::size_t kMappedMax = 6;
-  const std::vector<std::string>& words = columns_[field].words;
-  bool ok_known = std::any_of(words.begin(), words.end(), [&](const std::string& word) { return names_.status(word) == Outcome::ok; });
-  std::vector<std::pair<std::string, std::string>> mapping;
+  std::vector<std::string> words = columns_[field].words;
+  if (std::find(words.begin(), words.end(), cell(field).text) == words.end()) words.emplace(words.begin(), cell(field).text);
+  std::erase_if(words, [&](const std::string& word) {
+    if (field != Field::op) return (field == Field::type ? names_.outcome(word) : names_.status(word)).has_value();
+    return names_.operation(word) || Statements::boundary_named(names_.statement(word)) || names::plain_word(word) == "scan" ||
+           is_about_a_savepoint(word);
+  });
+  words.resize(std::min(words.size(), kMappedMax));
+  Reading reading;
+  std::vector<std::string> all, meanings;
   for (const std::string& word : words) {
-    if (mapping.size() == kMappedMax || (field == Field::op ? names_.operation(word).has_value() : names_.status(word).has_value()))
-      continue;
-    if (field == Field::op && (Statements::boundary_named(names_.statement(word)) || names::plain_word(word) == "scan")) continue;
-    if (field == Field::op && is_about_a_savepoint(word)) continue;
-    mapping.emplace_back(field == Field::op ? guess_operation(word) : guess_outcome(word, ok_known), word);
-    ok_known = ok_known || mapping.back().first == "ok";
+    const std::string meaning = field == Field::op ? hinted_operation(word) : hinted_outcome(word);
+    reading.mapping.emplace_back(meaning, word);
+    all.push_back(shown(word));
+    if (!meaning.empty()) meanings.push_back(shown(word) + " means " + meaning);
   }
-  return command(options_, mapping);
+  if (meanings.size() == all.size()) return offer(options_, {{listed(meanings), reading.mapping}});
+  const bool has_queues = names::plain_word(columns_[Field::key].name).starts_with("queue");
+  const Mapping form = field == Field::op     ? Mapping{{has_queues ? "enqueue" : "read", ""}, {has_queues ? "dequeue" : "write", ""}}
+                       : field == Field::type ? Mapping{{"invoke", ""}, {"ok", ""}}
+                                              : Mapping{{"ok", ""}, {"fail", ""}, {"unknown", ""}};
+  return "Say what " + listed(all) + (all.size() == 1 ? " means" : " mean") + ", as in " + tried_option(options_, form);
 }
 
 /// Whether what stands beside the reads without an answer, and never beside the others, may say that they failed.
@@ -149,8 +156,8 @@ std::string TableReader::read_kind(Operation& row) {
   }
   if (!kind && calls_) return unknown_operation(*options_.object, word);
   if (!kind)
-    return "found the operation " + shown(word) +
-           "; expected read, write, cas, delete or one of another object. Say which it is, such as: " + say_what_words_mean(Field::op);
+    return "found the operation " + shown(word) + "; expected read, write, cas, delete or one of another object. " +
+           ask_what_words_mean(Field::op);
   row.kind = *kind == Kind::remove && remove_is_delete_ ? Kind::erase : *kind;
   return {};
 }
@@ -311,14 +318,14 @@ std::string TableReader::read_given(Operation& row) {
   }
   if (!columns_.has(Field::value)) {
     return "found no column for the value of " + std::string(name_of(row.kind)) + "; the others are " +
-           (unknown_.empty() ? "known" : columns_.list(unknown_)) +
-           ". Say which one it is: " + type("value", unknown_.empty() ? "COLUMN" : columns_[unknown_.front()].name);
+           (unknown_.empty() ? "known" : columns_.with_values(unknown_)) + ". " + columns_.ask_for({Field::value}, unknown_);
   }
   if (increments && !names_.maps_operation(cell(Field::op).text) && !columns_.has(Field::result) && !columns_.events() &&
       text.text != "1" && text.text != "1.0") {
     return "found the value " + shown(text.text) + " of " + shown(cell(Field::op).text) +
-           ", which may be what was added or what came out. Say what it is: " + type("add", cell(Field::op).text) + " (added), or " +
-           type("result", columns_[Field::value].name);
+           ", which may be what was added or what came out. " +
+           offer(options_, {{"it was added", {{"add", std::string(cell(Field::op).text)}}},
+                            {"it came out", {{"result", columns_[Field::value].name}}}});
   }
   if (!note_unknown(1, named) && text.type == Cell::Type::missing)
     return "found a " + std::string(name_of(row.kind)) + " without its value; expected one, or null";
@@ -352,17 +359,19 @@ std::string TableReader::read_answer(Operation& row) {
   if (said && row.status == Status::ok && *said != Outcome::ok) row.status = *said == Outcome::fail ? Status::fail : Status::unknown;
   if (!said && row.status == Status::ok && in_value && in_result && cell(Field::value).text != cell(Field::result).text) {
     return "found the value " + shown(cell(Field::value).text) + " and the result " + shown(cell(Field::result).text) + " of one " +
-           std::string(name_of(row.kind)) + "; expected one answer";
+           std::string(name_of(row.kind)) + "; expected one answer. " +
+           offer(options_, {{"the results say how operations ended", {{"status", ""}}}});
   }
   const Field answer = said ? Field::value : field_of_answer();
   if (row.status == Status::ok) {
     if ((said || !columns_.has(Field::result)) && !columns_.has(Field::value)) {
       return "found no column for what was read; " +
-             (unknown_.empty() ? std::string("expected one, value or result") : "Clio does not know " + columns_.list(unknown_)) +
-             ". Say which one it is: " + type("value", unknown_.empty() ? "COLUMN" : columns_[unknown_.front()].name);
+             (unknown_.empty() ? std::string("expected one, value or result") : "Clio does not know " + columns_.with_values(unknown_)) +
+             ". " + columns_.ask_for({said ? Field::value : Field::result}, unknown_);
     }
     note_unknown(0, given(answer));
   }
+  if (row.kind == Kind::scan) return read_rows(row, cell(answer));
   array_ = false;
   if (std::string wrong = row.status == Status::ok ? value(answer, Spellings::Use::answered, row.value) : value(cell(answer), row.value);
       !wrong.empty())
@@ -396,11 +405,12 @@ std::string TableReader::read_success(Operation& row) {
     row.status = Status::fail;  // the lock was taken
     return {};
   }
+  const auto as = [&](const char* outcome) {
+    return Mapping{{"status", columns_[Field::success].name}, {"ok", word_for_true()}, {outcome, std::string(text.text)}};
+  };
   return "found the success " + shown(text.text) + " of " + std::string(name_of(row.kind)) +
-         ", which says true or false of cas and contains only. Say whether nobody knows if such operations took effect, or that they did "
-         "not: " +
-         command(options_, {{"status", columns_[Field::success].name}, {"ok", word_for_true()}, {"unknown", std::string(text.text)}}) +
-         " (or fail=" + std::string(text.text) + ")";
+         ", which says true or false of cas and contains only. " +
+         offer(options_, {{"nobody knows whether such operations took effect", as("unknown")}, {"they did not", as("fail")}});
 }
 
 /// How the column of successes says that one was.
@@ -415,39 +425,47 @@ std::string TableReader::word_for_true() const {
 /// What a write and the like were answered: how it went, or something that no object of Clio's returns.
 std::string TableReader::read_result_of_change(Operation& row) {
   if (columns_.has(Field::result) && is_message(cell(Field::value).text)) messages_written_.emplace(cell(Field::value).text);
-  if (!given(Field::result)) return {};
   const Cell& text = cell(Field::result);
+  const bool is_no_word = !given(Field::result) || text.text.starts_with('{');
+  if (!given(Field::result) && (text.text.empty() || !names_.maps_outcome(text.text))) {
+    note_result(row, text.text.empty() ? WriteResults::Sort::nothing : WriteResults::Sort::null);
+    return {};
+  }
   const bool counted = row.kind == Kind::add && text.text == "1" && names::plain_word(cell(Field::op).text).starts_with("inc");
   std::optional<Outcome> said;
   if (std::string wrong = read_result_outcome(row, said); !wrong.empty()) return wrong;
-  if (text.type == Cell::Type::json && (truth_of(text) == false || !columns_.has(Field::status)) && names_.maps_outcome(text.text))
+  if ((is_no_word || (text.type == Cell::Type::json && (truth_of(text) == false || !columns_.has(Field::status)))) &&
+      names_.maps_outcome(text.text))
     said = outcome(text.text);
   if (said) {
     if (*said != Outcome::ok && row.status != Status::fail) row.status = *said == Outcome::fail ? Status::fail : Status::unknown;
+    note_result(row, WriteResults::Sort::ok);
     return {};
   }
   const bool may_be_sum = row.kind == Kind::add && text.text == cell(Field::value).text && is_digit(text.text.front());
-  if (!counted && !may_be_sum && (text.text == cell(Field::value).text || truth_of(text) == true)) return {};
+  const bool agrees = truth_of(text) == true && !text.text.starts_with('-');
+  if (!counted && !may_be_sum && (text.text == cell(Field::value).text || agrees)) {
+    note_result(row, text.text == "1" && cell(Field::value).text != "1" ? WriteResults::Sort::other : WriteResults::Sort::ok);
+    return {};
+  }
   if (row.kind == Kind::acquire && truth_of(text) == false) {
     row.status = Status::fail;  // the lock was taken
     return {};
   }
-  if (is_trouble(names::plain_word(text.text)) && !results_.stored.contains(text.text)) {
-    return "found the result " + shown(text.text) + " of " + std::string(name_of(row.kind)) +
-           ". Say whether nobody knows if it took effect, or that it did not: " + type("unknown", text.text) +
-           " (or fail=" + std::string(text.text) + ")";
-  }
+  const bool sounds_wrong = is_trouble(names::plain_word(text.text)) && !results_.stored.contains(text.text);
   // A commit may answer with a position in a log, but five characters may be an SQLSTATE.
   const bool ends = boundary_of(cell(Field::op).text) == Statements::Boundary::commit;
   // A write may answer with the previous value.
   const bool may_be_error = (is_message(text.text) && !messages_written_.contains(text.text)) ||
                             (ends && (text.text.size() == 5 || !is_digit(text.text.front())));
-  if (may_be_error && row.status == Status::ok && !names_.has_only_answers()) {
-    return "found the result " + shown(text.text) + " of " + shown(cell(Field::op).text) +
-           ", which may be an error. If it had no effect, type: " + type("fail", text.text) +
-           " (if nobody knows: " + typed("unknown", text.text) +
-           "; if no result says how an operation ended: " + typed("answer", columns_[Field::result].name) + ")";
+  if (sounds_wrong || (may_be_error && row.status == Status::ok && !names_.has_only_answers())) {
+    const std::string word(text.text);
+    std::vector<Reading> readings{{"nobody knows whether it took effect", {{"unknown", word}}}, {"it had none", {{"fail", word}}}};
+    if (!sounds_wrong) readings.push_back({"no result says how an operation ended", {{"answer", columns_[Field::result].name}}});
+    return "found the result " + shown(word) + " of " + (given(Field::op) ? shown(cell(Field::op).text) : std::string(name_of(row.kind))) +
+           ", which may be an error. " + offer(options_, readings);
   }
+  note_result(row, WriteResults::Sort::other);
   if (results_left_out_++ == 0) a_result_ = text.text;
   return {};
 }
@@ -465,10 +483,25 @@ std::string TableReader::add(const Operation& read) {
       return "found the version " + shown(cell(Field::version).text) + "; expected an integer of 64 bits";
   }
   kinds_ |= 1u << static_cast<unsigned>(row.kind);
+  if (std::string wrong = given(Field::txn) ? look_at_id(row) : std::string(); !wrong.empty()) return wrong;
   if (given(Field::txn)) return statements_.add(row, cell(Field::txn).text);
-  if (statements_.in_use()) return statements_.add(row, {});
+  if (statements_.in_use() || columns_.has(Field::txn)) return statements_.add(row, {});
   builder_.add(row);
   return {};
+}
+
+/// PostgreSQL logs the id 0 outside of a transaction, and until its first write. Ids that count from 0 go on with 1, unless Clio has
+/// written a single transaction.
+std::string TableReader::look_at_id(const Operation& row) const {
+  const std::string_view id = cell(Field::txn).text;
+  const Column &ids = columns_[Field::txn], &processes = columns_[Field::process];
+  if (id.find_first_not_of("0x-") != std::string_view::npos && id != "-1" && id != "false") return {};
+  const bool is_single = ids.words.size() == 1 && processes.words.size() <= 1 && ids.name == "txn" && processes.name == "process";
+  if (id == "x" || (id == "0" && (ids.has_one || is_single)) || !names_.columns_of(Field::txn).empty() ||
+      statements_.is_enclosed(row.process))
+    return {};
+  return "found the transaction " + shown(id) + " in the column " + shown(ids.name) +
+         ", which may mean none; if so, leave these cells empty. " + offer(options_, {{"it is one", {{"txn", ids.name}}}});
 }
 
 /// An operation of that name is no boundary.
@@ -487,8 +520,8 @@ std::string TableReader::read_boundary(Statements::Boundary boundary) {
     const std::string& column = columns_[c].name;
     if (c == columns_.of(Field::success) && truth_of(cells_[c]) == false) row.status = Status::fail;
     if (row.status != Status::ok || names::plain_word(cells_[c].text) != "false" || names_.maps_field(column)) continue;
-    return "found false in the column " + shown(column) + " of " + shown(cell(Field::op).text) +
-           ". If it failed, type: " + type("success", column) + " (if that does not matter: " + typed("ignore", column) + ")";
+    return "found false in the column " + shown(column) + " of " + shown(cell(Field::op).text) + ". " +
+           offer(options_, {{"it failed", {{"success", column}}}, {"that does not matter", {{"ignore", column}}}});
   }
   // PostgreSQL answers with the command that it has carried out.
   const std::optional<Statements::Boundary> answered = Statements::boundary_named(cell(Field::result).text);
@@ -501,7 +534,7 @@ std::string TableReader::read_event() {
   const std::optional<Outcome> type_read = outcome(cell(Field::type).text);
   if (!type_read) {
     return "found the event " + shown(cell(Field::type).text) + " in the column " + shown(columns_[Field::type].name) +
-           "; expected a call (invoke) or how it ended (ok, fail, unknown). Say which it is, such as: " + say_what_words_mean(Field::type);
+           "; expected a call (invoke) or how it ended (ok, fail, unknown). " + ask_what_words_mean(Field::type);
   }
   Time now = position_;
   if (point_) {

@@ -1,10 +1,21 @@
-// The columns that say what a scan asks for.
+// The columns that say what a scan asks for, and what it returned.
 // Tested by tests/scans/request_test.cpp.
 #include <algorithm>
 
+#include "adapters/table/advice.hpp"
 #include "adapters/table/table_reader.hpp"
 
 namespace clio::table {
+namespace {
+
+std::optional<bool> says_descending(const Cell& cell) {
+  const std::string word = names::plain_word(cell.text);
+  if (word == "desc" || word == "descending" || word == "descend") return true;
+  if (word == "asc" || word == "ascending" || word == "ascend") return false;
+  return cell.text.starts_with('-') ? std::nullopt : truth_of(cell);
+}
+
+}  // namespace
 
 /// The first column in which this row has a part of a scan's request; Columns::kNone if it has none.
 std::size_t TableReader::first_part_of_scan() const {
@@ -23,23 +34,33 @@ std::string TableReader::read_range(Operation& row) {
     if (c >= cells_.size() || is_blank(cells_[c]) || names_.field(column) == Field::ignore) continue;
     const std::optional<std::string> part = names_.part_of_scan(column);
     if (!part) {
-      const bool has_rows = given(Field::value) || given(Field::result) || !cells_[c].text.starts_with('[');
+      const std::string rows = given(Field::value) || given(Field::result) ? "" : columns_.hinted(Field::result, {c});
       return "found " + shown(cells_[c].text) + " of a scan in the column " + shown(column) + ", which Clio does not know. " +
-             (has_rows ? "Say what it holds with --columns: from, to, prefix, limit, where, status or error"
-                       : "If it holds the rows, type: " + type("result", column)) +
-             " (if it does not matter: " + typed("ignore", column) + ")";
+             (rows.empty() ? "Say what it holds with --columns: from, to, prefix, limit, where, descending, result, status, error or ignore"
+                           : offer(options_, {{"it holds the rows", {{"result", rows}}}}));
     }
     columns_.use(c);
     ValueId member = kNull;
     if (std::string wrong = value(cells_[c], member); !wrong.empty()) return wrong;
-    if (keys_are_strings_ && cells_[c].type == Cell::Type::bare && *part != "limit" && *part != "where")
+    if (*part == "descending") {
+      if (const std::optional<bool> descending = says_descending(cells_[c])) member = builder_.value(Value(*descending));
+    } else if (keys_are_strings_ && cells_[c].type == Cell::Type::bare && *part != "limit" && *part != "where") {
       member = builder_.value(Value(std::string(cells_[c].text)));
+    }
     const auto is_it = [&](const auto& other) { return other.first == *part; };
     if (std::any_of(request.begin(), request.end(), is_it)) return "found two columns " + shown(*part) + " of a scan; expected one";
     request.emplace_back(*part, builder_.value_at(member));
   }
   row.expected = builder_.moved_value(Value::object(std::move(request)));
   return {};
+}
+
+/// The rows may be objects, which no other value is. The builder checks them.
+std::string TableReader::read_rows(Operation& row, const Cell& answer) {
+  Value rows;
+  if (std::string wrong = read_value(answer, true, rows); !wrong.empty()) return wrong;
+  row.value = builder_.value(rows);
+  return given(Field::success) ? read_success(row) : std::string();
 }
 
 /// The event that answers a scan may repeat its request.

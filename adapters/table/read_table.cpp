@@ -14,6 +14,7 @@
 
 #include "adapters/formats/native/native_header.hpp"
 #include "adapters/moved_times.hpp"
+#include "adapters/table/advice.hpp"
 #include "adapters/table/cells.hpp"
 #include "adapters/table/table_reader.hpp"
 #include "adapters/text/shell_word.hpp"
@@ -47,7 +48,9 @@ HistoryOrErrors TableReader::read() {
     if (!wrong.empty()) error(std::move(wrong));
   }
   if (!full() && !source_.fault().empty()) error(source_.fault());
+  if (errors_.empty()) look_for_late_ids();
   statements_.finish(builder_);
+  if (errors_.empty()) look_at_results();
   if (errors_.empty()) add_events();
   if (errors_.empty()) settle_object();
   if (errors_.empty()) look_at_answers();
@@ -101,9 +104,8 @@ std::string TableReader::prepare() {
              "Without " +
              typed("return", columns_[Field::response].name) + " everything is judged that needs no real time";
     }
-    return "found a column " + shown(columns_[Field::response].name) +
-           " without one for the call; expected both or none. If it holds the answers, type: " +
-           type("result", columns_[Field::response].name);
+    return "found a column " + shown(columns_[Field::response].name) + " without one for the call; expected both or none. " +
+           offer(options_, {{"it holds the answers", {{"result", columns_[Field::response].name}}}});
   }
   if (columns_.events()) {
     timed_ = true;
@@ -161,9 +163,8 @@ std::string TableReader::look_at_returns() {
   }
   if (!columns_.has(Field::duration) && (answers_elsewhere || !of_reads)) return {};
   const std::string& name = columns_[Field::response].name;
-  return "found numbers in the column " + shown(name) +
-         ", which may be answers or the times of returns. If they are answers, type: " + type("result", name) +
-         " ; if they are times: " + type("return", name);
+  return "found numbers in the column " + shown(name) + ", which may be answers or the times of returns. " +
+         offer(options_, {{"they are answers", {{"result", name}}}, {"they are times", {{"return", name}}}});
 }
 
 std::string TableReader::join_columns() {
@@ -218,9 +219,9 @@ std::string TableReader::join_places() {
   }
   const std::string& name = columns_[process].name;
   if (apart == Columns::kNone) return {};
-  return "found one " + shown(name) + " beside several values of the column " + shown(columns_[apart].name) +
-         ". If these are different clients, type: " + command(options_, {{"process", columns_[apart].name}, {"process", name}}) +
-         " ; if it is one client that asked several servers: " + type("process", name);
+  return "found one " + shown(name) + " beside several values of the column " + shown(columns_[apart].name) + ". " +
+         offer(options_, {{"these are different clients", {{"process", columns_[apart].name}, {"process", name}}},
+                          {"it is one client that asked several servers", {{"process", name}}}});
 }
 
 /// Finds the scale of the times, where some are no whole numbers or units differ.
@@ -263,21 +264,19 @@ std::string TableReader::look_at_durations() {
   const std::optional<int> of_times = named ? named : times_.unit_since_1970();
   if (!of_durations && (times_.dates() || (!named && of_times))) {
     return "found durations without their unit in the column " + shown(duration) +
-           ". Say which it is, such as: " + type("duration_ms", duration) + " (or duration_s, duration_us, duration_ns)";
+           "; expected duration_s, duration_ms, duration_us or duration_ns. " +
+           offer(options_, {{"they are milliseconds", {{"duration_ms", duration}}}});
   }
+  const std::string time(names::name_of(field));
   if (of_durations && !of_times && !times_.dates()) {
     return "found times without their unit in the column " + shown(name) + ", and durations with theirs in " + shown(duration) +
-           ". Say which it is, such as: " + type(std::string(names::name_of(field)) + "_ms", name) + " (or " +
-           std::string(names::name_of(field)) + "_s, and so on)";
+           "; expected " + time + "_s, " + time + "_ms and so on. " + offer(options_, {{"they are milliseconds", {{time + "_ms", name}}}});
   }
   if (!of_durations && names_.columns_of(Field::duration).empty()) {
-    const std::string time(names::name_of(field));
-    const auto with_units = [&](const char* of_time, const char* of_duration) {
-      return named ? type(std::string("duration") + of_duration, duration)
-                   : command(options_, {{time + of_time, name}, {std::string("duration") + of_duration, duration}});
-    };
-    return "found durations without their unit in the column " + shown(duration) + ". If they have the unit of " + shown(name) +
-           ", type: " + type("duration", duration) + " ; otherwise say which, such as: " + with_units("_s", "_ms");
+    const Reading other = named ? Reading{"they are, say, milliseconds", {{"duration_ms", duration}}}
+                                : Reading{"they are, say, milliseconds beside seconds", {{time + "_s", name}, {"duration_ms", duration}}};
+    return "found durations without their unit in the column " + shown(duration) + ". " +
+           offer(options_, {{"they have the unit of " + shown(name), {{"duration", duration}}}, other});
   }
   times_unit_ = of_times.value_or(0);  // a duration that the mapping names without a unit has that of the times
   duration_unit_ = of_durations.value_or(times_unit_);
@@ -304,21 +303,16 @@ std::string TableReader::look_for_keys() const {
     std::copy_if(unknown_.begin(), unknown_.end(), std::back_inserter(open),
                  [&](std::size_t c) { return !names_.field(columns_[c].name) && !names_.part_of_scan(columns_[c].name); });
     if (open.size() < 2) return {};  // that is where the values are
-    // A wrong suggestion can make a violated history pass. So Clio names only two columns whose order and variety both suit key and value.
-    const bool is_clear = open.size() == 2 && columns_[open[0]].words.size() <= columns_[open[1]].words.size();
-    const std::string key = is_clear ? columns_[open[0]].name : "COLUMN";
-    const std::string value = is_clear ? columns_[open[1]].name : "COLUMN";
-    return "found no columns for the key and the value; the others are " + columns_.list(open) +
-           ". Say which they are, such as: " + command(options_, {{"key", key}, {"value", value}}) +
-           " (what says nothing of the operations: ignore=COLUMN)";
+    return "found no columns for the key and the value; the others are " + columns_.with_values(open) + ". " +
+           columns_.ask_for({Field::key, Field::value}, open) + " ; ignore=COLUMN skips what says nothing of the operations";
   }
   for (const std::size_t c : unknown_) {
     const Column& column = columns_[c];
     const bool all_rows = column.filled >= columns_[Field::op].filled, several = column.more || column.words.size() > 1;
     if (!all_rows || !several || !column.repeats || names_.field(column.name) || names_.part_of_scan(column.name)) continue;
-    return "found no column for the key, and one that Clio does not know, " + shown(column.name) +
-           ". If it holds the keys, type: " + type("key", column.name) +
-           " (if it says nothing of the operations: " + typed("ignore", column.name) + ")";
+    const std::string name = columns_.hinted(Field::key, {c});
+    return "found no column for the key, and one that Clio does not know, " + columns_.with_values({c}) + ". " +
+           offer(options_, {{"it holds the keys", {{"key", name}}}, {"it says nothing of the operations", {{"ignore", name}}}});
   }
   return {};
 }
@@ -357,10 +351,9 @@ void TableReader::add_events() {
       two_processes = *before.time == *moment.time && (two_processes || before.process != moment.process);
     }
     if (both_kinds && two_processes) {
-      errors_.push_back({0,
-                         "found times that go back, as in joined logs, and a call and an answer of two processes at one time. If nobody "
-                         "knows which came first, type: " +
-                             type("ties", "concurrent") + " ; if the rows stand in that order: " + type("ties", "ordered")});
+      errors_.push_back({0, "found times that go back, as in joined logs, and a call and an answer of two processes at one time. " +
+                                offer(options_, {{"nobody knows which came first", {{"ties", "concurrent"}}},
+                                                 {"the rows stand in that order", {{"ties", "ordered"}}}})});
       return;
     }
   }
@@ -380,6 +373,15 @@ void TableReader::add_events() {
     kinds_ |= 1u << static_cast<unsigned>(row.kind);
     builder_.add(row);
   }
+}
+
+void TableReader::look_for_late_ids() {
+  const std::size_t line = columns_.has(Field::txn) && names_.columns_of(Field::txn).empty() ? statements_.read_before_late_name() : 0;
+  if (line == 0) return;
+  errors_.push_back({line,
+                     "found a read without a transaction right before one that begins with a write, as if ids came only with the first "
+                     "write; if so, give the read that id, or add rows begin. " +
+                         offer(options_, {{"such a read stands alone", {{"txn", columns_[Field::txn].name}}}})});
 }
 
 void TableReader::settle_object() {
@@ -402,23 +404,25 @@ void TableReader::look_at_answers() {
       const std::string& column = columns_[unknown_[i]].name;
       if (names_.field(column) == Field::ignore || columns_[unknown_[i]].used) continue;
       if (kind == 0 && may_blame(beside_[kind][i])) {
-        std::vector<std::pair<std::string, std::string>> mapping{{"error", column}};
+        Mapping mapping{{"error", column}};
         for (const std::string& word : columns_[unknown_[i]].words) {
           const bool harmless = truth_of({Cell::Type::bare, word}) == false || names_.outcome(word) == Outcome::ok;
           if (!harmless && !beside_[kind][i].words_of_nothing.contains(word)) mapping.emplace_back("ok", word);
         }
         errors_.push_back({0, "found reads without an answer just where the column " + shown(column) + " says " +
-                                  shown(*beside_[kind][i].words_of_nothing.begin()) +
-                                  ", and Clio does not know that column. If these reads failed, type: " + command(options_, mapping) +
-                                  " (if it does not matter: " + typed("ignore", column) + ")"});
+                                  shown(*beside_[kind][i].words_of_nothing.begin()) + ", and Clio does not know that column. " +
+                                  offer(options_, {{"these reads failed", mapping}, {"it does not matter", {{"ignore", column}}}})});
         return;
       }
       if (beside_[kind][i].nothing == 0 || beside_[kind][i].value != 0) continue;
-      errors_.push_back({0, "found " + std::string(kind == 0 ? "reads without an answer" : "writes without a value") +
-                                ", and in their rows the column " + shown(column) + ", which Clio does not know. If it holds the " +
-                                (kind == 0 ? "answers" : "values") + ", type: " + type(kind == 0 ? "result" : "value", column) +
-                                " (if it says what went wrong: " + typed("error", column) +
-                                "; if it does not matter: " + typed("ignore", column) + ")"});
+      const Field field = kind == 0 ? Field::result : Field::value;
+      const std::string name = columns_.hinted(field, {unknown_[i]});
+      errors_.push_back(
+          {0, "found " + std::string(kind == 0 ? "reads without an answer" : "writes without a value") + ", and in their rows the column " +
+                  columns_.with_values({unknown_[i]}) + ", which Clio does not know. " +
+                  offer(options_, {{kind == 0 ? "it holds the answers" : "it holds the values", {{std::string(name_of(field)), name}}},
+                                   {"it says what went wrong", {{"error", ""}}},
+                                   {"it does not matter", {{"ignore", ""}}}})});
       return;
     }
   }
@@ -437,9 +441,9 @@ void TableReader::look_at_object() {
   if (builder_.header().object != Object::stack || !columns_.has(Field::key) || std::any_of(words.begin(), words.end(), mapped) ||
       !names::plain_word(columns_[Field::key].name).starts_with("queue"))
     return;
-  errors_.push_back({0, "found push and pop, which are a stack's, and the column " + shown(columns_[Field::key].name) +
-                            ". If it is a queue, type: " + command(options_, {{"enqueue", "push"}, {"dequeue", "pop"}}) +
-                            " ; if it is a stack: " + command(options_, {{"push", "push"}, {"pop", "pop"}})});
+  errors_.push_back({0, "found push and pop, which are a stack's, and the column " + shown(columns_[Field::key].name) + ". " +
+                            offer(options_, {{"it is a queue", {{"enqueue", "push"}, {"dequeue", "pop"}}},
+                                             {"it is a stack", {{"push", "push"}, {"pop", "pop"}}}})});
 }
 
 void TableReader::write_notes() {
@@ -451,27 +455,28 @@ void TableReader::write_notes() {
     const std::string& first = columns_[left_out.front()].name;
     const std::string what =
         "the column" + std::string(one ? " " : "s ") + columns_.list(left_out) + (one ? " was" : " were") + " left out";
-    std::vector<std::pair<std::string, std::string>> ignored;
+    Mapping ignored;  // the file has just been read that way
     for (std::size_t i = 0; i < std::min(left_out.size(), Columns::kListedMax); ++i) {
       ignored.emplace_back("ignore", columns_[left_out[i]].name);
     }
     add_note(header, {"unknown-columns",
                       what + ", as Clio does not need or know " + (one ? "it" : "them") + ": --columns says what a column holds, such as " +
-                          type("ignore", first),
+                          command(options_, {{"ignore", first}}),
                       what + "; to confirm that, add " + columns_option(options_, ignored)});
   }
   if (errors_said_ != 0) {
     const std::string what = std::to_string(errors_said_) + (errors_said_ == 1 ? " operation is" : " operations are") + " taken as unknown";
+    const std::string failed = tried_option(options_, {{"fail", an_error_}});
     add_note(header, {"errors-as-unknown",
                       what + ", as the column " + shown(columns_[column_of_error_].name) + " says what went wrong, such as " +
-                          shown(an_error_) + "; if it certainly did not take effect, type: " + type("fail", an_error_),
-                      what + "; if it failed, add " + columns_option(options_, {{"fail", std::string(an_error_)}})});
+                          shown(an_error_) + "; if it certainly did not take effect, add " + failed,
+                      what + "; if it failed, add " + failed});
   }
   if (rows_left_out_ != 0) {
     header.notes.push_back(std::to_string(rows_left_out_) + (rows_left_out_ == 1 ? " row was" : " rows were") +
                            " left out, as no operation stands there (first: line " + std::to_string(first_left_out_) + ")");
   }
-  if (results_left_out_ != 0) header.notes.push_back("what changes returned was left out, such as the result " + shown(a_result_));
+  if (results_left_out_ != 0) header.notes.push_back("the results of updates were not checked, such as " + shown(a_result_));
   if (times_.whole_minutes()) {
     add_note(header,
              {"whole-minutes",
@@ -481,14 +486,14 @@ void TableReader::write_notes() {
   }
   if (point_ == Field::time && columns_.has(Field::duration) && !columns_.events()) {
     const std::string& name = columns_[Field::time].name;
-    add_note(
-        header,
-        {"no-time-columns",
-         "nobody says whether the time in the column " + shown(name) +
-             " is that of the call or that of the return, so linearizable "
-             "and all models of real time are left out; with the column " +
-             shown(columns_[Field::duration].name) + " either is enough: " + type("return", name) + " (as logs have it), or call=" + name,
-         "no real time; if the times are of returns, add " + columns_option(options_, {{"return", name}}) + " (else call=" + name + ")"});
+    const std::string returns = tried_option(options_, {{"return", name}});
+    add_note(header,
+             {"no-time-columns",
+              "nobody says whether the time in the column " + shown(name) +
+                  " is that of the call or that of the return, so linearizable "
+                  "and all models of real time are left out; with the column " +
+                  shown(columns_[Field::duration].name) + " either is enough: add " + returns + " (as logs have it), or call=COLUMN",
+              "no real time; if the times are of returns, add " + returns + " (else call=COLUMN)"});
   } else if (!timed_ && builder_.size() != 0) {
     const std::string first = point_ == Field::call ? columns_[Field::call].name : "COLUMN";
     const std::string both = columns_option(options_, {{"call", first}, {"return", "COLUMN"}});

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cctype>
 
+#include "adapters/table/advice.hpp"
+
 namespace clio::table {
 
 std::vector<std::string_view> words_in_line(std::string_view line) {
@@ -66,9 +68,8 @@ std::optional<InputError> SkippedLines::refusal(const History& history) const {
   if (first == nullptr) return std::nullopt;
   const std::string beside = first->neighbour.empty() ? "" : " beside " + shown(first->neighbour);
   return InputError{first->line, "found " + shown(first->operation) + beside +
-                                     ", which may be an operation; expected it written like the others. If lines with this word are no "
-                                     "operations, type: " +
-                                     command(options_, {{"ignore", first->operation}})};
+                                     ", which may be an operation; expected it written like the others. " +
+                                     offer(options_, {{"lines with this word are no operations", {{"ignore", first->operation}}}})};
 }
 
 }  // namespace clio::table

@@ -8,6 +8,7 @@
 #include <variant>
 
 #include "adapters/json/strict_json.hpp"
+#include "adapters/table/advice.hpp"
 #include "adapters/table/cells.hpp"
 #include "adapters/text/digits.hpp"
 
@@ -101,12 +102,14 @@ void Spellings::apply(std::vector<Cell>& cells) {
   }
 }
 
-std::string Spellings::typed_for(Group group, const std::string& word) const {
-  std::vector<std::pair<std::string, std::string>> mapping;
+std::string Spellings::ask(Group group, const char* if_exact, const char* if_loose) const {
+  Mapping exact, loose;
   for (const std::size_t column : groups_[static_cast<std::size_t>(group)].columns) {
-    if (!names_.spelling_of(columns_[column].name)) mapping.emplace_back(word, columns_[column].name);
+    if (names_.spelling_of(columns_[column].name)) continue;
+    exact.emplace_back("exact", columns_[column].name);
+    loose.emplace_back("loose", columns_[column].name);
   }
-  return command(options_, mapping);
+  return offer(options_, {{if_exact, exact}, {if_loose, loose}});
 }
 
 std::optional<InputError> Spellings::similar_names(const History& history) const {
@@ -123,9 +126,8 @@ std::optional<InputError> Spellings::similar_names(const History& history) const
       std::size_t op = 0;
       while (op + 1 < history.size() && (keys ? index(history.key(id_at<OpId>(op))) : index(history.process(id_at<OpId>(op)))) != i) ++op;
       return InputError{history.line(id_at<OpId>(op)), "found " + name(i).to_json() + " and " + name(other).to_json() + " in the column " +
-                                                           shown(columns_[columns.front()].name) +
-                                                           "; expected one spelling. If they differ, type: " + typed_for(group, "exact") +
-                                                           " ; if they are the same: " + typed_for(group, "loose")};
+                                                           shown(columns_[columns.front()].name) + "; expected one spelling. " +
+                                                           ask(group)};
     }
   }
   return std::nullopt;
@@ -137,14 +139,12 @@ std::string Spellings::compare(Group group, std::size_t column, const Cell& cell
   std::string_view spelling = spelling_of(cell);
   if (usual == kNullSpelling && use == Use::stored && spelling != "<nil>") {  // Go prints that for nil, and nobody stores it as a string
     return "found " + shown(spelling) + " in the column " + shown(columns_[column].name) +
-           " as a value that was given, so it may be a string or null. If it is a string, type: " + typed_for(group, "exact") +
-           " ; if it is null: " + typed_for(group, "loose");
+           " as a value that was given, so it may be a string or null. " + ask(group, "it is a string", "it is null");
   }
   if (usual && may_have_lost_digits(cell.text, *usual)) {
     return "found the number " + shown(spelling) + " in the column " + shown(columns_[column].name) +
-           ", which may have lost its last digits as a floating-point number; expected an integer. To compare such cells as strings, "
-           "type: " +
-           typed_for(group, "exact") + " ; as numbers: " + typed_for(group, "loose");
+           ", which may have lost its last digits as a floating-point number; expected an integer. " +
+           ask(group, "such cells are strings", "they are numbers");
   }
   if (group == Group::values && !usual && is_blank(cell)) spelling = kNullSpelling;
   // pandas writes all integers of a column with gaps as 5.0, and those of other columns as 5.
@@ -154,8 +154,7 @@ std::string Spellings::compare(Group group, std::size_t column, const Cell& cell
   if (added || first->second.spelling == spelling) return {};
   const std::string other = first->second.spelling == kNullSpelling ? "null or an empty cell" : shown(first->second.spelling);
   return "found " + shown(spelling_of(cell)) + " in the column " + shown(columns_[column].name) + " and " + other + " in line " +
-         std::to_string(first->second.line) + ", which may or may not be the same. If they differ, type: " + typed_for(group, "exact") +
-         " ; if they are the same: " + typed_for(group, "loose");
+         std::to_string(first->second.line) + ", which may or may not be the same. " + ask(group);
 }
 
 }  // namespace clio::table

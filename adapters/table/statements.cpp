@@ -29,6 +29,26 @@ Statements::Transaction* Statements::open_one(ProcessId process) {
   return transaction == nullptr || transaction->end || transaction->is_plain ? nullptr : transaction;
 }
 
+bool Statements::is_enclosed(ProcessId process) const {
+  const auto last = last_.find(process);
+  return last != last_.end() && transactions_[last->second].has_begin && !transactions_[last->second].end;
+}
+
+std::size_t Statements::read_before_late_name() const {
+  std::map<ProcessId, std::size_t> plain_reads;  // the line of each process's last statement, if that is one
+  std::size_t line = 0;
+  for (const Transaction& transaction : transactions_) {
+    if (transaction.rows.empty()) continue;
+    const Operation& first = transaction.rows.front();
+    const bool reads = first.kind == Kind::read || first.kind == Kind::scan;
+    const std::size_t before = std::exchange(plain_reads[first.process], transaction.is_plain && reads ? first.line : 0);
+    if (transaction.is_plain || transaction.has_begin) continue;
+    if (reads) return 0;
+    if (line == 0) line = before;
+  }
+  return line;
+}
+
 std::string Statements::open(const Operation& first, std::string_view name) {
   if (!name.empty() && !names_.emplace(first.process, name).second)
     return "found transaction " + shown(name) + " of this process again; expected all its rows before the process's next transaction";

@@ -30,6 +30,11 @@ class Statements {
   [[nodiscard]] std::string add(const Operation& statement, std::string_view name);
   /// Of `statement` it takes the process, the times, the status and the line.
   [[nodiscard]] std::string add(Boundary boundary, const Operation& statement, std::string_view name);
+  /// Whether the process is between a begin and its end.
+  [[nodiscard]] bool is_enclosed(ProcessId process) const;
+  /// The line of the first read without a name that may belong to the next transaction of its process; 0 if there is none. That is so if
+  /// names may come only with the first write, because every transaction that lacks a begin starts with one.
+  [[nodiscard]] std::size_t read_before_late_name() const;
   /// Adds all transactions in the order of their beginnings, and notes what it had to assume.
   void finish(HistoryBuilder& builder);
 

@@ -19,6 +19,7 @@
 #include "adapters/table/spellings.hpp"
 #include "adapters/table/statements.hpp"
 #include "adapters/table/times.hpp"
+#include "adapters/table/write_results.hpp"
 
 namespace clio::table {
 
@@ -110,6 +111,8 @@ class TableReader {
   std::string read_error(Operation& row, std::size_t column);
   std::string read_message(Operation& row);
   [[nodiscard]] std::string look_for_success() const;
+  [[nodiscard]] std::string look_for_effect() const;
+  void note_result(const Operation& row, WriteResults::Sort sort);
   std::string read_result_outcome(const Operation& row, std::optional<Outcome>& said);
   std::optional<Outcome> outcome_in_result(bool read);
   [[nodiscard]] Field field_of_answer() const;
@@ -117,6 +120,7 @@ class TableReader {
   std::string read_given(Operation& row);
   [[nodiscard]] std::size_t first_part_of_scan() const;
   std::string read_range(Operation& row);
+  std::string read_rows(Operation& row, const Cell& answer);
   std::string compare_range(const Operation& call);
   void note_stray_range(Kind kind);
   std::string read_answer(Operation& row);
@@ -132,6 +136,7 @@ class TableReader {
   void fill_calls();
   std::string read_point();
   std::string add(const Operation& row);
+  [[nodiscard]] std::string look_at_id(const Operation& row) const;
   std::string read_boundary(Statements::Boundary boundary);
   [[nodiscard]] std::optional<Statements::Boundary> boundary_of(std::string_view word);
   std::string read_process(Operation& row);
@@ -141,6 +146,8 @@ class TableReader {
   void add_events();
   void settle_object();
   void look_at_answers();
+  void look_at_results();
+  void look_for_late_ids();
   void look_at_object();
   void write_notes();
   void note_meaning(const std::string& clio, std::string_view word);
@@ -181,17 +188,13 @@ class TableReader {
     }
     return any;
   }
-  [[nodiscard]] std::string say_what_words_mean(Field field) const;
-  [[nodiscard]] std::string guess_operation(const std::string& word) const;
-  [[nodiscard]] static std::string guess_outcome(const std::string& word, bool ok_known);
+  [[nodiscard]] std::string ask_what_words_mean(Field field) const;
+  [[nodiscard]] std::string hinted_operation(const std::string& word) const;
   [[nodiscard]] std::string word_for_true() const;
   [[nodiscard]] static bool may_blame(const Beside& beside);
   std::string value(const Cell& cell, ValueId& out) { return read_value(cell, builder_, out, array_); }
   [[nodiscard]] bool full() const { return options_.errors_max != 0 && errors_.size() >= options_.errors_max; }
   void error(std::string message) { errors_.push_back({source_.line(), std::move(message)}); }
-  [[nodiscard]] std::string type(const std::string& clio, std::string_view word) const {
-    return command(options_, {{clio, std::string(word)}});
-  }
   HistoryOrErrors finish();
 
   Source& source_;
@@ -266,6 +269,7 @@ class TableReader {
   std::size_t column_of_error_ = 0;  ///< where an_error_ stands
   std::string an_error_, a_result_;
   std::size_t results_left_out_ = 0;
+  WriteResults write_results_;
   std::set<std::string, std::less<>> messages_written_;  // values that look like error messages
   std::size_t rows_left_out_ = 0, first_left_out_ = 0;   ///< those that says_nothing(), and the line of the first
 };

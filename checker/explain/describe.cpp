@@ -95,7 +95,7 @@ std::string range_text(const Scan& scan) {
 std::string request_text(const History& history, OpId op, const ShortValues& shown) {
   if (history.kind(op) == Kind::scan) {
     const Scan scan(history, op);
-    return "scan(" + range_text(scan) + (scan.limit == 0 ? "" : ", limit " + std::to_string(scan.limit)) + ")";
+    return "scan(" + range_text(scan) + (scan.descending ? ", descending" : "") + (scan.limit == 0 ? "" : ", limit " + std::to_string(scan.limit)) + ")";
   }
   Value number;
   if (std::string own = history.header().user->describe(call_of(history, op, number)); !own.empty()) return own;

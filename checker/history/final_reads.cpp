@@ -102,8 +102,9 @@ std::vector<std::pair<OpId, KeyId>> with_keys(const History& history, const std:
       continue;
     }
     const Scan scan(history, read);
-    const Value* const last = cut_at(history, read);
-    const Value* const first = scan.from != nullptr ? scan.from : scan.prefix;
+    const Value* const cut = cut_at(history, read);
+    const Value* const last = scan.descending ? nullptr : cut;
+    const Value* const first = scan.descending && cut != nullptr ? cut : scan.from != nullptr ? scan.from : scan.prefix;
     for (auto key = first == nullptr ? keys.begin() : keys.lower_bound(*first); key != keys.end(); ++key) {
       if (scan.ends_before(key->first) || (last != nullptr && *last < key->first)) break;
       if (!scan.starts_after(key->first)) pairs.emplace_back(read, key->second);

@@ -7,6 +7,7 @@
 
 #include "checker/history/grouped.hpp"
 #include "checker/history/scan.hpp"
+#include "checker/history/scan_rows.hpp"
 #include "checker/history/user_initial.hpp"
 #include "checker/support/assert.hpp"
 #include "checker/support/listed.hpp"
@@ -464,6 +465,7 @@ void HistoryBuilder::check_rows(std::vector<InputError>& errors) {
   const bool any_value = h.object() == Object::register_ || h.object() == Object::mutex || h.object() == Object::user;
   std::array<bool, kKindNames.size()> possible{};
   for (std::size_t k = 0; k < possible.size(); ++k) possible[k] = has_operation(h.object(), static_cast<Kind>(k));
+  std::optional<KeysByName> keys;
   for (std::size_t i = 0; i < h.size(); ++i) {
     const OpId op = id_at<OpId>(i);
     if (!possible[static_cast<std::size_t>(h.kind(op))]) {
@@ -472,6 +474,7 @@ void HistoryBuilder::check_rows(std::vector<InputError>& errors) {
     }
     if (h.kind(op) == Kind::scan) {
       history_.has_scans_ = true;
+      if (const std::optional<Value> pairs = rows_as_pairs(h, op, keys)) history_.columns_.value.at(i) = value(*pairs);
       if (std::string wrong = wrong_scan(h, op); !wrong.empty()) errors.push_back({h.line(op), std::move(wrong)});
     } else if (h.marked_final(op) && h.kind(op) != Kind::read && h.kind(op) != Kind::contains && h.kind(op) != Kind::dequeue && h.kind(op) != Kind::call) {
       errors.push_back({h.line(op), "\"" + std::string(name_of(h.kind(op))) + "\" is marked final; expected the mark on reads and dequeues only"});

@@ -2,12 +2,12 @@
 #include "checker/history/scan.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <compare>
-#include <set>
 #include <type_traits>
 #include <variant>
 #include <vector>
+
+#include "checker/history/scan_rows.hpp"
 
 namespace clio {
 namespace {
@@ -64,34 +64,38 @@ std::string wrong_member(const std::string& name, const Value& value) {
   if (name == "prefix") return unless(value.as_string() != nullptr, "a string");
   if (name == "limit") return unless(value.as_int() != nullptr && *value.as_int() > 0, "an integer above 0, or no limit");
   if (name == "where") return unless(is_predicate(value), R"(a test of the value, such as ["=",2], [">=",10] or ["mod",5,0])");
-  return unless(false, "only from, to, prefix, limit and where");
+  if (name == "descending") return unless(value.as_bool() != nullptr, "true or false");
+  return unless(false, "only from, to, prefix, limit, where and descending");
+}
+
+bool holds_object(const Value& value) {
+  return value.is_object() ||
+         (value.as_array() != nullptr && std::any_of(value.as_array()->begin(), value.as_array()->end(), holds_object));
 }
 
 std::string wrong_rows(const Scan& scan, const Value& answer) {
   const auto is_row = [](const Value& row) {
-    return row.as_array() != nullptr && row.as_array()->size() == 2 && is_key(row.as_array()->front());
+    return row.as_array() != nullptr && row.as_array()->size() == 2 && is_key(row.as_array()->front()) && !holds_object(row);
   };
   const Value::Array* const rows = answer.as_array();
   if (rows == nullptr || !std::all_of(rows->begin(), rows->end(), is_row))
-    return "a scan has the rows " + cut_text(answer) + R"(; expected keys with their values, such as [["b",1],["c",7]], or [])";
+    return "a scan has the rows " + cut_text(answer) +
+           R"(; expected keys with their values: pairs such as [["b",1]], objects with just the members key and value, )"
+           R"(or a map such as {"b":1} of keys that are written or have an initial value)";
   for (const Value& row : *rows) {
     if (row.as_array()->back().is_null())
       return "a scan returned the row " + cut_text(row) + "; expected another value, because a key that holds null is no row";
   }
-  const auto less = [](const Value& a, const Value& b) { return a.as_array()->front() < b.as_array()->front(); };
+  const auto less = [&](const Value& a, const Value& b) {
+    return scan.descending ? b.as_array()->front() < a.as_array()->front() : a.as_array()->front() < b.as_array()->front();
+  };
   const auto same = [](const Value& a, const Value& b) { return a.as_array()->front() == b.as_array()->front(); };
   if (scan.limit == 0 || std::is_sorted(rows->begin(), rows->end(), less)) return "";
   Value::Array sorted = *rows;
   std::sort(sorted.begin(), sorted.end(), less);
   if (std::adjacent_find(sorted.begin(), sorted.end(), same) != sorted.end()) return "";  // a violation in any order
-  return "a scan with a limit returned the rows " + cut_text(answer) + "; expected their keys in ascending order";
-}
-
-/// The integer that a header spells so.
-std::optional<Value> integer_named(const std::string& name) {
-  std::int64_t number = 0;
-  std::from_chars(name.data(), name.data() + name.size(), number);
-  return std::to_string(number) == name ? std::optional(Value(number)) : std::nullopt;
+  return "a scan with a limit returned the rows " + cut_text(answer) + "; expected their keys in " +
+         (scan.descending ? "descending order" : R"(ascending order, or "descending":true)");
 }
 
 }  // namespace
@@ -102,6 +106,7 @@ Scan::Scan(const History& history, OpId op) {
   to = request.member("to");
   prefix = request.member("prefix");
   where = request.member("where");
+  if (const Value* const order = request.member("descending")) descending = *order->as_bool();
   if (const Value* const most = request.member("limit"))
     limit = static_cast<std::size_t>(std::min<std::int64_t>(*most->as_int(), INT32_MAX));
 }
@@ -131,7 +136,7 @@ bool matches(const Value* where, const Value& value) {
 }
 
 bool is_member_of_scan(std::string_view name) {
-  return name == "from" || name == "to" || name == "prefix" || name == "limit" || name == "where";
+  return name == "from" || name == "to" || name == "prefix" || name == "limit" || name == "where" || name == "descending";
 }
 
 const Value::Array& rows_of(const History& history, OpId scan) {
@@ -162,34 +167,23 @@ std::string wrong_scan(const History& history, OpId scan) {
   if (!wrong.empty()) return wrong;
   const Scan asked(history, scan);
   if (asked.from != nullptr && asked.to != nullptr && *asked.to < *asked.from)
-    return "a scan goes from " + cut_text(*asked.from) + " down to " + cut_text(*asked.to) + "; expected the lower key in \"from\"";
+    return "a scan goes from " + cut_text(*asked.from) + " down to " + cut_text(*asked.to) +
+           R"(; expected the lower key in "from", also with "descending":true)";
   return history.status(scan) == Status::ok ? wrong_rows(asked, history.values().at(history.value(scan), small)) : "";
 }
 
 void name_scanned_keys(const History& history, HistoryBuilder& builder) {
-  bool has_strings = false;
   for (std::size_t i = 0; i < history.size(); ++i) {
     const OpId op = id_at<OpId>(i);
     if (history.kind(op) != Kind::scan) continue;
-    const Scan scan(history, op);
-    for (const Value* bound : {scan.from, scan.to, scan.prefix}) has_strings = has_strings || (bound != nullptr && !is_integer(*bound));
     for (const Value& row : rows_of(history, op)) {
       static_cast<void>(builder.key(row.as_array()->front()));
       static_cast<void>(builder.value(row.as_array()->back()));
     }
   }
-  // A header names an integer key by its digits.
-  std::set<std::string> named;
-  bool has_integers = false;
-  for (std::size_t k = 0; k < history.key_count() && !history.header().initial_of.empty(); ++k) {
-    const Value& key = history.key_name(id_at<KeyId>(k));
-    has_strings = has_strings || key.as_string() != nullptr;
-    has_integers = has_integers || is_integer(key);
-    named.insert(key.as_string() != nullptr ? *key.as_string() : key.to_json());
-  }
-  for (const auto& [name, initial] : history.header().initial_of) {
-    if (named.contains(name)) continue;
-    static_cast<void>(builder.key(has_integers || !has_strings ? integer_named(name).value_or(Value(name)) : Value(name)));
+  if (!history.header().initial_of.empty()) {
+    const KeysByName keys(history);
+    for (const auto& [name, initial] : history.header().initial_of) static_cast<void>(builder.key(keys.key(name)));
   }
   if (history.key_count() == 0) static_cast<void>(builder.key(Value()));  // the column of keys needs one
 }

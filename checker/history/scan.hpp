@@ -11,9 +11,9 @@ namespace clio {
 
 /// What a scan of registers asks for.
 ///
-/// An operation of Kind::scan has its request in `expected`: an object with any of the members "from", "to", "prefix", "limit" and
-/// "where". An ok one has its rows in `value`: an array of [key, value]. Keys are integers, ordered by number, or strings, ordered
-/// by their bytes. A key that holds null is no row.
+/// An operation of Kind::scan has its request in `expected`: an object with any of the members "from", "to", "prefix", "limit",
+/// "where" and "descending". An ok one has its rows in `value`: an array of [key, value]. Keys are integers, ordered by number, or
+/// strings, ordered by their bytes. A key that holds null is no row.
 struct Scan {
   /// Borrows the history. Precondition: the operation is a scan, or one of its reads.
   Scan(const History& history, OpId op);
@@ -23,6 +23,7 @@ struct Scan {
   const Value* prefix = nullptr;  ///< a string with which the keys begin
   const Value* where = nullptr;   ///< a predicate on values, as matches() takes it
   std::size_t limit = 0;          ///< the most rows; 0: no limit
+  bool descending = false;        ///< a limit keeps the highest keys; the range is the same
 
   [[nodiscard]] bool starts_after(const Value& key) const;
   [[nodiscard]] bool ends_before(const Value& key) const;
@@ -37,7 +38,8 @@ struct Scan {
 
 /// The rows that a scan returned; none unless it is ok.
 [[nodiscard]] const Value::Array& rows_of(const History& history, OpId scan);
-/// The key at which a scan ended because it had reached its limit; null if it read its whole range.
+/// The key at which a scan ended because it had reached its limit: the highest that it read, or the lowest if it is descending. Null if it
+/// read its whole range.
 [[nodiscard]] const Value* cut_at(const History& history, OpId scan);
 
 /// The first scan of a history; kNoOp if it has none.

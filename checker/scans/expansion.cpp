@@ -82,8 +82,10 @@ class Expansion {
 
   SubHistory make(const Misses& misses) {
     std::vector<std::size_t> ends;  // of each scan's reads
-    for (const Range& range : ranges_.all()) {
-      list_reads(range, misses);
+    const std::vector<OpId> operations = misses.part.empty() ? all_operations(history_) : misses.part;
+    for (const OpId op : operations) {
+      if (history_.kind(op) != Kind::scan) continue;
+      list_reads(ranges_.of(op), misses);
       ends.push_back(reads_.size());
     }
     name_processes();
@@ -91,9 +93,9 @@ class Expansion {
     const KeyId unwritten = id_at<KeyId>(history_.key_count() + shadows_.keys.size());
     shadows_.keys.emplace_back(shadow_name(Value(), 0), kNull);
     std::size_t scans = 0;
-    for (std::size_t i = 0; i < history_.size(); ++i) {
-      const OpId op = id_at<OpId>(i);
-      if (is_atomic() && history_.first_of(history_.transaction(op)) == op) columns_.txn_begin.push_back(id_at<OpId>(origin_.size()));
+    for (const OpId op : operations) {
+      if (is_atomic() && (origin_.empty() || history_.transaction(origin_.back()) != history_.transaction(op)))
+        columns_.txn_begin.push_back(id_at<OpId>(origin_.size()));
       if (history_.kind(op) != Kind::scan) {
         add_with_shadows(op);
         continue;
@@ -118,7 +120,6 @@ class Expansion {
   [[nodiscard]] bool is_atomic() const { return reading_ == Reading::at_once || reading_ == Reading::in_real_time; }
 
   void list_reads(const Range& range, const Misses& misses) {
-    if (misses.window && (history_.call(range.scan) < misses.window->first || history_.call(range.scan) > misses.window->second)) return;
     const std::span<const RankedRow> rows = ranges_.rows(range);
     ranks_.clear();
     if (misses.all || history_.marked_final(range.scan)) {
@@ -180,7 +181,7 @@ class Expansion {
     columns_.expected.push_back(expected);
     columns_.process.push_back(processes_.empty() ? history_.process(op) : processes_[index(op)]);
     columns_.id_in_file.push_back(history_.id_in_file(op));
-    if (is_atomic()) columns_.txn_of.push_back(history_.transaction(op));
+    if (is_atomic()) columns_.txn_of.push_back(id_at<TxnId>(columns_.txn_begin.size() - 1));
     const auto copy = [&](auto column) {
       const auto& recorded = history_.columns().*column;
       if (!recorded.empty()) (columns_.*column).push_back(recorded[index(op)]);

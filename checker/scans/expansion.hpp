@@ -3,8 +3,6 @@
 #include <compare>
 #include <cstddef>
 #include <cstdint>
-#include <optional>
-#include <utility>
 #include <vector>
 
 #include "checker/history/history.hpp"
@@ -24,8 +22,7 @@ struct Miss {
 struct Misses {
   bool all = false;
   std::vector<Miss> some = {};  ///< sorted; it may also have keys that were returned
-  /// If set, a scan that was called outside these times reads nothing, not even its rows.
-  std::optional<std::pair<Time, Time>> window = std::nullopt;
+  std::vector<OpId> part = {};  ///< sorted; unless it is empty, all other operations are left out
 };
 
 /// How the reads of a scan hang together.

@@ -25,10 +25,13 @@ Ranges::Ranges(const History& history) : history_(history), ranks_(history.key_c
     range_of_[i] = static_cast<std::uint32_t>(ranges_.size());
     Range& range = ranges_.emplace_back(Range{.scan = op, .where = scan.where, .first_row = rows_.size(), .end_row = rows_.size()});
     if (history.status(op) != Status::ok) continue;
-    const Value* const last = cut_at(history, op);
     range.begin = first_without(0, count, [&](const Value& key) { return scan.starts_after(key); });
-    range.end =
-        first_without(range.begin, count, [&](const Value& key) { return last != nullptr ? key <= *last : !scan.ends_before(key); });
+    range.end = first_without(range.begin, count, [&](const Value& key) { return !scan.ends_before(key); });
+    if (const Value* const last = cut_at(history, op); last != nullptr && scan.descending) {
+      range.begin = first_without(range.begin, range.end, [&](const Value& key) { return key < *last; });
+    } else if (last != nullptr) {
+      range.end = first_without(range.begin, range.end, [&](const Value& key) { return key <= *last; });
+    }
     for (const Value& row : rows_of(history, op)) {
       ValueId value{};
       CLIO_ASSERT(history.values().find(row.as_array()->back(), value));

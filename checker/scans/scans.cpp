@@ -5,6 +5,10 @@
 // for less, so a violation stands. An order that satisfies them is run on whole states, which shows the misses that it contradicts, and
 // the next round has these too. A model without such an order follows from a stronger one if it can.
 //
+// If a few wrong scans are all that keeps a long history from being linearizable, the operations around them show most violations. That a
+// weaker model survives them can only be shown on the whole history, and says little about the store. So a classification gives that
+// little time (time_account.hpp).
+//
 // Tested by tests/scans/agreement_test.cpp.
 #include "checker/scans/scans.hpp"
 
@@ -22,7 +26,9 @@
 #include "checker/platform/platform.hpp"
 #include "checker/scans/expansion.hpp"
 #include "checker/scans/impossible_answer.hpp"
+#include "checker/scans/neighbourhood.hpp"
 #include "checker/scans/read_of_scan.hpp"
+#include "checker/scans/time_account.hpp"
 #include "checker/scans/timed_order.hpp"
 #include "checker/support/assert.hpp"
 #include "checker/support/limit_reached.hpp"
@@ -36,6 +42,9 @@ namespace {
 constexpr int kRoundsMax = 100;
 constexpr std::size_t kReadsMax = 10'000'000;
 constexpr std::size_t kBytesOfARead = 150;  // in the history, its relations and an engine's tables
+constexpr std::size_t kFaultsMax = 16;      // for a history to count as nearly linearizable
+constexpr std::array<std::size_t, 2> kRadii{200, 4'000};
+constexpr std::chrono::milliseconds kTimeNearby{250};  // for each model
 constexpr std::array kReadings{Reading::in_real_time, Reading::at_once, Reading::key_by_key, Reading::twice};
 
 Reading reading_for(const Model& model) {
@@ -76,6 +85,10 @@ bool has_certain_sources(const BaseRelations& relations) {
   return true;
 }
 
+/// If explaining runs out of time, the story only names answers that would fit. That is true of the reads that were judged, but need not
+/// be of the whole history.
+bool has_plain_story(const Counterexample& found) { return !found.cycle.empty() || found.operations.size() <= 2; }
+
 /// The verdict of a model that one serial order of the transactions satisfies.
 Verdict by_serial_order(const Model& model, std::span<const OpId> order) {
   Verdict verdict{.answer = Answer::satisfied, .engine = "order along the times"};
@@ -112,10 +125,10 @@ class ScanDecisions {
       if (!why.empty()) close(row, {.reason = why, .applies = false});
     }
     refute_by_impossible_answer();
-    if (method_ == Method::automatic && history_.timed()) decide_by_timed_order();
+    if ((method_ == Method::automatic || method_ == Method::near_obstacles) && history_.timed()) decide_by_timed_order();
+    decide_near_obstacles();
     for (const Reading reading : kReadings) {
       try {
-        decide_near_obstacles(reading);
         if (!at_once_) decide_with_few_misses(reading);
         decide(open_rows(reading), {.all = true});
       } catch (const std::bad_alloc&) {
@@ -165,9 +178,13 @@ class ScanDecisions {
     std::stable_partition(rows.begin(), rows.end(), [](const Row* row) { return has_states(*row->verdict.model); });  // the strongest
     const Budget::Clock::time_point start = Budget::Clock::now();
     Budget budget(options_.limits);
-    TimedOrder found = find_timed_order(relations_, expander_.ranges(), budget);
+    // The cause of a violation on recorded nodes is found only in the whole history.
+    const bool looks_nearby = method_ == Method::near_obstacles || (history_.size() > 10 * kRadii.front() && history_.node_count() == 0);
+    const TimedOrder found =
+        find_timed_order(relations_, expander_.ranges(), budget, looks_nearby && time_.is_classifying() ? kFaultsMax : 0);
     misses_.some = found.obstacles;
-    obstacles_ = std::move(found.obstacles);
+    if (looks_nearby) obstacles_ = found.obstacles;
+    has_few_faults_ = found.has_few_faults;
     const bool holds = found.order && is_validated(*found.order, budget);
     rows.front()->verdict.spent += Budget::Clock::now() - start;
     for (Row* row : holds ? rows : Rows()) {
@@ -186,22 +203,31 @@ class ScanDecisions {
     return false;
   }
 
-  /// The scans around the obstacles often show a violation by themselves, at a small part of the cost.
-  void decide_near_obstacles(Reading reading) {
-    constexpr std::ptrdiff_t kNeighbours = 100;  // scans on each side
-    Rows rows = open_rows(reading);
-    std::erase_if(rows, [](const Row* row) { return !has_states(*row->verdict.model); });
-    if (rows.empty() || obstacles_.empty() || std::ssize(expander_.ranges().all()) < 10 * kNeighbours) return;
-    std::vector<Time> calls;
-    for (const Range& range : expander_.ranges().all()) calls.push_back(history_.call(range.scan));
-    std::sort(calls.begin(), calls.end());
-    std::ptrdiff_t first = std::ssize(calls), last = 0;
-    for (const Miss& obstacle : obstacles_) {
-      const std::ptrdiff_t place = std::lower_bound(calls.begin(), calls.end(), history_.call(obstacle.scan)) - calls.begin();
-      first = std::min(first, std::max<std::ptrdiff_t>(place - kNeighbours, 0));
-      last = std::max(last, std::min(place + kNeighbours, std::ssize(calls) - 1));
+  /// The operations around the obstacles often show a violation by themselves, at a small part of the cost.
+  void decide_near_obstacles() try {
+    for (const std::size_t radius : method_ == Method::near_obstacles ? std::array<std::size_t, 2>{0, 1} : kRadii) {
+      if (obstacles_.empty()) return;
+      const std::vector<OpId> part = neighbourhood(history_, expander_.ranges(), obstacles_, radius);
+      for (Row& row : rows_) {
+        if (!row.open || stand_in(*row.verdict.model) != kStrictSerializable) continue;
+        decide({&row}, {.some = obstacles_, .part = part});
+        if (row.verdict.counterexample) keep_obstacles_in(row.verdict.counterexample->operations);
+      }
+      for (const Reading reading : kReadings) {
+        Rows rows = open_rows(reading);
+        const auto is_left_out = [](const Model& model) { return model.change != Change::none || stand_in(model) == kStrictSerializable; };
+        std::erase_if(rows, [&](const Row* row) { return is_left_out(*row->verdict.model); });
+        decide(rows, {.some = obstacles_, .part = part});
+      }
     }
-    decide(rows, {.some = obstacles_, .window = std::pair(calls.begin()[first], calls.begin()[last])});
+  } catch (const std::bad_alloc&) {
+    platform::give_back_memory();
+  }
+
+  /// Each obstacle brings all updates of its key, and most are innocent.
+  void keep_obstacles_in(std::span<const OpId> core) {
+    const auto is_innocent = [&](const Miss& miss) { return !std::binary_search(core.begin(), core.end(), miss.scan); };
+    if (!std::all_of(obstacles_.begin(), obstacles_.end(), is_innocent)) std::erase_if(obstacles_, is_innocent);
   }
 
   void decide_with_few_misses(Reading reading) {
@@ -210,13 +236,15 @@ class ScanDecisions {
     }
     Rows rows = open_rows(reading);
     const bool needs_seen = std::any_of(rows.begin(), rows.end(), [](const Row* row) { return sees_few_writes(*row->verdict.model); });
-    has_seen_misses_ = has_seen_misses_ || (needs_seen && expander_.add_misses_of_seen_writes(misses_, kReadsMax));
+    has_seen_misses_ = has_seen_misses_ || (needs_seen && time_.allows_expansion(4 * expanded_size(misses_)) &&
+                                            expander_.add_misses_of_seen_writes(misses_, kReadsMax));
     std::erase_if(rows, [](const Row* row) { return has_states(*row->verdict.model); });
     decide(rows, misses_);
   }
 
   void decide_in_rounds(Row& row) {
     Budget budget(options_.limits);
+    budget.begin_search();
     for (int round = 0; row.open && round < kRoundsMax; ++round) {
       if (budget.spent_now()) return close(row, {.reason = budget.reason(), .limit = budget.limit()});
       const std::size_t before = misses_.some.size();
@@ -225,8 +253,27 @@ class ScanDecisions {
     }
   }
 
+  [[nodiscard]] std::uint64_t expanded_size(const Misses& misses) const {
+    return history_.size() + expander_.ranges().row_count() + expander_.added_at_most(misses);
+  }
+
+  /// The time that each of these rows gets for one attempt.
+  [[nodiscard]] std::optional<TimeAccount::Duration> time_for(const Rows& rows, const Misses& misses) const {
+    const auto open = static_cast<std::size_t>(std::count_if(rows_.begin(), rows_.end(), [](const Row& row) { return row.open; }));
+    const std::optional<TimeAccount::Duration> left = time_.left(at_once_ ? TimeAccount::Duration() : rows.back()->verdict.spent, open);
+    if (misses.part.empty() || stand_in(*rows.back()->verdict.model) == kStrictSerializable) return left;
+    return std::min<TimeAccount::Duration>(kTimeNearby, time_.left(rows.back()->verdict.spent, rows.size()).value_or(kTimeNearby));
+  }
+
   /// Closes the rows as unknown unless the limits allow the expansion.
   bool has_room(const Rows& rows, const Misses& misses) {
+    const std::optional<TimeAccount::Duration> time = time_for(rows, misses);
+    const bool is_late = time && time->count() < 0;
+    if (!misses.part.empty()) return !is_late;
+    if (is_late || !time_.allows_expansion(expanded_size(misses))) {
+      for (Row* row : rows) close(*row, time_.out_of_time());
+      return false;
+    }
     if (at_once_) return true;
     Budget budget(options_.limits);
     const std::uint64_t added = expander_.added_at_most(misses);
@@ -252,6 +299,9 @@ class ScanDecisions {
     for (const Row* row : rows) models.push_back(&stand_in(*row->verdict.model));
     CheckOptions options = options_;
     options.decided = nullptr;
+    options.limits.time = time_for(rows, misses);
+    const bool is_sharing = time_.is_sharing();
+    if (is_sharing) options.limits.explain_time = options.limits.time;
     options.keep_witnesses = true;
     options.witness = options.witness || (reading == Reading::at_once && !history_.transactional());  // for sequential's own replay
     options.explain = options.explain && std::any_of(rows.begin(), rows.end(), [](const Row* row) { return row->asked; });
@@ -260,11 +310,13 @@ class ScanDecisions {
       Row& row = *rows[i];
       Verdict& verdict = verdicts[i];
       row.verdict.spent += verdict.spent;
+      const bool lacks_story = options.explain && verdict.counterexample && !has_plain_story(*verdict.counterexample);
+      if (!misses.part.empty() && (verdict.answer != Answer::violated || lacks_story)) continue;  // of a part, only a violation counts
+      if (is_sharing && lacks_story) verdict = time_.out_of_time();
       in_file(verdict, expanded, *row.verdict.model);
+      if (options.limits.time && verdict.limit && verdict.limit->kind == SpentLimit::Kind::time) verdict = time_.out_of_time();
       if (verdict.answer != Answer::satisfied) {
         if (row.open) close(row, std::move(verdict));
-      } else if (misses.window) {
-        continue;  // most scans were left out
       } else if (has_states(*row.verdict.model)) {
         replay(row, std::move(verdict), misses.all);
       } else if (misses.all && reading == Reading::twice && !has_certain_sources(relations)) {
@@ -314,6 +366,7 @@ class ScanDecisions {
     const auto map = [&](OpId& op) { op = op == kNoOp ? op : expanded.origin[index(op)]; };
     if (stand_in(model).unit == Unit::operation) verdict.witness.clear();  // it has each scan in pieces
     std::for_each(verdict.witness.begin(), verdict.witness.end(), map);
+    if (verdict.unchecked.starts_with("only possible for") && !history_.transactional()) verdict.unchecked = "not possible with scans";
     if (verdict.implied_by != nullptr && *verdict.implied_by == stand_in(model)) verdict.implied_by = nullptr;
     if (!verdict.counterexample) return;
     Counterexample& found = *verdict.counterexample;
@@ -367,7 +420,15 @@ class ScanDecisions {
     row.verdict = std::move(verdict);
     const Verdict& by = row.verdict;
     if (was_open && row.asked && options_.decided) options_.decided(by);
-    if (by.answer == Answer::unknown) return;
+    if (by.answer == Answer::violated && has_few_faults_) time_.begin_sharing();
+    if (by.answer != Answer::unknown) return settle_others(by);
+    for (const Row& other : rows_) {
+      if (other.verdict.answer == Answer::violated) settle_others(other.verdict);
+    }
+  }
+
+  /// A violation settles only rows that have stayed unknown, because the others may find a counterexample of their own.
+  void settle_others(const Verdict& by) {
     const bool holds = by.answer == Answer::satisfied;
     for (Row& other : rows_) {
       if (other.verdict.answer != Answer::unknown || !other.verdict.applies || (!holds && other.open)) continue;
@@ -385,6 +446,7 @@ class ScanDecisions {
   const History& history_;
   const CheckOptions& options_;
   Method method_;
+  TimeAccount time_{options_.limits};
   BaseRelations relations_;
   Expander expander_;
   validate::ScanReplay replay_;
@@ -394,6 +456,7 @@ class ScanDecisions {
   Misses misses_;                // those that have mattered so far
   std::vector<Miss> obstacles_;  // to an order along the times
   bool has_seen_misses_ = false;
+  bool has_few_faults_ = false;
 };
 
 }  // namespace

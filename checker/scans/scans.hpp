@@ -9,11 +9,12 @@
 
 namespace clio::scans {
 
-/// How a history is decided. Tests force the last two.
+/// How a history is decided. Tests force the last three.
 enum class Method : std::uint8_t {
-  automatic,  ///< by an order along the times if there is one, and otherwise by reads
-  by_reads,   ///< with all misses at once if they are few
-  in_rounds,  ///< as if they were many
+  automatic,       ///< by an order along the times if there is one, and otherwise by reads
+  near_obstacles,  ///< likewise, but as if the history were long, and with tiny neighbourhoods
+  by_reads,        ///< with all misses at once if they are few
+  in_rounds,       ///< as if they were many
 };
 
 /// What check() does with a history that has scans. The verdicts are in the order of `models`.

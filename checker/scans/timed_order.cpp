@@ -36,6 +36,7 @@ class TimedSearch {
         reservation_(budget, kBytesOfAnOperation * history_.size()),
         previous_(history_.size(), kNoOp),
         placed_(history_.size()),
+        ignored_(history_.size()),
         open_writes_(history_.key_count()),
         state_(history_.key_count(), kNull) {
     stop_if_spent_now(&budget_);
@@ -46,8 +47,9 @@ class TimedSearch {
     for (Rank rank = 0; rank < state_.size(); ++rank) write(rank, history_.initial(ranges.key(rank)));
   }
 
-  TimedOrder run() && {
-    const std::size_t patience = 2'000 + history_.size() / 4;
+  /// `found` gets the first obstacles even if a limit ends the search.
+  void run(TimedOrder& found, std::size_t faults_max) && {
+    std::size_t faults = 0;
     begin_step();
     while (!open_.empty()) {
       stop_if_spent(&budget_);
@@ -58,21 +60,25 @@ class TimedSearch {
         furthest_ = order_.size();
         stuck_for_ = 0;
         obstacles_.clear();
-      } else if (order_.empty() || stuck_for_ > patience) {
+      } else if (order_.empty() || stuck_for_ > kDeadEndsMin + (faults == 0 ? history_.size() / 4 : 0)) {
         std::sort(obstacles_.begin(), obstacles_.end());
-        return {.obstacles = std::move(obstacles_)};
+        if (faults == 0) found.obstacles = obstacles_;
+        if (obstacles_.empty() || faults++ == faults_max) return;
+        ignore_obstacles();
       } else {
         go_back();
         if (++stuck_for_ % kDeadEndsOfATry == 0) restart_nearby();
       }
     }
-    return {.order = std::move(order_)};
+    found.has_few_faults = faults != 0;
+    if (faults == 0) found.order = std::move(order_);
   }
 
  private:
   static constexpr std::size_t kBytesOfAnOperation = 250;
   static constexpr std::size_t kBytesOfADeadEnd = 40;
   static constexpr std::size_t kDeadEndsOfATry = 64;
+  static constexpr std::size_t kDeadEndsMin = 2'000;  // before it gives up
   static constexpr std::size_t kStepsBackMax = 128;
   static constexpr std::size_t kObstaclesMax = 32;
   using ByCall = std::set<std::pair<Time, OpId>>;
@@ -184,6 +190,13 @@ class TimedSearch {
     begin_step();
   }
 
+  void ignore_obstacles() {
+    for (const Miss& obstacle : std::exchange(obstacles_, {})) ignored_[index(obstacle.scan)] = true;
+    dead_ends_.clear();
+    stuck_for_ = 0;
+    restart_nearby();
+  }
+
   void end_step() {
     choices_.resize(steps_.back().first);
     steps_.pop_back();
@@ -217,7 +230,8 @@ class TimedSearch {
   /// A key for which the state contradicts the operation's answer.
   [[nodiscard]] std::optional<Rank> wrong_key(OpId op) const {
     const Kind kind = history_.kind(op);
-    if (kind == Kind::write || kind == Kind::erase || (kind != Kind::cas && relations_.optional(op))) return std::nullopt;
+    if (kind == Kind::write || kind == Kind::erase || (kind != Kind::cas && relations_.optional(op)) || ignored_[index(op)])
+      return std::nullopt;
     const auto fits = [&](Rank rank) { return answer_fits(history_, ranges_, op, rank, state_[rank]); };
     if (kind != Kind::scan) return fits(rank_of(op)) ? std::nullopt : std::optional(rank_of(op));
     const Range& range = ranges_.of(op);
@@ -256,7 +270,7 @@ class TimedSearch {
 
   /// Whether the reader is still to be placed, and no write that is left can give it its answer for the key.
   bool lacks_source(OpId reader, Rank rank) {
-    if (placed_[index(first_of(reader))]) return false;
+    if (placed_[index(first_of(reader))] || ignored_[index(reader)]) return false;
     for (const auto& [call, source] : open_writes_[rank]) {
       stop_if_spent(&budget_);
       if (call > relations_.settled(reader)) break;
@@ -299,6 +313,7 @@ class TimedSearch {
 
   std::vector<OpId> order_;
   std::vector<bool> placed_;         // by first operation
+  std::vector<bool> ignored_;        // by operation
   ByCall open_;                      // the ok transactions that are not placed
   std::vector<ByCall> open_writes_;  // by rank: the writes that are not placed, also those that timed out
   std::vector<ValueId> state_;       // by rank
@@ -316,12 +331,16 @@ class TimedSearch {
 
 }  // namespace
 
-TimedOrder find_timed_order(const BaseRelations& relations, const Ranges& ranges, Budget& budget) try {
+TimedOrder find_timed_order(const BaseRelations& relations, const Ranges& ranges, Budget& budget, std::size_t faults_max) {
   constexpr std::uint64_t kStepsOfAnOperation = 2'000, kStepsOfARow = 20;
   Budget turn(budget, kStepsOfAnOperation * (100 + relations.history().size()) + kStepsOfARow * ranges.row_count());
-  return TimedSearch(relations, ranges, turn).run();
-} catch (const LimitReached&) {
-  return {};
+  TimedOrder found;
+  try {
+    TimedSearch(relations, ranges, turn).run(found, faults_max);
+  } catch (const LimitReached&) {
+    found.order.reset();
+  }
+  return found;
 }
 
 }  // namespace clio::scans

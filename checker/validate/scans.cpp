@@ -78,7 +78,8 @@ bool ScanReplay::says(OpId scan, const Value& key, const Value& value) const {
   }
   const Scan asked(history_, scan);
   const Value* const last = cut_at(history_, scan);
-  return value.is_null() && !asked.starts_after(key) && !asked.ends_before(key) && (last == nullptr || key < *last);
+  return value.is_null() && !asked.starts_after(key) && !asked.ends_before(key) &&
+         (last == nullptr || (asked.descending ? *last < key : key < *last));
 }
 
 std::span<const OpId> ScanReplay::operations(OpId first) {
@@ -132,9 +133,9 @@ bool ScanReplay::check_scan(OpId op, Outcome& outcome) const {
   std::sort(returned.begin(), returned.end());
   const bool is_cut = cut_at(history_, op) != nullptr;
   const std::size_t missed_max = outcome.missed.size() + kMissedMax;
-  for (auto place = existing_.lower_bound(static_cast<Place>(begin - keys_.begin())); place != existing_.end(); ++place) {
-    if (scan.ends_before(history_.key_name(keys_[*place])) || (is_cut && *place > returned.back()) || outcome.missed.size() == missed_max)
-      break;
+  const Place lowest = is_cut && scan.descending ? returned.front() : static_cast<Place>(begin - keys_.begin());
+  for (auto place = existing_.lower_bound(lowest); place != existing_.end() && outcome.missed.size() < missed_max; ++place) {
+    if (scan.ends_before(history_.key_name(keys_[*place])) || (is_cut && !scan.descending && *place > returned.back())) break;
     if (!std::binary_search(returned.begin(), returned.end(), *place) && matches(scan.where, history_.values().at(state_[*place], small)))
       outcome.missed.emplace_back(op, keys_[*place]);
   }

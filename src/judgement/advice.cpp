@@ -80,7 +80,7 @@ class Hardness {
     std::size_t ambiguous = 0;
     std::size_t failed = 0;
     std::size_t writes = 0;
-    bool with_cas = false;
+    bool with_cas = false, found_values = false;
     std::unordered_set<ValueId> values;
     for (std::size_t i = 0; i < history_.size(); ++i) {
       const OpId op = id_at<OpId>(i);
@@ -95,9 +95,13 @@ class Hardness {
       }
       ++reads;
       with_cas = with_cas || history_.kind(op) == Kind::cas;
-      if (has_several_sources(relations_, op)) ++ambiguous;
+      if (!has_several_sources(relations_, op)) continue;
+      ++ambiguous;
+      found_values = found_values || history_.kind(op) != Kind::read || history_.value(op) != kNull;
     }
-    if (ambiguous > 0) {
+    if (ambiguous > 0 && !found_values) {
+      facts_.push_back(share_of(ambiguous, reads, "read") + " found nothing, which several updates could explain.");
+    } else if (ambiguous > 0) {
       const std::string few = values.size() == 1 ? "only one value is" : "only " + std::to_string(values.size()) + " different values are";
       facts_.push_back(
           share_of(ambiguous, reads, "read") +

@@ -58,9 +58,32 @@ TEST(StatementLogs, RefuseWhatCouldChangeTheVerdict) {
   EXPECT_EQ(error_in_log(begun + "a,0,write,y,1,INSERT 0 1\n"), "");
   EXPECT_TRUE(error_in_log(begun + "a,701,write,y,1,\n").starts_with("found transaction '701' between the begin and the end of '0'"));
   EXPECT_NE(error_in_log(begun + "a,0,rollback to savepoint,,,\n").find("does not judge savepoints"), std::string::npos);
-  EXPECT_TRUE(error_in_log("session,txn,op,key,value\na,0,write,x,1\na,0,write,x,2\n").starts_with("found the transaction 0"));
+  EXPECT_TRUE(error_in_log("session,txn,op,key,value\na,0,write,x,1\na,0,write,x,2\n").starts_with("found the transaction '0'"));
   EXPECT_EQ(error_in_log("session,txn,op,key,value\na,0,write,x,1\na,1,write,x,2\n"), "");
   EXPECT_TRUE(error_in_log("session,op,key,value,If-None-Match\na,put,x,1,*\n").starts_with("found the condition 'If-None-Match'"));
+}
+
+TEST(StatementLogs, AskAboutIdsThatComeLateOrMayMeanNone) {
+  const std::string head = "session,txn,op,key,value\n";
+  EXPECT_TRUE(error_in_log(head + "a,,read,x,\na,731,write,x,1\na,731,commit,,\n").starts_with("found a read without a transaction"));
+  EXPECT_EQ(error_in_log(head + "a,,read,x,\na,731,read,x,\na,731,write,x,1\na,731,commit,,\n"), "");
+  EXPECT_TRUE(error_in_log(head + "a,-1,write,x,1\na,-1,write,x,2\n").starts_with("found the transaction '-1'"));
+  EXPECT_TRUE(error_in_log(head + "a,731,begin,,\na,731,commit,,\na,0,write,x,1\n").starts_with("found the transaction '0'"));
+}
+
+TEST(StatementLogs, AskAboutWritesThatMayHaveHadNoEffect) {
+  const auto error = [](const std::string& column, const std::string& first, const std::string& second) {
+    return error_in_log("session,op,key,value," + column + "\na,write,x,5," + first + "\nb,write,x,6," + second + "\n");
+  };
+  const std::pair<const char*, const char*> results[] = {{"UPDATE 1", "UPDATE 0"}, {"OK", "(nil)"}, {"STORED", "NOT_STORED"},
+                                                         {"200", "412"},           {"", "40001"},   {"", "-1"}};
+  for (const auto& [first, second] : results)
+    EXPECT_TRUE(error("result", first, second).starts_with("found results of 'write' that differ")) << second;
+  EXPECT_EQ(error("result", "", "5"), "");  // the previous value
+  EXPECT_EQ(error("result", "17", "18"), "");
+  EXPECT_TRUE(error("rows_affected", "1", "0").starts_with("found '0' beside 'write'"));
+  EXPECT_TRUE(error("pgcode", "", "40001").starts_with("found '40001' beside 'write'"));
+  EXPECT_EQ(error("retries", "1", "0"), "");
 }
 
 TEST(StatementLogs, AreReadAlikeHoweverLongTheyAre) {
@@ -69,7 +92,7 @@ TEST(StatementLogs, AreReadAlikeHoweverLongTheyAre) {
     ids += "a," + std::to_string(i) + ",write,x,5\n";
     texts += "a,write,x,some text " + std::to_string(i) + ",some text " + std::to_string(i - 1) + "\n";
   }
-  EXPECT_TRUE(error_in_log(ids + "a,0,write,x,6\n").starts_with("found the transaction 0"));
+  EXPECT_TRUE(error_in_log(ids + "a,0,write,x,6\n").starts_with("found the transaction '0'"));
   EXPECT_EQ(error_in_log(texts), "");
 }
 

@@ -10,26 +10,15 @@
 #include "adapters/formats/csv/csv.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "checker/history/user_object.hpp"
+#include "tests/adapters/followed_advice.hpp"
 #include "tests/adapters/native_text.hpp"
 #include "tests/support/paths.hpp"
 
 namespace clio {
 namespace {
 
-using TypedMapping = std::map<std::string, std::string>;
-
-/// Reads a value of --columns as the command line does.
-TypedMapping typed_mapping(const std::string& text) {
-  if (text.starts_with('{')) return columns_of_json(text).value();
-  TypedMapping mapping;
-  for (std::size_t begin = 0; begin < text.size();) {
-    const std::size_t end = std::min(text.find(',', begin), text.size()), sign = text.find('=', begin);
-    std::string& words = mapping[text.substr(begin, sign - begin)];
-    words += (words.empty() ? "" : "\n") + text.substr(sign + 1, end - sign - 1);
-    begin = end + 1;
-  }
-  return mapping;
-}
+using test::typed_mapping;
+using test::TypedMapping;
 
 std::string as_native(const History& history) { return test::written_native(history, {.lossy = true}); }
 
@@ -65,14 +54,8 @@ std::vector<std::string> readings_of(const std::string& text, const ReadOptions&
   const auto loaded = read(options.columns);
   if (loaded) return {told(loaded)};
   const std::string& message = loaded.error().front().message;
-  const std::string begin = "clio check --columns ";
   std::vector<std::string> readings;
-  for (std::size_t at = message.find(begin); at != std::string::npos; at = message.find(begin, at)) {
-    at += begin.size();
-    const bool quoted = message[at] == '\'';
-    if (quoted) ++at;
-    readings.push_back(told(read(typed_mapping(message.substr(at, message.find(quoted ? '\'' : ' ', at) - at)))));
-  }
+  for (const TypedMapping& mapping : test::suggested_mappings(message)) readings.push_back(told(read(mapping)));
   return readings.empty() ? std::vector{"refused: " + message} : readings;
 }
 

@@ -33,19 +33,19 @@ TEST(Table, TakesNamesWithOneMeaning) {
 
 TEST(Table, AsksWhereANameIsMissingOrCouldMeanTwoThings) {
   EXPECT_EQ(read("who,what,key\nann,get,x\n", {.file = "my log.csv"}),
-            "found no column for the process and no column for the op; the columns are 'who', 'what' and 'key'. Say which one it is: clio "
-            "check --columns process=who,op=what 'my log.csv'");
+            "found no column for the process and no column for the op; the columns are 'who' (with 'ann'), 'what' (with 'get') and 'key'. "
+            "If 'who' holds the process and 'what' holds the op, type: clio check --columns process=who,op=what 'my log.csv'");
   EXPECT_EQ(read("client,thread,op\n1,2,get\n"),
-            "found the columns 'client' and 'thread', each of which may be the process. Say which one is: clio check --columns "
-            "process=client FILE");
+            "found the columns 'client' and 'thread', each of which may be the process. If it is 'client', type: clio check --columns "
+            "process=client FILE ; if it is 'thread': clio check --columns process=thread FILE");
   EXPECT_EQ(read("client,op,item,value\n1,put,a,1\n1,put,b,2\n2,get,a,1\n"),
-            "found no column for the key, and one that Clio does not know, 'item'. If it holds the keys, type: clio check --columns "
-            "key=item FILE (if it says nothing of the operations: ignore=item)");
+            "found no column for the key, and one that Clio does not know, 'item' (with 'a', 'b'). If it holds the keys, type: clio check "
+            "--columns key=item FILE ; if it says nothing of the operations: clio check --columns ignore=item FILE");
   EXPECT_EQ(read("client,op,value,staus\n1,put,1,fail\n"),
-            "found the column 'staus', which Clio does not know. If it holds the status, type: clio check --columns status=staus FILE (or "
-            "ignore=staus)");
+            "found the column 'staus', which Clio does not know. If it holds the status, type: clio check --columns status=staus FILE ; if "
+            "it does not matter: clio check --columns ignore=staus FILE");
   EXPECT_EQ(read("a,op,\"b,c\"\n1,upsert,1\n", {.columns = {{"process", "a"}, {"value", "b,c"}}}),
-            "found the operation 'upsert'; expected read, write, cas, delete or one of another object. Say which it is, such as: clio "
+            "found the operation 'upsert'; expected read, write, cas, delete or one of another object. If 'upsert' means write, type: clio "
             "check --columns '{\"process\":\"a\",\"value\":\"b,c\",\"write\":\"upsert\"}' FILE");
   EXPECT_EQ(read("0,write,x,1\n1,read,x,1\n"),
             "found no row with the names of the columns; expected one above the others, such as process,op,key,value,call,return");
@@ -61,13 +61,13 @@ TEST(Table, TakesAnAnswerFromItsOwnColumn) {
             "{\"process\":0,\"op\":\"write\",\"value\":1}\n{\"process\":1,\"op\":\"read\",\"value\":1}\n{\"process\":1,\"op\":\"read\","
             "\"status\":\"unknown\"}\n");
   EXPECT_TRUE(read("process,op,value,got\n0,write,1,\n1,read,,1\n")
-                  .starts_with("found reads without an answer, and in their rows the column 'got', which Clio does not know. If it holds "
-                               "the answers, type: "));
+                  .starts_with("found reads without an answer, and in their rows the column 'got' (with '1'), which Clio does not know. If "
+                               "it holds the answers, type: "));
   EXPECT_TRUE(read("process,op,payload,value\n0,write,1,\n1,read,,1\n")
                   .starts_with("found writes without a value, and in their rows the column 'payload'"));
   EXPECT_EQ(read("process,op,value,result\n0,write,1,connection refused\n"),
-            "found the result 'connection refused' of write. Say whether nobody knows if it took effect, or that it did not: clio check "
-            "--columns 'unknown=connection refused' FILE (or fail=connection refused)");
+            "found the result 'connection refused' of 'write', which may be an error. If nobody knows whether it took effect, type: clio "
+            "check --columns 'unknown=connection refused' FILE ; if it had none: clio check --columns 'fail=connection refused' FILE");
 }
 
 TEST(Table, KnowsTheCodesOfHttpInAColumnOfOutcomes) {
@@ -75,7 +75,7 @@ TEST(Table, KnowsTheCodesOfHttpInAColumnOfOutcomes) {
       "{\"process\":0,\"op\":\"write\",\"value\":1}\n{\"process\":0,\"op\":\"write\",\"value\":2,\"status\":\"unknown\"}\n";
   for (const char* name : {"status", "Status Code", "http_status", "code"})
     EXPECT_EQ(read("process,op,value," + std::string(name) + "\n0,write,1,201\n0,write,2,503\n"), expected) << name;
-  EXPECT_TRUE(read("process,op,value,status\n0,read,,404\n").ends_with("such as: clio check --columns ok=404 FILE"));
+  EXPECT_TRUE(read("process,op,value,status\n0,read,,404\n").ends_with("type: clio check --columns ok=404 FILE"));
   EXPECT_EQ(read("process,op,value,result\n0,write,503,\n0,read,,503\n"),
             "{\"process\":0,\"op\":\"write\",\"value\":503}\n{\"process\":0,\"op\":\"read\",\"value\":503}\n");
 }
@@ -91,21 +91,19 @@ TEST(Table, AddsUpATimeAndADuration) {
   EXPECT_EQ(read("process,op,value,start,took\n0,write,1,1970-01-01T00:00:00Z,2\n", {.columns = {{"duration_us", "took"}}}),
             "{\"process\":0,\"op\":\"write\",\"value\":1,\"call\":0,\"return\":2000}\n");
   EXPECT_EQ(read("process,op,value,start,took\n0,write,1,1766045701,2\n"),
-            "found durations without their unit in the column 'took'. Say which it is, such as: clio check --columns duration_ms=took FILE "
-            "(or duration_s, duration_us, duration_ns)");
+            "found durations without their unit in the column 'took'; expected duration_s, duration_ms, duration_us or duration_ns. If "
+            "they are milliseconds, type: clio check --columns duration_ms=took FILE");
   EXPECT_EQ(read("process,op,value,start,took_ms\n0,write,1,5,2\n"),
-            "found times without their unit in the column 'start', and durations with theirs in 'took_ms'. Say which it is, such as: clio "
-            "check --columns call_ms=start FILE (or call_s, and so on)");
-  EXPECT_TRUE(notes("process,op,value,ts,latency\n0,write,1,5,2\n")
-                  .front()
-                  .ends_with("clio check --columns return=ts FILE (as logs have it), or call=ts"));
+            "found times without their unit in the column 'start', and durations with theirs in 'took_ms'; expected call_s, call_ms and so "
+            "on. If they are milliseconds, type: clio check --columns call_ms=start FILE");
+  EXPECT_TRUE(
+      notes("process,op,value,ts,latency\n0,write,1,5,2\n").front().ends_with("add --columns return=ts (as logs have it), or call=COLUMN"));
 }
 
 TEST(Table, SaysWhyTimesCannotBeRead) {
-  EXPECT_EQ(
-      read("process,op,value,start,end\n0,write,1,15:01.1,15:02.0\n"),
-      "found the call '15:01.1'; expected a number or a date with a time of day, such as 2024-05-31T12:00:00Z (a spreadsheet may have "
-      "left out the hours: show hh:mm:ss.000 before saving)");
+  EXPECT_EQ(read("process,op,value,start,end\n0,write,1,15:01.1,15:02.0\n"),
+            "found the call '15:01.1'; expected a number or a date with a time of day, such as 2024-05-31T12:00:00Z (a spreadsheet may "
+            "have left out the hours: show hh:mm:ss.000 before saving)");
   EXPECT_TRUE(
       notes("process,op,value,start,end\n0,write,1,12/18/2026 8:15,12/18/2026 8:15\n").front().starts_with("the times have no seconds"));
   EXPECT_EQ(read("process,op,value,extra\n0,write,1\n"), "found 3 cells; expected 4, as in the row of names");
@@ -137,9 +135,8 @@ TEST(Table, TakesATextInErrorForAnUnknownOutcome) {
   EXPECT_EQ(read(text),
             "{\"process\":0,\"op\":\"write\",\"value\":1,\"call\":0,\"return\":null}\n{\"process\":1,\"op\":\"read\",\"value\":null,"
             "\"call\":6,\"return\":9}\n");
-  EXPECT_EQ(notes(text),
-            std::vector<std::string>{"1 operation is taken as unknown, as the column 'error' says what went wrong, such as 'refused'; if "
-                                     "it certainly did not take effect, type: clio check --columns fail=refused FILE"});
+  EXPECT_EQ(notes(text), std::vector<std::string>{"1 operation is taken as unknown, as the column 'error' says what went wrong, such as "
+                                                  "'refused'; if it certainly did not take effect, add --columns fail=refused"});
   EXPECT_TRUE(read(text, {.columns = {{"fail", "refused"}}})
                   .starts_with("{\"process\":0,\"op\":\"write\",\"value\":1,\"call\":0,\"return\":5,\"status\":\"fail\"}\n"));
 }
@@ -147,30 +144,29 @@ TEST(Table, TakesATextInErrorForAnUnknownOutcome) {
 TEST(Table, AsksWhatFalseSaysOfAWrite) {
   EXPECT_EQ(read("process,op,value,ok\n0,write,1,true\n"), "{\"process\":0,\"op\":\"write\",\"value\":1}\n");
   EXPECT_TRUE(read("process,op,value,ok\n0,write,1,false\n")
-                  .ends_with("clio check --columns status=ok,ok=true,unknown=false FILE (or fail=false)"));
+                  .ends_with("clio check --columns status=ok,ok=true,unknown=false FILE ; if they did not: clio check --columns "
+                             "status=ok,ok=true,fail=false FILE"));
   EXPECT_EQ(read("process,op,value,ok\n0,write,1,false\n", {.columns = {{"status", "ok"}, {"ok", "true"}, {"unknown", "false"}}}),
             "{\"process\":0,\"op\":\"write\",\"value\":1,\"status\":\"unknown\"}\n");
 }
 
-TEST(Table, SuggestsMappingsThatKeepTheUsersAndSkipIdsOfRequests) {
+TEST(Table, SuggestsMappingsThatKeepTheUsers) {
   const char* text = "ticket,app,statement,account,balance,sent,received\nr1,a,put,x,1,0,1\nr2,a,get,x,1,2,3\nr3,b,get,x,2,4,5\n";
-  EXPECT_TRUE(read(text).ends_with("--columns process=app,op=statement FILE")) << read(text);
   ReadOptions options{.columns = {{"process", "app"}, {"op", "statement"}}};
-  EXPECT_NE(read(text, options).find("key=COLUMN,value=COLUMN FILE"), std::string::npos) << read(text, options);
+  EXPECT_NE(read(text, options).find("op=statement,process=app,key=COLUMN,value=COLUMN"), std::string::npos) << read(text, options);
   options.columns = {{"process", "app"}, {"op", "statement"}, {"ignore", "ticket"}, {"key", "account"}, {"value", "balance"}};
   EXPECT_TRUE(notes(text, options).back().ends_with("value=balance,call=sent,return=COLUMN")) << notes(text, options).back();
 }
 
-TEST(Table, SuggestsNoConstantColumnAsTheProcessOrTheValue) {
-  const std::string process = read("app,env,op,key,value\na,prod,read,x,1\nb,prod,write,x,1\n");
-  EXPECT_TRUE(process.ends_with("--columns process=app FILE")) << process;
-  const std::string value = read("process,op,account,balance,attempt\na,write,x,5,1\nb,read,x,7,1\n");
-  EXPECT_NE(value.find("--columns key=COLUMN,value=COLUMN FILE"), std::string::npos) << value;
-}
-
-TEST(Table, DoesNotSuggestTheKeyAsTheValueWhereValuesAreFewer) {
-  const std::string said = read("process,op,account,balance\na,write,x,5\nb,read,y,5\n");
-  EXPECT_NE(said.find("--columns key=COLUMN,value=COLUMN FILE"), std::string::npos) << said;
+TEST(Table, SuggestsNoColumnForItsPlaceOrForBeingLeftOver) {
+  EXPECT_EQ(read("app,op,key,value\na,read,x,1\nb,write,x,1\n"),
+            "found no column for the process; the columns are 'app' (with 'a', 'b'), 'op', 'key' and 'value'. Say which with --columns "
+            "process=COLUMN");
+  for (const char* text :
+       {"process,op,left,right\na,write,x,5\nb,read,x,7\n", "process,op,value,lane\na,write,5,x\nb,read,5,x\nb,read,5,y\n",
+        "process,op,key,other\na,write,x,5\n", "process,op,value,other\na,write,5,\nb,read,,5\n", "process,op,value\na,P1,5\n",
+        "process,op,value,status\na,write,5,fine\n", "process,op,value\na,put_if_absent,5\n", "process,op,value\na,getAndSet,5\n"})
+    EXPECT_TRUE(read(text).starts_with("found ") && read(text).find("clio check") == std::string::npos) << read(text);
 }
 
 TEST(Table, NamesWhatItLeavesOut) {
@@ -201,16 +197,15 @@ TEST(Table, PairsEvents) {
   EXPECT_EQ(read("type,process,op,value\ninvoke,a,write,1\nok,a,read,1\n"),
             "found the answer of read, unlike its call in line 2; expected the same");
   EXPECT_EQ(read("type,process,op,value\ninvoke,a,write,1\ngone,a,write,1\n"),
-            "found the event 'gone' in the column 'type'; expected a call (invoke) or how it ended (ok, fail, unknown). Say which it is, "
-            "such as: clio check --columns unknown=gone FILE");
+            "found the event 'gone' in the column 'type'; expected a call (invoke) or how it ended (ok, fail, unknown). If 'gone' means "
+            "unknown, type: clio check --columns unknown=gone FILE");
 }
 
 TEST(Table, AsksForWordsThatMaySayWhatIsACall) {
   const char* text = "ts,worker,event,action,key,value\n1,a,went,put,x,1\n2,a,came,put,x,1\n";
-  EXPECT_EQ(
-      read(text),
-      "found the column 'event', which may say of each row whether it is a call or an answer, in words that Clio does not know. If it "
-      "does, say which, such as: clio check --columns invoke=went,ok=came FILE (otherwise ignore=event)");
+  EXPECT_EQ(read(text),
+            "found the column 'event' (with 'went', 'came'), which may say of each row whether it is a call or an answer, in words that "
+            "Clio does not know. If it does, use --columns invoke=WORD,ok=WORD ; if it does not, use --columns ignore=COLUMN");
   EXPECT_EQ(read(text, {.columns = {{"invoke", "went"}, {"ok", "came"}}}),
             "{\"process\":\"a\",\"op\":\"write\",\"key\":\"x\",\"value\":1,\"call\":1,\"return\":2}\n");
 }
@@ -233,11 +228,10 @@ TEST(Table, TakesWhatALogCallsAnErrorForUnknownWhereNothingElseSaysHowItEnded) {
   const std::string alone = "client,op,value,level\n1,write,1,info\n1,write,2,error\n";
   EXPECT_EQ(read(alone),
             "{\"process\":1,\"op\":\"write\",\"value\":1}\n{\"process\":1,\"op\":\"write\",\"value\":2,\"status\":\"unknown\"}\n");
-  EXPECT_EQ(notes(alone),
-            std::vector<std::string>({"1 operation is taken as unknown, as the column 'level' says what went wrong, such as 'error'; if it "
-                                      "certainly did not take effect, type: clio check --columns fail=error FILE",
-                                      "no columns hold the times of calls and returns, so linearizable and all models of real time are "
-                                      "left out: name them with --columns call=COLUMN,return=COLUMN"}));
+  EXPECT_EQ(notes(alone), std::vector<std::string>({"1 operation is taken as unknown, as the column 'level' says what went wrong, such as "
+                                                    "'error'; if it certainly did not take effect, add --columns fail=error",
+                                                    "no columns hold the times of calls and returns, so linearizable and all models of "
+                                                    "real time are left out: name them with --columns call=COLUMN,return=COLUMN"}));
 }
 
 TEST(Table, TellsThreadsOfSeveralMachinesApart) {
@@ -258,8 +252,7 @@ TEST(Table, PutsDaysBeforeTimesOfDay) {
   EXPECT_EQ(read("date,client,op,value,start,end\n2024-05-31,1,write,1,12:00:00,12:00:01\n2024-06-01,1,read,1,10:00:00,10:00:01\n"),
             expected);
   EXPECT_EQ(read("client,op,value,start day,start,end "
-                 "day,end\n1,write,1,31.05.2024,12:00:00,31.05.2024,12:00:01\n1,read,1,01.06.2024,10:00:00,01.06.2024,"
-                 "10:00:01\n"),
+                 "day,end\n1,write,1,31.05.2024,12:00:00,31.05.2024,12:00:01\n1,read,1,01.06.2024,10:00:00,01.06.2024,10:00:01\n"),
             expected);
 }
 
@@ -269,15 +262,14 @@ TEST(Table, SuggestsMappingsThatDoNotMislead) {
     const std::size_t at = message.find("--columns ");
     return at == std::string::npos ? message : message.substr(at + 10, message.find(" FILE") - at - 10);
   };
-  EXPECT_EQ(suggested("client,op,value,status\n1,write,1,ok\n1,write,2,expired\n1,write,3,odd\n"), "unknown=expired,unknown=odd");
-  EXPECT_EQ(suggested("client,op,value,status\n1,write,1,gut\n1,write,2,nicht\n"), "ok=gut,unknown=nicht");
+  EXPECT_EQ(suggested("client,op,value,status\n1,write,1,ok\n1,write,2,expired\n"), "unknown=expired");
+  EXPECT_EQ(suggested("client,op,value,status\n1,write,1,gut\n1,write,2,nicht\n"), "ok=WORD,fail=WORD,unknown=WORD");
   EXPECT_EQ(suggested("client,op,value,ok\n1,write,1,yes\n1,write,2,no\n"), "status=ok,ok=yes,unknown=no");
   EXPECT_EQ(suggested("client,op,path,body\n1,put,/x,1\n1,put,/x,2\n1,get,/x,2\n"), "key=path,value=body");
   EXPECT_EQ(suggested("client,is_write,key,value\n1,true,x,1\n1,false,x,1\n"), "op=is_write");
   EXPECT_EQ(read("client,is_write,key,value\n1,true,x,1\n", {.columns = {{"op", "is_write"}}}),
-            "found the operation 'true'; expected read, write, cas, delete or one of another object. Say which it is, such as: clio check "
-            "--columns "
-            "op=is_write,write=true FILE");
+            "found the operation 'true'; expected read, write, cas, delete or one of another object. If 'true' means write, type: clio "
+            "check --columns op=is_write,write=true FILE");
 }
 
 TEST(Table, KnowsHowProgramsWriteNothing) {

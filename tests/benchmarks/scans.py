@@ -50,7 +50,8 @@ class Store:
         return {"op": "delete", "key": key}
 
     def scan(self, request: Json) -> Json:
-        keys = self.keys[bisect.bisect_left(self.keys, request.get("from", 0)) : bisect.bisect_left(self.keys, request.get("to", 1 << 60))]
+        first, end = (bisect.bisect_left(self.keys, bound) for bound in (request.get("from", 0), request.get("to", 1 << 60)))
+        keys = self.keys[first:end]
         least = request["where"][1] if "where" in request else 0
         self.found = [[key, self.rows[key]] for key in keys[: request.get("limit")] if self.rows[key] >= least]
         if not self.reads_instead:

@@ -55,7 +55,7 @@ TEST_F(Unread, BoundsThatTheScriptNeverReadsKeepASuccessOpen) {
 
 TEST_F(Unread, AnAddThatAnswersItsOwnAmountIsNamed) {
   EXPECT_EQ(check("h.csv", "process,op,value,result\na,add,2,2\na,add,2,2\na,read,,4\n", {"-m", "sequential"}), 0);
-  EXPECT_TRUE(says("what changes returned was left out"));
+  EXPECT_TRUE(says("the results of updates were not checked"));
 }
 
 TEST_F(Unread, ABoundIsReadAlthoughItLooksLikeTheRowsNumber) {

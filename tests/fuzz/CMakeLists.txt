@@ -14,7 +14,8 @@ set(clio_fuzzed_objects ${PROJECT_BINARY_DIR}/generated/adapters/objects/shipped
 set_source_files_properties(${clio_fuzzed_objects} PROPERTIES GENERATED TRUE)
 add_library(clio_fuzzed STATIC ${clio_fuzzed_sources} ${clio_fuzzed_objects} $<TARGET_OBJECTS:clio_platform> properties.cpp ${PROJECT_SOURCE_DIR}/tests/support/history_difference.cpp
             ${PROJECT_SOURCE_DIR}/tests/support/columnar_seal.cpp ${PROJECT_SOURCE_DIR}/tests/support/jepsen_readers.cpp ${PROJECT_SOURCE_DIR}/checker/graph/graph.cpp)
-set(clio_fuzzed_for_warnings ${PROJECT_SOURCE_DIR}/checker/engines/likelihood.cpp ${PROJECT_SOURCE_DIR}/checker/scans/expansion.cpp ${PROJECT_SOURCE_DIR}/checker/explain/rounded_time.cpp)
+set(clio_fuzzed_for_warnings ${PROJECT_SOURCE_DIR}/checker/engines/likelihood.cpp ${PROJECT_SOURCE_DIR}/checker/scans/expansion.cpp ${PROJECT_SOURCE_DIR}/checker/scans/ranges.cpp
+    ${PROJECT_SOURCE_DIR}/checker/explain/rounded_time.cpp)
 set_source_files_properties(${clio_fuzzed_for_warnings} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_sources(clio_fuzzed PRIVATE ${clio_fuzzed_for_warnings})
 target_include_directories(clio_fuzzed PUBLIC ${PROJECT_SOURCE_DIR})

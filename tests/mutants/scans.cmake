@@ -5,7 +5,13 @@ mutant(NAME scans_miss_nothing TESTS clio_scans_tests FILE checker/scans/expansi
   FIND "if (misses.all || history_.marked_final(range.scan)) {" REPLACE "if (false) {"
   CAUGHT_BY "${scans_tests}")
 mutant(NAME scans_go_on_beyond_their_limit TESTS clio_scans_tests FILE checker/scans/ranges.cpp
-  FIND "last != nullptr ? key <= *last : " REPLACE "last != nullptr && false ? true : "
+  FIND "} else if (last != nullptr) {" REPLACE "} else if (false) {"
+  CAUGHT_BY "${scans_tests}")
+mutant(NAME descending_scans_go_on_below_their_limit TESTS clio_scans_tests FILE checker/scans/ranges.cpp
+  FIND "return key < *last; });" REPLACE "return key < *last && false; });"
+  CAUGHT_BY "${scans_tests}")
+mutant(NAME a_neighbourhood_lacks_the_deletes_of_a_miss TESTS clio_scans_tests FILE checker/scans/neighbourhood.cpp
+  FIND "needs_all_updates[index(miss.key)] = true;" REPLACE "needs_all_updates[index(miss.key)] = false;"
   CAUGHT_BY "${scans_tests}")
 mutant(NAME predicates_miss_only_absent_rows TESTS clio_scans_tests FILE checker/scans/expansion.cpp
   FIND "where == nullptr ? key : shadows_.of(*where, key)" REPLACE "where == nullptr ? key : key"

@@ -39,6 +39,8 @@ Table table_of_rows(const History& history, OpId scan) {
   return rows;
 }
 
+bool is_descending(const Value& request) { return request.member("descending") != nullptr && *request.member("descending") == Value(true); }
+
 bool is_full(const Value& request, const Table& rows) {
   return request.member("limit") != nullptr && static_cast<std::int64_t>(rows.size()) == *request.member("limit")->as_int();
 }
@@ -119,7 +121,9 @@ class TableRuns {
     if (!is_ok || h_.kind(op) != Kind::scan) return !is_ok || h_.kind(op) != Kind::read || held == h_.value_at(h_.value(op));
     const Value request = h_.value_at(h_.expected(op));
     Table rows;
-    for (const auto& [key, value] : table) {
+    std::vector<std::pair<Value, Value>> in_order(table.begin(), table.end());
+    if (is_descending(request)) std::reverse(in_order.begin(), in_order.end());
+    for (const auto& [key, value] : in_order) {
       if (!is_full(request, rows) && is_in_range(request, key) && is_selected(request, value)) rows[key] = value;
     }
     return rows == table_of_rows(h_, op);
@@ -297,7 +301,9 @@ std::vector<ScannedKey> keys_scanned_by(const History& h, OpId scan) {
   for (std::size_t k = 0; k < h.key_count(); ++k) {
     ScannedKey one{.key = id_at<KeyId>(k)};
     const Value& name = h.key_name(one.key);
-    if (!is_in_range(request, name) || (is_full(request, rows) && rows.rbegin()->first < name)) continue;
+    if (!is_in_range(request, name) ||
+        (is_full(request, rows) && (is_descending(request) ? name < rows.begin()->first : rows.rbegin()->first < name)))
+      continue;
     if (rows.contains(name)) {
       static_cast<void>(h.values().find(rows.at(name), one.value));
     } else if (request.member("where") != nullptr) {

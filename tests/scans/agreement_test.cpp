@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <string>
 #include <vector>
@@ -109,7 +110,9 @@ class StaleTable {
                                                                        {R"(,"from":"ab")", {"ab", "b"}},
                                                                        {R"(,"to":"b")", {"a", "ab"}},
                                                                        {R"(,"prefix":"a")", {"a", "ab"}}};
-    const auto& [range, keys] = ranges[dice_.below(is_final ? 2 : std::size(ranges))];
+    auto [range, keys] = ranges[dice_.below(is_final ? 2 : std::size(ranges))];
+    const bool descending = dice_.chance(30);
+    if (descending) std::reverse(keys.begin(), keys.end());
     const std::pair<const char*, bool (*)(int)> predicates[] = {{"", [](int) { return true; }},
                                                                 {R"(,"where":["mod",2,0])", [](int value) { return value % 2 == 0; }},
                                                                 {R"(,"where":["=",2])", [](int value) { return value == 2; }},
@@ -123,8 +126,8 @@ class StaleTable {
       if (value == 0 || !selects(value) || (limit != 0 && count == limit)) continue;
       rows += (count++ == 0 ? "[\"" : ",[\"") + key + "\"," + text_of(value) + "]";
     }
-    return R"("op":"scan")" + std::string(range) + where + (limit == 0 ? "" : ",\"limit\":" + std::to_string(limit)) + ",\"value\":[" +
-           rows + (is_final ? "],\"final\":true" : "]");
+    return R"("op":"scan")" + std::string(range) + where + (descending ? R"(,"descending":true)" : "") +
+           (limit == 0 ? "" : ",\"limit\":" + std::to_string(limit)) + ",\"value\":[" + rows + (is_final ? "],\"final\":true" : "]");
   }
 
   Dice& dice_;
@@ -193,7 +196,8 @@ TEST_P(RandomScans, AreJudgedAsDefinedWithAllMissesAndInRounds) {
     for (std::size_t m = 0; m < models.size(); ++m) {
       const std::optional<bool> holds = oracle::verdict_with_scans(history, *models[m]);
       compare(history, together[m], holds);
-      const scans::Method method = i % 3 == 0 ? scans::Method::by_reads : scans::Method::in_rounds;
+      const scans::Method method = std::array{scans::Method::by_reads, scans::Method::in_rounds, scans::Method::near_obstacles,
+                                              scans::Method::in_rounds, scans::Method::near_obstacles}[i % 5];
       compare(history, scans::decide(history, std::span(&models[m], 1), {.explain = i % 4 == 1}, method).front(), holds);
     }
   }

@@ -132,9 +132,38 @@ TEST(ScanRequests, ComeFromEllesPredicateReads) {
 )");
 }
 
+TEST(ScanRequests, TakeRowsAsObjectsOrAsAMap) {
+  const std::string writes = R"({"process":1,"op":"write","key":9,"value":2}
+{"process":1,"op":"write","key":10,"value":1}
+)";
+  const std::string scan = writes + R"({"process":1,"op":"scan","from":2,"limit":2,"descending":true,"value":)";
+  const std::string expected = kHeader + scan + "[[10,1],[9,2]]}\n";
+  for (const std::string rows : {"[[10,1],[9,2]]", R"([{"key":10,"value":1},{"v":2,"k":9}])", R"({"9":2,"10":1})"}) {
+    EXPECT_EQ(written(test::history_in(kHeader + scan + rows + "}")), expected);
+    EXPECT_EQ(written(test::history_in(writes + R"({"result":)" + rows + R"(,"process":1,"op":"scan","from":2,"limit":2,"reverse":true})")),
+              expected);
+  }
+  EXPECT_EQ(written(test::history_in(R"(process,op,key,from,limit,descending,value
+1,write,9,,,,2
+1,write,10,,,,1
+1,scan,,2,2,TRUE,"{""9"":2,""10"":1}")")),
+            expected);
+  EXPECT_TRUE(written(test::history_in(R"({"client":1,"op":"put","key":"2","value":1}
+{"client":1,"op":"put","key":"f","value":2}
+{"client":1,"op":"scan","result":{"2":1,"f":2}})"))
+                  .ends_with(R"("value":[["2",1],["f",2]]})"
+                             "\n"));
+}
+
 TEST(ScanRequests, AreRefusedWhereTheyAreWrongOrAmbiguous) {
   const std::pair<const char*, const char*> cases[] = {
       {R"("limit":2,"value":[["b",1],["a",1]])", "ascending order"},
+      {R"("limit":2,"descending":true,"value":[["a",1],["b",1]])", "descending order"},
+      {R"("descending":"yes","value":[])", "true or false"},
+      {R"("value":[{"key":"b","value":1,"deleted":true}])", "keys with their values"},
+      {R"("value":[{"key":"b","version":1}])", "keys with their values"},
+      {R"("value":{"error":"timeout"})", "keys with their values"},
+      {R"("value":{"b":{"value":1}})", "keys with their values"},
       {R"("limit":0,"value":[])", "an integer above 0"},
       {R"("from":"m","to":"a","value":[])", "the lower key in \"from\""},
       {R"("to":"","value":[])", "not empty"},

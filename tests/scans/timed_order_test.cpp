@@ -80,6 +80,26 @@ TEST(TimedOrder, LeadsToTheRowThatAScanLacks) {
   EXPECT_EQ(verdict.counterexample->operations, (std::vector{op(5'000), op(5'001)}));
 }
 
+TEST(TimedOrder, TellsAFewWrongScansFromMany) {
+  const auto search = [](int faults) {
+    std::string text = busy_table(2'000, 0) + R"({"process":8,"op":"write","key":-1,"value":1,"call":0,"return":1})";
+    for (int call = 900; call <= 900 * faults; call += 900) {
+      text +=
+          "\n"
+          R"({"process":9,"op":"write","value":1,"key":-)" +
+          std::to_string(call) + R"(,"call":)" + std::to_string(call) + R"(,"return":)" + std::to_string(call + 1) + "}\n";
+      text += R"({"process":9,"op":"scan","value":[],"from":-)" + std::to_string(call) + R"(,"to":)" + std::to_string(1 - call) +
+              R"(,"call":)" + std::to_string(call + 2) + R"(,"return":)" + std::to_string(call + 3) + "}";
+    }
+    const History history = test::history_in(text);
+    Budget budget{Limits{}};
+    return scans::find_timed_order(BaseRelations(history), scans::Ranges(history), budget, 3);
+  };
+  EXPECT_TRUE(search(0).order && !search(0).has_few_faults);
+  EXPECT_TRUE(!search(3).order && search(3).has_few_faults);
+  EXPECT_TRUE(!search(4).order && !search(4).has_few_faults);
+}
+
 TEST(TimedOrder, IsRefusedByTheValidatorIfItIsWrong) {
   const History history = test::history_in(R"({"process":0,"op":"write","key":"a","value":1,"call":0,"return":2}
 {"process":0,"op":"write","key":"b","value":2,"call":2,"return":4}

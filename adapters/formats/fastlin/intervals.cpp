@@ -173,8 +173,7 @@ std::string IntervalObject::take_values(LineCursor& cursor, std::string_view met
   if (method == kPeek && *value != kTakenFromNothing) {
     const std::string name = tool_ == IntervalTool::fastlin ? "peek" : "PEEK";
     return "found a " + name + " of " + std::to_string(*value) + "; expected " + methods(false) +
-           ": looking at an element without taking it cannot be judged yet. To judge the rest, type: grep -v " + name +
-           " FILE | clio check --format " + (tool_ == IntervalTool::fastlin ? "fastlin" : "fptlin") + " -";
+           ": looking at an element without taking it cannot be judged yet. To judge the rest, remove the lines with " + name;
   }
   row.kind = queue ? (gives ? Kind::enqueue : Kind::dequeue) : (gives ? Kind::push : Kind::pop);
   row.value = *value == kTakenFromNothing ? kNull : builder_.value(*value);

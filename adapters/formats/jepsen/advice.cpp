@@ -7,6 +7,7 @@
 #include "adapters/formats/jepsen/values.hpp"
 #include "adapters/names/names.hpp"
 #include "adapters/objects/shipped.hpp"
+#include "adapters/table/advice.hpp"
 #include "adapters/table/table.hpp"
 
 namespace clio::jepsen {
@@ -53,10 +54,9 @@ std::optional<InputError> writes_that_may_add(const Log& log, const Form& form, 
   const std::string word = word_of_function(*write, text, lexer);
   if (names::Names(options).maps_operation(word)) return std::nullopt;
   return InputError{read->line_completed, "found the answer " + shown(read->answered.of(text)) +
-                                              ": all reads answer several values, but only single ones are written. If a write adds an "
-                                              "element to a set, type: " +
-                                              table::command(options, {{"add", word}}) +
-                                              " (if it replaces the value of a register: " + table::typed("write", word) + ")"};
+                                              ": all reads answer several values, but only single ones are written. " +
+                                              table::offer(options, {{"a write adds an element to a set", {{"add", word}}},
+                                                                     {"it replaces the value of a register", {{"write", word}}}})};
 }
 
 void NilReads::look(const Operation& row) {

@@ -28,6 +28,7 @@
 #include "adapters/formats/native/short_names.hpp"
 #include "adapters/names/names.hpp"
 #include "adapters/objects/shipped.hpp"
+#include "adapters/table/advice.hpp"
 #include "adapters/table/table.hpp"
 #include "adapters/text/refused.hpp"
 #include "checker/kafka/kafka.hpp"
@@ -225,12 +226,13 @@ bool HistoryReader::kind_of(const Recorded& recorded, Operation& row) {
     default: break;
   }
   if (!shipped_) shipped_ = jepsen::shipped_object_for(log_, text_, lexer_);
+  if (!shipped_->empty() && !table::is_read_with_object(options_, *shipped_)) shipped_->clear();
   if (!shipped_->empty()) {
     return wrong(recorded.line, field_text("f") + " is " + name_of(recorded) + ", which no built-in object has; the shipped object " + *shipped_ + " has all operations of this file: add --object " + *shipped_);
   }
   const std::string_view name = recorded.name.of(text_);
-  return wrong(recorded.line, field_text("f") + " is " + name_of(recorded) + "; expected one of " + std::string(kFunctions) + "; if it is another word for one of them, type: " +
-                                  table::command(options_, {{std::string(names::likely_operation(name)), std::string(name.substr(name.starts_with(':') ? 1 : 0))}}));
+  return wrong(recorded.line, field_text("f") + " is " + name_of(recorded) + "; expected one of " + std::string(kFunctions) + ". " +
+                                  table::offer_for_operation(options_, std::string(name.substr(name.starts_with(':') ? 1 : 0))));
 }
 
 bool HistoryReader::key_of(const Recorded& recorded, Operation& row) {

@@ -16,6 +16,8 @@
 #include "adapters/formats/jepsen/plain_event.hpp"
 #include "adapters/formats/jepsen/values.hpp"
 #include "adapters/formats/jepsen/words.hpp"
+#include "adapters/names/hints.hpp"
+#include "adapters/table/advice.hpp"
 #include "adapters/table/table.hpp"
 #include "adapters/text/utf8.hpp"
 
@@ -95,11 +97,12 @@ class MapReader {
     if (!words_.names().wrong().empty()) return Unexpected(std::vector<InputError>{{0, words_.names().wrong()}});
     read_events();
     if (std::string useless = words_.without_effect(); !useless.empty()) log_.error(0, std::move(useless));
-    if (log_.positions() != 0 && !clients_ && !unknown_.empty() && log_.error_count() == 0)
-      log_.error(unknown_line_, "found no " + field_text("process") + ", and a member that is not known, " +
-                                    shown(field_text(unknown_.front())) +
-                                    "; if it names the client, type: " + table::command(options_, {{"process", unknown_.front()}}) +
-                                    " (otherwise " + table::typed("ignore", unknown_.front()) + ")");
+    if (log_.positions() != 0 && !clients_ && !unknown_.empty() && log_.error_count() == 0) {
+      const std::string name = names::hints_at(unknown_.front(), names::Field::process) ? unknown_.front() : "";
+      log_.error(unknown_line_,
+                 "found no " + field_text("process") + ", and a member that is not known, " + shown(field_text(unknown_.front())) + ". " +
+                     table::offer(options_, {{"it names the client", {{"process", name}}}, {"it does not", {{"ignore", name}}}}));
+    }
     Result<Log, std::vector<InputError>> log = std::move(log_).finish();
     if (log) {
       const auto further = log->members.insert(log->members.end(), further_.begin(), further_.end());
@@ -250,6 +253,9 @@ void MapReader::note_unknown(std::string_view name) {
     return;
   if (unknown_.empty()) unknown_line_ = event_.line;
   unknown_.emplace_back(name);
+  if (options_.object || !names::hints_at_condition(name)) return;
+  error("found the condition " + shown(field_text(name)) + ", which Clio does not judge; expected such a write as a cas. " +
+        table::offer(options_, {{"the writes are to be judged without it", {{"ignore", std::string(name)}}}}));
 }
 
 /// Of several members for one field, the one that counts most; the others are named in a note.
@@ -369,8 +375,7 @@ void MapReader::take_result() {
   if (reads ? words_.names().outcome(result) != names::Outcome::ok : event_.function == Function::cas && result == "false") {
     const std::string& name = members_[static_cast<std::size_t>(Field::result)].name;
     error("found the answer " + shown(result) + " in " + field_text(name) + " beside " + shown(value) + " in " + field_text("value") +
-          "; expected the answer in one of them. If " + field_text(name) +
-          " does not matter, type: " + table::command(options_, {{"ignore", name}}));
+          "; expected the answer in one of them. " + table::offer(options_, {{field_text(name) + " does not matter", {{"ignore", name}}}}));
   } else if (!reads && result_left_out_.empty() && !words_.names().outcome(result.substr(result.starts_with(':') ? 1 : 0))) {
     result_left_out_ = "what updates answered in " + field_text(members_[static_cast<std::size_t>(Field::result)].name) +
                        " was left out, such as " + shown(result);
@@ -387,10 +392,10 @@ void MapReader::take_success() {
     event_.error_is_code = false;
   } else if (denied || (cas && success_.absent() && !denial_.empty())) {
     const std::string& name = denied ? members_[static_cast<std::size_t>(Field::success)].name : denial_;
+    std::vector<table::Reading> readings{{"it does not matter", {{"ignore", name}}}};
+    if (cas) readings.insert(readings.begin(), {"it says whether the cas succeeded", {{"success", name}}});
     error("found " + field_text(name) + " false beside " + field_text("ok") + "; expected " + field_text("fail") +
-          " if the operation did not happen. " +
-          (cas ? "If it says whether the cas succeeded, type: " + table::command(options_, {{"success", name}}) + " ; if" : "If") +
-          " it does not matter: " + table::command(options_, {{"ignore", name}}));
+          " if the operation did not happen. " + table::offer(options_, readings));
   }
 }
 

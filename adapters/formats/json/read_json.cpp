@@ -16,7 +16,9 @@
 #include "adapters/formats/native/native_header.hpp"
 #include "adapters/json/json_cursor.hpp"
 #include "adapters/json/strict_json.hpp"
+#include "adapters/names/hints.hpp"
 #include "adapters/names/names.hpp"
+#include "adapters/table/advice.hpp"
 #include "adapters/table/table.hpp"
 #include "adapters/text/refused.hpp"
 #include "adapters/text/utf8.hpp"
@@ -206,7 +208,7 @@ class JsonSource : public table::Source {
       return read_string(cell.text, row);
     }
     const JsonCursor::Place begin = cursor_.place();
-    const bool whole = (cursor_.next() == '{' || cursor_.next() == '[') && holds_data(column);
+    const bool whole = (cursor_.next() == '{' || cursor_.next() == '[') && (holds_data(column) || holds_rows(row, column));
     const Inside inside = cursor_.next() == '{' && !whole ? look_inside() : Inside{};
     if (inside.operation || (cursor_.next() == '{' &&
                              names_of_fields_.maps_inside(names_[column]))) {  // as loggers put it: {"level":"info","event":{"op":"read"}}
@@ -243,9 +245,25 @@ class JsonSource : public table::Source {
     return options_.object && data;
   }
 
+  /// Whether the answer of an operation stands here as a map or as objects, which are no operations of their own.
+  bool holds_rows(const Row& row, std::size_t column) {
+    if (fields_[column] != names::Field::result && fields_[column] != names::Field::value &&
+        !names::hints_at(names_[column], names::Field::result))
+      return false;
+    const auto is_op = [&](std::size_t c) { return fields_[c] == names::Field::op && row.cells[c].type != Cell::Type::missing; };
+    bool has_op = false;
+    for (std::size_t c = 0; c < row.cells.size(); ++c) has_op = has_op || is_op(c);
+    if (!holds_objects()) return has_op && fields_[column].has_value();
+    const JsonCursor::Place begin = cursor_.place();
+    const Inside first = cursor_.take('[') && cursor_.next() == '{' ? look_inside() : Inside{};
+    cursor_.go_to(begin);
+    return !first.named_operation && !first.operations && (has_op || fields_[column] == names::Field::result);
+  }
+
   /// What an object in a member has: the names of an operation, or an array of objects.
   struct Inside {
     bool operation = false;
+    bool named_operation = false;  ///< also by a member such as "type"
     std::optional<JsonCursor::Place> operations;
   };
   Inside look_inside() {
@@ -257,6 +275,7 @@ class JsonSource : public table::Source {
       if (!name || !cursor_.take(':')) break;
       const std::optional<names::Field> field = names_of_fields_.field(*name);
       inside.operation = inside.operation || field == names::Field::process || field == names::Field::op;
+      inside.named_operation = inside.named_operation || names_an_operation(field);
       if (!inside.operations && holds_objects()) inside.operations = cursor_.place();
     } while (cursor_.skip_value() && cursor_.take(','));
     cursor_.go_to(begin);
@@ -285,12 +304,10 @@ class JsonSource : public table::Source {
     if (called_transaction || (outer_.operation && outer_.timed)) {
       transaction_ = std::to_string(++transactions_);
       transaction_column_ = called_transaction ? outer_.inner_column : column_of("txn", outer_.inner_column).value_or(outer_.inner_column);
-    } else if (outer_.operation && fields_[outer_.inner_column] == names::Field::result) {
-      return refuse("found objects in the member " + table::shown(name) + R"(; expected the rows of a scan as pairs, such as [["b",1]])");
     } else if (outer_.operation && !names_a_list(name)) {
       return refuse("found objects in the member " + table::shown(name) +
-                    ", which may be a transaction or operations one after the other; if it is a transaction, type: " +
-                    table::command(options_, {{"txn", name}}) + " (otherwise call the member operations)");
+                    ", which may be a transaction or operations one after the other; in that case call the member operations. " +
+                    table::offer(options_, {{"it is a transaction", {{"txn", name}}}}));
     }
     description_.clear();
     for (std::size_t c = 0; c < outer_.cells.size() && !outer_.operation; ++c) {

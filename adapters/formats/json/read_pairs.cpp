@@ -10,6 +10,7 @@
 #include "adapters/formats/json/log_line.hpp"
 #include "adapters/formats/json/printed.hpp"
 #include "adapters/json/strict_json.hpp"
+#include "adapters/table/advice.hpp"
 #include "adapters/table/table.hpp"
 #include "adapters/text/encoding.hpp"
 
@@ -155,9 +156,9 @@ class PairsSource : public table::Source {
       const std::optional<names::Spelling> said = known_.spelling_of(pair.name);
       if (is_data(pair.name) && operation && !said) {
         return "found " + table::shown(pair.words) + " behind " + table::shown(std::string(pair.name) + "=") +
-               "; expected quotes around a value with spaces. If all these words are the value, type: " +
-               table::command(options_, {{"exact", std::string(pair.name)}}) +
-               " ; if only the first is: " + table::command(options_, {{"loose", std::string(pair.name)}});
+               "; expected quotes around a value with spaces. " +
+               table::offer(options_, {{"all these words are the value", {{"exact", std::string(pair.name)}}},
+                                       {"only the first is", {{"loose", std::string(pair.name)}}}});
       }
       if (said != names::Spelling::loose) value = pair.words;
     }

@@ -11,7 +11,7 @@
 #include <limits>
 
 #include "adapters/names/names.hpp"
-#include "adapters/table/table.hpp"
+#include "adapters/table/advice.hpp"
 #include "adapters/text/utf8.hpp"
 #include "checker/history/scan.hpp"
 #include "checker/support/listed.hpp"
@@ -109,7 +109,7 @@ class CarefulReader {
       }
       const std::optional<Field> field = field_named(name);
       if (scans && (!field || field == Field::key || field == Field::expected)) {
-        error(place() + "found the field " + in_quotes(name) + " of a scan; expected from, to, prefix, limit or where, and its rows in value");
+        error(place() + "found the field " + in_quotes(name) + " of a scan; expected from, to, prefix, limit, where or descending, and its rows in value");
         continue;
       }
       const bool reported = field == Field::op && !inner_ && !expected.has(Field::op);  // "op" beside "txn" has a message of its own
@@ -120,7 +120,8 @@ class CarefulReader {
       }
       if (*field == Field::op && !scans && !kind(json, row)) continue;
       seen.add(*field);
-      take(*field, json, row);
+      if (scans && *field == Field::value) row.value = builder_.value(to_value(json));  // rows may be objects; the builder checks them
+      else take(*field, json, row);
     }
     if (!scans) return;
     row.kind = Kind::scan;
@@ -137,7 +138,7 @@ class CarefulReader {
     const std::optional<Kind> kind = kind_named(*text);
     if (!kind) {
       error(place() + "\"op\" is " + in_quotes(*text) + "; expected " + operations_of(object) + " for a " + std::string(clio::name_of(object)) +
-            (own_words_ == nullptr ? std::string() : "; if it is another word for one of them, type: " + table::command(*own_words_, {{std::string(names::likely_operation(*text)), *text}})));
+            (own_words_ == nullptr ? std::string() : ". " + table::offer_for_operation(*own_words_, *text)));
       return false;
     }
     row.kind = *kind;

@@ -190,7 +190,7 @@ class NativeWriter {
     field(Field::op), block_ += '"', block_ += clio::name_of(kind), block_ += '"';
     if (kind == Kind::scan) {
       const Value& request = history_.values().entry(history_.expected(op));
-      for (const std::string_view member : {"from", "to", "prefix", "limit", "where"}) {
+      for (const std::string_view member : {"from", "to", "prefix", "limit", "where", "descending"}) {
         if (const Value* const given = request.member(member)) field(member), json(*given);
       }
     } else if (const Value& key = history_.key_name(history_.key(op)); !key.is_null() || history_.key_count() > 1) {

@@ -1,0 +1,90 @@
+// Tested by tests/adapters/advice_test.cpp.
+#include "adapters/names/hints.hpp"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace clio::names {
+namespace {
+
+constexpr std::array<std::pair<Field, std::string_view>, 5> kColumnHints{{
+    {Field::process, " process client session thread worker who user actor caller agent peer "},
+    {Field::op, " op operation what "},
+    {Field::key, " key item object name path resource entry account "},
+    {Field::value, " value val data payload content contents body amount element written "},
+    {Field::result, " result results answer value val data got found seen read returned rows items entries "},
+}};
+
+constexpr std::array<std::pair<std::string_view, std::string_view>, 7> kOperationHints{{
+    {"read", " read get fetch load select query find lookup peek lesen lies lire leer leggi "},
+    {"write", " write put set store save insert update upsert schreiben schreibe ecrire escribir scrivi "},
+    {"delete", " delete del erase "},
+    {"scan", " scan range "},
+    {"begin", " begin "},
+    {"commit", " commit "},
+    {"rollback", " rollback "},
+}};
+
+/// What may stand beside such a word without changing its meaning.
+constexpr std::string_view kPlainNouns =
+    "  is do op kv db tx txn transaction item items object key keys value row rows record entry doc document one ";
+
+/// The plain words of kv_get, kv.get or kvGet, each between blanks.
+std::vector<std::string> parts_of(std::string_view name) {
+  std::vector<std::string> parts;
+  std::size_t begin = 0;
+  for (std::size_t end = 1; end <= name.size(); ++end) {
+    const bool is_hump = end < name.size() && name[end] >= 'A' && name[end] <= 'Z' && name[end - 1] >= 'a' && name[end - 1] <= 'z';
+    if (end < name.size() && !is_hump && std::string_view(" _-./:").find(name[end]) == std::string_view::npos) continue;
+    parts.push_back(" " + plain_word(name.substr(begin, end - begin)) + " ");
+    begin = end;
+  }
+  return parts;
+}
+
+bool has_part_among(const std::vector<std::string>& parts, std::string_view words) {
+  return std::any_of(parts.begin(), parts.end(), [&](const std::string& part) { return words.find(part) != std::string_view::npos; });
+}
+
+}  // namespace
+
+bool hints_at(std::string_view column, Field field) {
+  std::vector<std::string> parts = parts_of(column);
+  if (parts.size() > 1 && (parts.back() == " id " || parts.back() == " name ")) parts.pop_back();
+  if (parts.size() > 1) parts.erase(parts.begin(), parts.end() - 1);  // the last noun says what it is: cache_key, key_size
+  return std::any_of(kColumnHints.begin(), kColumnHints.end(),
+                     [&](const auto& hint) { return hint.first == field && has_part_among(parts, hint.second); });
+}
+
+bool hints_at_condition(std::string_view column) {
+  constexpr std::string_view kConditions =
+      " if unless nx xx cas cond condition conditional precondition preconditions expect expected ifmatch ifnonematch ifunmodifiedsince "
+      "ifgenerationmatch ifversion ifexists ifnotexists ifabsent conditionexpression expectedversion expectedrevision prevexist prevvalue "
+      "previndex createonly ";
+  std::vector<std::string> parts = parts_of(column);
+  parts.push_back(" " + plain_word(column.substr(column.rfind('.') + 1)) + " ");  // npos + 1 is 0
+  return has_part_among(parts, kConditions);
+}
+
+bool hints_at_effect(std::string_view column) {
+  return has_part_among(parts_of(column), " applied affected rowcount modified matched updated written stored committed acknowledged ");
+}
+
+std::string_view hinted_operation(std::string_view name) {
+  const std::vector<std::string> parts = parts_of(name);
+  std::set<std::string_view> meanings;
+  for (const std::string& part : parts) {
+    const auto* const hint =
+        std::find_if(kOperationHints.begin(), kOperationHints.end(), [&](const auto& one) { return has_part_among({part}, one.second); });
+    if (hint != kOperationHints.end()) meanings.insert(hint->first);
+    if (hint == kOperationHints.end() && !has_part_among({part}, kPlainNouns)) return {};
+  }
+  if (meanings.contains("scan")) meanings.erase("read");
+  return meanings.size() == 1 ? *meanings.begin() : std::string_view();
+}
+
+}  // namespace clio::names

@@ -1,0 +1,114 @@
+// Every suggestion of a mapping passes through here, so that none is printed untried.
+// Tested by tests/adapters/advice_test.cpp.
+#include "adapters/table/advice.hpp"
+
+#include <algorithm>
+
+#include "adapters/names/hints.hpp"
+#include "adapters/names/names.hpp"
+#include "adapters/objects/shipped.hpp"
+#include "adapters/rereading.hpp"
+#include "adapters/table/table.hpp"
+#include "adapters/text/plain_text.hpp"
+#include "checker/history/scan.hpp"
+
+namespace clio::table {
+namespace {
+
+bool is_supported(const Mapping& mapping) {
+  return std::none_of(mapping.begin(), mapping.end(), [](const auto& pair) { return pair.second.empty(); });
+}
+
+/// The option with a placeholder for each of the file's words.
+std::string form_of(const ReadOptions& options, Mapping mapping) {
+  for (auto& [clio, word] : mapping) {
+    const bool is_column = names::is_field_name(clio) || is_member_of_scan(clio) || clio == "answer" || clio == "exact" || clio == "loose";
+    if (clio != "ties") word = is_column ? "COLUMN" : "WORD";
+  }
+  return columns_option(options, mapping);
+}
+
+/// What was found, without what was expected and without further advice.
+std::string obstacle_text(const InputError& error) {
+  const std::string found =
+      error.message.substr(0, std::min({error.message.find("; "), error.message.find(". "), error.message.find('\n')}));
+  return " (the next obstacle" + (error.line == 0 ? "" : " is line " + std::to_string(error.line)) + ": " + found + ")";
+}
+
+/// A caller of a bare reader has no Rereading, and gets what is supported.
+std::vector<Rereading::Outcome> outcomes_of(const ReadOptions& options, const std::vector<Reading>& readings) {
+  std::vector<ReadOptions> alternatives;
+  for (const Reading& reading : readings) {
+    if (!is_supported(reading.mapping)) continue;
+    ReadOptions& alternative = alternatives.emplace_back(options);
+    alternative.columns.clear();
+    for (const auto& [clio, word] : with_earlier_answers(options, reading.mapping)) {
+      std::string& words = alternative.columns[clio];
+      words += (words.empty() ? "" : "\n") + word;
+    }
+  }
+  std::vector<Rereading::Outcome> outcomes(alternatives.size(), {.works = true});
+  if (options.rereading != nullptr) outcomes = options.rereading->attempt(std::move(alternatives));
+  for (std::size_t i = 0; i < readings.size(); ++i) {
+    if (!is_supported(readings[i].mapping)) outcomes.emplace(outcomes.begin() + static_cast<std::ptrdiff_t>(i));
+  }
+  return outcomes;
+}
+
+}  // namespace
+
+std::string offer(const ReadOptions& options, const std::vector<Reading>& readings) {
+  const std::vector<Rereading::Outcome> outcomes = outcomes_of(options, readings);
+  std::string text, last_obstacle;
+  bool has_command = false;
+  for (std::size_t i = 0; i < readings.size(); ++i) {
+    const auto& [works, error] = outcomes[i];
+    text += (i == 0 ? "If " : " ; if ") + readings[i].condition;
+    if (works) {
+      text += (std::exchange(has_command, true) ? ": " : ", type: ") + command(options, readings[i].mapping);
+    } else {
+      text += ", use " + form_of(options, readings[i].mapping);
+      const std::string obstacle = error ? obstacle_text(*error) : "";
+      if (error) text += obstacle == last_obstacle ? " (likewise)" : obstacle;
+      last_obstacle = obstacle;
+    }
+  }
+  return text;
+}
+
+std::string tried_option(const ReadOptions& options, const Mapping& mapping) {
+  const bool is_seen = options.rereading == nullptr || !options.rereading->is_attempting();
+  return is_seen && outcomes_of(options, {{"", mapping}}).front().works ? columns_option(options, mapping) : form_of(options, mapping);
+}
+
+bool is_read_with_object(const ReadOptions& options, const std::string& name) {
+  ReadOptions with_object = options;
+  with_object.object = shipped_object(name);
+  return options.rereading == nullptr || options.rereading->attempt({with_object}).front().works;
+}
+
+Mapping with_earlier_answers(const ReadOptions& options, const Mapping& more) {
+  Mapping all;
+  for (const auto& [clio, words] : options.columns) {
+    const auto replaces = [&clio = clio, &words = words](const auto& pair) {
+      const auto is_single = [](const std::string& word) {
+        return word == "answer" || (names::is_field_name(word) && word != "ignore" && word != "error");
+      };
+      return is_single(clio) && is_single(pair.first) && (pair.first == clio || pair.second == words);
+    };
+    if (std::any_of(more.begin(), more.end(), replaces)) continue;
+    for (const std::string_view word : lines_of(words)) all.emplace_back(clio, word);
+  }
+  for (const auto& pair : more) {
+    if (std::find(all.begin(), all.end(), pair) == all.end()) all.push_back(pair);
+  }
+  return all;
+}
+
+std::string offer_for_operation(const ReadOptions& options, const std::string& word) {
+  const std::string meaning(names::hinted_operation(word));
+  if (meaning.empty()) return offer(options, {{"it is another word for one of them, such as write", {{"write", ""}}}});
+  return offer(options, {{"it means " + meaning, {{meaning, word}}}});
+}
+
+}  // namespace clio::table

@@ -1,0 +1,36 @@
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "adapters/format.hpp"
+
+namespace clio::table {
+
+/// Pairs of Clio's word and the file's. The file's word is empty if neither its name nor a known word supports the pair.
+using Mapping = std::vector<std::pair<std::string, std::string>>;
+
+/// One way to read what a file leaves open.
+struct Reading {
+  std::string condition;  ///< such as "it holds the keys"
+  Mapping mapping;
+};
+
+/// A sentence that asks which reading is right. It has a command for each with which the file was read (Rereading). For the others it
+/// has only the form of the option, such as key=COLUMN.
+[[nodiscard]] std::string offer(const ReadOptions& options, const std::vector<Reading>& readings);
+
+/// The option with this mapping if the file was read with it, and otherwise only its form.
+[[nodiscard]] std::string tried_option(const ReadOptions& options, const Mapping& mapping);
+
+/// Whether the file can be read with the shipped object of this name.
+[[nodiscard]] bool is_read_with_object(const ReadOptions& options, const std::string& name);
+
+/// What the user has mapped already, and `more`.
+[[nodiscard]] Mapping with_earlier_answers(const ReadOptions& options, const Mapping& more);
+
+/// What to type if the word is an operation that Clio does not know.
+[[nodiscard]] std::string offer_for_operation(const ReadOptions& options, const std::string& word);
+
+}  // namespace clio::table

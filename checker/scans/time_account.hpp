@@ -1,0 +1,60 @@
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <cstdint>
+#include <cstdio>
+#include <optional>
+
+#include "checker/limits.hpp"
+#include "checker/verdict.hpp"
+
+namespace clio::scans {
+
+/// The time that is left for a model. A model with many misses takes several attempts, and its limit counts for them together.
+class TimeAccount {
+ public:
+  using Duration = std::chrono::nanoseconds;
+
+  explicit TimeAccount(const Limits& limits) : limits_(limits) {}
+
+  /// Whether nobody has named the models or set a limit on time.
+  [[nodiscard]] bool is_classifying() const { return limits_.search_time && !limits_.time; }
+
+  /// From now on all models share what is left of two seconds, or a quarter of the time so far if that is more.
+  void begin_sharing() {
+    const Duration so_far = Budget::Clock::now() - start_;
+    if (!shared_) shared_ = std::max<Duration>(std::chrono::seconds(2), so_far + so_far / 4);
+  }
+
+  [[nodiscard]] bool is_sharing() const { return shared_.has_value(); }
+
+  /// For one of `open` models, which has spent this much. Nothing if there is no limit.
+  [[nodiscard]] std::optional<Duration> left(Duration spent, std::size_t open) const {
+    if (shared_) return (start_ + *shared_ - Budget::Clock::now()) / static_cast<std::int64_t>(open);
+    return limits_.time ? std::optional(*limits_.time - spent) : std::nullopt;
+  }
+
+  /// False if the shared time will hardly be enough to expand a history to this size, which cannot be interrupted.
+  [[nodiscard]] bool allows_expansion(std::uint64_t operations) const {
+    constexpr std::chrono::microseconds kOfAnOperation{5};
+    return !shared_ || left({}, 1) > kOfAnOperation * static_cast<std::int64_t>(operations);
+  }
+
+  /// The verdict of a model whose time has run out. Precondition: there is a limit.
+  [[nodiscard]] Verdict out_of_time() const {
+    if (shared_)
+      return {.reason = "without -m it gets little time", .limit = SpentLimit{.time = std::chrono::ceil<std::chrono::seconds>(*shared_)}};
+    std::array<char, 64> reason{};
+    std::snprintf(reason.data(), reason.size(), "the time limit of %g s was reached", std::chrono::duration<double>(*limits_.time).count());
+    return {.reason = reason.data(), .limit = SpentLimit{.time = *limits_.time}};
+  }
+
+ private:
+  const Limits& limits_;
+  Budget::Clock::time_point start_ = Budget::Clock::now();
+  std::optional<Duration> shared_;  // since start_
+};
+
+}  // namespace clio::scans
