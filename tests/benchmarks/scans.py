@@ -172,13 +172,13 @@ def main() -> None:
     parser.add_argument("--shape", choices=[*SHAPES, "wide"], action="append")
     parser.add_argument("--variant", choices=VARIANTS, action="append")
     parser.add_argument("--clients", type=int, default=CLIENTS)
-    parser.add_argument("--timeout", default="60", help="for each model")
+    parser.add_argument("--timeout", default="60", help="of the shape wide")
     given = parser.parse_args()
-    command = [given.clio, "check", "--json", "--timeout", given.timeout]
+    command = [given.clio, "check", "--json"]
     for count, shape in itertools.product(given.operations, given.shape or [*SHAPES, "wide"]):
         if shape == "wide":
             for level in LEVELS:
-                measure([*command, "-m", level], f"{count} wide {level}", transactions(count, level))
+                measure([*command, "--timeout", given.timeout, "-m", level], f"{count} wide {level}", transactions(count, level))
             continue
         for in_transactions, variant in itertools.product((False, True), given.variant or VARIANTS):
             name = f"{count} {shape} {'in transactions' if in_transactions else 'alone'}, {variant}"
