@@ -32,6 +32,7 @@ nav:
       - Runs, faults and replays: docs/runs.md
       - Swarm: docs/swarm.md
       - The gate: docs/gate.md
+      - Known failures: docs/known.md
       - What green has tested: docs/tested.md
       - Look inside a failure: docs/debug.md
       - Clients: docs/clients.md

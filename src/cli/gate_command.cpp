@@ -46,6 +46,7 @@ class GateCommand final : public Command {
     command.add_option("--base", base_, "Fail if anything is weaker than in this earlier result.json")->type_name("FILE");
     command.add_option("--out", out_, "Save the evidence in a new folder below this one")->type_name("DIR")->default_str(out_);
     command.add_flag("--json", json_, "Print the result as JSON");
+    command.add_flag("--verbose", verbose_, "Also print the figures of failing cases, each failure's rounds, and how to debug it");
     command.add_option("--seeds", seeds_, "Number of seeds")->default_str(kConfigured + std::to_string(usual.seeds.count))->type_name("N");
     command.add_option("--from", from_, "The first seed")->default_str(kConfigured + std::to_string(usual.seeds.from))->type_name("S");
     command.add_option("--shard", shard_, "Run only share K of N of the seeds, such as 3/8")->type_name("K/N");
@@ -67,7 +68,7 @@ class GateCommand final : public Command {
     if (base && !recheck_.empty()) throw UsageError("--base and --recheck exclude each other: kept runs are a sample");
     if (!shard_.empty()) return run_shard(console);
     const gate::GateResult result = !merge_.empty() ? merged(console, base ? &*base : nullptr) : recheck_.empty() ? gated(console, base ? &*base : nullptr) : rechecked();
-    console.out << (json_ ? gate::result_json(result) + "\n" : gate::text_report(result, 100, colour_.palette(console)));
+    console.out << (json_ ? gate::result_json(result) + "\n" : gate::text_report(result, 100, colour_.palette(console), gate::Caught::hidden, verbose_ ? gate::Detail::all : gate::Detail::brief));
     return exit_status_of(result);
   }
 
@@ -181,7 +182,7 @@ class GateCommand final : public Command {
 
   std::string path_, recheck_, shard_, base_, out_ = "clio-gate";
   std::vector<std::string> merge_;
-  bool self_test_ = false, json_ = false;
+  bool self_test_ = false, json_ = false, verbose_ = false;
   std::optional<std::int64_t> seeds_, from_;
   LimitOptions limits_;
   std::atomic<bool> out_of_time_{false};  ///< a second after a signal

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <utility>
 
 #include "checker/platform/platform.hpp"
 #include "src/text/words.hpp"
@@ -14,6 +15,7 @@ std::string standing_text(const gate::Standing& standing, double seconds) {
     return "shrinking, " + counted(small->calls, "operation") + " and " + counted(small->faults, "fault") + " after " +
            counted(small->tried, "attempt");
   }
+  if (standing.runs == 0) return "waiting for the first run, after the survey of a swarm";
   return runs_text(seconds, standing.runs, standing.runs_max, standing.seconds_max) +
          (standing.failing == 0 ? "" : "; " + std::to_string(standing.failing) + " failing") +
          (standing.bugs == 0 ? "" : ", " + counted(standing.bugs, "bug"));
@@ -34,7 +36,21 @@ gate::GateOptions GateSession::options(const std::filesystem::path& out, unsigne
           .program = platform::own_program(),
           .jobs = jobs,
           .stop = &StopOnSignal::number(),
-          .watch = [this](const gate::Standing& standing) { progress_.show(std::bind_front(standing_text, standing)); }};
+          .watch = std::bind_front(&GateSession::watch, this)};
+}
+
+void GateSession::watch(const gate::Standing& standing) {
+  const std::lock_guard lock(mutex_);
+  if (const std::optional<gate::Sighting>& bug = standing.sighting)
+    progress_.say(bug->name + ", seed " + std::to_string(bug->seed) + ": " + bug->what);
+  if (std::exchange(standing_, standing)) return;
+  if (is_log_) progress_.say("the gate begins" + (standing.runs_max == 0 ? "" : ", with up to " + counted(standing.runs_max, "run")));
+  ticker_.start([this] {
+    while (ticker_.sleep(std::chrono::milliseconds(100))) {
+      const std::lock_guard ticking(mutex_);
+      progress_.show(std::bind_front(standing_text, *standing_));
+    }
+  });
 }
 
 }  // namespace clio

@@ -204,7 +204,7 @@ class RecipeCommand final : public Command {
     for (const Side& side : sides) {
       console.out << "\n" << std::flush;
       const gate::GateResult result = result_of(side, out / (recipe.name() + "-" + side.name), console);
-      console.out << gate::text_report(result, 100, palette, gate::Caught::shown);
+      console.out << gate::text_report(result, 100, palette, gate::Caught::shown, gate::Detail::brief);
       status = worse(status, exit_status_of(result));
       const auto passed = std::count_if(result.cases.begin(), result.cases.end(), [](const auto& one) { return one.passed(); });
       outcomes.push_back(std::to_string(passed) + " of " + std::to_string(result.cases.size()) +

@@ -21,6 +21,7 @@
 #include "src/cli/unanswered.hpp"
 #include "src/cli/world_text.hpp"
 #include "src/clients/key_object.hpp"
+#include "src/clients/server_findings.hpp"
 #include "src/record/expectations.hpp"
 #include "src/record/replay_options.hpp"
 #include "src/run/in_history.hpp"
@@ -139,9 +140,11 @@ class ClientRecording {
       warn({"unanswered", line});
     if (!files_.record.empty()) hand_over(run, coverage);
     if (hands_over_part) return ExitStatus::undecided;
-    const RunOutcome outcome{.intact = run.exits.empty() && !run.assertion, .available = run.unavailable.empty(), .of_servers = true};
-    const bool servers_failed =
-        run.assertion || run.majority_stalled || (asked_.test.judges_servers() && !(outcome.intact && outcome.available));
+    const RunOutcome outcome{.intact = run.exits.empty() && run.assertions.empty(),
+                             .available = run.unavailable.empty(),
+                             .of_servers = true,
+                             .only_asserts = run.exits.empty() && !run.assertions.empty()};
+    const bool servers_failed = !findings_of(run, asked_.test.judges_servers(), std::identity()).empty();
     if (run.ok == 0 && !history.empty() && !servers_failed) {
       console_.err << "clio: no operation succeeded, so there is nothing to judge; was the store reached?\n";
       if (servers_.are_own())
@@ -220,34 +223,7 @@ class ClientRecording {
       if (servers_.are_started() && made.ok == 0 && warning.code == "unanswered")
         record.remarks.push_back({warning.code, shown(warning.text)});
     }
-    if (asked_.test.judges_servers() && !made.exits.empty()) {
-      const ServerExit& exit = made.exits.front();
-      record.findings.push_back({.grade = run::Grade::server_exited,
-                                 .code = exit.name + " " + exit.ending.text() + (exit.reason.empty() ? "" : ": " + shown(exit.reason_code)),
-                                 .what = "the " + shown(exit.headline()),
-                                 .output = exit.last_lines.empty() ? "" : shown(exit.last_lines.substr(1)) + "\n",
-                                 .ending = exit.ending,
-                                 .at = exit.at.value_or(0)});
-    } else if (made.majority_stalled) {
-      record.findings.push_back({.grade = run::Grade::not_available, .code = "the majority does not serve", .what = made.unavailable});
-    } else if (asked_.test.judges_servers() && made.has_unreadable_keys) {
-      const std::size_t end = made.unavailable.find('\n');
-      record.findings.push_back({.grade = run::Grade::not_available,
-                                 .code = "keys stay unreadable",
-                                 .what = "the servers did not recover: " + shown(made.unavailable.substr(0, end)),
-                                 .output = shown(made.unavailable.substr(end + 1)) + "\n"});
-    } else if (asked_.test.judges_servers() && !made.unavailable.empty()) {
-      record.findings.push_back({.grade = run::Grade::not_available,
-                                 .what = "the servers did not recover: " + shown(made.unavailable.substr(0, made.unavailable.find('\n')))});
-    }
-    if (const std::optional<FailedAssertion>& failed = made.assertion) {
-      const run::Finding finding{.grade = run::Grade::assertion_failed,
-                                 .code = shown(failed->code),
-                                 .what = "the " + shown(failed->headline()),
-                                 .at = failed->at.value_or(0)};
-      const bool is_first = record.findings.empty() || finding.at <= record.findings.front().at.value_or(*finding.at);
-      record.findings.insert(is_first ? record.findings.begin() : record.findings.end(), finding);
-    }
+    record.findings = findings_of(made, asked_.test.judges_servers(), shown);
     if (made.reached_limit) record.findings.push_back(run::finding_of_limit(shown(made.stopped)));
     write_record(files_.record, record);
   }
@@ -345,7 +321,7 @@ class ClientRecording {
 
   void print_troubles(const ClientRunResult& run, std::ostream& out) const {
     for (const ServerExit& exit : run.exits) print_lines(exit.text(), out);
-    if (run.assertion) print_lines(run.assertion->headline(), out);
+    for (const FailedAssertion& assertion : run.assertions) print_lines(assertion.headline(), out);
     if (!run.unavailable.empty())
       print_lines((run.majority_stalled ? "the majority does not serve: " : "not available again: ") + run.unavailable, out);
     for (const Warning& remark : run.remarks) print_lines("note: " + remark.text, out);
@@ -388,7 +364,7 @@ class ClientRecording {
     }
     if (!files_.folder.empty()) {
       print_lines("the servers' logs are in " + (std::filesystem::path(files_.folder) / "logs").string(), out);
-    } else if (asked_.test.judges_servers() && run.exits.empty() && !run.assertion &&
+    } else if (asked_.test.judges_servers() && run.exits.empty() && run.assertions.empty() &&
                run.unavailable.empty()) {  // else run_system() has kept them
       out << "  --folder DIR keeps the servers' logs and data\n";
     }

@@ -73,8 +73,8 @@ ExitStatus compare_with(const ScenarioStory& scenario, RunOutcome outcome, const
     out << "  " << padded(what, 22) << padded(found, 11) << (as_expected ? "as expected" : "NOT as expected") << '\n';
     if (!as_expected) status = worse(status, ExitStatus::violated);
   };
-  if (!outcome.of_servers) {
-    line("invariants", outcome.intact ? "held" : "broken", outcome.intact == scenario.invariants);
+  if (!outcome.of_servers || outcome.only_asserts) {
+    line(outcome.of_servers ? "assertions" : "invariants", outcome.intact ? "held" : "broken", outcome.intact == scenario.invariants);
   } else {
     line("servers kept running", outcome.intact ? "yes" : "no", outcome.intact == scenario.invariants);
   }

@@ -33,6 +33,7 @@ struct RunOutcome {
   bool intact = true;  ///< no invariant of the included store broke; no other server ended by itself
   bool available = true;
   bool of_servers = false;
+  bool only_asserts = false;  ///< servers are not intact, but none has ended
 };
 /// Prints what came out beside what the scenario expects.
 [[nodiscard]] ExitStatus compare_with(const ScenarioStory& scenario, RunOutcome outcome, const History& history, std::ostream& out);

@@ -25,6 +25,10 @@ void WorkProgress::show(const std::function<std::string(double seconds)>& text) 
   console_.raw->err << (terminal ? "\r\033[K" + line : "clio: " + line + "\n") << std::flush;
 }
 
+void WorkProgress::say(const std::string& text) {
+  console_.raw->err << (console_.err_is_terminal ? "\r\033[K" : "clio: ") << printable(text) << "\n" << std::flush;
+}
+
 std::string runs_text(double seconds, std::uint64_t runs, std::uint64_t runs_max, double seconds_max) {
   const double rate = static_cast<double>(runs) / seconds;
   std::string text = (runs_max > 0 ? std::to_string(runs) + " of " : "") + counted(runs_max > 0 ? runs_max : runs, "run") + ", " +

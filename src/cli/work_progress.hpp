@@ -20,6 +20,8 @@ class WorkProgress {
 
   /// `text` gets the seconds since the work began. It is called only when a line is due.
   void show(const std::function<std::string(double seconds)>& text);
+  /// Prints a line that stays.
+  void say(const std::string& text);
 
  private:
   using Clock = std::chrono::steady_clock;

@@ -25,6 +25,7 @@
 #include "src/clients/majority_calls.hpp"
 #include "src/clients/opening_reads.hpp"
 #include "src/clients/operation_log.hpp"
+#include "src/clients/rejoining.hpp"
 #include "src/run/plan_runner.hpp"
 #include "src/run/time_units.hpp"
 #include "src/text/joined.hpp"
@@ -385,8 +386,12 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
   std::optional<ClosingWrites> writes;
   if (goes_on && result.unavailable.empty() && clients.awaits_recovery() && updates.count > 0) {
     writes.emplace(sessions, clients.requests(), config, updates.value_max);
-    goes_on = reaches([&] { return writes->finished(); });
-    if (goes_on) note_closing_writes(*writes, config, result);
+    const auto waits_for = [&](const std::function<bool()>& done) {
+      return goes_on = goes_on && reaches([&] { return done() || has_enough(); }) && !has_enough();
+    };
+    if (waits_for([&] { return writes->finished(); })) note_closing_writes(*writes, config, result);
+    if (goes_on && config.rejoin && hooks.pause && writes->succeeded() && always_takes_updates(config.workload.object))
+      need_each_node({runtime, *writes, config, hooks.pause, waits_for}, result);
   }
   if (!config.workload.final_reads && hooks.recovered && config.faults != run::Faults())
     result.remarks.push_back({"recovery-untested", "final reads are off, so nothing shows that the servers recover from the faults"});

@@ -34,14 +34,17 @@ struct ServerExit {
   std::optional<run::Time> at;  ///< nothing: before the first operation
   std::string last_lines;       ///< of its output, or those about its reason; each after a line break
   std::string reason = {}, reason_code = {};  ///< as CrashReason has them; empty: it gave none
-  std::size_t times = 1;        ///< how often it ended; the rest is about the first time
+  std::size_t times = 1;        ///< how often it ended so; the rest is about the first time
+  std::string line = {};        ///< as in run::Finding
+  bool of_child = false;        ///< the process itself went on
+  bool for_good = false;        ///< the process kept ending
 
   /// "server of n1 exited with status 1 at 1250 ms".
   [[nodiscard]] std::string headline() const {
     return title + " " + ending.text() + (at ? " at " + milliseconds_text(*at) : " before the first operation") + (reason.empty() ? "" : ": " + reason);
   }
   [[nodiscard]] std::string text() const {
-    std::string text = headline() + "; it is started again" + (times == 1 ? "" : " (the first of " + std::to_string(times) + " times)");
+    std::string text = headline() + (of_child ? "" : "; it is started again") + (times == 1 ? "" : " (the first of " + std::to_string(times) + " times)");
     for (const char c : last_lines) text += c == '\n' ? "\n  " : std::string(1, c);
     return text;
   }
@@ -53,6 +56,7 @@ struct FailedAssertion {
   std::string text, code;       ///< the code is the same for two texts that differ only in numbers
   std::optional<run::Time> at;  ///< nothing: before the first operation
   std::string broken = "an assertion";
+  std::string line = {};  ///< as in run::Finding
 
   [[nodiscard]] std::string headline() const {
     return title + " broke " + broken + (at ? " at " + milliseconds_text(*at) : " before the first operation") + ": " + text;
@@ -75,10 +79,11 @@ struct ClientRunResult {
   std::string stopped;               ///< what ended the run early, in words; empty: it came to its end
   bool reached_limit = false;        ///< `stopped` names a limit
   std::vector<ServerExit> exits;     ///< the earliest first
-  std::optional<FailedAssertion> assertion;  ///< the first one
+  std::vector<FailedAssertion> assertions;   ///< likewise
   std::optional<run::Choices> choices;       ///< of the server file, if it has any
   bool majority_stalled = false;     ///< `unavailable` is about the time in which a minority was cut off
   bool has_unreadable_keys = false;  ///< `unavailable` names them in its first line, and their errors in the others
+  bool lacks_node = false;           ///< `unavailable` is about a time in which each running node was needed
   std::string unavailable;           ///< why the servers did not all take part again after the faults; empty: they did
   std::vector<Warning> remarks;  ///< of the runtime, and about faults that tested nothing
   std::vector<run::Invoked> invoked;  ///< if the hooks ask for them
@@ -137,6 +142,8 @@ struct ClientRunHooks {
   /// With Scenario::majority_serves it is asked before `healed`, again and again: ends the faults, and cuts a minority off from the other
   /// nodes and from the clients. Returns that minority once the others are whole.
   std::function<std::optional<run::NodeSet>()> cut_minority = {};
+  /// With Scenario::rejoin it is called after the history: from now on exactly these nodes are paused.
+  std::function<void(run::NodeSet)> pause = {};
   /// The nodes without which a session may be unable to ask anybody.
   std::function<run::NodeSet(std::size_t session)> homes_of = {};
   /// Called right after `record`. The sessions are borrowed until the history ends. Null: they follow a plan.

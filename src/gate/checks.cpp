@@ -215,7 +215,9 @@ class Checks {
     Check& check = add("runs every seed");
     if (one_.complete || one_.runs == 0) return;
     check.standing = CheckStanding::not_judged;
-    check.message = "not every seed was run: the gate ended after " + counted(one_.runs, "run");
+    const bool is_unanswered = std::ranges::count(one_.remarks, run::kSurveyUnanswered, &Warning::code) > 0;
+    check.message = is_unanswered ? "only one seed was run, because no operation of the survey succeeded"
+                                  : "not every seed was run: the gate ended after " + counted(one_.runs, "run");
   }
 
   void leftovers() {
@@ -223,7 +225,7 @@ class Checks {
       return std::any_of(checks_.begin(), checks_.end(), [&](const Check& check) { return check.grade == grade; });
     };
     for (const auto& [grade, count] : one_.grades) {
-      if (grade == Grade::passed || count == 0 || spoken(grade)) continue;
+      if (exit_status_of(grade) == ExitStatus::holds || count == 0 || spoken(grade)) continue;
       of_finding(std::string("has no run that is ").append(name_of(grade)), grade, CheckStanding::failed,
                  std::string("a run is ").append(name_of(grade)));
     }
@@ -267,7 +269,8 @@ std::vector<Warning> shortfalls_of(const CaseResult& one) {
 
 ExitStatus exit_status_of(Grade grade) {
   switch (grade) {
-    case Grade::passed: return ExitStatus::holds;
+    case Grade::passed:
+    case Grade::known: return ExitStatus::holds;
     case Grade::violated:
     case Grade::invariant_broken:
     case Grade::assertion_failed:
@@ -317,6 +320,7 @@ std::string_view invariant_name(const CaseResult& one) { return one.is().invaria
 std::string_view meaning_of(Grade grade) {
   switch (grade) {
     case Grade::passed: return "nothing is wrong";
+    case Grade::known: return "it failed in a known way";
     case Grade::violated: return "a model that the subject has to keep is violated";
     case Grade::invariant_broken: return "an invariant of the protocol is broken";
     case Grade::assertion_failed: return "a server broke an assertion";

@@ -12,10 +12,12 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 #include <limits>
 #include <set>
 
 #include "src/gate/figures_compare.hpp"
+#include "src/gate/known_compare.hpp"
 #include "src/gate/maelstrom_compare.hpp"
 #include "src/gate/report_words.hpp"
 #include "src/gate/run.hpp"
@@ -29,6 +31,8 @@ namespace {
 constexpr std::size_t kNamedSeeds = 2;
 constexpr std::uint64_t kAll = std::numeric_limits<std::uint64_t>::max();
 constexpr std::string_view kNone = "none", kUndecided = "undecided";
+
+bool is_class(std::string_view strength) { return strength != kUndecided && strength != kKnownStrength; }
 
 /// Seeds [from, to).
 struct Range {
@@ -45,7 +49,7 @@ std::string text_of(const Range& range) { return seeds_text({.from = range.from,
 struct Strengths {
   explicit Strengths(const CaseResult& one) : weaker(one.weaker.begin(), one.weaker.end()) {
     for (const auto& [strength, runs] : one.strongest) {
-      if (runs > 0 && strength != kUndecided && (usual.empty() || weakness(strength) < weakness(usual))) usual = strength;
+      if (runs > 0 && is_class(strength) && (usual.empty() || weakness(strength) < weakness(usual))) usual = strength;
     }
     std::map<std::string_view, std::pair<std::uint64_t, std::uint64_t>> listed;  // by strength: how many seeds, and the last
     for (const auto& [seed, strength] : weaker) listed[strength] = {listed[strength].first + 1, seed};
@@ -160,6 +164,7 @@ class Comparison {
               (common.size() == 0 ? "none" : counted(common.size(), "common seed")));
     }
     lost_faults(before, now);
+    compare_known(before, now, result_);
     const std::set<std::string> weaker = strengths(before, now, common);
     models(before, now, common, weaker);
     expectations(before, now, classes_count(now) ? weaker : std::set<std::string>());
@@ -283,7 +288,7 @@ class Comparison {
       const auto& [from, to] = change;
       if (from == to) continue;
       const std::string text = now.name + ": " + words(from) + " before, " + words(to) + " now (" + group.text() + ")";
-      const bool known = from != kUndecided && to != kUndecided;
+      const bool known = is_class(from) && is_class(to);
       if (!known || weakness(to) < weakness(from)) {
         changed(text);
       } else {
@@ -297,14 +302,14 @@ class Comparison {
   void sizes(const CaseResult& before, const CaseResult& now, std::set<std::string>& down) {
     const auto at_most = [](const CaseResult& one, std::size_t weak) {
       std::uint64_t count = 0;
-      for (const auto& [strength, runs] : one.strongest) count += strength != kUndecided && weakness(strength) >= weak ? runs : 0;
+      for (const auto& [strength, runs] : one.strongest) count += is_class(strength) && weakness(strength) >= weak ? runs : 0;
       return count;
     };
     std::set<std::string> all;
     for (const auto* strongest : {&before.strongest, &now.strongest}) {
       for (const auto& [strength, runs] : *strongest) all.insert(strength);
     }
-    all.erase(std::string(kUndecided));
+    std::erase_if(all, std::not_fn(is_class));
     for (const std::string& strength : all) {
       const std::uint64_t was = at_most(before, weakness(strength)), is = at_most(now, weakness(strength));
       if (was == is) continue;
@@ -318,7 +323,7 @@ class Comparison {
       }
     }
   }
-  static std::string words(const std::string& strength) { return strength == kNone ? "no model" : strength; }
+  static std::string words(const std::string& strength) { return strength == kNone ? "no model" : strength == kKnownStrength ? "a known failure" : strength; }
   static std::string words(CheckStanding standing) {
     return standing == CheckStanding::met ? "met" : standing == CheckStanding::failed ? "not met" : "not judged";
   }

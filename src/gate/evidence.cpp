@@ -58,6 +58,7 @@ Json what_is_run(const Case& one, std::uint64_t seed) {
 Json judged(const Run& run) {
   Json json{{"finding", name_of(run.grade)}};
   if (!run.what.empty()) json["what"] = run.what;
+  if (!run.known.empty()) json["known"] = run.known;
   run::add_ending(json, run.ending);
   json["strongest"] = run.strongest == nullptr ? Json(nullptr) : Json(run.strongest->id);
   json["violated"] = ids_of(run.violated);

@@ -59,6 +59,7 @@ class Gate {
     if (evidence_.folder().is_absolute()) result_.project = std::filesystem::current_path().string();
     result_.seeds = config.seeds;
     result_.warnings = config.warnings;
+    tell(std::nullopt);
     in_order<CaseResult>(
         config.cases.size(), options.jobs, [&](std::size_t i) { return prepared(config.cases[i], first_seed); },
         [&](CaseResult blank) { result_.cases.push_back(std::move(blank)); });
@@ -102,7 +103,11 @@ class Gate {
     if (!one.runs->traits().repeats) alone.lock();
     run::Site site = site_for(one, 1, "");
     site.first_seed = first_seed;
-    site.failure_in = [&](const run::RunRecord& record) { return signal() != 0 ? "" : failure_in_survey(record, one, config_); };
+    site.failure_in = [&](const run::Scenario& scenario, const run::RunRecord& record, const std::filesystem::path& folder) {
+      Origin origin{scenario, site_for(one, 1, "")};
+      origin.site.folder = folder;
+      return signal() != 0 ? "" : failure_in_survey(record, one, config_, &origin);
+    };
     one.runs->prepare(site);
     return blank_result(one);
   }
@@ -213,16 +218,20 @@ class Gate {
     } catch (const std::runtime_error& error) {
       record = run::RunRecord::unfinished(Grade::not_run, std::string("its files cannot be written: ") + error.what());
     }
-    Run& run = made.run = judge_run(record, seed, one, config_);
+    const Origin origin{scenario, site_for(one, seed, made.folder)};
+    Run& run = made.run = judge_run(record, seed, one, config_, &origin);
     const bool is_candidate = run.has_mechanism && !one.expect.caught_by.empty();
     if (is_candidate) find_needed_faults(made, record);
-    made.skipped = signal() != 0 && (is_candidate ? !run.has_mechanism : !has_answer(run));
+    made.skipped = signal() != 0 && (is_candidate ? !run.has_mechanism : !has_answer(run) || !one.expect.known.empty());
     if (differs) mark_not_the_same(run);
     if (run.grade == Grade::not_run && run.ending) run.what += "; " + made.folder + "/" + run::kOutputFile + " has what it said";
     // What failed outside of the store is told by the command itself.
     if (!made.folder.empty() && (run.grade == Grade::not_run || run.grade == Grade::cut_short || run.grade == Grade::nothing_done))
       run.output = run::output_end(site.folder / run::kOutputFile);
     if (!subject.is_of_survey(scenario)) made.warnings = std::move(record.remarks);  // they would be about settings that nobody gave
+    for (const Warning& remark : subject.traits().in_memory ? std::vector<Warning>() : subject.describe(std::nullopt).remarks) {
+      if (remark.code == run::kSurveyUnanswered) made.warnings.push_back(remark);
+    }
     for (const std::int64_t latency : run.latencies) made.latency.add(latency);
     return made;
   }
@@ -251,6 +260,7 @@ class Gate {
     if (made.twice) ++known.run_twice;
     if (known.is().has_remarks) note_servers(made);
     else if (known.warnings.empty()) known.warnings = made.warnings;
+    if (ends_its_case(one, made)) unusable_[made.which].store(true);
     note_strength(made.which, run);
     known.latency.add(made.latency);
     if ((known.is().validates || !one.canary) && known.figures.size() < kRunFiguresMax)
@@ -258,30 +268,34 @@ class Gate {
 
     const bool catches = one.canary && everything_caught(known);
     if (catches) caught_[made.which].store(true);
-    const bool failing = run.grade != Grade::passed;
+    const bool failing = exit_status_of(run.grade) != ExitStatus::holds;
     if (failing && !run.is_quiet()) ++failing_;
     const bool goes_on = run.is_quiet() || run.grade == Grade::cut_short || one.expect.names_mechanism();
     if (failing && !goes_on && config_.stop_at_first) enough_.store(true);
     if (shard_ != nullptr) *shard_ << line_of(made, config_) << '\n';
     const bool is_new_bug = std::any_of(known.bugs.begin(), known.bugs.end(), [&](const Bug& bug) { return bug.first_seed == run.seed; });
+    const bool is_new_known = std::ranges::count(known.known, run.seed, &KnownRuns::first_seed) > 0;
+    const std::optional<Sighting> sighting = is_new_bug ? std::optional(Sighting{known.name, run.seed, run.grade == Grade::violated ? run.bug : run.what}) : std::nullopt;
     if (catches || is_new_bug || (shard_ != nullptr && one.canary && catches_more(known, run)) || (failing && kept_[made.which][run.grade] < config_.keep_failing)) {
       if (failing && !catches) ++kept_[made.which][run.grade];
       keep(catches ? "caught" : "failing", made, true);
-    } else if (!failing && !one.canary && sampled_[made.which] < config_.keep_sampled) {
+    } else if (is_new_known) {
+      keep("known", made, false);
+    } else if (run.grade == Grade::passed && !one.canary && sampled_[made.which] < config_.keep_sampled) {
       ++sampled_[made.which];
       keep("sampled", made, false);
     } else if (!made.folder.empty()) {
       evidence_.remove(made.folder);
     }
     bugs_ += is_new_bug ? 1 : 0;
-    tell(std::nullopt);
+    tell(std::nullopt, sighting);
   }
 
-  void tell(std::optional<run::ShrinkStanding> shrinking) {
+  void tell(std::optional<run::ShrinkStanding> shrinking, std::optional<Sighting> sighting = {}) {
     if (!options_.watch) return;
     const std::lock_guard lock(telling_);
     const std::chrono::duration<double> budget = config_.seeds.budget.value_or(std::chrono::milliseconds(0));
-    options_.watch({result_.runs, runs_max(), failing_, bugs_, budget.count(), shrinking});
+    options_.watch({result_.runs, runs_max(), failing_, bugs_, budget.count(), shrinking, std::move(sighting)});
   }
 
   /// Collects the remarks of the simulator. A run that cannot be simulated ends its case, and its message is shown once.
@@ -290,9 +304,7 @@ class Gate {
     for (const Warning& remark : made.warnings) {
       if (known.remarks.size() < run::kOutputLinesMax && std::find(known.remarks.begin(), known.remarks.end(), remark) == known.remarks.end()) known.remarks.push_back(remark);
     }
-    if (!ends_its_case(config_.cases[made.which], made.run)) return;
-    unusable_[made.which].store(true);
-    if (shard_ != nullptr || made.run.output.empty()) return;
+    if (!ends_its_case(config_.cases[made.which], made) || made.run.grade != Grade::not_run || shard_ != nullptr || made.run.output.empty()) return;
     const auto [first, is_new] = refusals_.emplace(made.run.output, known.name);
     if (!is_new) made.run.what = "it cannot be run, for the same reason as \"" + first->second + "\"", made.run.output.clear();
   }
@@ -355,6 +367,10 @@ class Gate {
     for (const Bug& bug : result_.cases[made.which].bugs) {
       if (bug.reason == kept.run.bug && bug.first_seed != kept.run.seed) kept.shrunk_under = bug.first_seed;
     }
+    kept.may_run_again = !unusable_[made.which].load();
+    for (KnownRuns& seen : result_.cases[made.which].known) {
+      if (seen.first_seed == kept.run.seed) seen.folder = kept.folder;
+    }
     if (made.folder.empty()) make_again(kept);
     evidence_.keep(kept.folder, one, kept.run);
     for (auto& [which, earlier] : open_) {
@@ -377,17 +393,12 @@ class Gate {
   }
 
   void look_into() {
-    std::vector<std::pair<std::size_t, KeptRun>> open(std::move_iterator(open_.begin()), std::move_iterator(open_.end()));
+    std::vector<KeptRun*> open;
+    for (auto& [which, kept] : open_) open.push_back(&kept);
+    std::vector<Failure> failures = investigate(open, options_.jobs);
     std::size_t done = 0;
-    in_order<Failure>(
-        open.size(), options_.jobs,
-        [&](std::size_t i) { return investigate(open[i].second); },
-        [&](Failure failure) {
-          result_.cases[open[done].first].failures.push_back(std::move(failure));
-          open[done].second.run = {};
-          if (signal() != 0 && !result_.interrupted) interrupt_by_signal();
-          ++done;
-        });
+    for (const auto& [which, kept] : open_) result_.cases[which].failures.push_back(std::move(failures[done++]));
+    if (!open.empty() && signal() != 0 && !result_.interrupted) interrupt_by_signal();
   }
 
   static constexpr std::size_t kSeedsNamedMax = 20;

@@ -14,6 +14,13 @@
 
 namespace clio::gate {
 
+/// The first run of a bug.
+struct Sighting {
+  std::string name;  ///< of its case
+  std::uint64_t seed = 0;
+  std::string what;
+};
+
 /// What a running gate tells whoever watches.
 struct Standing {
   std::uint64_t runs = 0;          ///< judged so far
@@ -22,6 +29,7 @@ struct Standing {
   std::size_t bugs = 0;            ///< distinct ones among these
   double seconds_max = 0;          ///< the budget; 0: there is none
   std::optional<run::ShrinkStanding> shrinking = {};  ///< once all runs are made
+  std::optional<Sighting> sighting = {};              ///< if the latest run is one
 };
 
 /// How a gate is run.
@@ -31,7 +39,7 @@ struct GateOptions {
   unsigned jobs = 1;
   const std::atomic<int>* stop = nullptr;      ///< set to a signal's number: runs under way are dropped, what is known is written
   const GateResult* base = nullptr;            ///< an earlier result to set this one against, borrowed
-  std::function<void(const Standing&)> watch;  ///< called after every run and before every try of shrinking, by one thread at a time
+  std::function<void(const Standing&)> watch;  ///< called at the start, after every run and before every try of shrinking, by one thread at a time
 };
 
 /// Runs every case under every seed, judges each run, keeps the evidence, makes failing runs small, and says what came of it. With several

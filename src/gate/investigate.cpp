@@ -20,6 +20,7 @@
 #include "checker/check.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/history/user_object.hpp"
+#include "checker/support/ordered_work.hpp"
 #include "src/draw/sketch.hpp"
 #include "src/gate/check_line.hpp"
 #include "src/search/replay_script.hpp"
@@ -47,15 +48,18 @@ const Model* subject_of(const Case& one, const Run& run) {
   return about;
 }
 
-/// A run that has a canary's mechanism must keep its anomaly.
+/// A run that has a canary's mechanism must keep its anomaly. So must one that could otherwise shrink to a known failure.
 run::Finding violation_to_keep(const Case& one, const Run& run, const Model& model) {
   run::Finding violation = run::violation_of(model);
+  if (!one.expect.known.empty() && run.grade == Grade::violated && !run.entries.empty()) violation.anomalies = run.entries.front().as;
   if (run.has_mechanism) violation.anomalies = one.expect.caught_as;
   return violation;
 }
 
 /// The subject's own finding that the run is kept for, or null.
 const run::Finding* own_finding(const Run& run, const std::vector<run::Finding>& findings) {
+  const auto is_its_bug = [&](const run::Finding& one) { return one.grade == run.grade && one.code == run.bug; };
+  if (const auto same = std::find_if(findings.begin(), findings.end(), is_its_bug); same != findings.end()) return &*same;
   const auto found = std::find_if(findings.begin(), findings.end(), [&](const run::Finding& one) {
     return one.grade == run.grade || (run.broken && run.grade != Grade::not_available && (one.grade == Grade::invariant_broken || one.grade == Grade::assertion_failed || one.grade == Grade::invalid));
   });
@@ -76,7 +80,7 @@ std::string object_file(const Case& one) { return one.runs->reading().object ? f
 
 /// Writes repro.sh and result.json. They judge `about`, or else what the case expects.
 void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
-  const auto& [one, config, evidence, run, folder, site, shrunk_under, watch] = kept;
+  const auto& [one, config, evidence, run, folder, site, shrunk_under, watch, may_run_again] = kept;
   const run::Subject& subject = *one.runs;
   std::vector<const Model*> models = about != nullptr ? std::vector{about} : one.expect.keeps;
   for (const Model* model : about != nullptr ? std::vector<const Model*>() : one.expect.caught) {
@@ -90,7 +94,7 @@ void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
     }
     return line.models.empty() && subject.traits().validates ? "" : check_arguments(kept.one, line);
   };
-  const bool seen_by_subject = run.grade == Grade::invariant_broken || run.grade == Grade::assertion_failed || run.grade == Grade::server_exited || run.grade == Grade::not_available;
+  const bool seen_by_subject = run.grade == Grade::known || run.grade == Grade::invariant_broken || run.grade == Grade::assertion_failed || run.grade == Grade::server_exited || run.grade == Grade::not_available;
   if (seen_by_subject || (run.broken && (subject.traits().validates || one.expect.breaks_invariant)))
     judging.own = {!run.what.empty() ? run.what : std::string(traits_of(one.source()).broken), 1};
   else if (run.grade == Grade::nothing_done || (subject.traits().validates && run.grade == Grade::undecided)) judging.own = {run.what, 3};
@@ -111,7 +115,7 @@ class Investigation {
 
   Failure look() {
     failure_.seed = run_.seed, failure_.grade = run_.grade, failure_.what = run_.what, failure_.output = run_.output, failure_.ending = run_.ending;
-    failure_.bug = run_.bug, failure_.folder = kept_.folder, failure_.history = subject_.traits().judged;
+    failure_.bug = run_.bug, failure_.entries = run_.entries, failure_.folder = kept_.folder, failure_.history = subject_.traits().judged;
     if (failure_.what.empty() && about_ != nullptr) failure_.what = run::violation_of(*about_).what;
     const bool of_model = about_ != nullptr;
     if (const run::Finding* own = of_model ? nullptr : own_finding(run_, run_.findings)) take_over(*own);
@@ -119,6 +123,7 @@ class Investigation {
     if (subject_.traits().repeats && run_.hash != 0 && run_.cut_short.empty()) repeat_and_shrink(of_model);
     failure_.model = about_;
     if (about_ != nullptr) find_core();
+    if (run_.grade == Grade::violated && !failure_.entries.empty()) narrow_entry();
     if (!case_.expect.names_mechanism() || run_.has_mechanism) failure_.advice = case_.advice;
     write();
     return std::move(failure_);
@@ -134,7 +139,18 @@ class Investigation {
     if (run_.grade != Grade::not_the_same) failure_.what = run::violation_of(*about_).what;
   }
 
-  /// Whether a second run has the same history, logs and trace. A run that was made without a trace needs two more.
+  /// Another shrinking takes the same way only if this one was finished.
+  void narrow_entry() {
+    KnownFailure& entry = failure_.entries.front();
+    if (!failure_.anomaly.empty() && failure_.anomaly != entry.as.front()) entry.as.push_back(failure_.anomaly);
+    if (failure_.shrinking.empty()) entry.by = failure_.needed_kinds;
+  }
+
+  [[nodiscard]] std::chrono::milliseconds time_left() const {
+    return case_.limits.shrink - std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - began_);
+  }
+
+  /// Whether a second run has the same history, logs and trace. A run that was made without a trace needs two more, if there is time.
   std::optional<run::RunRecord> repeated(const run::Scenario& scenario, const run::Site& site) {
     const std::filesystem::path again = site.folder / run::kSecondRun;
     run::SecondRun second;
@@ -142,6 +158,7 @@ class Investigation {
     for (int left = std::filesystem::exists(site.folder / subject_.traits().files.trace) ? 1 : 2; left > 0 && second.difference.empty(); --left) {
       second = run_again(subject_, scenario, site);
       const run::Finding* const limit = second.record.find(Grade::cut_short);
+      if (time_left().count() <= 0) left = 0;
       if (!site.stopped() && limit == nullptr) continue;
       std::filesystem::remove_all(again);  // the signal may have ended it
       failure_.shrinking = site.stopped() ? "it was interrupted" : "when it was run again, " + limit_text(*limit);
@@ -154,6 +171,11 @@ class Investigation {
   }
 
   void repeat_and_shrink(bool of_model) {
+    if (kept_.shrunk_under) {
+      const std::string other = "seed " + std::to_string(*kept_.shrunk_under);
+      failure_.shrinking = (case_.canary ? "the canary is caught under " : "it fails like ") + other + ", which is shrunk instead";
+    }
+    if (!kept_.may_run_again) return;
     const run::Scenario scenario = subject_.draw(run_.seed);
     run::Site site = kept_.site;
     site.environment.emplace_back("CLIO_INPUTS", std::filesystem::absolute(site.folder / run::kInputsFile).string());
@@ -161,16 +183,16 @@ class Investigation {
     std::optional<run::RunRecord> record = repeated(scenario, site);
     const run::Finding* const own = record ? own_finding(run_, record->findings) : nullptr;
     if (record) take_rounds(*record, scenario.roles);
-    if (!record || (!of_model && (own == nullptr || own->grade == Grade::undecided))) return;
-    if (kept_.shrunk_under) {
-      const std::string other = "seed " + std::to_string(*kept_.shrunk_under);
-      failure_.shrinking = (case_.canary ? "the canary is caught under " : "it fails like ") + other + ", which is shrunk instead";
+    if (!record || kept_.shrunk_under || (!of_model && (own == nullptr || own->grade == Grade::undecided))) return;
+    if (!run_.shrunk && time_left().count() <= 0) {
+      failure_.shrinking = "the limit for shrinking was reached";
       return;
     }
     const run::Finding wanted = of_model ? violation_to_keep(case_, run_, *about_) : *own;
     run::ShrinkOptions options = shrink_options(case_, kept_.config, kept_.site);
     options.site.environment = site.environment;  // repro.sh holds the smallest run to the same inputs
     options.watch = kept_.watch;
+    options.limit = time_left();
     run::Trial failing = trial_of(subject_, *std::move(record), wanted, options.check);
     if (failing.outcome != run::Trial::Outcome::fails) {
       failure_.shrinking = site.stopped() ? "it was interrupted" : "no counterexample was found within limits.timeout";
@@ -188,7 +210,7 @@ class Investigation {
   void take_smallest(const run::Shrunk& shrunk, const run::RunRecord& record) {
     failure_.operations_before = shrunk.whole.plan->size(), failure_.operations_after = shrunk.smallest.plan->size();
     failure_.faults_before = shrunk.whole.schedule->size(), failure_.faults_after = shrunk.smallest.schedule->size();
-    failure_.needed_faults = shrunk.needed;
+    failure_.needed_faults = shrunk.needed, failure_.needed_kinds = shrunk.needed_kinds;
     take_rounds(record, shrunk.smallest.roles);
     // It may be another run than the first, with other nodes and times.
     const run::Finding* const own = about_ == nullptr && shrunk.smallest.seed != run_.seed ? own_finding(run_, record.findings) : nullptr;
@@ -268,6 +290,7 @@ class Investigation {
   const run::Subject& subject_;
   const Run& run_;
   const Model* about_;
+  const std::chrono::steady_clock::time_point began_ = std::chrono::steady_clock::now();
   Failure failure_;
   std::vector<OpId> core_;
   std::vector<run::RoundAccount> rounds_;
@@ -337,6 +360,32 @@ Failure investigate(const KeptRun& kept) try {
   return Investigation(kept).look();
 } catch (const std::runtime_error& error) {
   throw UnwritableEvidence(error.what());
+}
+
+std::vector<Failure> investigate(const std::vector<KeptRun*>& all, unsigned jobs) {
+  using Clock = std::chrono::steady_clock;
+  std::vector<Failure> failures(all.size());
+  std::vector<std::atomic<Clock::rep>> spent(all.size());  // on each bug, at the place of its first run
+  const auto first_like = [&](std::size_t i) {
+    const auto is_it = [&](const KeptRun* other) { return &other->one == &all[i]->one && other->run.seed == all[i]->shrunk_under; };
+    const auto found = std::find_if(all.begin(), all.end(), is_it);
+    return found == all.end() ? i : static_cast<std::size_t>(found - all.begin());
+  };
+  const auto look = [&](std::size_t i) {
+    KeptRun& kept = *all[i];
+    const std::size_t first = first_like(i);
+    if (Clock::duration(spent[first]) >= kept.one.limits.shrink) kept.may_run_again = false;
+    std::error_code missing;  // a run that is not made again replays with the variables of the first
+    if (!kept.may_run_again && first != i) std::filesystem::copy(all[first]->site.folder / run::kInputsFile, kept.site.folder, missing);
+    const Clock::time_point began = Clock::now();
+    failures[i] = investigate(kept);
+    spent[first] += (Clock::now() - began).count();
+    kept.run.history.reset();
+  };
+  for (const bool of_first_runs : {true, false}) {
+    in_order<bool>(all.size(), jobs, [&](std::size_t i) { return (first_like(i) == i) == of_first_runs && (look(i), true); }, [](bool) {});
+  }
+  return failures;
 }
 
 }  // namespace clio::gate

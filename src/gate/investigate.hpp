@@ -2,6 +2,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "src/gate/config.hpp"
 #include "src/gate/evidence.hpp"
@@ -21,6 +22,7 @@ struct KeptRun {
   run::Site site = {};  ///< for further runs, with the same folder
   std::optional<std::uint64_t> shrunk_under = {};  ///< an earlier seed that shows the same bug, or the one that catches the canary
   std::function<void(const run::ShrinkStanding&)> watch = {};
+  bool may_run_again = true;  ///< false once the time for its bug is used up, or if its case cannot be run properly
 };
 
 /// What a run fails by, or nothing.
@@ -38,6 +40,10 @@ void make_again(KeptRun& kept);
 /// Looks into a run that failed (or, of a canary, was caught): makes it small, finds its minimal core, says what led to it, and writes all of
 /// that into the run's folder. Once the site says stop, making it small ends where it is.
 [[nodiscard]] Failure investigate(const KeptRun& kept);
+
+/// The same for all failing runs of a gate, in their order. The first run of each bug comes first, and the others are made again only for
+/// as long as that leaves of `limits.shrink`.
+[[nodiscard]] std::vector<Failure> investigate(const std::vector<KeptRun*>& all, unsigned jobs);
 
 /// Puts the counterexample into `failure`, in the words of `clio check`. Precondition: `failure.model` is the model that it violates.
 void explain_failure(const History& history, const Counterexample& counterexample, Failure& failure);

@@ -85,6 +85,10 @@ std::string junit_report(const GateResult& result) {
     JUnitCounts counts;
     std::string tests;
     for (const Check& check : checks_of(one)) tests += test_of(result, one, check, counts);
+    for (const KnownRuns& seen : one.known) {  // as test runners report an expected failure
+      ++counts.tests, ++counts.skipped;
+      tests += junit_case(one.name, "known failure " + seen.name, {}, junit_element("skipped", "", "known failure " + known_text(result, one, seen)));
+    }
     suites += junit_suite(one.name, counts, {}, tests, output(one));
   }
   return clio::junit_report(suites);

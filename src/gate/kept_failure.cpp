@@ -127,17 +127,21 @@ KeptFailure::Replayed KeptFailure::replay() const {
   replayed.steps = steps_of_trace(folder.path() / traits.files.trace, replayed.nodes);
   if (record.history && !traits.validates) add_losses(*record.history, replayed.steps);
   const fs::path kept_history = folder_ / (is_smallest_ ? traits.smallest : traits.files).history;
-  // The header names the scenario's file, which has another name for a run of the survey.
+  // The header has the name of the scenario's file and what it expects, which this replay lacks.
   const auto text_of_history = [&](const fs::path& file) {
     const std::string text = run::file_text(file);
-    return scenario_file_.filename() == run::kSurveyFile ? text.substr(text.find('\n') + 1) : text;
+    return !scenario_file_.empty() && !traits.validates ? text.substr(text.find('\n') + 1) : text;
   };
   replayed.differs = text_of_history(kept_history) != text_of_history(folder.path() / traits.files.history);
   const auto is_call = [](const RunStep& step) { return step.kind == RunStep::Kind::call; };
   const auto first_call = std::find_if(replayed.steps.begin(), replayed.steps.end(), is_call);
   if (traits.validates && first_call != replayed.steps.end() && !record.invoked.empty())
     replayed.origin = first_call->at - record.invoked.front().began;
-  if (const std::optional<run::Finding> wanted = finding_of(case_, judge_run(record, seed_, case_, config_))) {
+  Case without_known = case_;
+  without_known.expect.known.clear();
+  std::optional<run::Finding> wanted = finding_of(case_, judge_run(record, seed_, case_, config_));
+  if (!wanted && !case_.expect.known.empty()) wanted = finding_of(without_known, judge_run(record, seed_, without_known, config_));
+  if (wanted) {
     run::Trial trial = trial_of(subject(), std::move(record), *wanted, check_options(true));
     if (trial.outcome == run::Trial::Outcome::fails) replayed.finding = std::move(trial.finding);
   }
@@ -146,7 +150,7 @@ KeptFailure::Replayed KeptFailure::replay() const {
 
 const RunStep* KeptFailure::Replayed::step_of_finding() const {
   const auto is_it = [this](const RunStep& step) {
-    if (finding->grade == Grade::server_exited) return step.kind == RunStep::Kind::exit;
+    if (finding->grade == Grade::server_exited) return step.kind == RunStep::Kind::exit && step.at >= finding->at.value_or(0);
     return step.kind == RunStep::Kind::log && finding->at && step.at == origin + *finding->at;
   };
   const auto found = std::find_if(steps.begin(), steps.end(), is_it);

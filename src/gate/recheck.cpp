@@ -40,6 +40,7 @@ struct Kept {
   std::uint64_t seed = 0;
   std::optional<Grade> grade;  ///< when it was run; nothing: the gate ended before it was judged
   std::string what, output, hash;
+  std::vector<std::string> known;
   std::optional<run::Ending> ending;
   std::string folder;   ///< relative
   std::string history;  ///< its path; empty: it has left none
@@ -56,6 +57,7 @@ Kept kept_in(const fs::path& meta, const fs::path& folder) {
     kept.seed = static_cast<std::uint64_t>(members.number("seed", 0, std::numeric_limits<std::int64_t>::max()));
     kept.grade = grade_named(members.text("finding"));
     kept.what = members.text("what"), kept.output = members.text("output"), kept.hash = members.text("hash");
+    kept.known = members.texts("known");
     kept.ending = run::ending_in(json);
     if (name.empty()) throw WrongMember{"case is missing"};
     kept.name = name;
@@ -106,7 +108,12 @@ Run judged_again(const Kept& kept, const Case& one, const Config& config) {
     if (run.hash != 0 && !kept.hash.empty() && hex_text(run.hash) != kept.hash) run.grade = Grade::not_run, run.what = "its history is not the one that was judged when it was run";
   }
   const bool live = kept.grade && only_seen_live(*kept.grade) && *kept.grade != run.grade;
-  if (live && (run.grade == Grade::passed || run.grade > *kept.grade || run.hash == 0)) run.grade = *kept.grade, run.what = kept.what;
+  if (live && (exit_status_of(run.grade) == ExitStatus::holds || run.grade > *kept.grade || run.hash == 0)) run.grade = *kept.grade, run.what = kept.what;
+  if (kept.grade == Grade::known && run.grade != Grade::not_run) {  // only logs and replays could match it again
+    run.grade = Grade::known, run.what = kept.what;
+    run.violated.clear(), run.undecided.clear(), run.bug.clear();
+  }
+  run.known = kept.known;
   if (run.grade == kept.grade) run.output = kept.output, run.ending = kept.ending;
   return run;
 }
@@ -166,7 +173,7 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
         ++result.runs;
         count_run(known, run);
         for (const std::int64_t latency : run.latencies) known.latency.add(latency);
-        if (run.grade == Grade::passed) return;
+        if (exit_status_of(run.grade) == ExitStatus::holds) return;
         Failure& failure = known.failures.emplace_back();
         failure.seed = run.seed, failure.grade = run.grade, failure.what = run.what, failure.output = run.output, failure.ending = run.ending, failure.folder = from.folder;
         for (const Model* model : run.violated) {

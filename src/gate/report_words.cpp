@@ -9,6 +9,7 @@
 
 #include "adapters/text/shell_word.hpp"
 #include "adapters/text/utf8.hpp"
+#include "src/gate/known.hpp"
 #include "src/run/time_units.hpp"
 #include "src/search/shortfalls.hpp"
 #include "src/text/joined.hpp"
@@ -27,6 +28,20 @@ std::string numbered(const std::string& noun, const std::vector<std::uint64_t>& 
   return noun + (numbers.size() == 1 ? " " : "s ") + listed(texts);
 }
 
+/// An entry belongs to a subject, so the first case speaks for all.
+std::vector<std::string> warnings_about_known(const GateResult& result, const CaseResult& one) {
+  std::vector<std::string> all;
+  if (2 * one.ended_early > one.runs)
+    all.push_back(one.name + ": known failures ended " + std::to_string(one.ended_early) + " of " + counted(one.runs, "run") + " early, so these tested little");
+  if (&*std::ranges::find(result.cases, one.subject, &CaseResult::subject) != &one || result.interrupted) return all;
+  for (const std::string& name : names_of_known(one.expect)) {
+    const auto has_it = [&](const CaseResult& other) { return other.subject == one.subject && std::ranges::count(other.known, name, &KnownRuns::name) > 0; };
+    if (std::ranges::none_of(result.cases, has_it))
+      all.push_back(one.subject + ": the known failure \"" + name + "\" matched no run; it may be fixed, or too rare, or its entry too narrow");
+  }
+  return all;
+}
+
 }  // namespace
 
 std::string percent(double share) { return decimals(100 * share, 1) + "%"; }
@@ -40,11 +55,12 @@ std::string latency_text(const Distribution& latency, double share) {
   return latency.count() == 0 ? "-" : duration_text(std::chrono::microseconds(latency.percentile(share)));
 }
 
-std::vector<std::string> stalest_reads(const GateResult& result) {
+std::vector<std::string> stalest_reads(const GateResult& result, Detail detail) {
   std::vector<std::string> all;
   std::uint64_t linearizable = 0;
   for (const CaseResult& one : result.cases) {
-    if (one.canary || !one.staleness) continue;
+    const bool is_asked_for = detail == Detail::all || one.expect.asks_about(&kEventual) || one.expect.asks_about(&kBoundedStaleness);
+    if (one.canary || !one.staleness || !is_asked_for) continue;
     if (bound_text(*one.staleness) == "0") ++linearizable;
     else all.push_back(one.name + ": " + bound_and_read_text(*one.staleness));
   }
@@ -67,6 +83,7 @@ std::vector<std::string> warnings_of(const GateResult& result) {
   for (const CaseResult& one : result.cases) {
     for (const Warning& remark : one.remarks) all.push_back(one.name + ": " + remark.text);
     for (const Warning& shortfall : shortfalls_of(one)) all.push_back(one.name + ": " + shortfall.text);
+    for (const std::string& warning : warnings_about_known(result, one)) all.push_back(warning);
     if (one.losing == 0) continue;
     all.push_back(one.name + ": " + std::to_string(one.losing) + " of " + counted(one.runs, "run") +
                   " lost acknowledged writes against older ones (first: seed " + std::to_string(one.first_losing) +
@@ -97,7 +114,9 @@ std::string conclusion(const GateResult& result) {
     open += outcome != ExitStatus::violated && outcome != ExitStatus::holds ? 1 : 0;
   }
   const std::string all = counted(result.cases.size(), "case") + ", " + counted(result.runs, "run");
-  if (exit_status_of(result) == ExitStatus::holds) return "passed: " + all;
+  std::uint64_t known = 0;
+  for (const CaseResult& one : result.cases) known += one.grades.contains(Grade::known) ? one.grades.at(Grade::known) : 0;
+  if (exit_status_of(result) == ExitStatus::holds) return "passed: " + all + (known == 0 ? "" : ", " + std::to_string(known) + " with known failures");
   std::vector<std::string> why;
   if (result.cases.empty()) why.emplace_back("there was nothing to judge");
   if (violated > 0) why.push_back(std::to_string(violated) + " of " + counted(result.cases.size(), "case") + " failed");
@@ -172,7 +191,7 @@ std::vector<const Failure*> failures_of(const CaseResult& one) {
   std::vector<const Failure*> all;
   if (one.canary && exit_status_of(one) == ExitStatus::holds) return all;  // whatever its runs came to, it is caught
   for (const Failure& failure : one.failures) {
-    if (failure.grade != Grade::passed) all.push_back(&failure);
+    if (exit_status_of(failure.grade) != ExitStatus::holds) all.push_back(&failure);
   }
   return all;
 }
@@ -195,6 +214,20 @@ std::vector<std::string> bug_lines(const GateResult& result) {
                       "; " + counted(one.clean_runs(bug), "clean run") + " would make a fix 99 % credible");
     }
     if (one.bugs.size() == kBugsMax) lines.push_back(one.name + ": there may be more; only the first " + std::to_string(kBugsMax) + " are told apart");
+  }
+  return lines;
+}
+
+std::string known_text(const GateResult& result, const CaseResult& one, const KnownRuns& seen) {
+  const std::string folder = folder_of(result, {.folder = seen.folder});
+  return seen.name + ", in " + std::to_string(seen.runs) + " of " + counted(one.runs, "run") + ", first under seed " + std::to_string(seen.first_seed) +
+         (folder.empty() ? "" : " (" + folder + ")");
+}
+
+std::vector<std::string> known_lines(const GateResult& result) {
+  std::vector<std::string> lines;
+  for (const CaseResult& one : result.cases) {
+    for (const KnownRuns& seen : one.known) lines.push_back(one.name + ": " + known_text(result, one, seen));
   }
   return lines;
 }

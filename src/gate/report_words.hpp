@@ -32,7 +32,8 @@ namespace clio::gate {
 /// "12.5 ms"; "-" where nothing was measured.
 [[nodiscard]] std::string latency_text(const Distribution& latency, double share);
 /// "CASE: 12.5ms (seed 7, P2 R(k0)5, op 31)" for each case that needs a bound above 0, then one line for those that need none. Not for canaries.
-[[nodiscard]] std::vector<std::string> stalest_reads(const GateResult& result);
+/// In brief, only for cases that ask about eventual or bounded-staleness.
+[[nodiscard]] std::vector<std::string> stalest_reads(const GateResult& result, Detail detail = Detail::all);
 /// The warnings about the configuration, then for each case the simulator's remarks, and whether runs lost acknowledged writes although
 /// eventual holds.
 [[nodiscard]] std::vector<std::string> warnings_of(const GateResult& result);
@@ -47,6 +48,10 @@ namespace clio::gate {
 [[nodiscard]] std::vector<const Failure*> distinct_failures_of(const CaseResult& one);
 /// For each bug how often it showed, and how many runs it takes to trust a fix.
 [[nodiscard]] std::vector<std::string> bug_lines(const GateResult& result);
+/// "CASE: #412, in 4 of 48 runs, first under seed 3 (FOLDER)" for each known failure that came.
+[[nodiscard]] std::vector<std::string> known_lines(const GateResult& result);
+/// The same without the case.
+[[nodiscard]] std::string known_text(const GateResult& result, const CaseResult& one, const KnownRuns& seen);
 /// The path of a kept run's folder below the gate's; empty: it is not kept.
 [[nodiscard]] std::string folder_of(const GateResult& result, const Failure& failure);
 /// The commands of `clio debug` for a run in this folder: the one that needs no editing comes first.

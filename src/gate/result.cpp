@@ -100,7 +100,7 @@ CaseResult blank_result(const Case& one) {
           .survey_failure = one.runs->survey_failure() != nullptr ? one.runs->survey_failure()->what : "", .description = described_test(one)};
 }
 
-std::string strength_of(const Run& run) { return std::string(!run.strength_known ? "undecided" : run.strongest == nullptr ? "none" : run.strongest->id); }
+std::string strength_of(const Run& run) { return std::string(!run.strength_known ? (run.grade == Grade::known ? kKnownStrength : "undecided") : run.strongest == nullptr ? "none" : run.strongest->id); }
 
 void count_run(CaseResult& known, const Run& run) {
   if (known.runs == 0 || known.start_of(run.seed) != known.start_of(run.seed - 1)) ++known.starts;
@@ -124,6 +124,11 @@ void count_run(CaseResult& known, const Run& run) {
   } else if (!run.bug.empty() && known.bugs.size() < kBugsMax) {
     known.bugs.push_back({.reason = run.bug, .runs = 1, .first_seed = run.seed, .starts = 1, .last_seed = run.seed});
   }
+  for (const std::string& name : run.known) {
+    const auto seen = std::ranges::find(known.known, name, &KnownRuns::name);
+    ++(seen != known.known.end() ? *seen : known.known.emplace_back(KnownRuns{name, 0, run.seed})).runs;
+  }
+  known.ended_early += run.ended_early ? 1 : 0;
   known.stable.runs += run.stable.runs, known.stable.median_ms += run.stable.median_ms, known.stable.greatest_ms += run.stable.greatest_ms;
   if (run.staleness) add_run(known.staleness, *run.staleness);
   if (run.lost_writes > 0 && known.losing++ == 0) known.first_losing = run.seed;

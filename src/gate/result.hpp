@@ -83,6 +83,8 @@ struct Failure {
   std::optional<run::Ending> ending = {};   ///< as in Run
   std::string bug = {};                     ///< as in Run
   std::string advice = {};                  ///< as in Case
+  std::vector<std::string> needed_kinds = {};  ///< as in Shrunk
+  std::vector<KnownFailure> entries = {};   ///< the narrowest known failures that would match its findings
   bool operator==(const Failure&) const = default;
 };
 
@@ -96,6 +98,14 @@ struct Bug {
   bool operator==(const Bug&) const = default;
 };
 inline constexpr std::size_t kBugsMax = 20;
+
+/// The runs that have one known failure.
+struct KnownRuns {
+  std::string name;
+  std::uint64_t runs = 0, first_seed = 0;
+  std::string folder = {};  ///< of the first, as in Failure
+  bool operator==(const KnownRuns&) const = default;
+};
 
 /// What a case came to over all its seeds.
 struct CaseResult {
@@ -133,6 +143,8 @@ struct CaseResult {
   std::vector<RunFigures> figures = {};                              ///< of the first kRunFiguresMax runs
   run::Coverage coverage = {};
   std::vector<Bug> bugs = {};                                        ///< the first kBugsMax, in order of appearance
+  std::vector<KnownRuns> known = {};                                 ///< in order of appearance
+  std::uint64_t ended_early = 0;                                     ///< runs that a known failure has ended
   std::uint64_t scale_us = 0;                                        ///< of its swarm
   std::optional<std::uint64_t> mechanism_seed = {};                  ///< the first seed with Run::has_mechanism
   std::uint64_t seeds_per_start = 1, starts = 0;
@@ -154,6 +166,9 @@ void count_run(CaseResult& known, const Run& run);
 bool excuse_quiet_runs(CaseResult& known);
 /// The key in CaseResult::strongest that a run counts for.
 [[nodiscard]] std::string strength_of(const Run& run);
+
+/// The strength of a run that has only known failures, if they leave it open.
+inline constexpr std::string_view kKnownStrength = "known";
 
 /// The value of GateResult::interruption for `"stop": "first"`.
 inline constexpr const char* kFirstFailure = "the first failure";
@@ -203,8 +218,10 @@ void compare_to_base(GateResult& result, const GateResult& base, const Tolerance
 // Reports.
 /// Whether a report tells the runs that caught the canaries.
 enum class Caught : std::uint8_t { hidden, shown };
+/// Whether a report tells all, or only what failed, why, and what to open.
+enum class Detail : std::uint8_t { all, brief };
 /// For people, at the end of the program's output. Paragraphs are broken at `width`; tables and commands, which one copies, are not.
-[[nodiscard]] std::string text_report(const GateResult& result, std::size_t width = 100, const Palette& palette = Palette(), Caught caught = Caught::hidden);
+[[nodiscard]] std::string text_report(const GateResult& result, std::size_t width = 100, const Palette& palette = Palette(), Caught caught = Caught::hidden, Detail detail = Detail::all);
 /// One test suite for each case, one test for each of its expectations; kept failures with their cores.
 [[nodiscard]] std::string junit_report(const GateResult& result);
 /// SARIF 2.1.0: a result for each failure, located in the configuration (the subject's line) and in the kept history; rules are the findings and models.

@@ -7,6 +7,7 @@
 
 #include "src/gate/checks.hpp"
 #include "src/gate/coded_texts.hpp"
+#include "src/gate/known.hpp"
 #include "src/gate/result.hpp"
 #include "src/json/members.hpp"
 #include "src/report/json.hpp"
@@ -74,6 +75,8 @@ Json failure_json(const Failure& failure) {
   if (!failure.difference.empty()) json["difference"] = failure.difference;
   if (!failure.bug.empty()) json["bug"] = failure.bug;
   if (!failure.advice.empty()) json["advice"] = failure.advice;
+  if (!failure.needed_kinds.empty()) json["needed_kinds"] = failure.needed_kinds;
+  if (!failure.entries.empty()) json["entries"] = entries_json(failure.entries);
   run::add_ending(json, failure.ending);
   return json;
 }
@@ -141,6 +144,10 @@ Json case_json(const CaseResult& one) {
   }
   if (!one.expect.caught_as.empty()) json["expect"]["caught_as"] = one.expect.caught_as;
   if (!one.expect.caught_by.empty()) json["expect"]["caught_by"] = one.expect.caught_by;
+  if (!one.expect.known.empty()) json["expect"]["known"] = entries_json(one.expect.known);
+  for (const KnownRuns& seen : one.known)
+    json["known"].push_back({{"name", seen.name}, {"runs", seen.runs}, {"first_seed", seen.first_seed}, {"folder", seen.folder}});
+  if (one.ended_early > 0) json["ended_early"] = one.ended_early;
   if (one.mechanism_seed) json["mechanism_seed"] = *one.mechanism_seed;
   for (const Bug& bug : one.bugs)
     json["bugs"].push_back({{"reason", bug.reason}, {"runs", bug.runs}, {"first_seed", bug.first_seed}, {"clean_runs", one.clean_runs(bug)},
@@ -273,6 +280,8 @@ Failure read_failure(const Json& json, const std::string& where) {
   failure.difference = members.text("difference");
   failure.bug = members.text("bug");
   failure.advice = members.text("advice");
+  failure.needed_kinds = members.texts("needed_kinds");
+  failure.entries = entries_in(members.find("entries"), members.path("entries"));
   failure.ending = run::ending_in(json);
   return failure;
 }
@@ -305,7 +314,8 @@ Expectation read_expectation(const Json& json, const std::string& where) {
           .fail_on = members.find("fail_on") == nullptr ? std::vector<std::string>() : members.texts("fail_on"),
           .rules = {members.texts("agree"), members.texts("never_falls")},
           .caught_as = members.texts("caught_as"),
-          .caught_by = members.texts("caught_by")};
+          .caught_by = members.texts("caught_by"),
+          .known = entries_in(members.find("known"), members.path("known"))};
 }
 
 RunFigures read_run_figures(const Json& json, const std::string& where) {
@@ -368,6 +378,13 @@ CaseResult read_case(const Json& json, const std::string& where) {
       read.last_seed = of_bug.find("last_seed") != nullptr ? of_bug.count("last_seed") : read.first_seed;
     }
   }
+  if (members.find("known") != nullptr) {
+    for (const Json& seen : members.array("known")) {
+      Required runs(seen, members.path("known"));
+      one.known.push_back({runs.words("name"), runs.count("runs"), runs.count("first_seed"), runs.words("folder")});
+    }
+  }
+  if (members.find("ended_early") != nullptr) one.ended_early = members.count("ended_early");
   one.starts = members.find("starts") != nullptr ? members.count("starts") : one.runs;
   if (members.find("seeds_per_start") != nullptr) one.seeds_per_start = std::max<std::uint64_t>(1, members.count("seeds_per_start"));
   one.survey_failure = members.text("survey_failure");

@@ -14,6 +14,7 @@
 #include "checker/kafka/kafka.hpp"
 #include "checker/measures/write_visibility.hpp"
 #include "src/gate/checks.hpp"
+#include "src/gate/known.hpp"
 #include "src/gate/mechanism.hpp"
 #include "src/judgement/advice.hpp"
 #include "src/judgement/violations.hpp"
@@ -51,20 +52,20 @@ void conclude(Run& run, const run::RunRecord& record, const Case& one, const std
   std::copy_if(run.undecided.begin(), run.undecided.end(), std::back_inserter(open), [&](const Model* model) { return one.expect.asks_about(model); });
   const auto find = [&](Grade grade, std::string what) { run.grade = grade, run.what = std::move(what); };
   const auto takes_own = [&](Grade grade) {
-    const run::Finding* const own = record.find(grade);
+    const run::Finding* const own = first_of(run.findings, grade);
     if (own != nullptr) find(grade, own->what), run.output = own->output, run.ending = own->ending, run.bug = own->code;
     return own != nullptr;
   };
   const bool validates = one.runs->traits().validates;
-  const bool asserts = record.find(Grade::assertion_failed) != nullptr;
+  const bool asserts = first_of(run.findings, Grade::assertion_failed) != nullptr;
   run.broken = asserts;
   // Of an assertion and an exit, the earlier one counts. A server that is to break an assertion may well end over it.
-  const bool asserts_first = asserts && record.findings.front().grade == Grade::assertion_failed;
+  const bool asserts_first = asserts && run.findings.front().grade == Grade::assertion_failed;
   if (asserts_first ? !one.expect.breaks_invariant && takes_own(Grade::assertion_failed) : takes_own(Grade::server_exited)) {
     if (!broken.empty() && !validates) find(Grade::violated, violated_text(broken) + "; " + run.what);
     return;
   }
-  run.broken = asserts || record.find(Grade::invariant_broken) != nullptr || record.find(Grade::invalid) != nullptr;
+  run.broken = asserts || first_of(run.findings, Grade::invariant_broken) != nullptr || first_of(run.findings, Grade::invalid) != nullptr;
   if (!broken.empty()) return find(Grade::violated, violated_text(broken));
   if (one.expect.invariants && (takes_own(Grade::invariant_broken) || takes_own(Grade::invalid))) return;
   if (!run.cut_short.empty()) return find(Grade::cut_short, run.cut_short + "; its " + counted(run.operations, "operation") + " until then showed no violation of a kept model");
@@ -76,15 +77,20 @@ void conclude(Run& run, const run::RunRecord& record, const Case& one, const std
   if (!open.empty()) return find(Grade::undecided, listed_ids(open) + why_open);
 }
 
-/// What tells the run's failure from others. `run.bug` holds the code of the subject's own finding, if it has one.
-std::string bug_of(const Run& run, const Case& one, const Config& config) {
-  if (one.canary || exit_status_of(run.grade) != ExitStatus::violated) return "";
-  if (const std::size_t colon = run.what.find(": "); run.grade == Grade::invariant_broken && colon != std::string::npos)
-    return CrashReason{.line = run.what.substr(colon + 2), .lines = {}}.code();
-  if (run.grade != Grade::violated) return run.bug.empty() ? std::string(meaning_of(run.grade)) : run.bug;
+/// Says what tells the run's failure from others. `run.bug` holds the code of the subject's own finding, if it has one.
+void name_bug(Run& run, const Case& one, const Config& config) {
+  if (one.canary || exit_status_of(run.grade) != ExitStatus::violated) return run.bug.clear();
+  if (run.grade != Grade::violated) {
+    run.entries = entries_for(run, std::nullopt, one, config);
+    const std::size_t colon = run.what.find(": ");
+    if (run.grade == Grade::invariant_broken && colon != std::string::npos) run.bug = CrashReason{.line = run.what.substr(colon + 2), .lines = {}}.code();
+    if (run.bug.empty()) run.bug = meaning_of(run.grade);
+    return;
+  }
   const Model* const weakest = *std::find_if(run.violated.rbegin(), run.violated.rend(), [&](const Model* model) { return contains(one.expect.keeps, model); });
   const Verdict verdict = check(*run.history, *weakest, check_options(one, config, true));
-  return verdict.counterexample ? violation_title(*run.history, *weakest, *verdict.counterexample) : std::string(weakest->id) + " is violated";
+  run.bug = verdict.counterexample ? violation_title(*run.history, *weakest, *verdict.counterexample) : std::string(weakest->id) + " is violated";
+  if (verdict.counterexample) run.entries = entries_for(run, verdict.counterexample->anomaly, one, config);
 }
 
 /// Only a run that violates linearizable needs measuring. The answer never changes the run's finding.
@@ -148,7 +154,7 @@ std::string decide_models(Run& run, const Case& one, const Config& config) {
 /// are marked so count as final. Only kafka takes a message for lost that later polls might have returned.
 void keep_only_violations(Run& run) {
   std::erase(run.violated, &kKafka);
-  run.undecided.clear();
+  std::erase_if(run.undecided, [&](const Model* model) { return !run.cut_short.empty() || model == &kEventual; });
   run.strongest = nullptr;
   run.strength_known = false;
 }
@@ -181,7 +187,7 @@ std::size_t weakness(std::string_view id) {
   return static_cast<std::size_t>(std::find_if(kOrder.begin(), kOrder.end(), [&](const Model* model) { return model->id == id; }) - kOrder.begin());
 }
 
-Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one, const Config& config) {
+Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one, const Config& config, const Origin* origin) {
   Run run;
   run.seed = seed;
   if (const run::Finding* const limit = record.find(Grade::cut_short)) run.cut_short = limit_text(*limit);
@@ -196,12 +202,14 @@ Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one,
   if (!run.history) run.undecided = one.expect.keeps;
   try {
     const std::string why_open = run.history ? decide_models(run, one, config) : "";
-    if (!run.cut_short.empty()) keep_only_violations(run);
+    if (!run.cut_short.empty() || std::ranges::any_of(run.findings, &run::Finding::ends_run)) keep_only_violations(run);
+    const std::string known = set_known_aside(run, record, one, config, origin);
     conclude(run, record, one, why_open);
-    run.bug = bug_of(run, one, config);
+    if (!known.empty() && (run.grade == Grade::passed || (run.grade == Grade::nothing_done && run.ended_early))) run.grade = Grade::known, run.what = known;
+    name_bug(run, one, config);
     if (one.expect.names_mechanism()) match_anomaly(run, one, config);
     if (run.history) run.coverage.gaps = gaps_of(*run.history, one.expect.keeps);
-    const bool stays_broken = one.expect.available && record.find(Grade::not_available) != nullptr;
+    const bool stays_broken = one.expect.available && first_of(run.findings, Grade::not_available) != nullptr;
     run.coverage.quiet_runs = run.grade == Grade::nothing_done && run.operations > 0 && !stays_broken ? 1 : 0;
   } catch (const std::exception& failure) {  // such as that of an object's script
     if (one.runs->traits().in_memory) throw;
@@ -210,15 +218,15 @@ Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one,
   return run;
 }
 
-std::string failure_in_survey(const run::RunRecord& record, Case one, const Config& config) {
+std::string failure_in_survey(const run::RunRecord& record, Case one, const Config& config, const Origin* origin) {
   if (one.canary) return "";
   std::erase(one.expect.keeps, &kKafka);  // it takes a message for lost that final polls would have returned
-  const Run run = judge_run(record, 1, one, config);
+  const Run run = judge_run(record, 1, one, config, origin);
   return exit_status_of(run.grade) == ExitStatus::violated ? run.what : "";
 }
 
 void mark_not_the_same(Run& run) {
-  if (run.grade == Grade::passed || run.grade > Grade::not_the_same) run.grade = Grade::not_the_same, run.what.clear();
+  if (exit_status_of(run.grade) == ExitStatus::holds || run.grade > Grade::not_the_same) run.grade = Grade::not_the_same, run.what.clear();
   run.what += (run.what.empty() ? "" : "; ") + std::string("the same seed gave another run");
 }
 

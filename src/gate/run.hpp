@@ -35,6 +35,9 @@ struct Run : run::Figures {
   std::uint64_t lost_writes = 0;               ///< acknowledged writes that lost against an older one; counted only where eventual is kept and holds
   bool broken = false;                         ///< an invariant or an assertion broke; of maelstrom: the run is invalid, and no node has crashed
   bool has_mechanism = false;                  ///< it catches a canary that names its mechanism
+  std::vector<std::string> known;              ///< the names of the known failures that it has
+  bool ended_early = false;                    ///< by one of these
+  std::vector<KnownFailure> entries;           ///< would match its other findings; that of a violation comes first
   std::uint64_t hash = 0;                      ///< as in RunRecord
   run::Coverage coverage;
 
@@ -42,19 +45,26 @@ struct Run : run::Figures {
   [[nodiscard]] bool is_quiet() const { return grade == Grade::nothing_done && coverage.quiet_runs > 0; }
 
   std::shared_ptr<const History> history;      ///< null once dropped
-  std::vector<run::Finding> findings;          ///< the subject's own; a shard does not pass them on
+  std::vector<run::Finding> findings;          ///< the subject's own, but for known ones; a shard does not pass them on
   std::shared_ptr<const run::Shrunk> shrunk;   ///< if it was shrunk to find its mechanism; likewise
 };
 
 /// What the configuration says of deciding a run's models.
 [[nodiscard]] CheckOptions check_options(const Case& one, const Config& config, bool explain);
 
+/// Where a run was made, and of what.
+struct Origin {
+  const run::Scenario& scenario;
+  run::Site site;  ///< also for further runs
+};
+
 /// Decides on the run's history all models by which histories like it are classified, so that a run that becomes weaker is seen whatever the case expects, and those that the case speaks of;
 /// measures its staleness, and says what that and the subject's own findings mean for the case.
-[[nodiscard]] Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one, const Config& config);
+/// Without `origin`, known failures that need the run's logs or replays do not match.
+[[nodiscard]] Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one, const Config& config, const Origin* origin = nullptr);
 
 /// How a run of a swarm's survey fails the case; empty if it does not. Such a run has no final reads.
-[[nodiscard]] std::string failure_in_survey(const run::RunRecord& record, Case one, const Config& config);
+[[nodiscard]] std::string failure_in_survey(const run::RunRecord& record, Case one, const Config& config, const Origin* origin = nullptr);
 
 /// Names the limit that a finding of the grade cut_short is about.
 [[nodiscard]] std::string limit_text(const run::Finding& cut_short);

@@ -41,7 +41,7 @@ void add_trace(PageExtras& extras, const std::filesystem::path& file, const Judg
 }  // namespace
 
 void write_page(const KeptRun& of, const Failure* failure, const History* smallest) {
-  const auto& [one, config, evidence, run, run_folder, site, shrunk_under, watch] = of;
+  const auto& [one, config, evidence, run, run_folder, site, shrunk_under, watch, may_run_again] = of;
   const run::Subject::Traits& traits = one.runs->traits();
   if (!run.history || traits.validates) return;
   const std::string name = one.name() + ", seed " + std::to_string(run.seed);

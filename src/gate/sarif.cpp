@@ -62,6 +62,7 @@ const std::vector<Rule>& rules() {
     add(std::string(name_of(Grade::server_exited)), "A server ended by itself", "The run's folder has the logs of all servers.");
     add(std::string(name_of(Grade::assertion_failed)), "A server broke an assertion", "The run's folder has the logs of all servers.");
     add(std::string(name_of(Grade::invalid)), "A run is not valid", "clio maelstrom test rejects the run. Its folder has report.html.");
+    add(std::string(name_of(Grade::known)), "A known failure", "The gate's configuration lists it, so it does not fail the gate.");
     return all;
   }();
   return kRules;
@@ -120,6 +121,7 @@ class Report {
   Json document() {
     for (const CaseResult& one : gate_.cases) {
       for (const Failure* failure : failures_of(one)) add(one, *failure);
+      for (const KnownRuns& seen : one.known) add(one, seen);
       std::set<std::string> said;  // "there was no run" once is enough
       for (const Check& check : checks_of(one)) {
         if (check.standing != CheckStanding::met && check.failures.empty() && said.insert(check.message).second) add(one, check);
@@ -199,6 +201,14 @@ class Report {
                             {"core", failure.core}, {"cause", failure.cause}, {"chain", failure.chain}};
     if (!failure.recorded_cause.empty()) result["properties"]["recorded_cause"] = failure.recorded_cause;
     if (!failure.meanwhile.empty()) result["properties"]["meanwhile"] = failure.meanwhile;
+  }
+
+  /// Services that ignore suppressions show a note.
+  void add(const CaseResult& one, const KnownRuns& seen) {
+    const std::string text = one.name + ": known failure " + known_text(gate_, one, seen) + ".";
+    Json& result = add(std::string(name_of(Grade::known)), text, one.line, one.name + ": known " + seen.name);
+    result["level"] = "note";
+    result["suppressions"] = Json::array({Json{{"kind", "external"}, {"status", "accepted"}, {"justification", seen.name}}});
   }
 
   static Json history(const Failure& failure) {

@@ -13,6 +13,7 @@
 #include "checker/models/catalogue.hpp"
 #include "src/gate/coded_texts.hpp"
 #include "src/gate/evidence.hpp"
+#include "src/gate/known.hpp"
 #include "src/json/members.hpp"
 #include "src/report/json.hpp"
 #include "src/run/coverage_json.hpp"
@@ -46,6 +47,9 @@ Made made_of(const Json& json, const Config& config) {
   made.run.bug = json.value("bug", "");
   made.run.cut_short = json.value("cut_short", "");
   made.run.has_mechanism = json.value("has_mechanism", false);
+  made.run.known = json.value("known", std::vector<std::string>());
+  made.run.ended_early = json.value("ended_early", false);
+  if (json.contains("entries")) made.run.entries = entries_in(&json["entries"], "entries");
   for (const Json& bucket : json.at("latency")) made.latency.add(bucket.at(0), bucket.at(1));
   Run& run = made.run;
   run.seed = json.at("seed");
@@ -92,7 +96,7 @@ class DueRuns {
     left.breaks_invariant = left.breaks_invariant && !made.run.broken;
     const Case& one = config_.cases[made.which];
     const bool is_caught = one.expect.names_mechanism() ? made.run.has_mechanism : left.caught.empty() && !left.breaks_invariant;
-    over_[made.which] = (one.canary && is_caught) || ends_its_case(one, made.run);
+    over_[made.which] = (one.canary && is_caught) || ends_its_case(one, made);
     ++next_;
     while (!none() && over_[which()]) ++next_;
     return true;
@@ -143,6 +147,8 @@ std::string line_of(const Made& made, const Config& config) {
   if (!run.bug.empty()) json["bug"] = run.bug;
   if (!run.cut_short.empty()) json["cut_short"] = run.cut_short;
   if (run.has_mechanism) json["has_mechanism"] = true;
+  if (!run.known.empty()) json.update({{"known", run.known}, {"ended_early", run.ended_early}});
+  if (!run.entries.empty()) json["entries"] = entries_json(run.entries);
   json["warnings"] = Json::array();
   add_coded_texts(json, "warning", made.warnings);
   json["latency"] = Json::array();

@@ -32,8 +32,9 @@ struct Made {
 [[nodiscard]] std::string line_of(const Made& made, const Config& config);
 /// Whether the run could not be simulated, or `clio maelstrom test` could not make it. Later seeds would only repeat the message, so its
 /// case ends with it.
-[[nodiscard]] inline bool ends_its_case(const Case& one, const Run& run) {
-  return (one.simulated_servers() || one.runs->traits().validates) && run.grade == Grade::not_run;
+[[nodiscard]] inline bool ends_its_case(const Case& one, const Made& made) {
+  return ((one.simulated_servers() || one.runs->traits().validates) && made.run.grade == Grade::not_run) ||
+         std::ranges::count(made.warnings, run::kSurveyUnanswered, &Warning::code) > 0;
 }
 
 /// A shard's file (FOLDER/shard.jsonl): a header, a line for each run, and an end.

@@ -12,6 +12,7 @@
 #include "adapters/objects/shipped.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "src/gate/expectation_reader.hpp"
+#include "src/gate/known.hpp"
 #include "src/gate/maelstrom_options.hpp"
 #include "src/gate/mechanism.hpp"
 #include "src/gate/staleness.hpp"
@@ -131,6 +132,7 @@ class SubjectReader {
     one.subject = subject_.text("name");
     one.canary = subject_.truth("canary", false);
     one.advice = subject_.text("advice");
+    one.expect.known = read_known(subject_, one);
     one.expect.fail_on = subject_.texts("fail_on");
     for (const auto& [name, kind] : kLogRuleKinds) one.expect.rules.*kind = subject_.texts(std::string(name));
     one.limits = shared_.limits;

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "src/gate/failed_case.hpp"
 #include "src/gate/report_words.hpp"
 #include "src/report/violation_text.hpp"
 #include "src/text/words.hpp"
@@ -53,10 +54,13 @@ std::string table(const Row& head, const std::vector<Row>& rows, std::size_t wid
   return text;
 }
 
-std::string cases_table(const GateResult& result, std::size_t width, const Palette& palette) {
+/// In brief, a case that has not passed gets a paragraph instead.
+bool has_row(const CaseResult& one, Detail detail) { return detail == Detail::all || exit_status_of(one) == ExitStatus::holds; }
+
+std::string cases_table(const GateResult& result, std::size_t width, const Palette& palette, Detail detail) {
   std::vector<Row> rows;
   for (const CaseResult& one : result.cases) {
-    if (one.canary) continue;
+    if (one.canary || !has_row(one, detail)) continue;
     std::string last = findings_text(one, false);
     if (const std::string caught = caught_text(one); !caught.empty()) last += (last.empty() ? "" : "; ") + ("caught at " + caught);
     const auto passed = one.grades.find(Grade::passed);
@@ -76,10 +80,10 @@ std::string cases_table(const GateResult& result, std::size_t width, const Palet
   return "\n" + table(head, rows, width, palette);
 }
 
-std::string canaries_table(const GateResult& result, std::size_t width, const Palette& palette) {
+std::string canaries_table(const GateResult& result, std::size_t width, const Palette& palette, Detail detail) {
   std::vector<Row> rows;
   for (const CaseResult& one : result.cases) {
-    if (!one.canary) continue;
+    if (!one.canary || !has_row(one, detail)) continue;
     rows.push_back({.outcome = exit_status_of(one),
                     .cells = {printable(one.name), promise_text(one), seeds_until_caught_text(one, result.seeds), core_size_text(one)},
                     .last = findings_text(one, false)});
@@ -116,6 +120,7 @@ std::string failure_text(const GateResult& result, const CaseResult& one, const 
     if (place < failure.rounds.size()) text += wrapped(printable(failure.rounds[place]), width, indent + "  ").substr(2) + "\n";
   }
   if (!failure.command.empty()) text += indent + "replay: " + printable(failure.command) + "\n";
+  text += entry_lines(failure);
   if (!can_be_debugged(one, failure)) return text;
   text += indent + "debug: " + printable(debug_commands(folder_of(result, failure)).front()) + "\n";
   text += indent + "       or --at violation with --node NODE and --run COMMAND or --gdb, or with --files DIR\n";
@@ -130,18 +135,20 @@ std::string list(const std::string& title, const std::vector<std::string>& items
 
 }  // namespace
 
-std::string text_report(const GateResult& result, std::size_t width, const Palette& palette, Caught caught) {
+std::string text_report(const GateResult& result, std::size_t width, const Palette& palette, Caught caught, Detail detail) {
   const std::string name = result.name.empty() ? "gate" : "gate " + printable(result.name);
   std::string text = palette.strong(name) + (result.configuration.empty() ? "" : "  " + printable(result.configuration)) + "\n  " +
                      seeds_text(result.seeds) + ", " + counted(result.runs, "run") + " in " +
                      duration_text(std::chrono::milliseconds(result.elapsed_ms));
   if (!result.program.empty()) text += ", " + printable(result.program);
   text += "\n";
-  text += cases_table(result, width, palette) + canaries_table(result, width, palette) +
+  const bool tells_all = detail == Detail::all;
+  text += cases_table(result, width, palette, detail) + canaries_table(result, width, palette, detail) +
           list("stable latencies, as means over the runs:", stable_latencies(result), width) +
-          list("least staleness bound, and the read that needs it:", stalest_reads(result), width);
+          list("least staleness bound, and the read that needs it:", stalest_reads(result, detail), width);
   for (const CaseResult& one : result.cases) {
-    for (const Failure* failure : distinct_failures_of(one)) text += failure_text(result, one, *failure, width, palette);
+    if (!has_row(one, detail)) text += "\n" + mark(exit_status_of(one), palette) + " " + failed_case_text(result, one, width, palette);
+    for (const Failure* failure : tells_all ? distinct_failures_of(one) : std::vector<const Failure*>()) text += failure_text(result, one, *failure, width, palette);
     // A canary ends with the run that catches it.
     if (caught == Caught::shown && one.canary && one.passed() && !one.failures.empty()) text += failure_text(result, one, one.failures.back(), width, palette);
   }
@@ -150,7 +157,10 @@ std::string text_report(const GateResult& result, std::size_t width, const Palet
     for (const Warning& warning : one.warnings) warnings.push_back(one.name + ": " + warning.text);
     for (const std::string& complaint : complaints_of(one)) complaints.push_back(one.name + ": " + complaint);
   }
-  text += list("warnings:", warnings_of(result), width) + list("when histories were read:", warnings, width) + list("bugs:", bug_lines(result), width) + list("why the gate fails:", complaints, width) + list("weaker than the base:", result.weakenings, width) +
+  text += list("warnings:", warnings_of(result), width) + list("when histories were read:", warnings, width);
+  if (tells_all || exit_status_of(result) == ExitStatus::holds) text += list("known failures:", known_lines(result), width);
+  if (tells_all) text += list("bugs:", bug_lines(result), width) + list("why the gate fails:", complaints, width);
+  text += list("weaker than the base:", result.weakenings, width) +
           list("changed against the base:", result.changes, width) + list("tested:", tested_lines(result), width);
   const ExitStatus outcome = exit_status_of(result);
   const std::string end = hanging(printable(conclusion(result)), width, 2);

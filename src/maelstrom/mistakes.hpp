@@ -29,6 +29,7 @@ struct Mistake {
   std::size_t count = 1;                   ///< how often the node made this kind of mistake
   std::optional<run::Ending> ending = {};  ///< of a node that exited
   std::string reason = {};                 ///< CrashReason::code() of such a node, or of an assertion; empty: it gave none
+  std::string last_words = {};             ///< the line of a node that exited which `reason` comes from; it is not stored
 
   /// "n1, in line 3 of its output, wrote ...".
   [[nodiscard]] std::string sentence() const;

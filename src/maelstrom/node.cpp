@@ -211,16 +211,18 @@ void Node::ended(const run::Ending& ending) {
   if (probing_) return program_.reset();
   if (wrong_init_reply_ && init_ != Init::answered) note(*wrong_init_reply_);  // it may have choked on its own reply
   const std::string how = ending.text();
-  const std::optional<CrashReason> reason = log_.crash_reason();
+  std::optional<CrashReason> reason = log_.crash_reason();
   const std::string errors =
       reason ? "\nIts standard error says why:" + around_.runtime.with_real_paths(log_.lines_of_end()) : last_errors();
+  if (!reason && ending.kind == run::Ending::Kind::exited && !log_.last_line().empty()) reason = {.line = log_.last_line(), .lines = {}};
   note({.kind = "exited",
         .weight = Mistake::Weight::crash,
         .text = how + (lines_ == 0 ? " before it wrote a line" : " after line " + std::to_string(lines_) + " of its output") +
                 "; expected it to run until the test ends." + (ending.has_status(0) ? " A node reads its input in a loop." : "") +
                 (errors.empty() ? " It wrote nothing to standard error." : errors),
         .ending = ending,
-        .reason = reason ? reason->code() : ""});
+        .reason = reason ? reason->code() : "",
+        .last_words = reason ? reason->text() : ""});
   around_.journal.of_node(Journal::What::stopped, address_, how);
   log_.mark(how);
   forget_life();

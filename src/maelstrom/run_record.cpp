@@ -106,7 +106,8 @@ run::RunRecord record_of(const Test& test, const Run& run, const std::vector<Fin
                                  .what = headline_of(sentence),
                                  .output = end == std::string::npos ? "" : printable_text(sentence.substr(end + 1)),
                                  .ending = mistake.ending,
-                                 .at = time_in_main_phase(test, run, mistake.at)});
+                                 .at = time_in_main_phase(test, run, mistake.at),
+                                 .line = printable(mistake.last_words)});
     }
   }
   if (record.findings.empty() && !run.abandoned.empty() && !run.reached_limit)

@@ -38,6 +38,15 @@ struct GivenSettings {
   std::uint64_t seeds_per_start = 1;  ///< of servers: seeds 1 to this have the start of seed 1, the next that of seed 2
 };
 
+/// A failure that does not fail a gate. A finding matches if it meets each member that is not empty.
+struct KnownFailure {
+  std::string name = {};
+  std::string log = {};              ///< as LinePatterns takes it
+  std::vector<std::string> as = {};  ///< the ids of anomalies, or of other kinds of finding; it must be one of them
+  std::vector<std::string> by = {};  ///< its smallest run must need each of these kinds of fault
+  bool operator==(const KnownFailure&) const = default;
+};
+
 /// What a subject must be, over all its runs.
 struct Expectation {
   std::vector<const Model*> keeps;   ///< satisfied in every run
@@ -51,6 +60,7 @@ struct Expectation {
   LogRules rules = {};
   std::vector<std::string> caught_as = {};  ///< a canary's violation must be one of these anomalies, by their ids; empty: any
   std::vector<std::string> caught_by = {};  ///< its smallest run must need each of these kinds of fault
+  std::vector<KnownFailure> known = {};
   /// If so, the case is a canary that is caught at one model, or at an invariant alone.
   [[nodiscard]] bool names_mechanism() const { return !caught_as.empty() || !caught_by.empty(); }
   /// Whether the model is to be kept or caught.
@@ -62,7 +72,7 @@ struct TestLimits {
   std::chrono::milliseconds timeout{10'000};  ///< of deciding one run's models
   std::size_t memory_mib = 2048;              ///< of the same
   std::chrono::milliseconds run{120'000};     ///< of one run that is a process
-  std::chrono::milliseconds shrink{30'000};   ///< of making one failing run small
+  std::chrono::milliseconds shrink{30'000};   ///< of all further runs for one bug
 };
 
 /// One test. The command line and a gate's configuration are two readers of it, and description_rules.hpp validates it for both.

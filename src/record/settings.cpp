@@ -112,6 +112,7 @@ const Setting kSettings[] = {
     {"opening-reads", "yes|no", kAsked, kStartedServers, "With --server or --launch, read every key before the run. Without them faults meet the servers at boot, and all keys must be empty", CLIO_CHOICE(c.workload.opening_reads, kYesNo)},
     {"on-demand", "yes|no", kAsked, kStartedServers, "In a run of rounds, clients ask when a round needs it. Then --ops is only a limit, and --think has no effect", CLIO_CHOICE(c.workload.on_demand, kYesNo)},
     {"majority-serves", "yes|no", kAsked, kStartedServers, "With --server or --launch, a majority must take an update while the other nodes stay cut off", CLIO_CHOICE(c.majority_serves, kYesNo)},
+    {"rejoin", "yes|no", kAsked, kStartedServers, "With --server or --launch, every node must come back: at the end minorities are paused in turn, and the others must take an update. A swarm sets it if the calm cluster can", CLIO_CHOICE(c.rejoin, kYesNo)},
     {"faults", "none|all|swarm|LIST", kCommon, kWithFaults | kMaelstrom, "Faults to inject, separated by commas, such as crash,loss=0.05. With swarm or rounds, the seed draws the faults and the workload",
      CLIO_READ { return run::text_of(c.faults); },
      CLIO_WRITE {

@@ -35,6 +35,18 @@ std::string node_named(const Value& name, std::span<const std::string> nodes) {
   return std::find(nodes.begin(), nodes.end(), "n" + text) != nodes.end() ? "n" + text : text;
 }
 
+/// Whether a transaction began while another one was under way that got its answer. Precondition: the history has times.
+bool has_overlap(const History& history) {
+  std::vector<std::pair<clio::Time, clio::Time>> spans;
+  for (std::size_t i = 0; i < history.transaction_count(); ++i) {
+    const OpId op = history.first_of(id_at<TxnId>(i));
+    if (history.status(op) != Status::unknown) spans.emplace_back(history.call(op), history.response(op));
+  }
+  std::sort(spans.begin(), spans.end());
+  return std::adjacent_find(spans.begin(), spans.end(), [](const auto& one, const auto& next) { return next.first < one.second; }) !=
+         spans.end();
+}
+
 void add_final_reads(const History& history, const std::function<Coverage::Names(OpId)>& answering, Coverage& coverage) {
   if (history.has_scans()) {
     const SubHistory reads = scans::with_reads(history);
@@ -118,6 +130,8 @@ void Coverage::add(const Coverage& other) {
   for (const auto& [rule, lines] : other.rules) rules[rule] += lines;
   leader_named.add(other.leader_named);
   majority_served.add(other.majority_served);
+  rejoined.add(other.rejoined);
+  overlaps.add(other.overlaps);
   for (const auto& [setting, theirs] : other.values) {
     for (const auto& [value, times] : theirs) values[setting][value] += times;
   }
@@ -155,6 +169,7 @@ Coverage coverage_of(const History& history, std::span<const std::string> nodes,
                                                     : none,
                    names(op, &Contacts::asked), names(op, &Contacts::heard), final);
   }
+  if (history.transactional() && history.timed()) coverage.overlaps = {1, has_overlap(history) ? 1U : 0U};
   const auto is_known = [&](const std::string& node) { return coverage.nodes.contains(node); };
   if ((coverage.nodes.empty() && contacts) || std::any_of(nodes.begin(), nodes.end(), is_known)) {
     for (const std::string& node : nodes) coverage.nodes[node];

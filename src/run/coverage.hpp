@@ -56,6 +56,8 @@ struct Coverage {
   ByName<std::uint64_t> rules = {};           ///< the rules over log lines, and how many lines each has judged
   Share leader_named = {};                    ///< the runs in rounds, and those in which a log named a leader
   Share majority_served = {};                 ///< the runs in which a minority stayed cut off, and those in which the rest took an update
+  Share rejoined = {};                        ///< the runs in which each node was needed at the end, and those in which updates went on
+  Share overlaps = {};                        ///< the runs with transactions and times, and those in which two of them overlapped
   ByName<ByName<std::uint64_t>> values = {};  ///< by setting or choice: each value that the test asks for, and how many runs had it
   ByName<std::uint64_t> left_out = {};  ///< the operations that a swarm did not draw because the client lacks them, and in how many runs
   Share logs_heard = {};                ///< the runs whose logs were searched, and those in which a server printed a line

@@ -12,9 +12,10 @@
 
 namespace clio::run {
 
-/// Why a run does not count as passed. Everything but `passed` fails the gate.
+/// Why a run does not count as passed. Everything but `passed` and `known` fails the gate.
 enum class Grade : std::uint8_t {
   passed,
+  known,             ///< it failed only in ways that the gate's configuration lists
   violated,          ///< a model that the subject keeps is violated
   invariant_broken,  ///< the protocol's own assertion failed
   assertion_failed,  ///< a server has said that something is wrong
@@ -52,7 +53,12 @@ struct Finding {
   std::optional<Time> at = {};          ///< when it showed; nothing if that is not known, or after the faults had healed
   Keeps keeps = Keeps::nothing;
   std::vector<std::string> anomalies = {};  ///< of a violation: another run fails alike only as one of these, by their ids; empty: as any
+  std::string line = {};                    ///< the line of a log that names it, printable; empty if none does
+  bool ends_run = false;                    ///< the run was ended early because of it
 };
+
+/// The first finding of this grade, or null.
+[[nodiscard]] const Finding* first_of(const std::vector<Finding>& findings, Grade grade);
 
 /// `why` is what the run itself says of the limit.
 [[nodiscard]] inline Finding finding_of_limit(const std::string& why) {
@@ -61,6 +67,10 @@ struct Finding {
 
 /// The code of a run that ended before its first call.
 inline constexpr const char* kNotBegun = "not-begun";
+/// The code of a run in which updates stopped when a minority was paused.
+inline constexpr const char* kNotBack = "a node has not come back";
+/// The code of the remark that a swarm's survey got no answer.
+inline constexpr const char* kSurveyUnanswered = "survey-unanswered";
 /// The code of the remark that servers allow no snapshot.
 inline constexpr const char* kNoSnapshot = "no-snapshot";
 

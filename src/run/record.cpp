@@ -9,11 +9,6 @@
 
 namespace clio::run {
 
-const Finding* RunRecord::find(Grade grade) const {
-  const auto found = std::find_if(findings.begin(), findings.end(), [&](const Finding& finding) { return finding.grade == grade; });
-  return found == findings.end() ? nullptr : &*found;
-}
-
 const Finding* RunRecord::why_unfinished() const {
   const Finding* const cut_short = find(Grade::cut_short);
   return cut_short != nullptr ? cut_short : find(Grade::not_run);

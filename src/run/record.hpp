@@ -64,7 +64,7 @@ struct RunRecord {
   /// The finding that says why it is unfinished, or null. A run that was cut short may have its history and findings until then.
   [[nodiscard]] const Finding* why_unfinished() const;
   /// The first finding of this grade, or null.
-  [[nodiscard]] const Finding* find(Grade grade) const;
+  [[nodiscard]] const Finding* find(Grade grade) const { return first_of(findings, grade); }
 };
 
 /// The record of a run that has left only a history.

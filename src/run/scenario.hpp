@@ -45,6 +45,7 @@ struct Scenario {
   Time settle = 200 * kMillisecond;     ///< between the end of the plan and the final reads
   Time liveness = 5 * kSecond;          ///< after faults have ended, everything must be answered within this
   bool majority_serves = false;         ///< before they end, a connected majority must take an update within `liveness`
+  bool rejoin = false;                  ///< at the end, each majority must do so while the other nodes are paused
 
   std::optional<Plan> plan = {};                    ///< nothing: the seed draws it from `workload`
   std::optional<std::vector<Fault>> schedule = {};  ///< by time; nothing: the seed draws it from `faults`

@@ -15,10 +15,10 @@ namespace clio::run {
 /// Names of settings, as `clio record` has them.
 using SettingNames = std::set<std::string, std::less<>>;
 
-/// The settings that draw_world() may change, beside the faults.
+/// The settings that a swarm may change, beside the faults.
 inline constexpr std::string_view kDrawnSettings[] = {"clients", "ops",         "keys",          "read-ratio", "cas-ratio",
                                                       "skew",    "rotate-keys", "think",         "bursts",     "duration",
-                                                      "settle",  "liveness",    "opening-reads", "on-demand"};
+                                                      "settle",  "liveness",    "opening-reads", "on-demand",  "rejoin"};
 
 /// No world has more keys, unless they are given.
 inline constexpr std::size_t kDrawnKeysMax = 64;

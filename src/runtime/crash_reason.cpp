@@ -42,8 +42,11 @@ bool is_of_python_library(std::string_view line) {
          (line.find("/lib/python") != std::string_view::npos || line.find("\"<frozen ") != std::string_view::npos);
 }
 
-/// The first "name.ext:123" of the line, or Python's form of that, without folders.
+/// The first "name.ext:123" of the line, or Python's form of that, without folders. In the simulator's stacks also "libx.so+0x1f".
 std::string place_in(std::string line) {
+  constexpr std::string_view kUnnamed = "    at an unnamed function (";
+  if (line.starts_with(kUnnamed) && line.find("+0x") != std::string::npos)
+    return line.substr(kUnnamed.size(), line.size() - kUnnamed.size() - 1);
   constexpr std::string_view kPythonForm = "\", line ";
   if (const std::size_t python = line.find(kPythonForm); python != std::string::npos) line.replace(python, kPythonForm.size(), ":");
   if (line.find("/runtime/") != std::string::npos || line.find("node:internal") != std::string::npos || is_of_python_library(line))

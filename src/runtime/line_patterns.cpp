@@ -5,10 +5,12 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <memory>
 #include <string_view>
 
 #include "adapters/text/terminal_escapes.hpp"
+#include "src/runtime/crash_reason.hpp"
 
 namespace clio {
 namespace {
@@ -38,7 +40,40 @@ Result<std::shared_ptr<regex_t>, std::string> compiled_expression(const std::str
   return std::shared_ptr<regex_t>(compiled.release(), [](regex_t* done) { regfree(done), delete done; });
 }
 
+constexpr const char* kDigits = "0123456789";
+
+/// Of a word with a digit.
+std::string pattern_of_word(const std::string& word) {
+  constexpr std::size_t kLongNumber = 8;  // it may be hexadecimal
+  const std::size_t number = word.find_first_of(kDigits);
+  const bool is_hexadecimal = word.find_first_not_of("0123456789abcdefABCDEFx") == std::string::npos;
+  const bool ends_in_number = word.find_first_not_of(kDigits, number) == std::string::npos;
+  if (is_hexadecimal && (number > 0 || !ends_in_number || word.size() >= kLongNumber)) return "[[:xdigit:]x]+";
+  return ends_in_number ? word.substr(0, number) + "[0-9]+" : "[[:alnum:]]*[0-9][[:alnum:]]*";
+}
+
 }  // namespace
+
+std::string plain_pattern(std::string text) {
+  const auto has_meaning = [](char letter) { return std::string_view("\\^$*+?()[]{}|").find(letter) != std::string_view::npos; };
+  std::replace_if(text.begin(), text.end(), has_meaning, '.');
+  return text;
+}
+
+std::string pattern_of_line(const std::string& line) {
+  const auto is_in_word = [](unsigned char letter) { return std::isalnum(letter) != 0; };
+  const std::string places = with_places("", line);
+  std::string pattern;
+  for (auto begin = line.begin(); begin != line.end();) {
+    const auto end = is_in_word(*begin) ? std::find_if_not(begin, line.end(), is_in_word) : begin + 1;
+    const std::string word(begin, end);
+    const bool is_offset = begin != line.begin() && begin[-1] == '+' && word.starts_with("0x");
+    const bool stays = is_offset || places.find(":" + word + ")") != std::string::npos || word.find_first_of(kDigits) == std::string::npos;
+    pattern += stays ? plain_pattern(word) : pattern_of_word(word);
+    begin = end;
+  }
+  return pattern;
+}
 
 Result<LinePatterns, std::string> LinePatterns::of(const std::vector<std::string>& patterns) {
   LinePatterns all;

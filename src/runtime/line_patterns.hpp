@@ -27,6 +27,11 @@ class LinePatterns {
 /// Why LinePatterns refuses a pattern that may be left empty.
 [[nodiscard]] std::optional<std::string> wrong_pattern(const std::string& pattern);
 
+/// An extended regular expression that matches the text. A dot stands for each character that would mean something.
+[[nodiscard]] std::string plain_pattern(std::string text);
+/// The same, but other numbers and ids match too. Places in a program stay as they are.
+[[nodiscard]] std::string pattern_of_line(const std::string& line);
+
 /// An extended regular expression between slashes, with one or two groups.
 class LineGroups {
  public:

@@ -39,9 +39,10 @@ class Runtime {
     std::optional<std::size_t> node;    ///< it pauses and is cut off with this node; nothing: a client
     std::optional<std::size_t> beside;  ///< of a client: its own node
     std::function<void(std::string_view bytes)> output, errors;
-    bool errors_with_output = false;                ///< both streams go to `output`, in the order in which they were written
-    bool by_lines = false;                          ///< in the simulator, as in tracer::Command
-    std::function<void(const run::Ending&)> ended;  ///< after its last output
+    bool errors_with_output = false;                             ///< both streams go to `output`, in the order in which they were written
+    bool by_lines = false;                                       ///< in the simulator, as in tracer::Command
+    std::function<void(const run::Ending&)> ended;               ///< after its last output
+    std::function<void(const run::Ending&)> child_crashed = {};  ///< in the simulator, as in tracer::Command
   };
 
   /// A command that runs. It must go before its runtime, and may go inside its own callbacks.

@@ -38,10 +38,13 @@ class ServerLog {
   void begin_life();
   /// The last lines of this life that are not empty, each after a line break and two spaces.
   [[nodiscard]] std::string last_lines(const std::string& indent = "  ") const;
+  [[nodiscard]] std::string last_line() const { return last_.empty() ? "" : last_.back(); }
   /// The last line of this life that looks like an error, or nothing.
   [[nodiscard]] const std::string& last_error() const { return last_error_; }
   /// What this life has said of a crash, if anything.
   [[nodiscard]] std::optional<CrashReason> crash_reason() const { return crash_.reason(); }
+  /// The process has survived that crash, because it was a child's.
+  void forget_crash() { crash_ = {}; }
   /// As last_lines(), but those of that reason if there is one.
   [[nodiscard]] std::string lines_of_end(const std::string& indent = "  ") const;
 

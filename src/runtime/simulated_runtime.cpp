@@ -219,6 +219,10 @@ class SimulatedRuntime final : public Runtime {
         state->running = false;
         call(state, &State::ended, ending_of(wait_status));
       };
+      state_->child_crashed = std::move(command.child_crashed);
+      simulated.child_crashed = [state = state_](int signal) {
+        call(state, &State::child_crashed, run::Ending{run::Ending::Kind::killed, signal});
+      };
       id_ = runtime_.simulator_->start(std::move(simulated));
       if (host_ >= runtime_.nodes_) runtime_.client_hosts_[host_] = command.beside;
     }
@@ -261,7 +265,7 @@ class SimulatedRuntime final : public Runtime {
     /// The simulator's callbacks share it, because a program may go inside one of them.
     struct State {
       std::function<void(std::string_view)> output, errors;
-      std::function<void(const run::Ending&)> ended;
+      std::function<void(const run::Ending&)> ended, child_crashed;
       bool running = true, wanted = true;
     };
 

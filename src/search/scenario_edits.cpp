@@ -70,8 +70,6 @@ std::vector<ChanceFault> listed_chance_faults() {
   return all;
 }
 
-constexpr std::string_view kPowerFailure = "power failure";
-
 /// Its name without the explanation in parentheses.
 std::string_view kind_of(const ChanceFault& fault) { return fault.name.substr(0, fault.name.find(" (")); }
 

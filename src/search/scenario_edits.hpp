@@ -60,6 +60,7 @@ struct Calmer {
 /// One for each such fault or choice that the scenario has.
 [[nodiscard]] std::vector<Calmer> calmer_forms(const Scenario& scenario);
 
+inline constexpr const char* kPowerFailure = "power failure";
 /// What without_faults() takes, besides the names of the user's own faults.
 [[nodiscard]] std::vector<std::string> kinds_of_faults();
 /// Without any fault of this kind. Without "power failure", each crash is only a kill.

@@ -78,15 +78,16 @@ void add_shortfalls_of_operations(const Coverage& coverage, std::vector<Warning>
   if (!coverage.unusable_answers.empty() && coverage.unusable_ok == 0) found.push_back({"unusable-answers", unusable_text(coverage)});
 }
 
-void add_shortfalls_of_nodes(const Coverage& coverage, bool compares_replicas, std::vector<Warning>& found) {
+/// `all_took_part`: nodes that serve no client have shown otherwise that they are well, as followers that only redirect do.
+void add_shortfalls_of_nodes(const Coverage& coverage, bool compares_replicas, bool all_took_part, std::vector<Warning>& found) {
   const auto silent =
       names_where(coverage.nodes, [](const Coverage::OfNode& node) { return node.at_end.asked > 0 && node.at_end.answered == 0; });
-  if (!silent.empty() && coverage.all_operations().answered > 0) {
+  if (!all_took_part && !silent.empty() && coverage.all_operations().answered > 0) {
     found.push_back({"silent-node", listed(silent) + " did not serve at the end of " + (coverage.runs == 1 ? "the run" : "any run") +
                                         ": the last requests there failed or got no answer"});
   }
   const auto idle = names_where(coverage.nodes, [](const Coverage::OfNode& node) { return !serves(node); });
-  if (silent.empty() && !idle.empty() && idle.size() < coverage.nodes.size()) {
+  if (!all_took_part && silent.empty() && !idle.empty() && idle.size() < coverage.nodes.size()) {
     const bool were_asked =
         std::all_of(idle.begin(), idle.end(), [&](const std::string& node) { return coverage.nodes.at(node).at_end.asked > 0; });
     found.push_back({"idle-node", were_asked ? listed(idle) + " only refused; read the clients' why"
@@ -224,7 +225,13 @@ std::vector<Warning> shortfalls(const Coverage& coverage, std::span<const Model*
   if (coverage.runs == 0) return found;
   const auto is_kept = [&](const Model& model) { return std::find(keeps.begin(), keeps.end(), &model) != keeps.end(); };
   add_shortfalls_of_operations(coverage, found);
-  add_shortfalls_of_nodes(coverage, is_kept(kEventual) && !is_kept(kLinearizable), found);
+  // In a weaker store, one node may take an update without the others.
+  const auto needs_majority = [](const Model* model) { return implies(*model, kSequential) || implies(*model, kSnapshotIsolation); };
+  const bool all_took_part = coverage.rejoined.answered > 0 && (keeps.empty() || std::any_of(keeps.begin(), keeps.end(), needs_majority));
+  add_shortfalls_of_nodes(coverage, is_kept(kEventual) && !is_kept(kLinearizable), all_took_part, found);
+  const auto is_isolation = [](const Model* model) { return model->unit == Unit::transaction; };
+  if (coverage.overlaps.asked > 0 && coverage.overlaps.answered == 0 && std::any_of(keeps.begin(), keeps.end(), is_isolation))
+    found.push_back({"no-overlap", "no two transactions ever overlapped, so nothing shows that they are isolated; give more clients"});
   add_shortfalls_of_faults(coverage, found);
   add_shortfalls_of_values(coverage, found);
   add_shortfalls_of_hearing(coverage, found);
@@ -266,6 +273,8 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
   if (!at_end.empty()) lines.push_back("at the end, " + listed(at_end));
   if (const Coverage::Share& served = coverage.majority_served; served.asked > 0)
     lines.push_back("with a minority cut off, a successful update in " + with_commas(served.answered) + " of " + many(served.asked, "run"));
+  if (const Coverage::Share& back = coverage.rejoined; back.asked > 0)
+    lines.push_back("with each node needed in turn, updates in " + with_commas(back.answered) + " of " + many(back.asked, "run"));
   if (!coverage.goals.empty()) {
     const std::size_t met = names_where(coverage.goals, [](std::uint64_t runs) { return runs > 0; }).size();
     lines.push_back(with_commas(met) + " of " + many(coverage.goals.size(), "assertion") + " of the servers met");

@@ -17,6 +17,7 @@
 
 #include <algorithm>
 #include <initializer_list>
+#include <set>
 
 #include "src/search/fewer_rounds.hpp"
 #include "src/search/passes.hpp"
@@ -47,6 +48,15 @@ bool shrink_one_round(Shrinker& shrinker) {
 bool name_faults(Shrinker& shrinker, Shrunk& shrunk) {
   shrunk.needed.clear();
   shrunk.untested.clear();
+  shrunk.needed_kinds.clear();
+  std::set<std::string> kinds{kPowerFailure};
+  for (const Fault& fault : *shrinker.best().schedule) kinds.insert(name_of(fault));
+  kinds.erase(std::string(name_of(Fault::Kind::round)));
+  for (const std::string& kind : kinds) {
+    const Scenario without = without_faults(shrinker.best(), kind);
+    if (shrinker.try_out(without)) return true;
+    if (shrinker.is_known_to_pass(without)) shrunk.needed_kinds.push_back(kind);
+  }
   const auto can_go = [&](const std::string& name, const Scenario& without) {
     if (shrinker.try_out(without)) return true;
     (shrinker.is_known_to_pass(without) ? shrunk.needed : shrunk.untested).push_back(name);
@@ -89,11 +99,11 @@ Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, c
   Shrunk shrunk{.whole = as_run(scenario, failing.record)};
   FailingDraw drawn{scenario, std::move(failing)};
   if (scenario.calls_on_demand() && !keeps_calls) drawn = with_fewer_rounds(subject, std::move(drawn), options, began + options.limit / 2);
-  Shrinker shrinker(subject, drawn.scenario, std::move(drawn.trial), options);
+  Shrinker shrinker(subject, drawn.scenario, std::move(drawn.trial), options, began + options.limit);
 
   shrinker.set_deadline(began + options.limit / 5 * 4);  // the rest is for naming the faults of a run that could not be finished
   const bool smaller = keeps_calls ? passes::fewer_faults(shrinker) : passes::pin_and_cut(shrinker);
-  shrunk.repeats = smaller || shrinker.late() || shrinker.fails_again() || options.site.stopped();
+  shrunk.repeats = smaller || shrinker.late() || shrinker.fails_again() || shrinker.late();
   if (shrunk.repeats && !smaller && !keeps_calls) passes::cut(shrinker);
   while (shrunk.repeats && !keeps_calls && !shrinker.late() && shrink_one_round(shrinker)) {
   }

@@ -21,6 +21,8 @@ struct Shrunk {
   // The faults that are left, in words. Kinds that chance decides have their names, such as "disk".
   std::vector<std::string> needed;    ///< a run of `smallest` without this one did not fail
   std::vector<std::string> untested;  ///< there was no such run, or it could not be judged
+  /// The kinds, as without_faults() takes them, without which a run of `smallest` did not fail.
+  std::vector<std::string> needed_kinds = {};
 
   /// A sentence or two on `needed` and `untested`.
   [[nodiscard]] std::string needed_text() const;
@@ -33,7 +35,7 @@ struct ShrinkStanding {
 
 struct ShrinkOptions {
   Site site;  ///< for the tries, which get folders of their own; once it says stop, shrinking ends where it is
-  std::chrono::milliseconds limit = std::chrono::hours(1);
+  std::chrono::milliseconds limit = std::chrono::hours(1);  ///< a try that is under way then is ended
   CheckOptions check = {};
   std::function<void(const ShrinkStanding&)> watch = {};  ///< called before each try
 };

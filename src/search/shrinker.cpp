@@ -10,8 +10,9 @@
 
 namespace clio::run {
 
-Shrinker::Shrinker(const Subject& subject, const Scenario& scenario, Trial failing, const ShrinkOptions& options)
-    : subject_(subject), options_(options), wanted_(failing.finding) {
+Shrinker::Shrinker(const Subject& subject, const Scenario& scenario, Trial failing, const ShrinkOptions& options,
+                   std::chrono::steady_clock::time_point end)
+    : subject_(subject), options_(options), wanted_(failing.finding), end_(end) {
   if (wanted_.keeps == Finding::Keeps::its_call) kept_call_ = failing.record.invoked.at(wanted_.calls.front());
   std::size_t place = 0;
   for (Invoked& one : failing.record.invoked) {
@@ -51,6 +52,7 @@ Trial::Outcome Shrinker::run(const Scenario& candidate) {
   site.folder = subject_.traits().in_memory ? std::filesystem::path() : folder.emplace().path();
   site.keep = Site::Keep::nothing;
   site.wanted = &wanted_;
+  site.stop = [this] { return options_.site.stopped() || std::chrono::steady_clock::now() >= end_; };
   site.snapshots = snapshots_.get();
   if (snapshots_ && candidate != best_ && same_start(best_, candidate)) site.shared_until = same_until(best_, candidate);
   if (options_.watch) options_.watch({.calls = best_.plan->size(), .faults = best_.schedule->size(), .tried = tried_ - 1});

@@ -14,7 +14,9 @@ namespace clio::run {
 /// (passes.hpp) propose candidates to it. It borrows the subject and the options.
 class Shrinker {
  public:
-  Shrinker(const Subject& subject, const Scenario& scenario, Trial failing, const ShrinkOptions& options);
+  /// A try that is under way at `end` is given up.
+  Shrinker(const Subject& subject, const Scenario& scenario, Trial failing, const ShrinkOptions& options,
+           std::chrono::steady_clock::time_point end = std::chrono::steady_clock::time_point::max());
 
   [[nodiscard]] const Subject& subject() const { return subject_; }
   [[nodiscard]] const Scenario& best() const { return best_; }
@@ -55,6 +57,7 @@ class Shrinker {
   const std::unique_ptr<KeptSnapshots> snapshots_ = subject_.snapshots(2);
   std::string why_slow_;
   std::chrono::steady_clock::time_point deadline_;
+  const std::chrono::steady_clock::time_point end_;
 };
 
 }  // namespace clio::run

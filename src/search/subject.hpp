@@ -46,8 +46,9 @@ struct Site {
   const Finding* wanted = nullptr;     ///< what the run is expected to show
   KeptSnapshots* snapshots = nullptr;  ///< from the subject's snapshots(); null: the run starts anew. That changes only its speed
   Time shared_until = 0;               ///< later runs will be like this one up to there
-  /// For prepare(): says how a run of the survey fails, or nothing. The first one that fails takes the place of `first_seed`.
-  std::function<std::string(const RunRecord&)> failure_in = {};
+  /// For prepare(): says how a run of the survey in this folder fails, or nothing. The first one that fails takes the place of
+  /// `first_seed`.
+  std::function<std::string(const Scenario&, const RunRecord&, const std::filesystem::path&)> failure_in = {};
   std::uint64_t first_seed = 1;
 
   [[nodiscard]] bool stopped() const { return stop && stop(); }

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <optional>
 
-#include "adapters/input/temporary.hpp"
 #include "src/run/fault_table.hpp"
 #include "src/run/time_scale.hpp"
 #include "src/run/world.hpp"
@@ -35,19 +34,35 @@ bool gives_times(const Swarm& swarm) {
 
 }  // namespace
 
+bool survives_each_pause(const Subject& subject, Site site, Scenario like) try {
+  const TemporaryFolder folder;
+  site.folder = folder.path(), site.keep = Site::Keep::nothing, site.snapshots = nullptr, site.wanted = nullptr;
+  like.faults = {};
+  like.schedule.emplace();
+  like.plan = {{.operation = Operation::write, .value = 1, .at = kTimeToStart}};
+  like.workload.final_reads = like.rejoin = true;
+  like.workload.on_demand = like.majority_serves = false;
+  like.reseed.reset(), like.fewer_rounds.reset();
+  const RunRecord record = subject.run(like, site);
+  return record.findings.empty() && record.coverage.rejoined.answered > 0;
+} catch (const std::runtime_error&) {
+  return false;
+}
+
 Survey::Survey(const Subject& subject, const Site& site, const Swarm& swarm, std::size_t sessions_max)
     : subject_(subject), site_(site), allowed_(all_faults_of(swarm)), has_given_times_(gives_times(swarm)), sessions_max_(sessions_max) {}
 
 /// Completes the scenario, so that it makes the same run again.
-RunRecord Survey::run(Scenario& scenario) const try {
+RunRecord Survey::run(Scenario& scenario) try {
   Site site = site_;
-  std::optional<TemporaryFolder> folder;
-  if (!subject_.traits().in_memory) site.folder = folder.emplace().path();
+  if (!subject_.traits().in_memory) site.folder = folder_.emplace().path();
   site.keep = Site::Keep::nothing;
   scenario.workload.final_reads = false;
   if (!subject_.traits().in_memory) scenario.choices.emplace();
   RunRecord record = subject_.run(scenario, site);
   if (record.why_unfinished() != nullptr) record.invoked.clear();
+  has_run_ = has_run_ || record.why_unfinished() == nullptr;  // else the first seed's run says why
+  has_answer_ = has_answer_ || std::ranges::any_of(record.invoked, has_succeeded);
   return record;
 } catch (const std::runtime_error& error) {  // the first seed's run will say the same
   return RunRecord::unfinished(Grade::not_run, error.what());
@@ -56,7 +71,8 @@ RunRecord Survey::run(Scenario& scenario) const try {
 void Survey::judge(const Scenario& scenario, const RunRecord& record) {
   const bool has_faults = !scenario.schedule->empty() || scenario.faults.slow_sync > 0;
   if (failure_ || !site_.failure_in || scenario.workload.sessions > sessions_max_ || (has_faults && has_given_times_)) return;
-  if (std::string what = site_.failure_in(record); !what.empty()) failure_ = {scenario, std::move(what), site_.first_seed};
+  std::string what = site_.failure_in(scenario, record, folder_ ? folder_->path() : std::filesystem::path());
+  if (!what.empty()) failure_ = {scenario, std::move(what), site_.first_seed};
 }
 
 /// Nobody has promised that a server survives an operation which it does not know.
@@ -123,10 +139,18 @@ Survey::Ability Survey::appends(Scenario calm, Time scale) {
                {.operation = Operation::write, .value = 2, .think = scale},
                {.operation = Operation::write, .value = 3},
                {.think = scale}};
-  const RunRecord record = run(calm);
-  const bool is_answered =
-      record.invoked.size() == calm.plan->size() && std::all_of(record.invoked.begin() + 1, record.invoked.end(), has_succeeded);
-  return ability(is_answered && reads_an_element(*record.history), calm, record);
+  RunRecord record = run(calm);
+  const auto has_lists = [&] { return !record.invoked.empty() && reads_an_element(*record.history); };
+  if (!has_lists() && !record.invoked.empty() && record.findings.empty()) {  // a store may refuse until an election is over
+    constexpr std::int64_t kTries = 10;
+    calm.plan->clear();
+    for (std::int64_t i = 1; i <= kTries; ++i) {
+      calm.plan->push_back({.operation = Operation::write, .value = i, .at = i * start});
+      calm.plan->push_back({.think = scale});
+    }
+    record = run(calm);
+  }
+  return ability(has_lists(), calm, record);
 }
 
 bool Survey::starts_empty(Scenario calm) {

@@ -4,9 +4,13 @@
 #include <string>
 #include <utility>
 
+#include "adapters/input/temporary.hpp"
 #include "src/search/subject.hpp"
 
 namespace clio::run {
+
+/// Whether the cluster of `like`, without any fault, takes updates while each minority is paused in turn.
+[[nodiscard]] bool survives_each_pause(const Subject& subject, Site site, Scenario like);
 
 /// Finds out what a swarm must know of a subject. `calm` gives the nodes and the workload, and has no faults that come by themselves.
 /// Its runs are judged as the site says, unless they need more than the test allows: other faults, or more clients.
@@ -32,6 +36,10 @@ class Survey {
   /// Whether all registers of the workload are empty at first.
   [[nodiscard]] bool starts_empty(Scenario calm);
 
+  /// Whether one of its runs has come to its end.
+  [[nodiscard]] bool has_run() const { return has_run_; }
+  /// Whether it has made runs, and no operation of them has succeeded.
+  [[nodiscard]] bool is_unanswered() const { return has_run_ && !has_answer_; }
   /// The first run that has failed.
   [[nodiscard]] const std::optional<SurveyFailure>& failure() const { return failure_; }
 
@@ -42,7 +50,7 @@ class Survey {
   };
 
   [[nodiscard]] Success success_under(Scenario scenario, Time scale, Time slowest);
-  [[nodiscard]] RunRecord run(Scenario& scenario) const;
+  [[nodiscard]] RunRecord run(Scenario& scenario);
   void judge(const Scenario& scenario, const RunRecord& record);
   [[nodiscard]] Ability ability(bool has_it, const Scenario& scenario, const RunRecord& record);
 
@@ -52,6 +60,8 @@ class Survey {
   const bool has_given_times_;  ///< of faults, which those of the survey may exceed
   const std::size_t sessions_max_;
   std::optional<SurveyFailure> failure_;
+  std::optional<TemporaryFolder> folder_;  ///< of the latest run
+  bool has_run_ = false, has_answer_ = false;
 };
 
 }  // namespace clio::run

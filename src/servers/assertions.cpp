@@ -12,7 +12,8 @@
 namespace clio {
 namespace {
 
-constexpr std::size_t kAssertionBytesMax = 300, kGoalsMax = 10'000;
+constexpr std::size_t kAssertionBytesMax = 300, kGoalsMax = 10'000, kFailedMax = 20;
+constexpr run::Time kOneReport = 10 * run::kMillisecond;  // the lines of a process within this time are about one failure
 constexpr int kLinesOfStackMax = 12;
 
 LinePatterns checked_patterns(const std::vector<std::string>& fail_on) {
@@ -49,31 +50,42 @@ void Assertions::logged(const std::string& title, const std::string& written, co
   if (searches_logs_ && !title.starts_with(kSetupName)) heard_.logs_heard.answered = 1;
   if (!has_patterns_) return;
   CrashFinder& finder = finders_[title];
-  if (failed_) {
-    if (failed_->title == title && lines_to_search_ > 0) add_later_line(finder, shown);
-    return;
-  }
-  finder.take(shown);
-  if (!patterns_.match(written)) return;
+  const bool has_failed_last = failed_ && failed_->title == title;
+  has_failed_last&& lines_to_search_ > 0 ? add_later_line(finder, shown) : finder.take(shown);
+  const bool continues_report = has_failed_last && now_().value_or(0) - failed_->at.value_or(0) < kOneReport;
+  if (continues_report || !patterns_.match(written)) return;
   const std::string text =
       shortened(shown.size() > kAssertionBytesMax ? patterns_.match(shown).value_or(shown) : shown, kAssertionBytesMax);
   std::string code = with_places(CrashReason{.line = text, .lines = {}}.code(), shown);
   // Python and Rust name the place on an earlier line.
   if (const std::optional<CrashReason> reason = finder.reason(); reason && reason->line.ends_with(shown))
     code = with_places(code, reason->place);
-  failed_ = {title, text, code, now_()};
+  fail({.title = title, .text = text, .code = code, .at = now_(), .line = shown});
   lines_to_search_ = finder.awaits_message() || with_places("", code).empty() ? kLinesOfStackMax : 0;
 }
 
 void Assertions::hold_to_rules(const std::string& node, const std::string& title, const std::string& shown) {
   const std::optional<RuleWatch::Breach> breach = rules_.take({node, title, shown, now_()});
-  if (!breach || failed_) return;
+  if (!breach) return;
   const RuleWatch::Line& earlier = breach->earlier;
   const std::string who = earlier.process == title ? "it" : "the " + earlier.process;
   const std::string when = earlier.at ? "at " + milliseconds_text(*earlier.at) : now_() ? "before the first operation" : "earlier";
   const std::string text =
       "it logged \"" + shortened(shown, kAssertionBytesMax) + "\", but " + when + " " + who + " had logged \"" + earlier.text + "\"";
-  failed_ = {.title = title, .text = text, .code = breach->rule, .at = now_(), .broken = "the rule " + breach->rule};
+  const std::string broken = "the rule " + breach->rule;
+  fail({.title = title, .text = text, .code = breach->rule, .at = now_(), .broken = broken, .line = broken + ": " + text});
+}
+
+void Assertions::fail(FailedAssertion assertion) {
+  earlier_ = failed();
+  failed_ = std::move(assertion);
+  lines_to_search_ = 0;
+}
+
+std::vector<FailedAssertion> Assertions::failed() const {
+  std::vector<FailedAssertion> all = earlier_;
+  if (failed_ && all.size() < kFailedMax && std::ranges::count(all, failed_->code, &FailedAssertion::code) == 0) all.push_back(*failed_);
+  return all;
 }
 
 /// Rust names its message on the next line. Go, Java and Node name the place in the stack that follows.
@@ -84,7 +96,7 @@ void Assertions::add_later_line(CrashFinder& finder, const std::string& line) {
   const std::optional<CrashReason> reason = finder.reason();
   if (!reason || reason->place.empty()) return;
   lines_to_search_ = 0;
-  if (is_message) failed_->text = shortened(reason->text(), kAssertionBytesMax);
+  if (is_message) failed_->text = shortened(reason->text(), kAssertionBytesMax), failed_->line += " " + line;
   failed_->code = is_message ? shortened(reason->code(), kAssertionBytesMax) : with_places(failed_->code, reason->place);
 }
 
@@ -100,7 +112,10 @@ void Assertions::take(const std::string& title, const SdkOutput::Said& said) {
     ++heard_.sdk_unreadable[heard_.sdk_unreadable.empty() ? message : heard_.sdk_unreadable.begin()->first];  // the first stands for all
     return;
   }
-  if (said.broken && !failed_) failed_ = {title, message + shortened(said.more, kAssertionBytesMax), message + said.place, now_()};
+  if (said.broken) {
+    const std::string code = message + said.place;
+    fail({.title = title, .text = message + shortened(said.more, kAssertionBytesMax), .code = code, .at = now_(), .line = code});
+  }
   if (heard_.goals.size() < kGoalsMax || heard_.goals.contains(message)) heard_.goals[message] |= said.met ? 1U : 0U;
 }
 

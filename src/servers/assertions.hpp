@@ -40,11 +40,13 @@ class Assertions {
   /// Whether the lines of logs are judged.
   [[nodiscard]] bool searches_logs() const { return searches_logs_; }
 
-  /// The first one that has failed.
-  [[nodiscard]] const std::optional<FailedAssertion>& failed() const { return failed_; }
+  [[nodiscard]] bool has_failed() const { return failed_.has_value(); }
+  /// The first of each code, the earliest first.
+  [[nodiscard]] std::vector<FailedAssertion> failed() const;
   [[nodiscard]] const RuleWatch& rules() const { return rules_; }
 
  private:
+  void fail(FailedAssertion assertion);
   void take(const std::string& title, const SdkOutput::Said& said);
   void take_rest(const std::string& title, const SdkOutput& output);
   void add_later_line(CrashFinder& finder, const std::string& line);
@@ -57,9 +59,10 @@ class Assertions {
   const Clock now_;
   std::map<std::string, SdkOutput> outputs_;    ///< by title
   std::map<std::string, CrashFinder> finders_;  ///< likewise
-  std::optional<FailedAssertion> failed_;
-  int lines_to_search_ = 0;  ///< after that one, for its place
-  run::Coverage heard_;      ///< only its goals, and what it says of logs and the SDK
+  std::vector<FailedAssertion> earlier_;
+  std::optional<FailedAssertion> failed_;  ///< the latest
+  int lines_to_search_ = 0;                ///< after that one, for its place
+  run::Coverage heard_;                    ///< only its goals, and what it says of logs and the SDK
 };
 
 }  // namespace clio

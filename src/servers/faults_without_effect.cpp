@@ -19,7 +19,7 @@ bool is_tuned_in_vain(const run::FaultType& type, const run::Faults& faults) {
 
 }  // namespace
 
-std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has_data) {
+std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has_data, const std::string& in_tmp) {
   std::vector<Warning> found;
   if (config.schedule) {
     for (const run::Fault& fault : *config.schedule) {
@@ -29,7 +29,11 @@ std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has
     return found;
   }
   const run::Faults& faults = config.faults;
-  const Warning no_data{"no-data", "no server keeps a file in its {folder}, so the faults disk and replace take nothing away"};
+  has_data = has_data && in_tmp.empty();
+  const Warning no_data{"no-data", in_tmp.empty()
+                                       ? "no server keeps a file in its {folder}, so the faults disk and replace take nothing away"
+                                       : "a server keeps more in /tmp than in its {folder}, such as " + in_tmp +
+                                             ", and the faults disk and replace take nothing from there; keep its data in {folder}"};
   if (faults.swarm)
     return has_data || faults.swarm->find("crash") == nullptr || faults.swarm->find("disk") == nullptr ? found : std::vector{no_data};
   for (const run::FaultType& type : run::fault_table()) {

@@ -50,7 +50,8 @@ bool looks_like_placeholder(std::string_view word, const std::vector<std::string
 
 class PlaceholderFiller {
  public:
-  PlaceholderFiller(const Launch& launch, Runtime& runtime, const PointOfView& view)
+  /// Without a runtime, it only checks the placeholders.
+  PlaceholderFiller(const Launch& launch, Runtime* runtime, const PointOfView& view)
       : launch_(launch), runtime_(runtime), view_(view), cluster_(launch.cluster()) {}
 
   std::string filled(std::string_view text) {
@@ -153,8 +154,8 @@ class PlaceholderFiller {
     if (name == "id") return std::to_string(view_.id);
     if (name == "nodes") return std::to_string(group().size);
     const std::string called = node_name(run::node_at(node), launch_.roles);
-    if (name == "folder") return runtime_.seen_folder() + "/" + called;
-    const bool simulated = runtime_.kind() == RuntimeKind::sim;
+    if (name == "folder") return runtime_ == nullptr ? "" : runtime_->seen_folder() + "/" + called;
+    const bool simulated = runtime_ != nullptr && runtime_->kind() == RuntimeKind::sim;
     std::string host = cluster_.has_roles() && simulated ? called : "127.0.0.1";
     if (name == "host" && cluster_.has_roles()) return host;
     for (const Launch::Choice& choice : launch_.choices) {
@@ -165,10 +166,11 @@ class PlaceholderFiller {
     for (const std::string& prefix : port_prefixes(launch_)) {
       if (name != prefix + "port" && name != prefix + "address") continue;
       if (node >= launch_.nodes) throw NoOwnPort("a process beside the nodes has no {" + std::string(name) + "}; use a list");
+      if (runtime_ == nullptr) return "";
       const std::string port = prefix.substr(0, prefix.size() - 1);
       const bool own = simulated || (!advertised && view_.at_home == node);
       return (name.ends_with("port") ? "" : host + ":") +
-             std::to_string(own ? own_port_of(launch_, runtime_, port, node) : runtime_.reached_port(port, node));
+             std::to_string(own ? own_port_of(launch_, *runtime_, port, node) : runtime_->reached_port(port, node));
     }
     return std::nullopt;
   }
@@ -197,7 +199,7 @@ class PlaceholderFiller {
   }
 
   const Launch& launch_;
-  Runtime& runtime_;
+  Runtime* runtime_;
   PointOfView view_;
   const run::Cluster cluster_;
   bool in_list_ = false;
@@ -231,7 +233,27 @@ std::vector<std::string> placeholder_names(const Launch& launch) {
 }
 
 std::string filled_in(std::string_view text, const Launch& launch, Runtime& runtime, const PointOfView& view) {
-  return PlaceholderFiller(launch, runtime, view).filled(text);
+  return PlaceholderFiller(launch, &runtime, view).filled(text);
+}
+
+std::optional<std::string> wrong_placeholder(const Launch& launch) try {
+  const auto check = [&](std::string_view text, const PointOfView& view) { (void)PlaceholderFiller(launch, nullptr, view).filled(text); };
+  for (const std::string& command : {launch.client, launch.ready, launch.init}) check(command, view_of_client(launch, 0));
+  for (const Launch::Process& process : launch.processes) {
+    const PointOfView view = view_of_node(launch, process.node);
+    for (const std::string& command : {process.command, process.first_start}) check(command, view);
+    for (const auto& [name, text] : process.files) check(text, view);
+    if (process.node == launch.nodes) continue;
+    const Launch::OfRole& role = launch.of_node(process.node);
+    check(role.setup.empty() ? launch.setup : role.setup, view);
+    for (const auto& [name, value] : launch.roles.empty() ? launch.environment : role.environment) check(value, view);
+    for (const Launch::OwnFault& fault : launch.faults) {
+      if (launch.cluster().targets(fault.name).contains(run::node_at(process.node))) check(fault.command, view), check(fault.undo, view);
+    }
+  }
+  return std::nullopt;
+} catch (const std::runtime_error& error) {
+  return error.what();
 }
 
 }  // namespace clio

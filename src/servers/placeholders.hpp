@@ -41,5 +41,7 @@ struct PointOfView {
 /// The text with values in place of its placeholders (docs/formats/server-file.md). Other braces stay as they are. Throws
 /// std::runtime_error for what looks like a misspelt placeholder, and if no port is free.
 [[nodiscard]] std::string filled_in(std::string_view text, const Launch& launch, Runtime& runtime, const PointOfView& view);
+/// What filled_in() would throw for one of the launch's texts.
+[[nodiscard]] std::optional<std::string> wrong_placeholder(const Launch& launch);
 
 }  // namespace clio

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 #include <fstream>
+#include <numeric>
+#include <set>
 #include <vector>
 
 #include "adapters/text/utf8.hpp"
@@ -28,6 +30,20 @@ Launch::Texts environment_of_node(const Launch& launch, std::size_t node, const 
   if (std::none_of(environment.begin(), environment.end(), is_buffering))
     environment.emplace_back("PYTHONUNBUFFERED", "1");  // or what a server prints is lost in a crash
   return environment;
+}
+
+using Sizes = std::set<std::pair<std::uintmax_t, std::string>>;  // of files, with their paths
+
+/// The regular files below `folder`, without those that Clio writes for the node.
+Sizes written_files(const ServerNode& node, const std::filesystem::path& folder) {
+  Sizes files;
+  std::error_code unknown;
+  for (std::filesystem::recursive_directory_iterator entry(folder, unknown), end; entry != end; entry.increment(unknown)) {
+    const std::string name = entry->path().lexically_relative(folder).string();
+    const bool is_given = std::ranges::count(node.files, name, &Launch::Texts::value_type::first) > 0;
+    if (!is_given && std::filesystem::is_regular_file(entry->symlink_status(unknown))) files.emplace(entry->file_size(unknown), name);
+  }
+  return files;
 }
 
 }  // namespace
@@ -62,10 +78,18 @@ bool all_run(const std::deque<ServerNode>& nodes) {
 }
 
 bool have_data(const std::deque<ServerNode>& nodes) {
-  return std::ranges::any_of(nodes, [](const ServerNode& node) {
-    std::error_code unknown;
-    return !std::filesystem::is_empty(node.folder, unknown);
-  });
+  return std::ranges::any_of(nodes, [](const ServerNode& node) { return !written_files(node, node.folder).empty(); });
+}
+
+std::string data_in_tmp(const std::deque<ServerNode>& nodes, tracer::Machines& machines) {
+  const auto bytes = [](const Sizes& files) {
+    return std::accumulate(files.begin(), files.end(), std::uintmax_t{0}, [](auto sum, const auto& file) { return sum + file.first; });
+  };
+  for (const ServerNode& node : nodes) {
+    const Sizes temporary = written_files(node, machines.temporary_folder(static_cast<tracer::HostId>(node.number)));
+    if (bytes(temporary) > bytes(written_files(node, node.folder))) return "/tmp/" + temporary.rbegin()->second + " of " + node.name;
+  }
+  return "";
 }
 
 void remark_on_refusals(std::deque<ServerNode>& nodes) {

@@ -21,7 +21,6 @@ struct ServerProcess {
   ServerLog log;
   bool is_setup = false, fenced = false;
   std::unique_ptr<Runtime::Program> program = {};  ///< null while it does not run
-  std::optional<std::size_t> exit = {};            ///< its place among the run's exits
 };
 
 /// A node of a run, or what runs beside the nodes.
@@ -43,8 +42,10 @@ struct ServerNode {
 };
 
 [[nodiscard]] bool all_run(const std::deque<ServerNode>& nodes);
-/// Whether any keeps a file in its folder.
+/// Whether any keeps a file in its folder, other than those that Clio has put there.
 [[nodiscard]] bool have_data(const std::deque<ServerNode>& nodes);
+/// "/tmp/log of n0": the largest file there of a node that keeps more in its own /tmp than in its folder. Empty if there is none.
+[[nodiscard]] std::string data_in_tmp(const std::deque<ServerNode>& nodes, tracer::Machines& machines);
 /// As Runtime::Program::remark_on_refusals(), for all that run.
 void remark_on_refusals(std::deque<ServerNode>& nodes);
 /// "server of n1 keeps ending", with its last lines. Nothing if all run.

@@ -22,6 +22,7 @@
 #include "src/runtime/runtime.hpp"
 #include "src/runtime/server_log.hpp"
 #include "src/servers/assertions.hpp"
+#include "src/servers/exits.hpp"
 #include "src/servers/faults_without_effect.hpp"
 #include "src/servers/node_disks.hpp"
 #include "src/servers/own_faults.hpp"
@@ -136,13 +137,26 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       unavailable_ = why_not_ready(readiness_);
       remark_on_refusals(nodes_);
     }
-    if (readiness_.ready() && !met_.empty()) events_.push_back("all servers take part again" + at_time());
+    if (readiness_.ready() && !met_.empty()) recovery_ = "all servers take part again" + at_time();
     return true;
   }
 
   bool recovered() const override { return readiness_.ready(); }
 
-  bool has_failed() const override { return !exits_.empty() || assertions_.failed(); }
+  bool has_failed() const override { return !exits_.empty() || assertions_.has_failed(); }
+
+  bool has_failed_for_good() const override { return !exits_.keeps_ending().empty(); }
+
+  void keep_paused(run::NodeSet nodes) override {
+    const run::NodeSet before = std::exchange(kept_paused_, nodes);
+    for (const bool pauses : {false, true}) {
+      for (const run::Node node : pauses ? nodes : before) {
+        const std::string text = "pause " + nodes_[index(node)].name + ", so that the others are needed";
+        trace({.what = pauses ? What::fault : What::healed, .text = text});
+        set_paused(node, pauses);
+      }
+    }
+  }
 
   void finish(ClientRunResult& result) override {
     for (Node& node : nodes_) {
@@ -159,14 +173,18 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     }
     std::erase(events_, "");
     result.events = events_;
+    if (!recovery_.empty() && !result.lacks_node) result.events.push_back(recovery_);
     if (result.has_unreadable_keys) result.unavailable += last_errors(nodes_, kReasonMax);
     if (!unavailable_.empty()) result.unavailable = unavailable_, result.majority_stalled = false;
+    if (has_failed_for_good() && result.unavailable.empty()) result.unavailable = "the " + exits_.keeps_ending() + " keeps ending";
     if (!result.unavailable.empty()) remark_on_refusals(nodes_);
     result.remarks.insert(result.remarks.end(), remarks_.begin(), remarks_.end());
-    for (Warning& remark : healed_at_ ? faults_without_effect(config_, have_data(nodes_)) : std::vector<Warning>())
-      result.remarks.push_back(std::move(remark));
+    if (healed_at_) {
+      const std::string in_tmp = runtime_.machines() != nullptr ? data_in_tmp(nodes_, *runtime_.machines()) : "";
+      for (Warning& remark : faults_without_effect(config_, have_data(nodes_), in_tmp)) result.remarks.push_back(std::move(remark));
+    }
     if (has_excused_) result.remarks.push_back({"stopped-by-disk", "a server exited because its disk was broken, which is no failure"});
-    result.exits = exits_;
+    result.exits = exits_.all();
     result.losses = losses_;
     result.coverage.slowest_us = config_.faults.slow_sync;
     result.coverage.exposed_us = std::min(healed_at_.value_or(now()), config_.duration);
@@ -177,7 +195,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     result.trace = std::move(merged);
     end_all();
     assertions_.finish(result.coverage);
-    result.assertion = assertions_.failed();
+    result.assertions = assertions_.failed();
     for (Warning& remark : assertions_.rules().remarks()) result.remarks.push_back(std::move(remark));
     for (const Launch::Choice& choice : launch_.choices)
       result.coverage.count_value("{" + choice.name + "}", choice.values, choice.values[choice.chosen]);
@@ -186,7 +204,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
  private:
   using What = run::TraceEvent::What;
   static constexpr run::Time kRestartAfter = 200 * run::kMillisecond;  // of a process that has ended by itself
-  static constexpr std::size_t kQuickRestarts = 5;                     // later ones come once a second
+  static constexpr std::size_t kQuickRestarts = 5;                     // in a row; later ones come once a second
   static constexpr std::size_t kReasonMax = 300;
   static constexpr run::Time kEndingMax = 2 * run::kSecond;
   static constexpr run::Time kLookEvery = 100 * run::kMillisecond;
@@ -252,6 +270,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       if (!ending_) assertions_.logged(process.title, written, shown);  // servers may well complain when they are ended
       if (!ending_ && is_whole) assertions_.hold_to_rules(node.name, process.title, shown);
       if (!is_whole && written.size() >= ServerLog::kLineBytesMax) assertions_.skip_in_rules(shown);
+      exits_.logged(process, shown);
       if (!ending_) rounds_.logged(run::node_at(node.number), written);
     });
   }
@@ -275,16 +294,19 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   void run_process(Node& node, Process& process) {
     process.log.mark("started" + at_time());
     process.log.begin_life();
+    exits_.begin_life(process);
     Launch::Texts environment = node.environment;
     environment.emplace_back(kSdkOutputVariable, assertions_.prepare(process.title));
-    auto program = runtime_.start({.name = process.title,
-                                   .line = process.first_start.empty() ? process.command : std::exchange(process.first_start, {}),
-                                   .environment = std::move(environment),
-                                   .node = node.number < launch_.nodes ? std::optional(node.number) : std::nullopt,
-                                   .output = [&process](std::string_view bytes) { process.log.take(bytes); },
-                                   .errors_with_output = true,
-                                   .by_lines = assertions_.searches_logs(),
-                                   .ended = [this, &node, &process](const run::Ending& how) { ended(node, process, how); }});
+    auto program =
+        runtime_.start({.name = process.title,
+                        .line = process.first_start.empty() ? process.command : std::exchange(process.first_start, {}),
+                        .environment = std::move(environment),
+                        .node = node.number < launch_.nodes ? std::optional(node.number) : std::nullopt,
+                        .output = [&process](std::string_view bytes) { process.log.take(bytes); },
+                        .errors_with_output = true,
+                        .by_lines = assertions_.searches_logs(),
+                        .ended = [this, &node, &process](const run::Ending& how) { ended(node, process, how); },
+                        .child_crashed = [this, &node, &process](const run::Ending& how) { child_crashed(node, process, how); }});
     if (!program) return ended(node, process, run::Ending::lost("could not be started (" + program.error() + ")"));
     process.program = std::move(program).value();
     process.program->close_input();
@@ -316,19 +338,16 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       return at(runtime_.now() + (fenced ? kRestartAfter : run::kSecond), [this, &node] { run_node(node); });
     }
     if (program) program->remark_on_refusals();
-    if (process.exit) {
-      ++exits_[*process.exit].times;
-    } else {
-      process.exit = exits_.size();
-      exits_.push_back({process.name, process.title, how, began_ ? std::optional(now()) : std::nullopt,
-                        runtime_.with_real_paths(process.log.lines_of_end(""))});
-      if (const std::optional<CrashReason> reason = process.log.crash_reason()) {
-        exits_.back().reason = shortened(reason->text(), kReasonMax);
-        exits_.back().reason_code = shortened(reason->code(), kReasonMax);
-      }
-    }
+    const std::size_t in_a_row = exits_.ended(process, how);
+    recovery_.clear();
     if (node.number < launch_.nodes) trace_stop(node, node.processes.size() > 1 ? process.name + " " + how.text() : how.text());
-    at(runtime_.now() + (exits_[*process.exit].times <= kQuickRestarts ? kRestartAfter : run::kSecond), [this, &node] { run_node(node); });
+    at(runtime_.now() + (in_a_row <= kQuickRestarts ? kRestartAfter : run::kSecond), [this, &node] { run_node(node); });
+  }
+
+  void child_crashed(const Node& node, Process& process, const run::Ending& how) {
+    if (ending_ || process.is_setup) return;
+    process.log.mark("a child " + how.text() + at_time());
+    if (!disks_.excuses_exit(node.number, how)) exits_.child_crashed(process, how);
   }
 
   void look_for_assertions() {
@@ -581,10 +600,11 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   bool started_ = false, awaits_recovery_ = false, told_recovery_ = false, ending_ = false;
   std::vector<Met> met_;
   std::vector<Annotation> losses_;
-  std::vector<ServerExit> exits_;
+  ServerExits exits_{runtime_, [this] { return began_ ? std::optional(now()) : std::nullopt; }};
+  run::NodeSet kept_paused_;
   std::vector<std::string> events_;
   std::vector<Warning> remarks_;
-  std::string unavailable_;
+  std::string unavailable_, recovery_;
   std::vector<run::TraceEvent> trace_;
 };
 

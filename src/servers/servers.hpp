@@ -42,6 +42,10 @@ class Servers {
   [[nodiscard]] virtual bool recovered() const = 0;
   /// Whether a server has ended by itself, or broken an assertion.
   [[nodiscard]] virtual bool has_failed() const = 0;
+  /// Whether a server keeps ending, so that the rest of the run would show nothing new.
+  [[nodiscard]] virtual bool has_failed_for_good() const = 0;
+  /// As ClientRunHooks::pause.
+  virtual void keep_paused(run::NodeSet nodes) = 0;
   /// Ends the servers. Adds their events, faults, exits and trace to the result, and whether they recovered.
   virtual void finish(ClientRunResult& result) = 0;
 };

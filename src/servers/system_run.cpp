@@ -104,7 +104,9 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   hooks.healed = [&servers] { return servers->healed(); };
   servers->connect_rounds(hooks);
   hooks.recovered = [&servers] { return servers->recovered(); };
-  if (run.stops_at_exit) hooks.enough = [&servers] { return servers->has_failed(); };
+  if (run.runtime == RuntimeKind::sim || run.servers.are_own())
+    hooks.enough = [&] { return run.stops_at_exit ? servers->has_failed() : servers->has_failed_for_good(); };
+  hooks.pause = [&servers](run::NodeSet nodes) { servers->keep_paused(nodes); };
   hooks.cut_minority = [&servers] { return servers->cut_minority(); };
   hooks.homes_of = [&launch](std::size_t session) { return launch.homes_of(session); };
   hooks.command_of = [&servers](std::size_t session) { return servers->client_command(session); };
@@ -132,7 +134,7 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   }
   if (const std::string obstacle = run.at_moment ? runtime.snapshots()->obstacle() : ""; !obstacle.empty())
     result.remarks.push_back({run::kNoSnapshot, "runs are slower, because they cannot share a start: " + obstacle});
-  if (ran && result.exits.empty() && !result.assertion && result.unavailable.empty() && result.stopped.empty()) return result;
+  if (ran && result.exits.empty() && result.assertions.empty() && result.unavailable.empty() && result.stopped.empty()) return result;
   const std::string logs = "the servers' logs are in " + folder.keep_logs();
   if (ran) {
     if (run.folder.empty()) result.events.push_back(logs);
@@ -140,7 +142,7 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   }
   std::string message = ran.error();
   for (const ServerExit& exit : result.exits) message += "\n" + exit.text();
-  if (result.assertion) message += "\n" + result.assertion->headline();
+  if (!result.assertions.empty()) message += "\n" + result.assertions.front().headline();
   for (const Warning& remark : result.remarks) message += "\n" + remark.text;
   return Unexpected(message + "\n" + logs);
 }
@@ -164,6 +166,17 @@ Result<std::string, std::string> path_with(const std::vector<std::string>& folde
   }
   const char* const before = std::getenv("PATH");
   return path + (before != nullptr ? before : "/usr/bin:/bin");
+}
+
+std::optional<std::string> mistake_in(const ServersToRun& servers, const run::Scenario& config) {
+  if (!servers.are_own()) return std::nullopt;
+  Result<Launch, std::string> launch = launch_of_run(servers, config);
+  if (!launch) return launch.error();
+  for (const std::string& choice : servers.choose) {
+    if (std::optional<std::string> wrong = launch->fix(choice)) return wrong;
+  }
+  const std::optional<std::string> wrong = wrong_placeholder(*launch);
+  return wrong && servers.server.empty() ? servers.server_file + ": " + *wrong : wrong;
 }
 
 Result<ClientRunResult, std::string> run_system(const run::Scenario& config, const SystemRun& run, ClientRunHooks hooks) {

@@ -27,6 +27,9 @@ struct SystemRun {
 /// The value of PATH with these folders in front. The error names one that cannot be there.
 [[nodiscard]] Result<std::string, std::string> path_with(const std::vector<std::string>& folders);
 
+/// What is wrong with the user's server file or commands, as far as that shows without a run.
+[[nodiscard]] std::optional<std::string> mistake_in(const ServersToRun& servers, const run::Scenario& config);
+
 /// run_clients() with the system's own client. Servers that it started are gone when this returns. The error also says why these could not
 /// be started.
 [[nodiscard]] Result<ClientRunResult, std::string> run_system(const run::Scenario& config, const SystemRun& run, ClientRunHooks hooks);

@@ -8,9 +8,9 @@
 #include "adapters/json/configuration_text.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "src/record/replay_options.hpp"
-#include "src/record/scenario_file.hpp"
 #include "src/search/file_text.hpp"
 #include "src/search/output_end.hpp"
+#include "src/servers/system_run.hpp"
 #include "src/subjects/shell_run.hpp"
 #include "src/subjects/snapshot_pool.hpp"
 #include "src/text/secrets.hpp"
@@ -19,12 +19,6 @@ namespace clio::run {
 namespace {
 
 namespace fs = std::filesystem;
-
-bool may_stop_at_exit(const Site& site) {
-  const bool wants_exit =
-      site.wanted != nullptr && (site.wanted->grade == Grade::server_exited || site.wanted->grade == Grade::assertion_failed);
-  return site.keep == Site::Keep::nothing && wants_exit;
-}
 
 /// The options of `clio record`, without its outputs. `file` is a word of a shell. It has its own seed, because a shrunk run may have
 /// another.
@@ -36,6 +30,31 @@ std::string replay_arguments(const TestDescription& test, const std::string& fil
 }  // namespace
 
 ServersSubject::ServersSubject(const TestDescription& test) : Subject({.repeats = test.simulated()}, test.reading), worlds_(test) {}
+
+/// A known failure may come before the one that is wanted.
+bool ServersSubject::may_stop_at_exit(const Site& site) const {
+  const bool wants_exit =
+      site.wanted != nullptr && (site.wanted->grade == Grade::server_exited || site.wanted->grade == Grade::assertion_failed);
+  return site.keep == Site::Keep::nothing && wants_exit && worlds_.test().expect.known.empty();
+}
+
+/// The scenario of a smallest run expects the model that it violates, so it fails until the bug is fixed.
+ScenarioStory ServersSubject::story_of(const Site& site) const {
+  if (site.keep != Site::Keep::everything || site.wanted == nullptr || site.wanted->grade != Grade::violated) return {};
+  return {.expect = {{site.wanted->model, true}}, .staleness = reading().staleness};
+}
+
+/// The survey has tried other choices and clients than this run's. Servers need only survive what they survive without faults.
+void ServersSubject::confirm_rejoining(const Scenario& scenario, const Site& site, RunRecord& record) const {
+  const auto lack = std::ranges::find(record.findings, kNotBack, &Finding::code);
+  if (lack == record.findings.end() || (scenario.schedule && scenario.schedule->empty())) return;
+  if (survives_each_pause(*this, site, as_run(scenario, record))) return;
+  record.findings.erase(lack);
+  record.coverage.rejoined = {};
+  record.remarks.push_back({"rejoin-untested",
+                            "in some runs, updates stop while a minority is paused even without faults, so these do not show that every "
+                            "node comes back"});
+}
 
 Order ServersSubject::order_of(const Scenario& scenario, const Site& site, const fs::path& folder, const fs::path& data) const {
   const RunFiles& files = traits().files;
@@ -55,7 +74,7 @@ std::unique_ptr<KeptSnapshots> ServersSubject::snapshots(std::size_t starts) con
 }
 
 RunRecord ServersSubject::run(const Scenario& scenario, const Site& site) const {
-  if (scenario.plan) write_file(site.folder / file_of(scenario), scenario_json(ServersScenario{{}, scenario, servers().reads}));
+  if (scenario.plan) write_file(site.folder / file_of(scenario), scenario_json(ServersScenario{story_of(site), scenario, servers().reads}));
   std::optional<RunRecord> record;
   if (site.snapshots != nullptr && site.keep != Site::Keep::everything) record = run_from_snapshot(scenario, site);
   if (!record) {
@@ -63,6 +82,7 @@ RunRecord ServersSubject::run(const Scenario& scenario, const Site& site) const 
     record = record_after(run_order(order_of(scenario, site, site.folder, data.path()), site, runs_of(*this)), data.path(), site);
   }
   worlds_.account_for(scenario, record->coverage);
+  confirm_rejoining(scenario, site, *record);
   return *std::move(record);
 }
 
@@ -165,8 +185,8 @@ Subject::Description ServersSubject::describe(std::optional<std::uint64_t> seed)
 }
 
 std::optional<std::string> ServersSubject::refusal(const Site& /*site*/) const {
-  if (snapshot_policy() != SnapshotPolicy::misspelt) return std::nullopt;
-  return "CLIO_SNAPSHOTS has an unknown value; expected never or always";
+  if (snapshot_policy() == SnapshotPolicy::misspelt) return "CLIO_SNAPSHOTS has an unknown value; expected never or always";
+  return mistake_in(servers(), worlds_.test().scenario);
 }
 
 }  // namespace clio::run

@@ -3,6 +3,7 @@
 #include <string>
 
 #include "src/record/order.hpp"
+#include "src/record/scenario_file.hpp"
 #include "src/search/subject.hpp"
 #include "src/subjects/worlds.hpp"
 
@@ -31,12 +32,15 @@ class ServersSubject final : public Subject {
 
  private:
   [[nodiscard]] const ServersToRun& servers() const { return worlds_.test().servers(); }
+  [[nodiscard]] bool may_stop_at_exit(const Site& site) const;
   /// The history and the trace go to `folder`, and the rest to `data`.
   [[nodiscard]] Order order_of(const Scenario& scenario, const Site& site, const std::filesystem::path& folder,
                                const std::filesystem::path& data) const;
   /// Nothing if the run must be made without a snapshot.
   [[nodiscard]] std::optional<RunRecord> run_from_snapshot(const Scenario& scenario, const Site& site) const;
   [[nodiscard]] RunRecord record_after(const Result<Ending, RunRecord>& end, const std::filesystem::path& data, const Site& site) const;
+  [[nodiscard]] ScenarioStory story_of(const Site& site) const;
+  void confirm_rejoining(const Scenario& scenario, const Site& site, RunRecord& record) const;
   void keep_output_and_logs(const std::filesystem::path& data, const std::filesystem::path& folder) const;
 
   Worlds worlds_;

@@ -64,6 +64,7 @@ TestDescription Worlds::of_seed(std::uint64_t seed) const {
     const bool needs_opening = !test.simulated() || (workload.has_registers() && !starts_empty_);
     if (!fixed_.contains("opening-reads"))
       workload.opening_reads = needs_opening || dealt("opening-reads", config.seed_of_start() - 1, kStartsPerBoot) != 0;
+    if (!fixed_.contains("rejoin")) config.rejoin = rejoining_sizes_.contains(config.roles.empty() ? config.nodes : test_.scenario.nodes);
     draw_world(config, fixed_);
     return test;
   }
@@ -143,14 +144,34 @@ void Worlds::survey(const Subject& subject, const Site& site, bool real_time) co
   std::call_once(surveyed_, [&] {
     Scenario calm = test_.scenario;
     calm.seed = 1;
-    calm.majority_serves = false;
+    calm.majority_serves = calm.rejoin = false;
     calm.workload.opening_reads = true;
     calm.faults = {.forgets = !test_.is(kProtocol) && !real_time ? 1U : 0U};
     Survey survey(subject, site, *test_.scenario.faults.swarm, sessions_max_of(test_));
-    if (test_.scenario.faults.swarm->scale == 0) scale_ = survey.time_scale(calm, real_time);
-    if (!test_.is(kProtocol)) survey_servers(survey, calm, real_time);
+    const bool has_scale = test_.scenario.faults.swarm->scale != 0;
+    if (!has_scale) scale_ = survey.time_scale(calm, real_time);
+    if (!test_.is(kProtocol) && !survey.is_unanswered()) survey_servers(survey, calm, real_time);
+    if (has_scale && survey.is_unanswered()) (void)survey.time_scale(calm, real_time);  // only its runs are long enough to tell
     survey_failure_ = survey.failure();
+    if (survey.is_unanswered() && !test_.is(kProtocol))
+      remarks_ = {
+          {kSurveyUnanswered, "no operation of the survey succeeded. Does the client reach the servers, and do they form a cluster?"}};
+    else if (test_.judges_servers() && !fixed_.contains("rejoin"))
+      survey_rejoining(subject, site, calm);
   });
+}
+
+void Worlds::survey_rejoining(const Subject& subject, const Site& site, Scenario calm) const {
+  if (test_.scenario.faults.swarm->find("pause") == nullptr || !test_.scenario.workload.final_reads) return;
+  const Scenario drawn = of_seed(1).scenario;
+  calm.workload.object = drawn.workload.object;
+  calm.settle = drawn.settle, calm.liveness = drawn.liveness;
+  calm.choices.emplace();
+  for (const std::size_t nodes : calm.roles.empty() ? cluster_sizes().front() : std::vector{calm.nodes}) {
+    calm.nodes = nodes;
+    if (!fixed_.contains("clients")) calm.workload.sessions = std::max<std::size_t>(3, majority(nodes));  // the fewest of any world
+    if (nodes >= 3 && survives_each_pause(subject, site, calm)) rejoining_sizes_.insert(nodes);
+  }
 }
 
 void Worlds::survey_servers(Survey& survey, Scenario calm, bool real_time) const {
@@ -164,7 +185,7 @@ void Worlds::survey_servers(Survey& survey, Scenario calm, bool real_time) const
   if (!fixed_.contains("object") && !asks_for_cas && calm.workload.transaction_max == 1) {
     const Survey::Ability appends = survey.appends(calm, scale_);
     draws_lists_ = appends.has_it;
-    if (!draws_lists_) {
+    if (!draws_lists_ && survey.has_run()) {
       remarks_.push_back({"no-lists",
                           "the client did not append to a list and read it back, so the swarm draws only registers, which hide most lost "
                           "writes. Teach it to (docs/clients.md), or set the object to register" +

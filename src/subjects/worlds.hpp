@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -48,6 +49,7 @@ class Worlds {
   /// Which of a list's values the seed gets.
   [[nodiscard]] const std::string& value_of(const std::string& setting, const std::vector<std::string>& values, std::uint64_t seed) const;
   void survey_servers(Survey& survey, Scenario calm, bool real_time) const;
+  void survey_rejoining(const Subject& subject, const Site& site, Scenario calm) const;
 
   const TestDescription test_;
   mutable SettingNames fixed_;  ///< what is given, and what the subject cannot do
@@ -58,6 +60,8 @@ class Worlds {
   mutable std::vector<Warning> remarks_;
   mutable std::optional<SurveyFailure> survey_failure_;
   mutable bool starts_empty_ = false;  ///< its registers
+  /// The numbers of nodes with which updates go on while a minority is paused. With roles, the first counts stand for all.
+  mutable std::set<std::size_t> rejoining_sizes_;
 };
 
 }  // namespace clio::run

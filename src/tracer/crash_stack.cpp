@@ -10,12 +10,12 @@
 #include <elfutils/libdwfl.h>
 
 #include <algorithm>
-#include <csignal>
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
 #include <functional>
 #include <memory>
+#include <sstream>
 #include <vector>
 
 #include "src/tracer/counter_trap.hpp"
@@ -31,10 +31,6 @@ constexpr std::size_t kFramesWalkedMax = 32, kFramesShownMax = 6;
 void* libdw() {
   static void* const library = dlopen("libdw.so.1", RTLD_NOW | RTLD_LOCAL);
   return library;
-}
-
-bool is_signal_of_crash(int signal) {
-  return signal == SIGSEGV || signal == SIGBUS || signal == SIGFPE || signal == SIGILL || signal == SIGABRT || signal == SIGTRAP;
 }
 
 struct StackFrame {
@@ -65,9 +61,12 @@ StackFrame frame_at(Dwfl* session, Dwarf_Addr address) {
   Dwfl_Line* const line = CLIO_LIBDW(dwfl_module_getsrc)(module, address);
   int number = 0;
   const char* const source = line == nullptr ? nullptr : CLIO_LIBDW(dwfl_lineinfo)(line, nullptr, &number, nullptr, nullptr, nullptr);
-  return {name_of_function(CLIO_LIBDW(dwfl_module_addrname)(module, address)),
-          name_of_file(CLIO_LIBDW(dwfl_module_info)(module, nullptr, nullptr, nullptr, nullptr, nullptr, nullptr, nullptr)),
-          source == nullptr ? "" : name_of_file(source) + ":" + std::to_string(number)};
+  const char* const symbol = CLIO_LIBDW(dwfl_module_addrname)(module, address);
+  std::ostringstream file;
+  file << name_of_file(CLIO_LIBDW(dwfl_module_info)(module, nullptr, nullptr, nullptr, nullptr, nullptr, nullptr, nullptr));
+  if (GElf_Addr bias = 0; symbol == nullptr && CLIO_LIBDW(dwfl_module_getelf)(module, &bias) != nullptr)
+    file << "+0x" << std::hex << address - bias;  // as addr2line takes it
+  return {name_of_function(symbol), file.str(), source == nullptr ? "" : name_of_file(source) + ":" + std::to_string(number)};
 }
 
 int note_address(Dwfl_Frame* frame, void* list) {

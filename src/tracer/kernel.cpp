@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <cstring>
 
 #include "src/tracer/calls/families.hpp"
 #include "src/tracer/counter_trap.hpp"
@@ -66,7 +67,7 @@ Kernel::Kernel(Options options)
 }
 
 Kernel::~Kernel() {
-  if (snapshot_ && !files_->changed_outside().empty()) snapshot_->files().spoil();
+  if (snapshot_ && !lasting_change().empty()) snapshot_->files().spoil();
   for (const auto& [id, program] : programs_) processes_.kill_all(*program);
   programs_.clear();
   processes_.sweep();
@@ -74,16 +75,22 @@ Kernel::~Kernel() {
 }
 
 void Kernel::hold_to_inputs() {
-  std::vector<std::string> changes;
   for (const char* name : kInheritedVariables) {
-    const char* const value = std::getenv(name);
-    const std::string present = value == nullptr ? "not set" : '"' + files_->with_seen_paths(value) + '"';
-    const std::string& kept = options_.inputs->variables.try_emplace(name, present).first->second;
-    if (kept != present) changes.push_back(std::string("the variable ") + name + " was " + files_->with_real_paths(kept) + " in");
+    const std::optional<std::string> value = inherited_variable(name);
+    options_.inputs->variables.try_emplace(name, value ? '"' + *value + '"' : "not set");
   }
-  for (const std::string& path : files_->changed_inputs()) changes.push_back(path + " has changed since");
-  changes.resize(std::min(changes.size(), kChangedInputsMax));
-  for (const std::string& change : changes) remarks_.push_back(change + " the kept run, so this one may differ");
+  std::vector<std::string> paths = files_->changed_inputs();
+  paths.resize(std::min(paths.size(), kChangedInputsMax));
+  for (const std::string& path : paths) remarks_.push_back(path + " has changed since the kept run, so this one may differ");
+}
+
+std::optional<std::string> Kernel::inherited_variable(const char* name) const {
+  if (options_.inputs != nullptr && options_.inputs->variables.contains(name)) {
+    const std::string& kept = options_.inputs->variables.at(name);
+    return kept.starts_with('"') ? std::optional(kept.substr(1, kept.size() - 2)) : std::nullopt;
+  }
+  const char* const value = std::getenv(name);
+  return value == nullptr ? std::nullopt : std::optional(files_->with_seen_paths(value));
 }
 
 void Kernel::try_tracing() {
@@ -156,14 +163,15 @@ std::vector<std::string> Kernel::environment_of(const Command& command) const {
       {"OPENSSL_ia32cap", "~0x4000000000000000:~0x40000"},  // without RDRAND and RDSEED
   };
   for (const char* name : kInheritedVariables) {
-    if (const char* value = std::getenv(name)) variables[name] = files_->with_seen_paths(value);
+    if (std::optional<std::string> value = inherited_variable(name)) variables[name] = *std::move(value);
   }
   for (const std::string& name : variables_named_in(command.line)) {
-    if (const char* value = std::getenv(name.c_str())) variables.emplace(name, files_->with_seen_paths(value));
+    if (std::optional<std::string> value = inherited_variable(name.c_str())) variables.emplace(name, *std::move(value));
   }
   for (char** variable = environ; command.inherits_all && *variable != nullptr; ++variable) {
-    const std::string_view line = *variable, name = line.substr(0, line.find('='));
-    if (name != line && !is_of_session(name)) variables.emplace(name, files_->with_seen_paths(*variable + name.size() + 1));
+    const std::string name(*variable, std::strcspn(*variable, "="));
+    std::optional<std::string> value = is_of_session(name) ? std::nullopt : inherited_variable(name.c_str());
+    if (value) variables.emplace(name, *std::move(value));
   }
   for (const auto& [name, value] : command.environment) variables[name] = value;
   std::vector<std::string> lines;
@@ -245,6 +253,14 @@ void Kernel::kill(ProgramId id) {
   processes_.sweep();  // waiting calls hold descriptions
   deliver_output(id);
   programs_.erase(id);
+}
+
+void Kernel::child_crashed(const Program& program, int signal) {
+  at(now(), [this, signal, id = program.id] {
+    deliver_output(id);
+    const std::shared_ptr<Program> parent = program_with(id);
+    if (parent && parent->command.child_crashed) parent->command.child_crashed(signal);
+  });
 }
 
 void Kernel::program_ended(const Program& program, int status) {

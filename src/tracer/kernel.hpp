@@ -47,6 +47,7 @@ class Kernel final : public Simulator {
   bool is_damaged(HostId id) override { return on_disk(id, &Disk::is_damaged); }
   void repair_files(HostId id) override { on_disk(id, &Disk::repair); }
   void adopt_files(HostId id) override { files_->adopt_files(id); }
+  [[nodiscard]] std::string temporary_folder(HostId id) override { return has_named_hosts() ? files_->real_path(id, "/tmp") : ""; }
   void end_setup(HostId id) override { on_disk(id, &Disk::end_setup); }
   void reset_connections(HostId id) override { network_->reset_connections(id); }
   void reset_link(HostId one, HostId other) override { network_->reset_link(one, other); }
@@ -88,6 +89,8 @@ class Kernel final : public Simulator {
   /// `what` is told once, of the first program that does it.
   void remark(const Program& program, const std::string& what);
   void add_output(Program& program, Program::Output output);
+  /// A process other than its first one dies of this signal, by its own fault.
+  void child_crashed(const Program& program, int signal);
   /// Its first process has ended.
   void program_ended(const Program& program, int status);
 
@@ -99,8 +102,12 @@ class Kernel final : public Simulator {
     agenda_.at(now(), [why = std::string(error.what())] { throw Error(why); });
     return Result();
   }
-  /// Notes the inherited variables, and remarks on what is not as in Options::inputs.
+  /// Notes the inherited variables, unless Options::inputs has them, and remarks on the files that have changed.
   void hold_to_inputs();
+  /// What programs have done that no snapshot can take back. Empty if there is nothing.
+  [[nodiscard]] std::string lasting_change() const;
+  /// As programs get it.
+  [[nodiscard]] std::optional<std::string> inherited_variable(const char* name) const;
   [[nodiscard]] CallTable all_calls() const;
   [[nodiscard]] std::vector<std::string> environment_of(const Command& command) const;
   [[nodiscard]] std::shared_ptr<Program> program_with(ProgramId id) const;

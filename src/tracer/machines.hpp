@@ -73,6 +73,8 @@ class Machines {
   virtual void repair_files(HostId host) = 0;
   /// Call it after you have written the host's folder yourself. Its files count as new and synced.
   virtual void adopt_files(HostId host) = 0;
+  /// The real path of the host's own /tmp, which no fault hits. Empty if it has none.
+  [[nodiscard]] virtual std::string temporary_folder(HostId host) = 0;
   /// What programs have written so far becomes durable, and corrupt_file() spares it unless they write it again.
   virtual void end_setup(HostId host) = 0;
 

@@ -44,6 +44,11 @@ bool takes_signal(Thread& thread, const siginfo_t& info) {
   return info.si_code > 0 && (signal == SIGSEGV || signal == SIGBUS || signal == SIGFPE || signal == SIGILL || signal == SIGTRAP);
 }
 
+bool is_crash_of_child(const Process& process, const siginfo_t& info) {
+  const bool is_its_own = info.si_code > 0 || info.si_pid == process.id;
+  return is_signal_of_crash(info.si_signo) && is_its_own && process.real_id != process.program->group;
+}
+
 }  // namespace
 
 Scheduler::Scheduler(Kernel& kernel, const Options& options)
@@ -169,6 +174,7 @@ Probed Scheduler::run_to_stop(Thread& thread) {
     if (signal != 0 && thread.process.actions[signal].handler == Process::Action::kDefault) {
       release_robust_locks(kernel_, thread.process);
       kernel_.add_output(*thread.process.program, {.errors = true, .bytes = crash_report(tracee.id(), signal)});
+      if (is_crash_of_child(thread.process, tracee.stopping_signal())) kernel_.child_crashed(*thread.process.program, signal);
     }
     stop = {};
     if (info.si_signo != SIGSTOP || thread.delivering) continue;

@@ -63,7 +63,7 @@ struct Inputs {
   using Listing = std::map<std::string, unsigned char>;  ///< names, with their types as in readdir(3)
   std::map<std::string, Listing> folders;
   std::map<std::string, std::string> files;      ///< with a fingerprint, which is empty for one that was missing
-  std::map<std::string, std::string> variables;  ///< those that every program inherits, which hold no secrets
+  std::map<std::string, std::string> variables;  ///< those that every program inherits, in quotes; they hold no secrets
 };
 
 struct Options {
@@ -109,6 +109,8 @@ struct Command {
   bool by_lines = false;
   std::function<void(std::string_view bytes)> output, errors;
   std::function<void(int wait_status)> ended;  ///< after its last output; never after kill()
+  /// Another process than its first has died of a signal such as SIGSEGV or SIGABRT, which no other process has sent.
+  std::function<void(int signal)> child_crashed = {};
 };
 
 /// A system call that has failed because the simulator lacks something.

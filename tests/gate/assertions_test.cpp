@@ -23,7 +23,7 @@ TEST(LinePatterns, RefuseWhatWouldSilentlyMatchNothing) {
 std::string code_of_log(const std::vector<std::string>& lines) {
   Assertions assertions({"ssert", "panicked"}, {}, "", "", [] { return std::nullopt; });
   for (const std::string& line : lines) assertions.logged("server", line, line);
-  return assertions.failed().value().code;
+  return assertions.failed().at(0).code;
 }
 
 TEST(Assertions, DifferByTheirPlacesButNotByTheirNumbers) {
@@ -77,7 +77,7 @@ TEST_F(AssertingServers, FailOnALineOfTheirLog) {
   ASSERT_EQ(gate(), 0) << said();
   subject()["fail_on"] = {"assertion failed"};
   config_["keep"]["failing"] = 4;
-  ASSERT_EQ(gate(), 1) << said();
+  ASSERT_EQ(gate("gate.json --verbose"), 1) << said();
 
   const CaseResult one = result().cases.at(0);
   ASSERT_EQ(one.bugs.size(), 2U) << said();

@@ -32,6 +32,26 @@ TEST_F(GateOfServers, SaysWhatItsRunsHaveTested) {
   EXPECT_EQ(of_one.final_reads.at("k1"), run::Coverage::Names{"n0"});
 }
 
+TEST(Shortfalls, SpareAFollowerThatHasShownThatItTakesPart) {
+  run::Coverage coverage{.runs = 1};
+  coverage.count("write", run::Coverage::Outcome::ok, {"n0"}, {"n0"});
+  coverage.count("write", run::Coverage::Outcome::none, {"n1"}, {"n1"});
+  const auto warns = [&](const Model* kept) { return std::ranges::count(shortfalls(coverage, {&kept, 1}), "silent-node", &Warning::code); };
+  EXPECT_EQ(warns(&kLinearizable), 1);
+  coverage.rejoined = {1, 1};
+  EXPECT_EQ(warns(&kLinearizable), 0);
+  EXPECT_EQ(warns(&kEventual), 1) << "there n0 takes updates without it";
+}
+
+TEST(Shortfalls, NameTransactionsThatNeverOverlapped) {
+  const auto warns = [](std::uint64_t overlapping) {
+    const Model* const kept = &kSerializable;
+    return std::ranges::count(shortfalls(run::Coverage{.runs = 2, .overlaps = {2, overlapping}}, {&kept, 1}), "no-overlap", &Warning::code);
+  };
+  EXPECT_EQ(warns(0), 1);
+  EXPECT_EQ(warns(1), 0);
+}
+
 TEST_F(GateOfServers, WarnsThatNothingShowsRecoveryWithoutFinalReads) {
   set_flaws("");
   config_["faults"]["f"] = "crash,crash_every=1000000,crash_for=100000";

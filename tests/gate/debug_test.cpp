@@ -10,7 +10,7 @@ class Debug : public GateOfServers {
   void fail_the_gate() {
     set_flaws("no-fsync");
     config_.update({{"seeds", {{"count", 10}}}, {"stop", "first"}, {"faults", {{"f", kCrashes}}}});
-    ASSERT_EQ(gate(), 1) << said();
+    ASSERT_EQ(gate("gate.json --verbose"), 1) << said();
     ASSERT_NE(said().find("debug: clio debug " + result().folder + "/" + failure().folder + " --when\n"), std::string::npos) << said();
     ASSERT_EQ(failure().operations_after, 2U);
   }

@@ -46,7 +46,7 @@ TEST(Accounts, CoverEveryMemberOfADescription) {
   [[maybe_unused]] const auto [what, runtime, scenario, given, expect, limits, reading, own_faults, role_counts] = test_of_servers("swarm");
   [[maybe_unused]] const auto& [fixed, lists, fills_duration, seeds_per_start] = given;
   [[maybe_unused]] const auto& [keeps, caught, invariants, breaks_invariant, available, staleness, majority, fail_on, rules, caught_as,
-                                caught_by] = expect;
+                                caught_by, known] = expect;
   [[maybe_unused]] const auto& [agree, never_falls] = rules;
   [[maybe_unused]] const auto& [sessions, operations, keys, reads, cas, skew, rotates, think, bursts, final_reads, object, transaction_max,
                                 scans, opening_reads, on_demand] = scenario.workload;

@@ -9,7 +9,7 @@ TEST_F(GateOfServers, ReplaysBesideNewFilesAndNamesAChangedOne) {
   root_.write("a project/old notes.txt", "");
   root_.write("a project/greeting.txt", "hello\n");
   set_flaws("forgets");
-  subject()["server"] = "ls; cat greeting.txt wanted.txt; " + subject()["server"].get<std::string>();
+  subject()["server"] = "ls; cat greeting.txt wanted.txt; env; " + subject()["server"].get<std::string>();
   config_["faults"]["f"] = "crash,crash_every=1000000,crash_for=100000";
   ASSERT_EQ(gate(), 1) << said();
   const std::string replay = "sh " + shell_quoted((latest() / failure().folder / "repro.sh").string());
@@ -18,8 +18,8 @@ TEST_F(GateOfServers, ReplaysBesideNewFilesAndNamesAChangedOne) {
   EXPECT_NE(said().find("The replay has the same bytes."), std::string::npos) << said();
   EXPECT_NE(said().find("although new.txt has come or gone"), std::string::npos) << said();
 
-  (void)shell("JAVA_HOME=/elsewhere " + replay);
-  EXPECT_NE(said().find("the variable JAVA_HOME was "), std::string::npos) << said();
+  EXPECT_EQ(shell("JAVA_HOME=/elsewhere LANG=tlh PATH=$PATH:/more " + replay), 1) << said();
+  EXPECT_NE(said().find("The replay has the same bytes."), std::string::npos) << said();
 
   EXPECT_EQ(shell("echo here >wanted.txt && " + replay), 2) << said();
   EXPECT_NE(said().find("wanted.txt has changed since the kept run.\n"), std::string::npos) << said();

@@ -108,7 +108,7 @@ TEST(ShrinkingServers, NeedsFewTriesAndNamesTheFaults) {
     EXPECT_EQ(shrunk.smallest.plan->size(), 3U) << "a write, the operation that loses its client, and a read";
     EXPECT_FALSE(shrunk.smallest.workload.final_reads);
     ASSERT_EQ(shrunk.needed.size(), 2U);
-    EXPECT_TRUE(shrunk.needed[0].starts_with("crash of n0 from ")) << shrunk.needed[0];
+    EXPECT_TRUE(shrunk.needed[0].starts_with("crash (kill) of n0 from ")) << shrunk.needed[0];
     EXPECT_EQ(shrunk.needed[1], "disk");
     EXPECT_TRUE(shrunk.untested.empty());
     EXPECT_LE(shrunk.tried, 60U);

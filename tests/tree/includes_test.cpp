@@ -43,7 +43,7 @@ const std::vector<std::pair<std::string, Folders>> kLayers{
     {"record", {"checker", "adapters", "text", "json", "run", "runtime", "servers", "store"}},
     {"maelstrom", {"checker", "adapters", "text", "json", "judgement", "report", "jepsen", "tracer", "run", "runtime"}},
     {"search", {"checker", "adapters", "text", "run"}},
-    {"subjects", {"checker", "adapters", "text", "run", "runtime", "store", "record", "maelstrom", "search"}},
+    {"subjects", {"checker", "adapters", "text", "run", "runtime", "servers", "store", "record", "maelstrom", "search"}},
     {"compare", {"checker", "adapters", "text", "judgement", "runtime", "servers", "store", "record", "search", "subjects"}},
     {"gate",
      {"checker", "adapters", "text", "json", "judgement", "draw", "report", "jepsen", "run", "runtime", "servers", "store", "record",

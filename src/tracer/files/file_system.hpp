@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -49,6 +50,7 @@ struct FileSystem {
   Paths paths;
   Inodes inodes;
   InputWatch inputs{options, paths, inodes};
+  std::set<FileKey> named_later;  ///< as in Files
 
  private:
   /// The real path of a folder in Paths::shared_memory() in which every user can write. This makes it if it is missing.

@@ -24,6 +24,14 @@ bool is_private_temporary(std::string_view seen) {
   return ::stat(path.substr(0, path.find('/', name)).c_str(), &entry) != 0 || S_ISSOCK(entry.st_mode);
 }
 
+/// "/tmp/x" for "//tmp/x" and the like. Other paths stay as they are.
+std::string with_plain_temporary(std::string_view seen) {
+  const bool may_lead_there = seen.starts_with('/') && seen.find(kTemporaryFolder, 1) != std::string_view::npos;
+  if (!may_lead_there || is_within(seen, kTemporaryFolder)) return std::string(seen);
+  const std::string normal = std::filesystem::path(seen).lexically_normal().string();
+  return is_within(normal, kTemporaryFolder) ? normal : std::string(seen);
+}
+
 class SimulatedFiles final : public Files {
  public:
   SimulatedFiles(Agenda& agenda, const Options& options) : files_(agenda, options) {}
@@ -72,6 +80,7 @@ class SimulatedFiles final : public Files {
   [[nodiscard]] Disk& disk_of(HostId host) override { return files_.disk_of(host); }
   [[nodiscard]] const std::string& data_folder() const override { return files_.paths.data(); }
   [[nodiscard]] std::string changed_outside() const override { return files_.changed_outside(); }
+  [[nodiscard]] const std::set<FileKey>& named_later() const override { return files_.named_later; }
   void reseed(std::uint64_t seed) override { files_.reseed(seed); }
 
   /// The kernel may have given these files the inode numbers of deleted ones, so what is known under those numbers must go.
@@ -125,8 +134,10 @@ std::string FileSystem::in_shared_memory(HostId host, std::string_view seen) {
 }
 
 std::string FileSystem::real_path(HostId host, std::string_view seen) {
-  if (options.host_names.empty() || !is_private_temporary(seen)) return paths.real(seen);
-  return folder_in_memory(std::to_string(host) + "-tmp").append(seen.substr(kTemporaryFolder.size()));
+  if (options.host_names.empty()) return paths.real(seen);
+  const std::string plain = with_plain_temporary(seen);
+  if (!is_private_temporary(plain)) return paths.real(seen);
+  return folder_in_memory(std::to_string(host) + "-tmp").append(plain.substr(kTemporaryFolder.size()));
 }
 
 void FileSystem::created(const FileStatus& status, Nanos wall) {

@@ -3,6 +3,7 @@
 #include <sys/stat.h>
 
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -32,6 +33,8 @@ class Files {
   [[nodiscard]] virtual const std::string& data_folder() const = 0;
   /// A file outside of it that programs have made or written, and that is still there. Empty if there is none.
   [[nodiscard]] virtual std::string changed_outside() const = 0;
+  /// The files that were opened with O_TMPFILE, and have got a name since.
+  [[nodiscard]] virtual const std::set<FileKey>& named_later() const = 0;
   virtual void reseed(std::uint64_t seed) = 0;
   /// As InputWatch::changed().
   [[nodiscard]] virtual std::vector<std::string> changed_inputs() const = 0;

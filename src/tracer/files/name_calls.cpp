@@ -68,7 +68,10 @@ Outcome give_second_name(FileSystem& files, Call& call, PathArgument old_name, P
   const bool exchanges = call.number() == SYS_renameat2 && (call.integer(4) & RENAME_EXCHANGE) != 0;
   const bool replaces = !links && from.error == 0 && to.error == 0 && (call.number() != SYS_renameat2 || call.integer(4) == 0);
   if (replaces && files.options.tracks_syncs) files.disk_of(call.host().id).before_replacing(key_of(from.status));
-  return change_names(files, call, arguments, {absolute_name(to), links ? "" : absolute_name(from), exchanges});
+  const Outcome outcome = change_names(files, call, arguments, {absolute_name(to), links ? "" : absolute_name(from), exchanges});
+  if (FileStatus status{}; links && outcome.value == 0 && ::lstat(to.outside.c_str(), &status) == 0 && status.st_nlink == 1)
+    files.named_later.insert(key_of(status));
+  return outcome;
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// The part of rtnetlink(7) by which getifaddrs(3) and Go list the interfaces.
+// The part of rtnetlink(7) by which getifaddrs(3), ip(8) and Go ask for the interfaces.
 #include <linux/netlink.h>
 #include <linux/rtnetlink.h>
 #include <net/if.h>
@@ -6,12 +6,14 @@
 #include <netinet/in.h>
 #include <poll.h>
 
+#include <algorithm>
 #include <bit>
 #include <deque>
 
 #include "src/tracer/network/interfaces.hpp"
 #include "src/tracer/network/raw_bytes.hpp"
 #include "src/tracer/network/socket.hpp"
+#include "src/tracer/process.hpp"
 
 namespace clio::tracer {
 namespace {
@@ -58,6 +60,14 @@ std::vector<std::string> address_records(const std::vector<Interface>& interface
   return records;
 }
 
+/// Whether a request for one link means this one. It has an index, or else a name among its attributes.
+bool is_asked_for(const Interface& interface, std::string_view request) {
+  const int index = from_raw_bytes<ifinfomsg>(request).ifi_index;
+  if (index > 0) return index == interface.index;
+  const std::string named = route_attribute(IFLA_IFNAME, terminated_name(interface));
+  return request.find(named.substr(0, RTA_LENGTH(interface.name.size() + 1))) != std::string_view::npos;
+}
+
 class RouteSocket final : public Socket {
  public:
   RouteSocket(Wire& wire, int style, int process) : Socket(wire, AF_NETLINK, style), port_(static_cast<std::uint32_t>(process)) {}
@@ -74,21 +84,30 @@ class RouteSocket final : public Socket {
   }
 
   long try_send(Call& call, SocketMessage& message, std::size_t /*done*/) override {
-    const std::string bytes = call.gather(message.buffers, 0, NLMSG_HDRLEN + 1);
+    constexpr std::size_t kRequestBytesMax = 1024;
+    const std::string bytes = call.gather(message.buffers, 0, kRequestBytesMax);
     const auto request = from_raw_bytes<nlmsghdr>(bytes);
+    const bool dumps = (request.nlmsg_flags & NLM_F_DUMP) == NLM_F_DUMP;
     const auto reply = [&](std::uint16_t type, const std::string& record) {
-      const std::uint16_t its_flags = type == NLMSG_ERROR ? 0 : NLM_F_MULTI;
+      const std::uint16_t its_flags = type == NLMSG_ERROR || !dumps ? 0 : NLM_F_MULTI;
       answers_.push_back(
           raw_bytes(nlmsghdr{static_cast<std::uint32_t>(NLMSG_LENGTH(record.size())), type, its_flags, request.nlmsg_seq, port_}) + record);
     };
-    if ((request.nlmsg_flags & NLM_F_DUMP) != NLM_F_DUMP || bytes.size() <= NLMSG_HDRLEN) {
+    const std::vector<Interface> interfaces = interfaces_of(call);
+    if (bytes.size() <= NLMSG_HDRLEN || (!dumps && request.nlmsg_type != RTM_GETLINK)) {
       reply(NLMSG_ERROR, raw_bytes(nlmsgerr{-EOPNOTSUPP, request}));
+      call.process().program->refusals.after_call(call, fail(EOPNOTSUPP));
+    } else if (!dumps) {
+      const auto found =
+          std::ranges::find_if(interfaces, [&](const Interface& one) { return is_asked_for(one, bytes.substr(NLMSG_HDRLEN)); });
+      const int error = found == interfaces.end() ? -ENODEV : 0;
+      if (error == 0) reply(RTM_NEWLINK, link_record(*found));
+      if (error != 0 || (request.nlmsg_flags & NLM_F_ACK) != 0) reply(NLMSG_ERROR, raw_bytes(nlmsgerr{error, request}));
     } else {
-      const std::vector<Interface> interfaces = interfaces_of(call);
       for (const Interface& interface : interfaces) {
         if (request.nlmsg_type == RTM_GETLINK) reply(RTM_NEWLINK, link_record(interface));
       }
-      for (const std::string& record : address_records(interfaces, bytes.back())) {
+      for (const std::string& record : address_records(interfaces, bytes[NLMSG_HDRLEN])) {
         if (request.nlmsg_type == RTM_GETADDR) reply(RTM_NEWADDR, record);
       }
       reply(NLMSG_DONE, raw_bytes(0));

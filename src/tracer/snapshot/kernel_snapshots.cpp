@@ -26,8 +26,7 @@ auto with_errors_of_tracees(const Action& action) try {
 bool Kernel::freeze() {
   processes_.sweep();
   const std::vector<Process*> running = processes_.running();
-  if (!why_not_frozen_.empty() || !files_->changed_outside().empty() || std::any_of(running.begin(), running.end(), is_in_transit))
-    return false;
+  if (!why_not_frozen_.empty() || !lasting_change().empty() || std::any_of(running.begin(), running.end(), is_in_transit)) return false;
   try {
     snapshot_ = std::make_unique<Snapshot>(*this);
   } catch (const Error& error) {
@@ -43,8 +42,15 @@ std::optional<int> Kernel::branch() {
   return with_errors_of_tracees([this] { return snapshot_->branch(); });
 }
 
-std::string Kernel::obstacle() const {
+std::string Kernel::lasting_change() const {
   if (const std::string path = files_->changed_outside(); !path.empty()) return "a program writes to " + path + ", outside its folder";
+  // Linux lets such a file be linked only once.
+  const auto is_saved = [this](FileKey key) { return snapshot_ && snapshot_->files().has_unnamed(key); };
+  return std::ranges::any_of(files_->named_later(), is_saved) ? "a run names a file that the start has opened with O_TMPFILE" : "";
+}
+
+std::string Kernel::obstacle() const {
+  if (std::string change = lasting_change(); !change.empty()) return change;
   const std::string folder = snapshot_ ? snapshot_->files().lost_folder() : "";
   return folder.empty() ? why_not_frozen_ : "a run removes or renames a folder that the start has made";
 }

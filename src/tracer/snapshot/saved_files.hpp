@@ -20,6 +20,7 @@ class SavedFiles {
 
   /// Also saves a file without a name, to which this path in /proc leads. Throws Error.
   void add_unnamed(const std::string& path);
+  [[nodiscard]] bool has_unnamed(FileKey key) const { return unnamed_.contains(key); }
   [[nodiscard]] bool has_inode(ino_t number) const;
   /// Gives each file a second link, so that it outlives its name. Call it once, before the first restore(). Throws Error.
   void keep_inodes();

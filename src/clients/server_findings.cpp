@@ -1,0 +1,45 @@
+// Tested by tests/gate/servers_test.cpp and known_test.cpp.
+#include "src/clients/server_findings.hpp"
+
+#include <algorithm>
+
+namespace clio {
+
+std::vector<run::Finding> findings_of(const ClientRunResult& made, bool judges_servers,
+                                      const std::function<std::string(const std::string&)>& shown) {
+  std::vector<run::Finding> findings;
+  for (const FailedAssertion& failed : made.assertions) {
+    findings.push_back({.grade = run::Grade::assertion_failed,
+                        .code = shown(failed.code),
+                        .what = "the " + shown(failed.headline()),
+                        .at = failed.at.value_or(0),
+                        .line = shown(failed.line)});
+  }
+  for (const ServerExit& exit : judges_servers ? made.exits : std::vector<ServerExit>()) {
+    findings.push_back({.grade = run::Grade::server_exited,
+                        .code = exit.name + " " + exit.ending.text() + (exit.reason.empty() ? "" : ": " + shown(exit.reason_code)),
+                        .what = "the " + shown(exit.headline()),
+                        .output = exit.last_lines.empty() ? "" : shown(exit.last_lines.substr(1)) + "\n",
+                        .ending = exit.ending,
+                        .at = exit.at.value_or(0),
+                        .line = shown(exit.line),
+                        .ends_run = exit.for_good});
+  }
+  std::ranges::stable_sort(findings, {}, &run::Finding::at);
+  if (made.unavailable.empty() || std::ranges::any_of(findings, &run::Finding::ends_run)) return findings;
+
+  const std::size_t end = made.unavailable.find('\n');
+  run::Finding lack{.grade = run::Grade::not_available, .what = "the servers did not recover: " + shown(made.unavailable.substr(0, end))};
+  if (made.majority_stalled) {
+    lack.code = "the majority does not serve", lack.what = made.unavailable;
+  } else if (made.lacks_node) {
+    lack.code = run::kNotBack, lack.what = shown(made.unavailable);
+    lack.remark = "If your store need not survive this, set rejoin to no.";
+  } else if (made.has_unreadable_keys) {
+    lack.code = "keys stay unreadable", lack.output = shown(made.unavailable.substr(end + 1)) + "\n";
+  }
+  if (judges_servers || made.majority_stalled) findings.push_back(std::move(lack));
+  return findings;
+}
+
+}  // namespace clio

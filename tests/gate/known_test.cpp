@@ -1,0 +1,139 @@
+// A gate goes on past known failures, and only past them.
+#include "src/gate/known.hpp"
+
+#include "tests/gate/gate_of_servers.hpp"
+#include "tests/gate/made_result.hpp"
+
+namespace clio::gate {
+namespace {
+
+class KnownFailures : public GateOfServers {
+ protected:
+  KnownFailures() { config_["limits"] = {{"shrink", 1}}; }
+
+  /// Adds the entries that the last gate has printed.
+  void paste() {
+    const std::string text = said(), label = "add to \"known\": ";
+    for (std::size_t at = text.find(label); at != std::string::npos; at = text.find(label, at)) {
+      at += label.size();
+      subject()["known"].push_back(nlohmann::json::parse(text.substr(at, text.find('\n', at) - at)));
+    }
+  }
+  [[nodiscard]] bool says(const std::string& text) const { return said().find(text) != std::string::npos; }
+};
+
+TEST_F(KnownFailures, ACrashDoesNotExcuseALostWrite) {
+  set_flaws("exits forgets");
+  config_["workloads"]["w"]["keys"] = 3;
+  subject()["known"] = {{{"name", "#412"}, {"log", "/cannot write k[0-9]/"}}, {{"name", "#9"}, {"log", "listening"}}};
+  ASSERT_EQ(gate(), 1) << said();
+  EXPECT_EQ(failure().grade, Grade::violated);
+  EXPECT_TRUE(says("tiny / w: 1 new bug in 1 run, and 1 known (#412, in 1 run)")) << said();
+  EXPECT_TRUE(says("the known failure \"#9\" matched no run")) << "another line of the log does not count";
+
+  paste();
+  ASSERT_EQ(gate(), 0) << said();
+  const CaseResult one = result().cases.at(0);
+  EXPECT_EQ(one.grades, (std::map<Grade, std::uint64_t>{{Grade::known, 1}}));
+  ASSERT_EQ(one.known.size(), 2U);
+  EXPECT_FALSE(std::filesystem::exists(latest() / one.known[0].folder / "smallest.json"));
+  EXPECT_EQ(shell(shell_quoted((latest() / one.known[0].folder / "repro.sh").string())), 1) << said();
+  EXPECT_NE(text_of(latest() / "junit.xml").find("<skipped message=\"known failure #412, in 1 of 1 run"), std::string::npos);
+  const nlohmann::json sarif = nlohmann::json::parse(text_of(latest() / "results.sarif"))["runs"][0]["results"];
+  ASSERT_EQ(sarif.size(), 2U);
+  EXPECT_EQ(sarif[0]["suppressions"][0]["justification"], "#412");
+  EXPECT_EQ(shell("\"$clio\" gate --recheck clio-gate/latest"), 0) << said();
+}
+
+TEST_F(KnownFailures, ALaterAssertionIsAFindingOfItsOwn) {
+  set_flaws("");
+  subject()["server"] = "(sleep 1; echo FATAL: old at 1; sleep 1; echo FATAL: new at 2) & " + subject()["server"].get<std::string>();
+  subject().update({{"fail_on", {"FATAL"}}, {"known", {{{"name", "old"}, {"log", "FATAL: old"}}}}});
+  ASSERT_EQ(gate(), 1) << said();
+  EXPECT_TRUE(failure().what.ends_with("FATAL: new at 2")) << said();
+  EXPECT_EQ(failure().entries.at(0).log, "/^FATAL: new at [0-9]+$/");
+  paste();
+  EXPECT_EQ(gate(), 0) << said();
+}
+
+TEST_F(KnownFailures, AnyLineCountsForARunThatDidNotRecover) {
+  set_flaws("damaged");
+  config_["workloads"]["w"].update({{"keys", 3}, {"ops", 40}, {"read-ratio", 0}, {"liveness", "2s"}});
+  config_["faults"]["f"] = "crash,crash_every=1s,crash_for=100ms";
+  subject()["known"] = {{{"name", "checksum"}, {"log", "bad checksum"}}};
+  EXPECT_EQ(gate(), 0) << said();
+  subject()["known"][0]["as"] = {"exit"};
+  EXPECT_EQ(gate(), 1) << said();
+}
+
+TEST_F(KnownFailures, NeedTheirFaults) {
+  set_flaws("no-fsync");
+  config_.update({{"faults", {{"f", "crash,disk,kills=0,torn=0,crash_every=1s,crash_for=100ms"}}}, {"limits", {{"shrink", 60}}}});
+  subject()["known"] = {{{"name", "other"}, {"by", {"pause"}}}};
+  ASSERT_EQ(gate(), 1) << said();
+  EXPECT_TRUE(says("it needs power failures")) << said();
+  EXPECT_EQ(failure().entries.at(0).by, (std::vector<std::string>{"crash", "power failure"}));
+  const std::string smallest = shell_quoted((latest() / failure().folder / "smallest.json").string());
+  paste();
+  EXPECT_EQ(shell("\"$clio\" record --scenario " + smallest + " --server " + shell_quoted(subject()["server"].get<std::string>()) +
+                  " --client " + shell_quoted(subject()["client"].get<std::string>())),
+            1);
+  EXPECT_TRUE(says("violated   NOT as expected")) << said();
+  EXPECT_EQ(gate(), 0) << said();
+}
+
+TEST_F(KnownFailures, AreCountedAlikeInShards) {
+  set_flaws("exits");
+  config_["seeds"]["count"] = 2;
+  subject()["known"] = {{{"name", "#412"}, {"log", "cannot write"}}};
+  ASSERT_EQ(gate(), 0) << said();
+  const std::string alone = findings();
+  for (const std::string shard : {"1/2", "2/2"}) ASSERT_EQ(gate("gate.json --out shards --shard " + shard), 0) << said();
+  ASSERT_EQ(gate("--merge shards"), 0) << said();
+  EXPECT_EQ(findings(), alone);
+}
+
+TEST_F(KnownFailures, OfAnExitKeepItsStatusAndItsLatestCause) {
+  const auto gate_with = [&](const std::string& ending) {
+    subject()["server"] =
+        "mkdir {folder}/up || exec /usr/bin/python3 -S tiny_store.py server {port} {folder}; "
+        "/usr/bin/python3 -S tiny_store.py server {port} {folder} & sleep 1; /usr/bin/python3 -S -c 1/0; sleep 1; " +
+        ending;
+    return gate();
+  };
+  ASSERT_EQ(gate_with("echo fatal: sha256 mismatch in 0x1f; exit 3"), 1) << said();
+  EXPECT_EQ(failure().entries.at(0).log, "/^exited with status 3: fatal: sha[0-9]+ mismatch in [[:xdigit:]x]+$/");
+  paste();
+  EXPECT_EQ(gate_with("echo fatal: sha256 mismatch in 0xa0; exit 3"), 0) << said();
+  EXPECT_EQ(gate_with("echo fatal: sha256 mismatch in 0xa0; exit 4"), 1) << said();
+}
+
+TEST(KnownFailuresOfTheBase, MustNotBecomeClearlyMoreFrequent) {
+  const auto gate_with = [](std::uint64_t runs, bool is_listed) {
+    CaseResult one = test::made_case();
+    if (is_listed) one.expect.known = {{.name = "#412", .log = "gap"}};
+    if (runs > 0) one.known = {{"#412", runs, 1}}, one.grades = {{Grade::passed, 100 - runs}, {Grade::known, runs}};
+    return GateResult{.cases = {one}};
+  };
+  const auto weakenings = [](GateResult now, const GateResult& base) { return compare_to_base(now, base), now.weakenings; };
+  EXPECT_TRUE(weakenings(gate_with(14, true), gate_with(8, true)).empty());
+  EXPECT_EQ(weakenings(gate_with(30, true), gate_with(8, true)),
+            std::vector<std::string>{"quorum / mixed / all: the known failure \"#412\" came in 8 of 100 runs before, in 30 of 100 now"});
+  EXPECT_EQ(weakenings(gate_with(30, true), gate_with(0, false)).size(), 1U);
+}
+
+TEST(KnownFailuresInAConfiguration, AreRefusedIfTheyCannotBeMeant) {
+  const std::pair<std::string, std::string> mistakes[] = {{R"({"name": "a"})", "would match every failure"},
+                                                          {R"({"log": "gap"})", "known[0].name is missing"},
+                                                          {R"({"name": "a", "log": "gap.*"})", "between slashes"},
+                                                          {R"({"name": "a", "as": ["lost wirte"]})", "lost write"},
+                                                          {R"({"name": "a", "log": "gap", "as": ["lost write"]})", "can match nothing"}};
+  for (const auto& [entries, message] : mistakes) {
+    const auto config = read_config(R"({"clio_gate": 1, "subjects": [{"name": "s", "protocol": "quorum", "known": [)" + entries + "]}]}");
+    ASSERT_FALSE(config) << entries;
+    EXPECT_NE(config.error().find(message), std::string::npos) << config.error();
+  }
+}
+
+}  // namespace
+}  // namespace clio::gate
