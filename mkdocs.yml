@@ -29,6 +29,7 @@ nav:
   - Test servers:
       - In ten minutes: docs/own-server.md
       - From a red gate to the fix: docs/red-gate.md
+      - Read a failing run: docs/story.md
       - Runs, faults and replays: docs/runs.md
       - Swarm: docs/swarm.md
       - The gate: docs/gate.md

@@ -210,7 +210,7 @@ class Etcd final : public System {
   }
 
   Launch servers(const Settings& settings) const override {
-    Launch launch;
+    Launch launch{.leader = "became leader at term"};
     std::string all;
     for (std::size_t node = 0; node < settings.nodes; ++node) {
       const std::string number = std::to_string(node);

@@ -96,7 +96,7 @@ class Postgres final : public System {
   }
 
   Launch servers(const Settings& settings) const override {
-    Launch launch;
+    Launch launch{.leader = "selected new timeline ID"};
     std::string synchronous;
     if (options_.replication != "async" && settings.nodes > 1) {
       const bool applies = options_.replication == "apply";

@@ -56,7 +56,9 @@ class Redis final : public System {
   }
 
   Launch servers(const Settings& settings) const override {
-    Launch launch{.arguments = std::string("--at {addresses} --sentinels {sentinel_addresses} --group ") + kPrimary, .ports = {"sentinel"}};
+    Launch launch{.arguments = std::string("--at {addresses} --sentinels {sentinel_addresses} --group ") + kPrimary,
+                  .ports = {"sentinel"},
+                  .leader = "MASTER MODE enabled"};
     for (std::size_t node = 0; node < settings.nodes; ++node) {
       launch.processes.push_back({.node = node,
                                   .name = "redis",

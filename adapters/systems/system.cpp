@@ -37,6 +37,7 @@ Json json_of(const Launch& launch, std::size_t nodes) {
   return {{"processes", processes},
           {"ports", launch.ports},
           {"translated_ports", launch.translated_ports},
+          {"leader", launch.leader},
           {"arguments", launch.arguments + " --launched"}};
 }
 

@@ -52,6 +52,7 @@ struct Launch {
   std::string arguments = "--at {addresses}";
   std::vector<std::string> ports = {};  ///< the names of further ports
   std::vector<std::string> translated_ports = {};
+  std::string leader = {};  ///< as in a server file
 };
 
 /// What a client was asked: {"op":"write","key":"k0","value":5}.

@@ -297,7 +297,7 @@ class Zookeeper final : public System {
 
   Launch servers(const Settings& settings) const override {
     // In an election a server sends its own address to the others, and they call back there.
-    Launch launch{.ports = {"election"}, .translated_ports = {"election"}};
+    Launch launch{.ports = {"election"}, .translated_ports = {"election"}, .leader = "LEADING - LEADER ELECTION TOOK"};
     for (std::size_t node = 0; node < settings.nodes; ++node) {
       launch.processes.push_back({.node = node,
                                   .name = "zookeeper",

@@ -80,6 +80,7 @@ void refuse_options_of_other_kinds(const RecordRequest& request, const TestDescr
                                                      {"scenario", !request.scenario.empty()},
                                                      {"folder", !request.outputs.folder.empty()},
                                                      {"trace", !request.outputs.trace.empty()},
+                                                     {"pcap", !request.outputs.pcap.empty()},
                                                      {"fail_on", !request.fail_on.empty()},
                                                      {"agree", !request.rules.agree.empty()},
                                                      {"never_falls", !request.rules.never_falls.empty()},

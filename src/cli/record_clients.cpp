@@ -12,7 +12,6 @@
 #include "adapters/formats/native/native.hpp"
 #include "adapters/json/configuration_text.hpp"
 #include "adapters/text/shell_word.hpp"
-#include "adapters/text/utf8.hpp"
 #include "checker/history/parts.hpp"
 #include "src/cli/asked_run.hpp"
 #include "src/cli/order_taker.hpp"
@@ -22,15 +21,19 @@
 #include "src/cli/world_text.hpp"
 #include "src/clients/key_object.hpp"
 #include "src/clients/server_findings.hpp"
+#include "src/clients/server_trace.hpp"
 #include "src/record/expectations.hpp"
 #include "src/record/replay_options.hpp"
 #include "src/run/in_history.hpp"
 #include "src/run/record.hpp"
 #include "src/run/time_units.hpp"
+#include "src/runtime/capture.hpp"
 #include "src/search/shortfalls.hpp"
 #include "src/servers/system_run.hpp"
 #include "src/subjects/shell_run.hpp"
 #include "src/text/joined.hpp"
+#include "src/text/masked_line.hpp"
+#include "src/text/replace_all.hpp"
 #include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
 
@@ -109,11 +112,13 @@ class ClientRecording {
     OutputFile* out = !asked_.goes_on ? open_history() : nullptr;  // each branch needs a file of its own
     OutputFile* const trace = config_.trace ? &outputs_.open({"--trace", files_.trace}) : nullptr;
     OutputFile* const tested = files_.tested.empty() ? nullptr : &outputs_.open({"--tested", files_.tested});
+    OutputFile* const pcap = files_.pcap.empty() ? nullptr : &outputs_.open({"--pcap", files_.pcap});
     refuse_old_journal(files_.history);
     for (const std::string& warning : asked_.warnings) warn({"option-without-effect", warning});
     for (const Warning& remark : asked_.remarks) warn(remark);
     const ClientRunResult run = run_programs();
     if (trace != nullptr && journal_) write_trace(run, *trace);
+    if (pcap != nullptr) write_capture(*pcap);
     const bool hands_over_part = run.reached_limit && !files_.record.empty();
     if (hands_over_part && !journal_) {
       hand_over(run, {});
@@ -132,7 +137,8 @@ class ClientRecording {
     const run::Coverage coverage = coverage_of(run, history);
     if (tested != nullptr) write_coverage(coverage, history, *tested);
 
-    std::ostream& told = files_.history == "-" || files_.trace == "-" || files_.tested == "-" ? console_.err : console_.out;
+    const bool prints_file = files_.history == "-" || files_.trace == "-" || files_.tested == "-" || files_.pcap == "-";
+    std::ostream& told = prints_file ? console_.err : console_.out;
     summarise(run, history, coverage, told);
     told << std::flush;
     for (const std::string& line :
@@ -204,6 +210,8 @@ class ClientRecording {
     for (const auto& [reason, times] : std::exchange(beside.unusable_answers, {})) beside.count_unusable(secrets_.hidden_in(reason), times);
     for (const auto& [goal, times] : std::exchange(beside.goals, {})) beside.goals[printable(secrets_.hidden_in(goal))] = times;
     for (const auto& [line, times] : std::exchange(beside.sdk_unreadable, {})) beside.sdk_unreadable[secrets_.hidden_in(line)] = times;
+    for (const auto& [line, times] : std::exchange(beside.leader_lines, {}))
+      beside.leader_lines[printable(secrets_.hidden_in(line))] = times;
     for (auto& [choice, values] : beside.values) {
       for (const auto& [value, runs] : std::exchange(values, {})) values[printable(secrets_.hidden_in(value))] += runs;
     }
@@ -216,6 +224,7 @@ class ClientRecording {
     const auto shown = [this](const std::string& text) { return printable_text(secrets_.hidden_in(text)); };
     run::RunRecord record{.invoked = made.invoked, .schedule = made.faults, .choices = made.choices, .coverage = coverage};
     record.rounds = made.rounds;
+    for (const std::string& line : made.log_samples) record.log_patterns.push_back(pattern_hash(secrets_.hidden_in(line)));
     for (run::Fault& fault : record.schedule) fault.until = std::max(fault.until, fault.at + 1);
     for (const Warning& remark : servers_.are_started() ? made.remarks : warnings_)
       record.remarks.push_back({remark.code, shown(remark.text)});
@@ -271,19 +280,27 @@ class ClientRecording {
                     .folder = files_.folder,
                     .stops_at_exit = asked_.stops_at_exit,
                     .fail_on = asked_.test.expect.fail_on,
-                    .rules = asked_.test.expect.rules};
+                    .rules = asked_.test.expect.rules,
+                    .capture = files_.pcap.empty() ? nullptr : &capture_};
     OrderTaker orders(asked_);
     if (asked_.goes_on && asked_.test.simulated()) asked.at_moment = std::bind_front(&OrderTaker::at_moment, &orders);
     return usable(run_system(config_, asked, hooks));
   }
 
   void write_trace(const ClientRunResult& run, OutputFile& file) const {
-    for (run::TraceEvent event : run.trace) {
-      event.text = secrets_.hidden_in(std::move(event.text));
-      if (first_invalid_utf8(event.text)) event.text = printable(event.text);
-      file.stream() << json_of(event) << '\n';
-    }
+    const auto hidden = [this](const std::string& text) { return secrets_.hidden_in(text); };
+    const auto shown = [&](std::string text) {  // the trace of a second run must be the same
+      if (!files_.folder.empty()) replace_all(text, std::filesystem::absolute(files_.folder).string() + "/", "");
+      return printable_text(hidden(text));
+    };
+    write_server_trace(file.stream(), run, findings_of(run, asked_.test.judges_servers(), shown), hidden);
     file.commit();
+  }
+
+  void write_capture(OutputFile& file) {
+    capture_.write(file.stream(), config_.cluster().names());
+    file.commit();
+    if (capture_.is_full()) warn({"capture-full", "the capture has only the first 256 MiB of the traffic"});
   }
 
   [[noreturn]] void report_stop(const ClientRunResult& run) const {
@@ -343,6 +360,7 @@ class ClientRecording {
     if (!config_.roles.empty()) print_lines("the nodes are " + joined(config_.roles, ", ", nodes_of_role), out);
     for (const auto& [name, value] : run.choices.value_or(run::Choices())) print_lines("{" + name + "} is " + value, out);
     for (const std::string& round : rounds_in_words(run.rounds, run.faults, config_.roles)) print_lines(round, out);
+    print_lines(run::followed_lines(coverage), out);
     for (const std::string& event : run.events) print_lines(event, out);
     for (const std::string& note : run.notes) print_lines(note, out);
     if (run.notes_left_out > 0) out << "  and " << counted(run.notes_left_out, "more such note") << '\n';
@@ -382,6 +400,7 @@ class ClientRecording {
   const KeyObject object_;
   Outputs outputs_;
   std::vector<Warning> warnings_;
+  Capture capture_;
   std::unique_ptr<Journal> journal_;  ///< null until the first operation
 };
 

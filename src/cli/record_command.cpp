@@ -93,6 +93,7 @@ class RecordCommand final : public Command {
     add_repeated("--choose", "NAME=VALUE", request_.servers.choose, "Give a choice of the server file this value, instead of drawing one");
     add_repeated("--path", "DIR", request_.servers.path, "Put this folder first on the PATH of servers and clients");
     command.add_option("--trace", request_.outputs.trace, "Also write a trace of messages, faults and what the nodes did or logged")->type_name("OUT")->group(kRunning);
+    command.add_option("--pcap", request_.outputs.pcap, "Also write the traffic of simulated servers as pcapng, for Wireshark. It holds secrets as they were sent")->type_name("OUT")->group(kRunning);
     command.add_option("--tested", request_.outputs.tested, "Also write what the run has tested, as JSON")->type_name("OUT")->group(kRunning);
     const run::Scenario of_store, of_client = default_client_config(), of_launch = default_system_config();
     for (const Setting& setting : settings()) {

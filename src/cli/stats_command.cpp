@@ -116,7 +116,8 @@ class StatsCommand final : public Command {
       trace = std::move(read).value();
     }
     const draw::MeasureOptions options{.unit = unit_, .faults = shades_of(trace, history)};
-    const std::vector<draw::Chart> charts = draw::charts_of(history, staleness, options);
+    std::vector<draw::Chart> charts = draw::charts_of(history, staleness, options);
+    if (!report_.ends_with(".json")) std::stable_partition(charts.begin(), charts.end(), [](const draw::Chart& chart) { return chart.dots; });
     if (charts.empty()) throw UsageError("--report: " + path + " has neither times nor reads whose staleness can be measured: nothing to plot");
     if (report_.ends_with(".json")) {
       file.stream() << draw::json_of(charts) << '\n';

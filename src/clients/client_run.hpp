@@ -50,6 +50,12 @@ struct ServerExit {
   }
 };
 
+/// A line that a server has logged at this time, or last before it.
+struct LogQuote {
+  std::optional<run::Time> at;  ///< nothing: before the first operation
+  std::string text;
+};
+
 /// A server has said that something is wrong.
 struct FailedAssertion {
   std::string title;            ///< "server of n1"
@@ -57,6 +63,7 @@ struct FailedAssertion {
   std::optional<run::Time> at;  ///< nothing: before the first operation
   std::string broken = "an assertion";
   std::string line = {};  ///< as in run::Finding
+  std::vector<LogQuote> quotes = {};
 
   [[nodiscard]] std::string headline() const {
     return title + " broke " + broken + (at ? " at " + milliseconds_text(*at) : " before the first operation") + ": " + text;
@@ -88,6 +95,7 @@ struct ClientRunResult {
   std::vector<Warning> remarks;  ///< of the runtime, and about faults that tested nothing
   std::vector<run::Invoked> invoked;  ///< if the hooks ask for them
   std::vector<run::TraceEvent> trace;  ///< if the configuration asks for it; times are those of the history
+  std::vector<std::string> log_samples;  ///< a line of each pattern that the nodes have logged
   std::map<std::string, std::size_t> reasons;  ///< how often operations were not ok, by status and reason; the first kReasonsMax reasons
   bool misanswered = false;             ///< `stopped` names an answer that cannot be judged
   run::Coverage coverage;               ///< what the history does not show: unusable answers, faults and the closing write

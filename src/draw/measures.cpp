@@ -30,6 +30,13 @@ constexpr double kWide = 50;            // largest to smallest, from where on an
 
 std::string with_unit(std::string what, const std::string& unit) { return what + (unit.empty() ? " (the recording's unit)" : " (" + unit + ")"); }
 
+/// How long a unit such as "ms" or "100us" lasts; 0 if it is none of time.
+double seconds_of_unit(const std::string& unit) {
+  const Result<Duration, std::string> duration = duration_of(unit.empty() || unit[0] > '9' ? "1" + unit : unit);
+  if (!duration || !duration->in_seconds) return 0;
+  return static_cast<double>(duration->digits) * std::pow(10.0, duration->exponent);
+}
+
 /// The least number that at least `share` of all are no greater than. Precondition: sorted, not empty.
 double percentile(const std::vector<std::int64_t>& sorted, double share) {
   const double rank = std::ceil(share * static_cast<double>(sorted.size()) - 1e-9);
@@ -63,7 +70,7 @@ void add_staleness(const Staleness& staleness, const std::string& unit, std::vec
   for (const StaleRead& read : staleness.stale) ages.push_back(read.time);
   std::sort(ages.begin(), ages.end());
   Chart age{.id = "staleness-time", .title = "How long what stale reads returned had been overwritten, at least", .x = with_unit("stale for at most", unit), .y = "stale reads (%)",
-            .count = counted(ages.size(), "stale read"), .percent = true};
+            .count = counted(ages.size(), "stale read"), .percent = true, .x_seconds = seconds_of_unit(unit)};
   Series& curve = age.series.emplace_back();
   curve.stepped = true;
   curve.points.emplace_back(0, 0);
@@ -84,7 +91,7 @@ void add_percentiles(const History& history, const std::string& unit, std::vecto
   }
   if (count == 0) return;
   Chart chart{.id = "latency-percentiles", .title = "Latency", .x = "percentile", .y = with_unit("latency", unit), .count = counted(count, history.transactional() ? "answered transaction" : "answered operation"),
-              .x_ticks = percentile_ticks(count)};
+              .x_ticks = percentile_ticks(count), .y_seconds = seconds_of_unit(unit)};
   for (auto& [kind, list] : latencies) {
     std::sort(list.begin(), list.end());
     chart.series.push_back(percentile_curve(history.transactional() ? "transactions" : std::string(name_of(kind)), list.size(), chart.x_ticks.back().first, [&sorted = list](double share) { return percentile(sorted, share); }));
@@ -101,7 +108,7 @@ struct Span {
 };
 
 void add_over_time(const History& history, const MeasureOptions& options, std::vector<Chart>& charts) {
-  Time first = history.call(id_at<OpId>(0));
+  Time first = options.origin.value_or(history.call(id_at<OpId>(0)));
   for (std::size_t i = 0; i < history.size(); ++i) first = std::min(first, history.call(id_at<OpId>(i)));
   const Time last = end_of(history);
   if (last <= first) return;
@@ -126,12 +133,13 @@ void add_over_time(const History& history, const MeasureOptions& options, std::v
     ++span_at(history.response(op)).done[kind];
     ++kinds[kind];
   }
-  const std::string time = with_unit("time since the first call", options.unit);
+  const std::string time = with_unit(options.origin ? "time" : "time since the first call", options.unit);
+  const double seconds = seconds_of_unit(options.unit);
   std::vector<Shade> faults;
   for (const Shade& fault : options.faults) faults.push_back({fault.from - static_cast<double>(first), fault.to - static_cast<double>(first), fault.name});
   const auto middle = [&](std::size_t s) { return (static_cast<double>(s) + 0.5) * width; };
 
-  Chart latency{.id = "latency-over-time", .title = "Latency over time", .x = time, .y = with_unit("latency", options.unit), .count = counted(answered, "answered " + noun), .shades = faults};
+  Chart latency{.id = "latency-over-time", .title = "Latency over time", .x = time, .y = with_unit("latency", options.unit), .count = counted(answered, "answered " + noun), .shades = faults, .x_seconds = seconds, .y_seconds = seconds};
   for (const auto& [name, share] : {std::pair("p50", 0.5), std::pair("p90", 0.9), std::pair("p99", 0.99)}) {
     Series series{.name = name};
     for (std::size_t s = 0; s < n; ++s) {
@@ -147,7 +155,7 @@ void add_over_time(const History& history, const MeasureOptions& options, std::v
   // Microseconds and milliseconds give a rate a second; of another unit the span itself is the only measure.
   const double a_second = options.unit == "us" ? 1e6 : options.unit == "ms" ? 1e3 : options.unit == "ns" ? 1e9 : options.unit == "s" ? 1 : 0;
   Chart throughput{.id = "throughput-over-time", .title = "Throughput over time", .x = time, .y = a_second > 0 ? "answered " + noun + "s a second" : "answered " + noun + "s in 1/" + std::to_string(n) + " of the time",
-                   .count = counted(answered, "answered " + noun), .shades = faults};
+                   .count = counted(answered, "answered " + noun), .shades = faults, .x_seconds = seconds};
   for (const auto& [kind, unused] : kinds) {
     Series series{.name = transactions ? "transactions" : std::string(name_of(kind)), .stepped = true};
     for (std::size_t s = 0; s < n; ++s) {
@@ -160,7 +168,7 @@ void add_over_time(const History& history, const MeasureOptions& options, std::v
   }
   charts.push_back(std::move(throughput));
 
-  Chart availability{.id = "availability-over-time", .title = "Availability over time", .x = time, .y = "answered of those called (%)", .count = std::to_string(answered) + " of " + counted(history.transaction_count(), noun), .shades = faults, .percent = true};
+  Chart availability{.id = "availability-over-time", .title = "Availability over time", .x = time, .y = "answered of those called (%)", .count = std::to_string(answered) + " of " + counted(history.transaction_count(), noun), .shades = faults, .percent = true, .x_seconds = seconds};
   Series share{.stepped = true};
   for (std::size_t s = 0; s < n; ++s) {
     if (spans[s].called > 0) share.points.emplace_back(static_cast<double>(s) * width, 100.0 * static_cast<double>(spans[s].answered) / static_cast<double>(spans[s].called));
@@ -168,6 +176,10 @@ void add_over_time(const History& history, const MeasureOptions& options, std::v
   share.points.emplace_back(whole, share.points.back().second);
   availability.series.push_back(std::move(share));
   charts.push_back(std::move(availability));
+
+  Chart& points = charts.emplace_back(latency_points(history, first));
+  points.x = time, points.y = with_unit(points.y, options.unit), points.shades = faults;
+  points.x_seconds = points.y_seconds = seconds;
 }
 
 }  // namespace

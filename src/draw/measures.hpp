@@ -15,14 +15,18 @@ namespace clio::draw {
 struct MeasureOptions {
   std::string unit;            ///< of its times: "us"; empty: not known
   std::vector<Shade> faults;   ///< in the recording's times
+  std::optional<Time> origin = {};  ///< where time counts from; nothing: the first call
 };
 
 /// What can be measured of a history as charts, those only for which it has the data:
 /// - "staleness-versions": how many reads were certainly so many versions behind; "staleness-time": how long certainly stale reads had been;
-/// - "latency-percentiles" by kind of operation; "latency-over-time", "throughput-over-time", "availability-over-time", with faults shaded. Time counts from the first call.
+/// - "latency-percentiles" by kind of operation; "latency-over-time", "throughput-over-time", "availability-over-time" and "latency-points", with faults shaded.
 /// Availability is the share of the operations called in a span that were answered ok; latency is of these, by call, throughput by response. A transaction counts once in all of these.
 /// Cost: O(n log n).
 [[nodiscard]] std::vector<Chart> charts_of(const History& history, const std::optional<Staleness>& staleness, const MeasureOptions& options = {});
+
+/// A point for each operation, at its call, with a series for each outcome. Time counts from `origin`. Precondition: the history is timed.
+[[nodiscard]] Chart latency_points(const History& history, Time origin);
 
 /// What a history's own annotations say was wrong, for how long; what has no end lasts to the history's.
 [[nodiscard]] std::vector<Shade> faults_of_annotations(const History& history);

@@ -11,6 +11,7 @@
 #include <array>
 #include <cmath>
 #include <limits>
+#include <set>
 
 #include "src/draw/sheet.hpp"
 #include "src/draw/svg_words.hpp"
@@ -22,6 +23,8 @@ namespace clio::draw {
 namespace {
 
 constexpr double kWidth = 720, kPlotHeight = 240, kTitle = 14, kText = 11;
+constexpr double kStripWidth = 1320, kStripLeft = 96, kStripRight = 1296;  // .story-lane in the report's style.css has the same shares
+constexpr std::string_view kNoAnswer = "no answer";
 constexpr std::size_t kNamedShadesMax = 6;
 
 class Plot {
@@ -30,30 +33,33 @@ class Plot {
     for (const Series& series : chart.series) {
       for (const auto& [x, y] : series.points) {
         x_low_ = std::min(x_low_, x), x_high_ = std::max(x_high_, x);
-        if (!chart.log_y || y > 0) y_low_ = std::min(y_low_, y), y_high_ = std::max(y_high_, y);
+        if (std::isinf(y)) unanswered_ = kLine;
+        else if (!chart.log_y || y > 0) y_low_ = std::min(y_low_, y), y_high_ = std::max(y_high_, y);
       }
     }
+    if (chart.dots && y_low_ > y_high_) y_low_ = y_high_ = 1;
+    if (chart.strip_length > 0) x_low_ = 0, x_high_ = chart.strip_length, width_ = kStripWidth;
     empty_ = !(x_low_ <= x_high_) || !(y_low_ <= y_high_);
     if (empty_) return;
     y_ticks_ = chart.percent ? ticks(0, 100, 5) : chart.log_y ? log_ticks(y_low_, std::max(y_high_, chart.y_max)) : ticks(std::min(0.0, y_low_), std::max({y_high_, chart.y_max, 1e-9}), 5);
     if (chart.x_ticks.empty()) {
-      for (const double tick : ticks(x_low_, x_high_, 8)) x_ticks_.emplace_back(tick, tick_text(tick));
+      for (const double tick : ticks(x_low_, x_high_, 8)) x_ticks_.emplace_back(tick, tick_text(tick, chart.x_seconds));
       if (!chart.bars && x_low_ > 0 && x_low_ < x_high_ / 4) x_low_ = 0;
     } else {
       x_ticks_ = chart.x_ticks;
     }
     if (chart.bars) x_low_ -= 0.5, x_high_ += 0.5;
     if (x_high_ <= x_low_) x_high_ = x_low_ + 1;
-    double widest = 0;
-    for (const double tick : y_ticks_) widest = std::max(widest, text_width(tick_text(tick), kText));
-    left_ = kMargin + kLine + widest + 10;
-    right_ = kWidth - kMargin - 10;
+    double widest = unanswered_ > 0 ? text_width(kNoAnswer, kText) - kLine : 0;
+    for (const double tick : y_ticks_) widest = std::max(widest, text_width(tick_text(tick, chart.y_seconds), kText));
+    left_ = chart.strip_length > 0 ? kStripLeft : kMargin + kLine + widest + 10;
+    right_ = chart.strip_length > 0 ? kStripRight : kWidth - kMargin - 10;
     count_below_ = text_width(chart.title, kTitle) + text_width(chart.count, kText) + kLine > right_ - kMargin;
     head_ = kMargin + (count_below_ ? 2 : 1) * kLine;
     top_ = head_ + 8 + (chart.bars ? kText : 0);  // columns have their values above them
     if (chart.series.size() > 1) top_ += legend_rows() * kLine;
     if (!chart.shades.empty()) top_ += kLine;
-    bottom_ = top_ + kPlotHeight;
+    bottom_ = top_ + unanswered_ + kPlotHeight;
     height_ = bottom_ + 2 * kLine + kMargin + 4;
   }
 
@@ -67,17 +73,18 @@ class Plot {
                           : svg_text({.x = right_, .y = kMargin + 12, .text = chart_.count, .size = kText, .anchor = Anchor::end, .classes = "clio-count"});
     shades();
     axes();
-    for (std::size_t s = 0; s < chart_.series.size(); ++s) chart_.bars ? columns_of(s) : line(s);
+    for (std::size_t s = 0; s < chart_.series.size(); ++s) chart_.bars ? columns_of(s) : chart_.dots ? dots(s) : line(s);
     if (chart_.series.size() > 1) legend();
-    return svg_open(kWidth, height_, chart_.title, about(), standalone) + text_ + std::string(kSvgClose);
+    return svg_open(width_, height_, chart_.title, about(), standalone) + text_ + std::string(kSvgClose);
   }
 
  private:
   [[nodiscard]] double x(double value) const { return left_ + (value - x_low_) / (x_high_ - x_low_) * (right_ - left_); }
   [[nodiscard]] double y(double value) const {
+    if (std::isinf(value)) return top_ + 4;
     const double low = y_ticks_.front(), high = y_ticks_.back();
     const double share = chart_.log_y ? (std::log10(std::max(value, low)) - std::log10(low)) / (std::log10(high) - std::log10(low)) : (value - low) / (high - low);
-    return bottom_ - share * (bottom_ - top_);
+    return bottom_ - share * kPlotHeight;
   }
 
   [[nodiscard]] std::string about() const {
@@ -92,7 +99,7 @@ class Plot {
     for (const Shade& shade : chart_.shades) {
       const double from = std::clamp(x(shade.from), left_, right_), to = std::clamp(x(shade.to), left_, right_);
       if (x(shade.from) > right_ || x(shade.to) < left_) continue;
-      text_ += "<g class=\"clio-fault\"><title>" + xml_escaped(shade.name + ", from " + tick_text(shade.from) + " to " + tick_text(shade.to)) + "</title><rect x=\"" + number_text(from) + "\" y=\"" + number_text(top_) +
+      text_ += "<g class=\"clio-fault\"><title>" + xml_escaped(shade.name + ", from " + tick_text(shade.from, chart_.x_seconds) + " to " + tick_text(shade.to, chart_.x_seconds)) + "</title><rect x=\"" + number_text(from) + "\" y=\"" + number_text(top_) +
                "\" width=\"" + number_text(std::max(1.0, to - from)) + "\" height=\"" + number_text(bottom_ - top_) + "\" fill=\"" + std::string(kFaultColour) + "\" fill-opacity=\".13\"/></g>\n";
       const double width = text_width(shade.name, kText - 1);
       const double start = std::min(std::max(from, named_until), right_ - width);
@@ -109,8 +116,9 @@ class Plot {
   void axes() {
     for (const double tick : y_ticks_) {
       text_ += "<path class=\"clio-grid\" d=\"M" + xy(left_, y(tick)) + "H" + number_text(right_) + "\" stroke=\"currentColor\" stroke-opacity=\".14\"/>\n";
-      text_ += svg_text({.x = left_ - 7, .y = y(tick) + 4, .text = tick_text(tick), .size = kText, .anchor = Anchor::end, .classes = "clio-tick"});
+      text_ += svg_text({.x = left_ - 7, .y = y(tick) + 4, .text = tick_text(tick, chart_.y_seconds), .size = kText, .anchor = Anchor::end, .classes = "clio-tick"});
     }
+    if (unanswered_ > 0) text_ += svg_text({.x = left_ - 7, .y = top_ + 7, .text = std::string(kNoAnswer), .size = kText, .anchor = Anchor::end, .classes = "clio-tick"});
     double named_until = -1e9;
     for (const auto& [tick, name] : x_ticks_) {
       if (tick < x_low_ - 1e-9 || tick > x_high_ + 1e-9) continue;
@@ -121,8 +129,8 @@ class Plot {
       text_ += svg_text({.x = x(tick), .y = bottom_ + 16, .text = name, .size = kText, .anchor = Anchor::middle, .classes = "clio-tick"});
     }
     text_ += "<path class=\"clio-axis\" d=\"M" + xy(left_, top_) + "V" + number_text(bottom_) + "H" + number_text(right_) + "\" fill=\"none\" stroke=\"currentColor\" stroke-opacity=\".6\"/>\n";
-    text_ += svg_text({.x = right_, .y = bottom_ + 2 * kLine, .text = chart_.x, .size = kText, .anchor = Anchor::end, .classes = "clio-axis-name"});
-    text_ += "<g transform=\"translate(" + xy(kMargin + 10, top_) + ") rotate(-90)\">" + svg_text({.x = 0, .y = 0, .text = chart_.y, .size = kText, .anchor = Anchor::end, .classes = "clio-axis-name"}) + "</g>\n";
+    text_ += svg_text({.x = right_, .y = bottom_ + 2 * kLine, .text = axis_name(chart_.x, chart_.x_seconds), .size = kText, .anchor = Anchor::end, .classes = "clio-axis-name"});
+    text_ += "<g transform=\"translate(" + xy(kMargin + 10, top_ + unanswered_) + ") rotate(-90)\">" + svg_text({.x = 0, .y = 0, .text = axis_name(chart_.y, chart_.y_seconds), .size = kText, .anchor = Anchor::end, .classes = "clio-axis-name"}) + "</g>\n";
   }
 
   static std::string dashes(std::size_t s) {
@@ -143,9 +151,25 @@ class Plot {
     text_ += "<path class=\"clio-series clio-series-" + std::to_string(s) + "\" d=\"" + path + "\" fill=\"none\" stroke=\"" + colour + "\" stroke-width=\"1.8\" stroke-linejoin=\"round\"" + dashes(s) + "/>\n";
     if (series.points.size() <= 20 && !series.stepped) {
       for (const auto& [px, py] : series.points) {
-        text_ += "<circle cx=\"" + number_text(x(px)) + "\" cy=\"" + number_text(y(py)) + "\" r=\"2.6\" fill=\"" + colour + "\"><title>" + xml_escaped(series.name + (series.name.empty() ? "" : ": ") + tick_text(py)) + "</title></circle>\n";
+        text_ += "<circle cx=\"" + number_text(x(px)) + "\" cy=\"" + number_text(y(py)) + "\" r=\"2.6\" fill=\"" + colour + "\"><title>" + xml_escaped(series.name + (series.name.empty() ? "" : ": ") + tick_text(py, chart_.y_seconds)) + "</title></circle>\n";
       }
     }
+  }
+
+  /// Dots are strokes without length. Those of the second series are square, for readers who see no colours.
+  [[nodiscard]] std::string dot_path(std::size_t s, const std::string& path) const {
+    return "<path class=\"clio-series clio-series-" + std::to_string(s) + "\" d=\"" + path + "\" stroke=\"" + std::string(chart_.series[s].colour) +
+           "\" stroke-width=\"5\" stroke-opacity=\".85\" stroke-linecap=\"" + (s == 1 ? "square" : "round") + "\"/>\n";
+  }
+
+  /// Of the points within two pixels of each other, one is drawn.
+  void dots(std::size_t s) {
+    std::set<std::pair<long, long>> taken;
+    std::string path;
+    for (const auto& [px, py] : chart_.series[s].points) {
+      if (taken.emplace(std::lround(x(px) / 2), std::lround(y(py) / 2)).second) path += "M" + xy(x(px), y(py)) + "h0";
+    }
+    if (!path.empty()) text_ += dot_path(s, path);
   }
 
   void columns_of(std::size_t s) {
@@ -181,7 +205,8 @@ class Plot {
     each_entry([&](std::size_t s, double at, double row) {
       const double baseline = head_ + 14 + row * kLine;
       const std::string colour(series_colour(s));
-      text_ += chart_.bars ? "<rect x=\"" + number_text(at + 6) + "\" y=\"" + number_text(baseline - 10) + "\" width=\"12\" height=\"12\" fill=\"" + colour + "\" fill-opacity=\".85\"/>\n"
+      text_ += chart_.dots ? dot_path(s, "M" + xy(at + 18, baseline - 4) + "h0")
+               : chart_.bars ? "<rect x=\"" + number_text(at + 6) + "\" y=\"" + number_text(baseline - 10) + "\" width=\"12\" height=\"12\" fill=\"" + colour + "\" fill-opacity=\".85\"/>\n"
                            : "<path d=\"M" + xy(at, baseline - 4) + "h24\" stroke=\"" + colour + "\" stroke-width=\"2\" fill=\"none\"" + dashes(s) + "/>\n";
       text_ += svg_text({.x = at + 29, .y = baseline, .text = chart_.series[s].name, .size = kText, .classes = "clio-legend"});
     });
@@ -189,6 +214,8 @@ class Plot {
 
   const Chart& chart_;
   bool empty_ = false, count_below_ = false;
+  double width_ = kWidth;
+  double unanswered_ = 0;  ///< the height of the row for infinite values
   double head_ = 0;  ///< below the title and the count
   double x_low_ = std::numeric_limits<double>::infinity(), x_high_ = -x_low_, y_low_ = x_low_, y_high_ = -x_low_;
   std::vector<double> y_ticks_;

@@ -12,6 +12,7 @@ struct Series {
   std::string name;
   std::vector<std::pair<double, double>> points;  ///< by x, ascending
   bool stepped = false;                           ///< the value holds until the next point; otherwise points are joined straight
+  std::string_view colour = {};                   ///< of dots
 };
 
 /// A span of x during which something was wrong, as a band behind the lines.
@@ -33,6 +34,9 @@ struct Chart {
   bool log_y = false;    ///< a logarithmic axis; needs values above 0
   double y_max = 0;      ///< the axis goes at least so far
   bool percent = false;  ///< y goes from 0 to 100
+  bool dots = false;     ///< no lines. An infinite y stands in a row of its own, "no answer"
+  double x_seconds = 0, y_seconds = 0;  ///< of an axis of time, the length of its unit; 0: it is none, or nobody knows
+  double strip_length = 0;              ///< if set, x goes from 0 to there, and lines up with the strip of a run's page
 };
 
 /// Round values that cover [low, high], about `count` of them; ascending, at least two. Precondition: low <= high, both finite.
@@ -41,6 +45,11 @@ struct Chart {
 [[nodiscard]] std::vector<double> log_ticks(double low, double high);
 /// "1,500", "2.5", "3 M": as short as the axis allows.
 [[nodiscard]] std::string tick_text(double value);
+
+/// The same on an axis whose unit lasts so many seconds: "5 s", "10 ms". With 0 it is a plain number.
+[[nodiscard]] std::string tick_text(double value, double seconds);
+/// The name of such an axis, without the unit that its ticks have.
+[[nodiscard]] std::string axis_name(const std::string& name, double seconds);
 
 /// A figure of the chart: axes with units, ticks at round values, legend, count. Pure and self-contained, as every figure of ours (renderers.hpp). A chart without any point says so.
 [[nodiscard]] std::string svg_of(const Chart& chart, bool standalone = true);

@@ -48,21 +48,21 @@ std::string table_of(const Chart& chart) {
   for (const Series& series : chart.series) {
     for (const auto& point : series.points) rows.insert(point.first);
   }
-  std::string text = "<table><thead><tr><th scope=\"col\">" + html(chart.x) + "</th>";
+  std::string text = "<table><thead><tr><th scope=\"col\">" + html(axis_name(chart.x, chart.x_seconds)) + "</th>";
   for (const Series& series : chart.series) text += "<th scope=\"col\">" + html(series.name.empty() ? chart.y : series.name) + "</th>";
   text += "</tr></thead><tbody>\n";
   const auto named = [&](double x) {
     for (const auto& [tick, name] : chart.x_ticks) {
       if (tick == x) return name;
     }
-    return tick_text(x);
+    return tick_text(x, chart.x_seconds);
   };
   for (const double x : rows) {
     text += "<tr><th scope=\"row\">" + html(named(x)) + "</th>";
     for (const Series& series : chart.series) {
       std::string cell;
       for (const auto& point : series.points) {
-        if (point.first == x) cell = tick_text(point.second);
+        if (point.first == x) cell = tick_text(point.second, chart.y_seconds);
       }
       text += "<td>" + cell + "</td>";
     }
@@ -76,7 +76,8 @@ std::string page_of(std::string_view title, std::string_view about, const std::v
                      html(title) + "</title><style>\n" + std::string(kPlotStyle) + "</style></head><body>\n<h1>" + html(title) + "</h1>\n";
   if (!about.empty()) text += "<p>" + html(about) + "</p>\n";
   for (const Chart& chart : charts) {
-    text += "<figure id=\"" + xml_escaped(chart.id) + "\">\n" + svg_of(chart, false) + "<details><summary>The numbers</summary>\n" + table_of(chart) + "</details></figure>\n";
+    text += "<figure id=\"" + xml_escaped(chart.id) + "\">\n" + svg_of(chart, false) +
+            (chart.dots ? "" : "<details><summary>The numbers</summary>\n" + table_of(chart) + "</details>") + "</figure>\n";
   }
   return text + "</body></html>\n";
 }

@@ -54,4 +54,16 @@ std::string tick_text(double value) {
   return text;
 }
 
+std::string tick_text(double value, double seconds) {
+  if (seconds == 0 || value == 0) return tick_text(value);
+  const double size = std::abs(value) * seconds * 1.000001;
+  const int thousands = size >= 1 ? 0 : size >= 1e-3 ? 1 : size >= 1e-6 ? 2 : 3;
+  constexpr const char* kUnits[] = {"s", "ms", "us", "ns"};
+  char text[40];
+  std::snprintf(text, sizeof text, size >= 1e4 ? "%.0f %s" : "%.4g %s", value * seconds * std::pow(1000.0, thousands), kUnits[thousands]);
+  return text;
+}
+
+std::string axis_name(const std::string& name, double seconds) { return seconds == 0 ? name : name.substr(0, name.rfind(" (")); }
+
 }  // namespace clio::draw

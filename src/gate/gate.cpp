@@ -98,7 +98,7 @@ class Gate {
   [[nodiscard]] const std::filesystem::path& folder() const { return evidence_.folder(); }
 
  private:
-  [[nodiscard]] CaseResult prepared(const Case& one, std::uint64_t first_seed) const {
+  [[nodiscard]] CaseResult prepared(const Case& one, std::uint64_t first_seed) {
     std::unique_lock alone(one_at_a_time, std::defer_lock);
     if (!one.runs->traits().repeats) alone.lock();
     run::Site site = site_for(one, 1, "");
@@ -107,6 +107,10 @@ class Gate {
       Origin origin{scenario, site_for(one, 1, "")};
       origin.site.folder = folder;
       return signal() != 0 ? "" : failure_in_survey(record, one, config_, &origin);
+    };
+    site.surveyed = [&](const run::RunRecord& record) {
+      std::vector<std::uint64_t> patterns = record.log_patterns;
+      if (!patterns.empty() && !one.canary) usual_.add(patterns, true);
     };
     one.runs->prepare(site);
     return blank_result(one);
@@ -272,6 +276,8 @@ class Gate {
     if (failing && !run.is_quiet()) ++failing_;
     const bool goes_on = run.is_quiet() || run.grade == Grade::cut_short || one.expect.names_mechanism();
     if (failing && !goes_on && config_.stop_at_first) enough_.store(true);
+    if (run.grade == Grade::passed && !one.canary && one.source() != Source::simulated) usual_.add(made.run.log_patterns, false);
+    else made.run.log_patterns.clear();
     if (shard_ != nullptr) *shard_ << line_of(made, config_) << '\n';
     const bool is_new_bug = std::any_of(known.bugs.begin(), known.bugs.end(), [&](const Bug& bug) { return bug.first_seed == run.seed; });
     const bool is_new_known = std::ranges::count(known.known, run.seed, &KnownRuns::first_seed) > 0;
@@ -367,6 +373,7 @@ class Gate {
     for (const Bug& bug : result_.cases[made.which].bugs) {
       if (bug.reason == kept.run.bug && bug.first_seed != kept.run.seed) kept.shrunk_under = bug.first_seed;
     }
+    kept.usual = &usual_;
     kept.may_run_again = !unusable_[made.which].load();
     for (KnownRuns& seen : result_.cases[made.which].known) {
       if (seen.first_seed == kept.run.seed) seen.folder = kept.folder;
@@ -415,6 +422,7 @@ class Gate {
   std::vector<std::map<std::string, std::vector<std::uint64_t>, std::less<>>> strengths_ = decltype(strengths_)(config_.cases.size());
   std::list<std::pair<std::size_t, KeptRun>> open_;  ///< the runs to look into, with their cases
   std::vector<std::unique_ptr<run::KeptSnapshots>> starts_;  ///< by case, while the runs are made
+  UsualLines usual_;
   std::mutex telling_;
   std::size_t bugs_ = 0;
   std::uint64_t failing_ = 0, elapsed_elsewhere_ = 0;

@@ -80,7 +80,7 @@ std::string object_file(const Case& one) { return one.runs->reading().object ? f
 
 /// Writes repro.sh and result.json. They judge `about`, or else what the case expects.
 void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
-  const auto& [one, config, evidence, run, folder, site, shrunk_under, watch, may_run_again] = kept;
+  const auto& [one, config, evidence, run, folder, site, shrunk_under, watch, may_run_again, usual] = kept;
   const run::Subject& subject = *one.runs;
   std::vector<const Model*> models = about != nullptr ? std::vector{about} : one.expect.keeps;
   for (const Model* model : about != nullptr ? std::vector<const Model*>() : one.expect.caught) {
@@ -193,6 +193,7 @@ class Investigation {
     options.site.environment = site.environment;  // repro.sh holds the smallest run to the same inputs
     options.watch = kept_.watch;
     options.limit = time_left();
+    const std::vector<run::Finding> findings = record->findings;
     run::Trial failing = trial_of(subject_, *std::move(record), wanted, options.check);
     if (failing.outcome != run::Trial::Outcome::fails) {
       failure_.shrinking = site.stopped() ? "it was interrupted" : "no counterexample was found within limits.timeout";
@@ -204,7 +205,19 @@ class Investigation {
     const std::optional<run::RunRecord> smallest = shrunk.repeats ? keep_smallest(subject_, shrunk.smallest, wanted, options) : std::nullopt;
     failure_.shrinking = shrunk.unfinished;
     if (shrunk.repeats && !smallest) failure_.shrinking = site.stopped() ? "it was interrupted" : "the shrunk run did not fail again";
+    if (smallest && !subject_.traits().validates) quote_smallest(findings, *smallest);
     if (smallest) take_smallest(shrunk, *smallest);
+  }
+
+  /// A finding of the whole run names its own nodes, times and lines. Everything else in the report is about the smallest run.
+  void quote_smallest(const std::vector<run::Finding>& findings, const run::RunRecord& smallest) {
+    const auto told = std::ranges::find_if(findings, [&](const run::Finding& one) { return !one.what.empty() && failure_.what.ends_with(one.what); });
+    if (told == findings.end()) return;
+    const auto own = std::ranges::find_if(smallest.findings, [&](const run::Finding& one) { return one.grade == told->grade && one.code == told->code; });
+    const bool has_it = own != smallest.findings.end();
+    failure_.what.resize(failure_.what.size() - told->what.size());
+    failure_.what += has_it ? own->what : "in the whole run, " + told->what;
+    if (has_it) failure_.output = own->output;
   }
 
   void take_smallest(const run::Shrunk& shrunk, const run::RunRecord& record) {
@@ -212,12 +225,9 @@ class Investigation {
     failure_.faults_before = shrunk.whole.schedule->size(), failure_.faults_after = shrunk.smallest.schedule->size();
     failure_.needed_faults = shrunk.needed, failure_.needed_kinds = shrunk.needed_kinds;
     take_rounds(record, shrunk.smallest.roles);
-    // It may be another run than the first, with other nodes and times.
-    const run::Finding* const own = about_ == nullptr && shrunk.smallest.seed != run_.seed ? own_finding(run_, record.findings) : nullptr;
-    if (own != nullptr) failure_.remarks.push_back("In the smallest run, " + own->what + ".");
     if (!subject_.traits().in_memory) failure_.cause = shrunk.needed_text();
     subject_.report_smallest(kept_.site.folder, run_.seed);
-    smallest_ = shrunk.smallest;
+    smallest_ = shrunk.smallest, smallest_findings_ = record.findings;
     if (subject_.traits().validates && (about_ == nullptr || !record.history || !violates(*record.history))) {
       if (!record.findings.empty()) failure_.remarks.push_back("In " + subject_.traits().smallest.history + ": " + record.findings.front().what + ".");
       return;
@@ -282,7 +292,7 @@ class Investigation {
       kept_.evidence.write(kept_.folder + "/core.history", header + failure_.core);
     }
     write_script_and_verdicts(kept_, about_);
-    write_page(kept_, &failure_, small_history_.get());
+    write_page(kept_, &failure_, small_history_.get(), smallest_findings_);
   }
 
   const KeptRun& kept_;
@@ -295,6 +305,7 @@ class Investigation {
   std::vector<OpId> core_;
   std::vector<run::RoundAccount> rounds_;
   std::optional<run::Scenario> smallest_;
+  std::vector<run::Finding> smallest_findings_;
   std::shared_ptr<const History> small_history_, history_;  // the core is taken from the second
 };
 

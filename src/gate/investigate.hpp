@@ -8,6 +8,7 @@
 #include "src/gate/evidence.hpp"
 #include "src/gate/result.hpp"
 #include "src/gate/run.hpp"
+#include "src/gate/usual_lines.hpp"
 #include "src/search/shrink.hpp"
 
 namespace clio::gate {
@@ -23,6 +24,7 @@ struct KeptRun {
   std::optional<std::uint64_t> shrunk_under = {};  ///< an earlier seed that shows the same bug, or the one that catches the canary
   std::function<void(const run::ShrinkStanding&)> watch = {};
   bool may_run_again = true;  ///< false once the time for its bug is used up, or if its case cannot be run properly
+  const UsualLines* usual = nullptr;
 };
 
 /// What a run fails by, or nothing.

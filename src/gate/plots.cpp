@@ -41,7 +41,7 @@ std::vector<draw::Chart> charts_of(const GateResult& result) {
     }
     if (most > 0) {
       draw::Chart latency{.id = "latency-" + folder_name(subject), .title = printable(subject) + ": latency while faults could happen", .x = "percentile", .y = "latency (ms)",
-                          .count = counted(answered, "answered operation") + " of " + counted(runs, "run"), .x_ticks = draw::percentile_ticks(most)};
+                          .count = counted(answered, "answered operation") + " of " + counted(runs, "run"), .x_ticks = draw::percentile_ticks(most), .y_seconds = 1e-3};
       for (const CaseResult& one : result.cases) {
         if (one.subject == subject && one.latency.count() > 0) latency.series.push_back(latencies(one, latency.x_ticks.back().first));
       }

@@ -199,6 +199,7 @@ Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one,
   }
   static_cast<run::Figures&>(run) = record.figures;
   run.hash = record.hash, run.history = record.history, run.findings = record.findings, run.coverage = record.coverage;
+  run.log_patterns = record.log_patterns;
   if (!run.history) run.undecided = one.expect.keeps;
   try {
     const std::string why_open = run.history ? decide_models(run, one, config) : "";

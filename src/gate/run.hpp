@@ -40,6 +40,7 @@ struct Run : run::Figures {
   std::vector<KnownFailure> entries;           ///< would match its other findings; that of a violation comes first
   std::uint64_t hash = 0;                      ///< as in RunRecord
   run::Coverage coverage;
+  std::vector<std::uint64_t> log_patterns;     ///< as in RunRecord; a shard passes on only the new ones of its passing runs
 
   /// Whether it did nothing, which fails the case only if its other runs do not make up for that.
   [[nodiscard]] bool is_quiet() const { return grade == Grade::nothing_done && coverage.quiet_runs > 0; }

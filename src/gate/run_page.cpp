@@ -31,43 +31,49 @@ Judgement classified(std::string path, const History& history, const KeptRun& of
   return judgement;
 }
 
-void add_trace(PageExtras& extras, const std::filesystem::path& file, const Judgement& judgement) {
+void add_trace(PageExtras& extras, const std::filesystem::path& file, const Judgement& judgement, const UsualLines* usual) {
   if (!std::filesystem::exists(file)) return;
   Result<Trace, InputError> trace = trace_file(file.string(), judgement.history(), moments_of_violations(judgement, extras.promise));
   if (trace) extras.trace = std::move(trace).value();
   else extras.trace_problem = "line " + std::to_string(trace.error().line) + ": " + trace.error().message;
+  if (extras.trace && usual != nullptr) usual->mark_others(*extras.trace);
+}
+
+/// A trace says that a node has not come back even if a calm run has since shown that none need to.
+void drop_unconfirmed(std::optional<Trace>& trace, const Case& one, const std::vector<run::Finding>& findings) {
+  if (!trace || (one.expect.available && first_of(findings, Grade::not_available) != nullptr)) return;
+  std::erase_if(trace->findings, [](const Trace::Finding& finding) { return finding.kind == name_of(Grade::not_available); });
 }
 
 }  // namespace
 
-void write_page(const KeptRun& of, const Failure* failure, const History* smallest) {
-  const auto& [one, config, evidence, run, run_folder, site, shrunk_under, watch, may_run_again] = of;
+void write_page(const KeptRun& of, const Failure* failure, const History* smallest, const std::vector<run::Finding>& findings) {
+  const auto& [one, config, evidence, run, run_folder, site, shrunk_under, watch, may_run_again, usual] = of;
   const run::Subject::Traits& traits = one.runs->traits();
   if (!run.history || traits.validates) return;
   const std::string name = one.name() + ", seed " + std::to_string(run.seed);
   std::ostringstream page;
   HtmlReport report(page);
-  const auto extras_of_failure = [&] {
-    PageExtras extras;
-    if (failure != nullptr) extras.failed = failure->what, extras.promise = failure->model;
-    return extras;
-  };
   if (smallest != nullptr) {
-    PageExtras extras = extras_of_failure();
-    extras.title = name + ": the smallest run that fails like it";
-    extras.account = failure->rounds.empty() ? failure->chain : failure->rounds;
+    PageExtras extras{.title = one.name() + ": the smallest run that fails like seed " + std::to_string(run.seed),
+                      .promise = failure->model,
+                      .account = failure->chain};
+    extras.failed = failure->model != nullptr ? run::violation_of(*failure->model).what : failure->what;
+    if (std::filesystem::exists(site.folder / traits.smallest.capture)) extras.capture = traits.smallest.capture;
     if (!failure->cause.empty()) extras.account.insert(extras.account.begin(), failure->cause);
     if (one.simulated_servers()) extras.commands = debug_commands(".");
     const Judgement judgement = classified(traits.smallest.history, *smallest, of);
-    add_trace(extras, site.folder / traits.smallest.trace, judgement);
+    add_trace(extras, site.folder / traits.smallest.trace, judgement, usual);
+    drop_unconfirmed(extras.trace, one, findings);
     report.add(judgement, extras);
   }
-  PageExtras extras = extras_of_failure();
-  extras.title = name;
+  PageExtras extras{.title = smallest != nullptr ? name + ": the whole run" : name};
+  if (failure != nullptr) extras.failed = run.what.empty() ? failure->what : run.what, extras.promise = failure->model;
   if (failure != nullptr && !failure->difference.empty()) extras.account = {failure->difference};
   const History kept = as_kept(*run.history);
   const Judgement judgement = classified("history.jsonl", kept, of);
-  add_trace(extras, trace_beside((site.folder / "history.jsonl").string()), judgement);
+  add_trace(extras, trace_beside((site.folder / "history.jsonl").string()), judgement, usual);
+  if (run.grade != Grade::not_available && run.grade != Grade::known) drop_unconfirmed(extras.trace, one, run.findings);
   extras.figures = figures_of(judgement, extras.trace);
   report.add(judgement, extras);
   report.finish();

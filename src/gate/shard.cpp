@@ -46,6 +46,7 @@ Made made_of(const Json& json, const Config& config) {
   made.run.ending = run::ending_in(json);
   made.run.bug = json.value("bug", "");
   made.run.cut_short = json.value("cut_short", "");
+  made.run.log_patterns = json.value("log_patterns", std::vector<std::uint64_t>());
   made.run.has_mechanism = json.value("has_mechanism", false);
   made.run.known = json.value("known", std::vector<std::string>());
   made.run.ended_early = json.value("ended_early", false);
@@ -149,6 +150,7 @@ std::string line_of(const Made& made, const Config& config) {
   if (run.has_mechanism) json["has_mechanism"] = true;
   if (!run.known.empty()) json.update({{"known", run.known}, {"ended_early", run.ended_early}});
   if (!run.entries.empty()) json["entries"] = entries_json(run.entries);
+  if (!run.log_patterns.empty()) json["log_patterns"] = run.log_patterns;
   json["warnings"] = Json::array();
   add_coded_texts(json, "warning", made.warnings);
   json["latency"] = Json::array();

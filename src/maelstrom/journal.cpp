@@ -44,7 +44,11 @@ void Journal::of_request(What what, const Operation& operation, std::size_t node
   write({.what = what, .node = run::node_at(node), .token = token_of(operation), .text = type_or_none(type)}, body);
 }
 
-void Journal::fault(std::string_view text, bool begins) { write({.what = begins ? What::fault : What::healed, .text = std::string(text)}); }
+void Journal::fault(std::string_view text, std::string_view kind, std::vector<run::Node> nodes) {
+  write({.what = What::fault, .text = std::string(text), .kind = kind, .nodes = std::move(nodes)});
+}
+
+void Journal::healed(std::string_view text) { write({.what = What::healed, .text = std::string(text)}); }
 
 bool Journal::finish() { return !wanted_ || file_.flush().good(); }
 

@@ -39,7 +39,8 @@ class Journal {
   void of_operation(What what, const Operation& operation, std::string_view text);
   /// asked or answered.
   void of_request(What what, const Operation& operation, std::size_t node, std::string_view type, std::string_view body);
-  void fault(std::string_view text, bool begins);
+  void fault(std::string_view text, std::string_view kind, std::vector<run::Node> nodes);
+  void healed(std::string_view text);
 
   /// False if something could not be written.
   [[nodiscard]] bool finish();

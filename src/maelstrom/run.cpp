@@ -230,7 +230,8 @@ class Conductor final : private run::FaultRunner::Nodes {
   void announce(const Fault& fault, bool begins) override {
     const NemesisEvent event = event_of(fault, begins, test_);
     workers_->note_nemesis(event.f, event.asked, event.done);
-    journal_.fault(text_of(fault, test_), begins);
+    if (begins) return journal_.fault(text_of(fault, test_), name_of(fault.kind), nodes_hit(fault, test_.nodes.size()));
+    journal_.healed(text_of(fault, test_));
   }
   void crash(run::Node node, const Fault& /*fault*/, std::size_t /*number*/) override {
     ++kills_[node];

@@ -183,6 +183,9 @@ std::string StoreStory::sentence(std::size_t number) const {
     case EventKind::answered:
     case EventKind::noted:
     case EventKind::named:
+    case EventKind::power_failed:
+    case EventKind::damaged:
+    case EventKind::found:
     case EventKind::logged: break;
   }
   return {};

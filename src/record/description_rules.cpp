@@ -36,6 +36,7 @@ constexpr TestMember kTestMembers[] = {
     {.name = "scenario", .simulated = kRunByClio, .in_real_time = kRunByClio, .of_subject = false},
     {.name = "folder", .simulated = kRunByClio, .in_real_time = kRunByClio, .of_subject = false},
     {.name = "trace", .simulated = kRunByClio, .in_real_time = kRunByClio, .of_subject = false},
+    {.name = "pcap", .simulated = kStartedServers, .in_real_time = 0, .of_subject = false},
 };
 
 /// Settings that only one protocol looks at.

@@ -18,7 +18,7 @@ namespace clio {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServersToRun, system, at, login, server, server_file, client, choose, leader, path)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(LogRules, agree, never_falls)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RecordOutputs, history, trace, tested, folder, record)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RecordOutputs, history, trace, tested, pcap, folder, record)
 
 namespace {
 

@@ -10,7 +10,7 @@ namespace clio {
 
 /// Where `clio record` writes. An empty path asks for nothing.
 struct RecordOutputs {
-  std::string history = {}, trace = {}, tested = {};
+  std::string history = {}, trace = {}, tested = {}, pcap = {};
   std::string folder = {};  ///< for the nodes' data and logs
   std::string record = {};  ///< for run::write_record()
 };

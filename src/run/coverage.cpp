@@ -104,6 +104,11 @@ void Coverage::drop_unasked_roles(const Cluster& cluster) {
   }
 }
 
+void Coverage::count_leader_line(const std::string& line, std::uint64_t times) {
+  constexpr std::size_t kLinesMax = 5;
+  entry_for(leader_lines, line, kLinesMax) += times;
+}
+
 void Coverage::count_unusable(const std::string& reason, std::uint64_t times) {
   entry_for(unusable_answers, reason, kReasonsKeptMax) += times;
 }
@@ -129,6 +134,7 @@ void Coverage::add(const Coverage& other) {
   for (const auto& [goal, times] : other.goals) goals[goal] += times;
   for (const auto& [rule, lines] : other.rules) rules[rule] += lines;
   leader_named.add(other.leader_named);
+  for (const auto& [line, times] : other.leader_lines) count_leader_line(line, times);
   majority_served.add(other.majority_served);
   rejoined.add(other.rejoined);
   overlaps.add(other.overlaps);

@@ -55,6 +55,7 @@ struct Coverage {
   ByName<std::uint64_t> goals = {};           ///< what the servers' assertions say must happen sometimes, and in how many runs it did
   ByName<std::uint64_t> rules = {};           ///< the rules over log lines, and how many lines each has judged
   Share leader_named = {};                    ///< the runs in rounds, and those in which a log named a leader
+  ByName<std::uint64_t> leader_lines = {};    ///< the lines that rounds took for that, with numbers masked, and how often each came
   Share majority_served = {};                 ///< the runs in which a minority stayed cut off, and those in which the rest took an update
   Share rejoined = {};                        ///< the runs in which each node was needed at the end, and those in which updates went on
   Share overlaps = {};                        ///< the runs with transactions and times, and those in which two of them overlapped
@@ -70,6 +71,7 @@ struct Coverage {
   /// Notes which of a setting's values a single run had.
   void count_value(const std::string& setting, const Names& all, const std::string& its);
   void count_unusable(const std::string& reason, std::uint64_t times = 1);
+  void count_leader_line(const std::string& line, std::uint64_t times = 1);
   /// Clients need not ask every role: the others serve through those that they do ask.
   void drop_unasked_roles(const Cluster& cluster);
   void add(const Coverage& other);

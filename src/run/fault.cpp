@@ -82,6 +82,23 @@ std::string fault_in_words(const Fault& fault, const Roles& roles) {
   return label + " from " + milliseconds_text(fault.at) + " to " + milliseconds_text(fault.until);
 }
 
+std::vector<Node> nodes_hit(const Fault& fault, std::size_t nodes) {
+  const bool is_round = fault.kind == Fault::Kind::round;
+  if (!is_round && fault.kind != Fault::Kind::partition) return fault.nodes;
+  const auto is_cut = [&](Node from, Node to) {
+    if (!fault.blocked.empty()) return std::binary_search(fault.blocked.begin(), fault.blocked.end(), std::pair(from, to));
+    return fault.cut == Cut::symmetric && fault.other_side.empty() && fault.side.contains(from) != fault.side.contains(to);
+  };
+  std::vector<Node> cut_off;
+  for (std::size_t one = 0; one < nodes; ++one) {
+    std::size_t reached = 0;
+    for (std::size_t other = 0; other < nodes; ++other)
+      reached += is_cut(node_at(one), node_at(other)) || is_cut(node_at(other), node_at(one)) ? 0U : 1U;
+    if (is_round ? !fault.side.contains(node_at(one)) : reached < majority(nodes)) cut_off.push_back(node_at(one));
+  }
+  return cut_off;
+}
+
 Fault::Links links_of_node(Node node, std::size_t nodes) {
   Fault::Links links;
   for (std::size_t other = 0; other < nodes; ++other) {

@@ -81,6 +81,9 @@ struct Fault {
 /// For people: "crash of n0 from 191 ms to 422 ms".
 [[nodiscard]] std::string fault_in_words(const Fault& fault, const Roles& roles = {});
 
+/// The nodes at which a fault is aimed. Those of a round or a partition are the ones that it surely cuts off from a majority.
+[[nodiscard]] std::vector<Node> nodes_hit(const Fault& fault, std::size_t nodes);
+
 /// The links that cut one node off.
 [[nodiscard]] Fault::Links links_of_node(Node node, std::size_t nodes);
 

@@ -48,6 +48,7 @@ struct RunRecord {
   std::vector<Finding> findings = {};  ///< what the subject itself sees wrong, the most telling first
   std::vector<Warning> remarks = {};
   std::vector<RoundAccount> rounds = {};
+  std::vector<std::uint64_t> log_patterns = {};  ///< of what servers have logged, as pattern_hash() gives them
 
   std::shared_ptr<const History> history = {};  ///< null if the run has none that the checkers read
   std::string why_no_history = {};

@@ -57,8 +57,7 @@ class RoundWords {
     for (const RoundAccount::Lead& lead : round.leaders) {
       if (lead.at >= from && lead.at < to) names.push_back(name(lead.node));
     }
-    if (names.empty()) return "";
-    return round.leaders_are_guessed ? names.back() + " seemed to lead" : some_of(names) + " took the lead";
+    return names.empty() ? "" : some_of(names) + " took the lead";
   }
 
   [[nodiscard]] static std::string updates(const RoundAccount& round, bool acknowledged) {

@@ -29,8 +29,7 @@ struct RoundAccount {
 
   Time at = 0, until = 0;  ///< when the nodes of `side` could talk
   NodeSet side = {};
-  std::vector<Lead> leaders = {};    ///< by time. The first round also has the last one before it
-  bool leaders_are_guessed = false;  ///< from the traffic
+  std::vector<Lead> leaders = {};    ///< by their logs, in order. The first round also has the last one before it
   std::vector<Update> updates = {};  ///< those that ended, unless they are known to have failed
   std::vector<Late> late = {};
 };

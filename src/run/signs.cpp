@@ -36,7 +36,7 @@ bool claims_lead(std::string_view line) {
                                          "became master"};
   std::string lower(line);
   for (char& letter : lower) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-  constexpr std::string_view kDenials[] = {"not ", "n't ", "never ", "failed to ", "unable to ", "trying to ", "waiting to "};
+  constexpr std::string_view kDenials[] = {"not ", "n't ", "never ", " to ", " on ", "before ", "until ", "when "};
   return std::any_of(std::begin(kWords), std::end(kWords), [&](std::string_view words) {
     const std::size_t at = lower.find(words);
     const auto denies = [&](std::string_view denial) { return std::string_view(lower).substr(0, at).ends_with(denial); };

@@ -1,6 +1,10 @@
 #include "src/run/trace.hpp"
 
+#include <algorithm>
 #include <cstdio>
+
+#include "adapters/text/utf8.hpp"
+#include "src/text/joined.hpp"
 
 namespace clio::run {
 namespace {
@@ -19,12 +23,21 @@ class TraceMembers {
     if (node != kNobody) number(name, index(node));
   }
   void value(std::string_view name, const std::optional<std::int64_t>& value) { open(name) += value ? std::to_string(*value) : "null"; }
+  void bytes(std::string_view all) {
+    const auto is_control = [](unsigned char byte) { return byte < ' ' && byte != '\t' && byte != '\r' && byte != '\n'; };
+    if (std::none_of(all.begin(), all.end(), is_control) && !first_invalid_utf8(all)) return string("body", all);
+    open("hex") += '"';
+    for (const char byte : all) (out_ += kHexDigits[(byte >> 4) & 15]) += kHexDigits[byte & 15];
+    out_ += '"';
+  }
   void token(const Token& token) {
     number("session", index(token.session));
     number("request", token.request);
   }
 
  private:
+  static constexpr std::string_view kHexDigits = "0123456789abcdef";
+
   std::string& open(std::string_view name) {
     if (out_.back() != '{') out_ += ',';
     return ((out_ += '"') += name) += "\":";
@@ -65,6 +78,9 @@ std::string_view name_of(TraceEvent::What what) {
     case TraceEvent::What::stopped: return "stopped";
     case TraceEvent::What::logged: return "logged";
     case TraceEvent::What::named: return "named";
+    case TraceEvent::What::power_failed: return "power-failed";
+    case TraceEvent::What::damaged: return "damaged";
+    case TraceEvent::What::found: return "found";
   }
   return "";
 }
@@ -96,6 +112,7 @@ std::string json_of(const TraceEvent& event) {
       members.node("from", received ? event.peer : event.node);
       members.node("to", received ? event.node : event.peer);
       members.number("number", event.message);
+      if (event.continues != 0) members.number("continues", event.continues);
       if (!event.text.empty()) members.string(event.what == Event::dropped ? "because" : "message", event.text);
       break;
     }
@@ -127,7 +144,13 @@ std::string json_of(const TraceEvent& event) {
       break;
     }
     case Event::fault:
-    case Event::healed: members.string("fault", event.text); break;
+    case Event::healed:
+      members.string("fault", event.text);
+      if (event.message != 0) members.number("round", event.message);
+      break;
+    case Event::power_failed:
+    case Event::damaged:
+    case Event::found:
     case Event::started:
     case Event::stopped:
     case Event::logged:
@@ -136,6 +159,11 @@ std::string json_of(const TraceEvent& event) {
       if (event.what == Event::logged || !event.text.empty()) members.string("text", event.text);
       break;
   }
+  if (!event.kind.empty()) members.string("kind", event.kind);
+  if (!event.nodes.empty()) members.json("nodes", "[" + joined(event.nodes, ",", [](Node node) { return std::to_string(index(node)); }) + "]");
+  if (event.leads) members.json("leads", "true");
+  if (event.is_quoted) members.json("quoted", "true");
+  if (!event.bytes.empty()) members.bytes(event.bytes);
   if (!event.body.empty()) members.json("body", event.body);
   members.end();
   return out;

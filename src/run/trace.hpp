@@ -49,17 +49,27 @@ struct TraceEvent {
     started,    ///< node: runs, from what is durable; the first of a node with a role has its name (text)
     stopped,    ///< node: crashed
     logged,     ///< node: a line of its output (text); only of other people's programs
-    named       ///< node: its name (text); only of Maelstrom's nodes and services
+    named,      ///< node: its name (text); only of Maelstrom's nodes and services
+    // The rest is only of other people's servers.
+    power_failed,  ///< node: `text` is what its disk has lost, if anything
+    damaged,       ///< node: `text` is the part of a file that was hit
+    found          ///< the run has failed: `kind` is the grade, and `text` the finding
   };
   Time at = 0;
   What what = What::noted;
   Node node = kNobody, peer = kNobody;
-  std::uint64_t message = 0;           ///< number on the link from sender to receiver
+  std::uint64_t message = 0;           ///< number on the link from sender to receiver; of a fault, the number of its round
   Token token;                         ///< of asked, answered, invoked, completed
   std::uint64_t operation = 0;         ///< of invoked and completed: its id in the history
   std::string text;
   Note note;                           ///< of noted
   std::string body;                    ///< of a message in Maelstrom's protocol: JSON
+  std::string bytes = {};              ///< what one server sends to another; of found, further lines
+  std::uint64_t continues = 0;         ///< of sent: the number of the message whose rest it carries
+  std::string_view kind = {};          ///< of fault and found; a constant
+  std::vector<Node> nodes = {};        ///< of a fault, as nodes_hit() gives them; of completed, those that it went to
+  bool leads = false;                  ///< of logged and started: by its log, the node is the leader
+  bool is_quoted = false;              ///< of logged: by a finding
 };
 
 [[nodiscard]] std::string_view name_of(TraceEvent::What what);

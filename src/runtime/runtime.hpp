@@ -21,6 +21,8 @@
 
 namespace clio {
 
+class Capture;
+
 enum class RuntimeKind : std::uint8_t {
   tcp,  ///< real processes in real time, behind proxies
   sim   ///< the same programs in the simulator (src/tracer)
@@ -132,6 +134,8 @@ class Runtime {
   // The rest is the simulator's alone.
   /// Resets the connections between two nodes, and drops the datagrams that wait between them.
   virtual void reset_link(std::size_t /*one*/, std::size_t /*other*/) {}
+  /// Adds every packet that reaches another host from now on. The capture is borrowed.
+  virtual void capture_into(Capture& /*capture*/) {}
   /// Asks Links::lets_in again about the packets that wait, after all calls that are due now.
   virtual void ask_again() {}
   /// Moves the node's wall clock, forward or back.

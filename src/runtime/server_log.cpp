@@ -23,17 +23,6 @@ std::string as_valid_utf8(std::string text) {
   return text;
 }
 
-/// Only lines that speak of a password or the like are searched. A log's "token: 17" is a fencing token, which the reader needs.
-std::string log_line_without_passwords(const std::string& line) {
-  static constexpr std::string_view kSigns[] = {"passw",  "passphrase", "requirepass", "masterauth",   "secret",
-                                                "apikey", "api_key",    "api-key",     "authorization"};
-  std::string lower = line;
-  for (char& letter : lower) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-  const auto has = [&](std::string_view sign) { return lower.find(sign) != std::string::npos; };
-  const bool suspect = std::any_of(std::begin(kSigns), std::end(kSigns), has) || (has("://") && has("@"));
-  return suspect ? Secrets(shell_quoted(line)).hidden_in(line) : line;
-}
-
 bool looks_like_error(std::string_view line) {
   constexpr std::string_view kSigns[] = {"error", "Error", "ERROR", "fail", "Fail", "FATAL", "corrupt", "Exception"};
   const bool has_level_of_glog = line.size() > 1 && line[0] == 'E' && std::isdigit(static_cast<unsigned char>(line[1])) != 0;
@@ -49,6 +38,16 @@ std::string quoted_lines(const std::vector<std::string>& lines, const std::strin
 }
 
 }  // namespace
+
+std::string log_line_without_passwords(const std::string& line) {
+  static constexpr std::string_view kSigns[] = {"passw",  "passphrase", "requirepass", "masterauth",   "secret",
+                                                "apikey", "api_key",    "api-key",     "authorization"};
+  std::string lower = line;
+  for (char& letter : lower) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+  const auto has = [&](std::string_view sign) { return lower.find(sign) != std::string::npos; };
+  const bool suspect = std::any_of(std::begin(kSigns), std::end(kSigns), has) || (has("://") && has("@"));
+  return suspect ? Secrets(shell_quoted(line)).hidden_in(line) : line;
+}
 
 ServerLog::ServerLog(const std::filesystem::path& file, std::function<void(const std::string& line)> logged) : logged_(std::move(logged)) {
   if (file.empty()) return;

@@ -13,6 +13,9 @@
 
 namespace clio {
 
+/// Only lines that speak of a password or the like are searched. A log's "token: 17" is a fencing token, which the reader needs.
+[[nodiscard]] std::string log_line_without_passwords(const std::string& line);
+
 /// The output of a process over all its restarts, line by line.
 class ServerLog {
  public:

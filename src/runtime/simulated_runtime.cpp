@@ -9,11 +9,13 @@
 #include <filesystem>
 #include <map>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "checker/history/duration.hpp"
 #include "checker/support/number_text.hpp"
 #include "src/run/same_past.hpp"
+#include "src/runtime/capture.hpp"
 #include "src/runtime/client_process.hpp"
 #include "src/runtime/early_certificate.hpp"
 #include "src/runtime/flood.hpp"
@@ -172,6 +174,7 @@ class SimulatedRuntime final : public Runtime {
   void reset_link(std::size_t one, std::size_t other) override {
     simulator_->reset_link(static_cast<HostId>(one), static_cast<HostId>(other));
   }
+  void capture_into(Capture& capture) override { capture_ = &capture; }
   void ask_again() override { simulator_->ask_again(); }
   [[nodiscard]] tracer::Machines* machines() override { return simulator_.get(); }
   [[nodiscard]] tracer::Snapshots* snapshots() override { return simulator_.get(); }
@@ -323,19 +326,19 @@ class SimulatedRuntime final : public Runtime {
     run::Network::Fate fate;
     if (from_node && to_node && links_.fate) {
       fate = links_.fate(packet.from, packet.to);
-      if (links_.trace) trace_departure(packet, fate);
     } else if (from_node != to_node && links_.client_fate) {
       const auto client = client_hosts_.find(to_node ? packet.from : packet.to);
       fate = links_.client_fate(to_node ? packet.to : packet.from, to_node, client == client_hosts_.end() ? std::nullopt : client->second);
     } else {
       return {};
     }
+    const bool may_split = to_node && packet.kind == Packet::Kind::data && links_.split;
+    const std::size_t split_at = may_split ? links_.split(packet.from, packet.to, fate, packet.bytes.size()) : 0;
+    if (from_node && to_node && links_.trace) trace_departure(packet, fate, split_at);
     return {.lost = fate.loss != run::Network::Loss::none,
             .delay = fate.delay * tracer::kMicrosecond,
             .second_delay = fate.second_delay * tracer::kMicrosecond,
-            .split_at = to_node && packet.kind == Packet::Kind::data && links_.split
-                            ? links_.split(packet.from, packet.to, fate, packet.bytes.size())
-                            : 0,
+            .split_at = split_at,
             .number = fate.number};
   }
 
@@ -353,21 +356,31 @@ class SimulatedRuntime final : public Runtime {
     }
   }
 
-  void trace_departure(const Packet& packet, const run::Network::Fate& fate) const {
+  /// A message that is split has all its bytes in its first event. So it can be read, and no password in it is cut in two.
+  void trace_departure(const Packet& packet, const run::Network::Fate& fate, std::size_t split_at) {
     run::TraceEvent event{.at = now(),
                           .what = run::TraceEvent::What::sent,
                           .node = run::node_at(packet.from),
                           .peer = run::node_at(packet.to),
                           .message = fate.number,
                           .text = packet_text(packet)};
+    const auto connection = std::tuple(packet.from, packet.to, packet.from_port, packet.to_port);
+    const auto rest = rests_.extract(connection);
+    const bool is_lost = fate.loss != run::Network::Loss::none;
+    if (rest && rest.mapped().bytes == packet.bytes.size()) event.continues = rest.mapped().of;
+    if (event.continues == 0) event.bytes = packet.bytes;
+    if (is_lost ? event.continues != 0 : split_at > 0 && split_at < packet.bytes.size())
+      rests_[connection] = {fate.number, packet.bytes.size() - (is_lost ? 0 : split_at)};
     links_.trace(event);
-    if (fate.loss == run::Network::Loss::none) return;
+    if (!is_lost) return;
+    event.bytes.clear(), event.continues = 0;
     event.what = run::TraceEvent::What::dropped;
     event.text = fate.loss == run::Network::Loss::cut ? "the network is cut" : "lost";
     links_.trace(std::move(event));
   }
 
   void trace_arrival(const Packet& packet, const tracer::Fate& fate) const {
+    if (capture_ != nullptr) capture_->add(packet, now());
     if (!links_.trace || packet.from >= nodes_ || packet.to >= nodes_ || fate.number == 0) return;
     links_.trace({.at = now(),
                   .what = run::TraceEvent::What::delivered,
@@ -377,6 +390,12 @@ class SimulatedRuntime final : public Runtime {
                   .text = packet_text(packet)});
   }
 
+  /// What is still to be sent of a message that was split.
+  struct Rest {
+    std::uint64_t of = 0;  ///< the number of the packet before
+    std::size_t bytes = 0;
+  };
+
   const StopOnSignal signals_;
   std::size_t nodes_;
   run::Roles roles_;
@@ -385,10 +404,12 @@ class SimulatedRuntime final : public Runtime {
   Flood flood_;
   InputsFile inputs_;
   Links links_;
-  std::vector<run::Time> clock_offsets_;                       ///< by node
-  std::vector<std::string> port_names_;                        ///< in the order of their first use
-  std::map<HostId, std::optional<std::size_t>> client_hosts_;  ///< those in use, with Command::beside
-  std::map<HostId, run::Contacts> contacts_;                   ///< of clients
+  Capture* capture_ = nullptr;
+  std::map<std::tuple<HostId, HostId, std::uint16_t, std::uint16_t>, Rest> rests_;  ///< by hosts and ports
+  std::vector<run::Time> clock_offsets_;                                            ///< by node
+  std::vector<std::string> port_names_;                                             ///< in the order of their first use
+  std::map<HostId, std::optional<std::size_t>> client_hosts_;                       ///< those in use, with Command::beside
+  std::map<HostId, run::Contacts> contacts_;                                        ///< of clients
   /// The processes beside the nodes that a client has asked during its operation. Their contacts count as its own.
   std::map<HostId, std::set<HostId>> gateways_;
   std::vector<Warning> causes_;  ///< limits of the simulator that may be why a program has failed

@@ -103,7 +103,8 @@ struct StreamProxy::Link : std::enable_shared_from_this<StreamProxy::Link> {
                 .message = number,
                 .text = what == What::dropped ? "the network is cut"
                         : way.size == 0       ? "close"
-                                              : traffic_text({way.bytes.data(), way.size})});
+                                              : traffic_text({way.bytes.data(), way.size}),
+                .bytes = std::string(way.bytes.data(), what == What::sent ? way.size : 0)});
   }
   void reset() {
     error_code ignored;

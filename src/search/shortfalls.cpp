@@ -250,6 +250,11 @@ std::vector<Warning> shortfalls(const Coverage& coverage, std::span<const Model*
   return found;
 }
 
+std::string followed_lines(const Coverage& coverage) {
+  const auto quoted = [](const auto& entry) { return "\"" + entry.first + "\" (" + many(entry.second, "time") + ")"; };
+  return coverage.leader_lines.empty() ? "" : "rounds saw a new leader in " + joined(coverage.leader_lines, " and ", quoted);
+}
+
 std::vector<std::string> coverage_lines(const Coverage& coverage) {
   const Coverage::Share all = coverage.all_operations();
   if (all.asked == 0) return {};
@@ -282,6 +287,7 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
   for (const auto& [rule, count] : coverage.rules) {
     if (count > 0) lines.push_back(many(count, "line") + " held to " + rule);
   }
+  if (!coverage.leader_lines.empty()) lines.push_back(followed_lines(coverage));
   return lines;
 }
 

@@ -24,4 +24,7 @@ namespace clio::run {
 /// Whether so few succeeded that it is worth a warning. In rounds, clients often ask on purpose when nobody can answer.
 [[nodiscard]] bool is_mostly_unanswered(const Coverage::Share& operations, bool had_rounds);
 
+/// Quotes the lines of the logs that rounds have followed, so that a wrong match shows. Empty if there are none.
+[[nodiscard]] std::string followed_lines(const Coverage& coverage);
+
 }  // namespace clio::run

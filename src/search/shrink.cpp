@@ -67,10 +67,19 @@ bool name_faults(Shrinker& shrinker, Shrunk& shrunk) {
     without.schedule->erase(without.schedule->begin() + static_cast<std::ptrdiff_t>(i));
     if (can_go(shrinker.subject().fault_text(shrinker.best(), (*shrinker.best().schedule)[i]), without)) return true;
   }
+  shrunk.scheduled_needed = shrunk.needed.size(), shrunk.scheduled_untested = shrunk.untested.size();
   for (const Calmer& calmer : calmer_forms(shrinker.best())) {
     if (can_go(calmer.name, calmer.scenario)) return true;
   }
   return false;
+}
+
+/// "20 of its scheduled faults; disk; loss".
+std::string counted_faults(std::vector<std::string> names, std::size_t scheduled) {
+  if (scheduled == 0) return joined(names, "; ");
+  names.erase(names.begin() + 1, names.begin() + static_cast<std::ptrdiff_t>(scheduled));
+  names.front() = std::to_string(scheduled) + " of its scheduled faults";
+  return joined(names, "; ");
 }
 
 }  // namespace
@@ -82,11 +91,12 @@ std::string Shrunk::needed_text() const {
   if (needed.size() == 1) sentences.push_back("The smallest run does not fail without this fault: " + needed.front() + ".");
   const bool has_rounds = smallest.schedule && std::ranges::count(*smallest.schedule, Fault::Kind::round, &Fault::kind) > 0;
   if (needed.size() > kUntestedNamedMax && has_rounds)
-    sentences.push_back("The smallest run does not fail if any one of " + std::to_string(needed.size()) + " faults is left out.");
+    sentences.push_back("The smallest run does not fail if any one of these is left out: " + counted_faults(needed, scheduled_needed) +
+                        ".");
   else if (needed.size() > 1)
     sentences.push_back("The smallest run does not fail if any one of these faults is left out: " + joined(needed, "; ") + ".");
   if (untested.size() > kUntestedNamedMax) {
-    sentences.push_back("No replay has shown whether it needs " + std::to_string(untested.size()) + " of its faults.");
+    sentences.push_back("No replay has shown whether it needs " + counted_faults(untested, scheduled_untested) + ".");
   } else if (!untested.empty()) {
     sentences.push_back("No replay has shown whether it needs: " + joined(untested, "; ") + ".");
   }
@@ -130,6 +140,7 @@ std::optional<RunRecord> keep_smallest(const Subject& subject, const Scenario& s
   site.folder = folder / "smallest";
   site.keep = Site::Keep::everything;
   site.wanted = &wanted;
+  site.captures = true;
   // What was found before a signal is kept, if that takes only a moment.
   site.stop = [&options, until = std::optional<std::chrono::steady_clock::time_point>()]() mutable {
     if (!until && options.site.stopped()) until = std::chrono::steady_clock::now() + kSmallestAfterSignal;
@@ -142,7 +153,7 @@ std::optional<RunRecord> keep_smallest(const Subject& subject, const Scenario& s
   const bool fails = trial.outcome == Trial::Outcome::fails;
   const RunFiles &made = subject.traits().files, &kept = subject.traits().smallest;
   const bool stays = fails && folder / kept.history == site.folder / made.history;
-  for (const auto file : {&RunFiles::history, &RunFiles::trace, &RunFiles::logs, &RunFiles::scenario}) {
+  for (const auto file : {&RunFiles::history, &RunFiles::trace, &RunFiles::logs, &RunFiles::scenario, &RunFiles::capture}) {
     if (fails && !stays && fs::exists(site.folder / (made.*file))) fs::rename(site.folder / (made.*file), folder / (kept.*file));
   }
   if (!stays) fs::remove_all(site.folder);

@@ -50,6 +50,8 @@ struct Site {
   /// `first_seed`.
   std::function<std::string(const Scenario&, const RunRecord&, const std::filesystem::path&)> failure_in = {};
   std::uint64_t first_seed = 1;
+  std::function<void(const RunRecord&)> surveyed = {};  ///< for prepare(): gets each run of the survey that has no finding
+  bool captures = false;                                ///< simulated servers also leave their traffic
 
   [[nodiscard]] bool stopped() const { return stop && stop(); }
 };
@@ -58,6 +60,7 @@ struct Site {
 struct RunFiles {
   std::string history = "history.jsonl", trace = "trace.jsonl", logs = "logs", scenario = "smallest.json";
   bool trace_has_all_logs = false;  ///< else it lacks what was logged before the first call
+  std::string capture = "traffic.pcapng";
 };
 /// What a run that is a process has printed.
 inline constexpr const char* kOutputFile = "output.txt";
@@ -97,8 +100,8 @@ class Subject {
     Time shortest_fault = 400 * kMillisecond;  ///< shrinking does not halve a fault that is shorter
     std::string judged = "history.jsonl";      ///< the history that a gate judges and keeps
     RunFiles files = {};
-    RunFiles smallest = {"smallest.jsonl", "smallest-trace.jsonl", "smallest-logs",
-                         "smallest.json"};  ///< of the shrunk run, beside `files`
+    RunFiles smallest = {"smallest.jsonl", "smallest-trace.jsonl", "smallest-logs", "smallest.json", false,
+                         "smallest.pcapng"};  ///< of the shrunk run, beside `files`
   };
   /// What reports say that it is, without passwords. Each member is empty if the subject has none.
   struct Description {

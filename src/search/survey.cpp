@@ -44,6 +44,7 @@ bool survives_each_pause(const Subject& subject, Site site, Scenario like) try {
   like.workload.on_demand = like.majority_serves = false;
   like.reseed.reset(), like.fewer_rounds.reset();
   const RunRecord record = subject.run(like, site);
+  if (site.surveyed && record.findings.empty()) site.surveyed(record);
   return record.findings.empty() && record.coverage.rejoined.answered > 0;
 } catch (const std::runtime_error&) {
   return false;
@@ -60,6 +61,7 @@ RunRecord Survey::run(Scenario& scenario) try {
   scenario.workload.final_reads = false;
   if (!subject_.traits().in_memory) scenario.choices.emplace();
   RunRecord record = subject_.run(scenario, site);
+  if (site.surveyed && record.findings.empty()) site.surveyed(record);
   if (record.why_unfinished() != nullptr) record.invoked.clear();
   has_run_ = has_run_ || record.why_unfinished() == nullptr;  // else the first seed's run says why
   has_answer_ = has_answer_ || std::ranges::any_of(record.invoked, has_succeeded);

@@ -60,7 +60,7 @@ void Assertions::logged(const std::string& title, const std::string& written, co
   // Python and Rust name the place on an earlier line.
   if (const std::optional<CrashReason> reason = finder.reason(); reason && reason->line.ends_with(shown))
     code = with_places(code, reason->place);
-  fail({.title = title, .text = text, .code = code, .at = now_(), .line = shown});
+  fail({.title = title, .text = text, .code = code, .at = now_(), .line = shown, .quotes = {{now_(), shown}}});
   lines_to_search_ = finder.awaits_message() || with_places("", code).empty() ? kLinesOfStackMax : 0;
 }
 
@@ -73,7 +73,13 @@ void Assertions::hold_to_rules(const std::string& node, const std::string& title
   const std::string text =
       "it logged \"" + shortened(shown, kAssertionBytesMax) + "\", but " + when + " " + who + " had logged \"" + earlier.text + "\"";
   const std::string broken = "the rule " + breach->rule;
-  fail({.title = title, .text = text, .code = breach->rule, .at = now_(), .broken = broken, .line = broken + ": " + text});
+  fail({.title = title,
+        .text = text,
+        .code = breach->rule,
+        .at = now_(),
+        .broken = broken,
+        .line = broken + ": " + text,
+        .quotes = {{earlier.at, earlier.text}, {now_(), shown}}});
 }
 
 void Assertions::fail(FailedAssertion assertion) {

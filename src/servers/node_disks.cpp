@@ -16,11 +16,17 @@ std::string loss_in_words(const tracer::Loss& loss) {
   switch (loss.kind) {
     case tracer::Loss::Kind::creation: return "the creation of " + loss.file;
     case tracer::Loss::Kind::rename: return "the rename of " + loss.old_name + " to " + loss.file;
-    case tracer::Loss::Kind::removal: return "the removal of " + loss.file;
+    case tracer::Loss::Kind::removal: return "the removal of " + loss.file + " (which is back)";
     case tracer::Loss::Kind::resizing: return "the resizing of " + loss.file;
     case tracer::Loss::Kind::bytes: break;
   }
   return counted(loss.bytes, "byte") + " of " + loss.file;
+}
+
+std::string first_losses(std::vector<tracer::Loss> losses, std::size_t most) {
+  const std::string more = losses.size() > most ? " and " + std::to_string(losses.size() - most) + " more" : "";
+  losses.resize(std::min(losses.size(), most));
+  return printable(joined(losses, ", ", loss_in_words)) + more;
 }
 
 std::string format_in_words(std::optional<tracer::DiskFormat> format) {
@@ -49,9 +55,9 @@ void NodeDisks::make_durable() {
   for (std::size_t node = 0; machines_ != nullptr && node < nodes_.size(); ++node) machines_->sync_disk(host_of_node(node));
 }
 
-std::string NodeDisks::crash(std::size_t node, const run::Fault& fault, const Kill& kill) {
-  constexpr std::size_t kNamedMax = 3;
-  if (!loses_power(fault)) return kill(), "";
+NodeDisks::Lost NodeDisks::crash(std::size_t node, const run::Fault& fault, const Kill& kill) {
+  constexpr std::size_t kNamedInShort = 3, kNamedAtLength = 40;
+  if (!loses_power(fault)) return kill(), Lost();
   machines_->go_silent(host_of_node(node));
   kill();
   auto [losses, format] = machines_->forget_unsynced(host_of_node(node), {fault.torn, config_.faults.garbage});
@@ -59,9 +65,8 @@ std::string NodeDisks::crash(std::size_t node, const run::Fault& fault, const Ki
   ++effect.came;
   effect.had_effect += losses.empty() ? 0 : 1;
   for (const tracer::Loss& loss : losses) effect.amount += loss.bytes;
-  const std::string more = losses.size() > kNamedMax ? " and " + std::to_string(losses.size() - kNamedMax) + " more" : "";
-  losses.resize(std::min(losses.size(), kNamedMax));
-  return losses.empty() ? "" : printable(joined(losses, ", ", loss_in_words)) + more + format_in_words(format);
+  if (losses.empty()) return {};
+  return {first_losses(losses, kNamedInShort) + format_in_words(format), first_losses(losses, kNamedAtLength) + format_in_words(format)};
 }
 
 std::string NodeDisks::begin(const run::Fault& fault, const Kill& kill) {

@@ -28,8 +28,11 @@ class NodeDisks {
   void make_durable();
 
   [[nodiscard]] bool loses_power(const run::Fault& crash) const { return config_.faults.forgets != 0 && !crash.kill; }
-  /// Returns what it has taken from the disk, such as "the rename of a to b (as XFS can)"; mostly nothing.
-  [[nodiscard]] std::string crash(std::size_t node, const run::Fault& fault, const Kill& kill);
+  /// What a crash has taken from the disk, such as "the rename of a to b (as XFS can)"; mostly nothing.
+  struct Lost {
+    std::string in_short = {}, at_length = {};
+  };
+  [[nodiscard]] Lost crash(std::size_t node, const run::Fault& fault, const Kill& kill);
   /// For corrupt, io-error and full. A server reads damaged files only when it starts, and need not recover from an error by itself, so
   /// both may kill it. Returns which part of which file was damaged, if any.
   [[nodiscard]] std::string begin(const run::Fault& fault, const Kill& kill);

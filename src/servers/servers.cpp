@@ -9,7 +9,6 @@
 #include <algorithm>
 #include <csignal>
 #include <deque>
-#include <iterator>
 #include <stdexcept>
 #include <utility>
 
@@ -31,6 +30,7 @@
 #include "src/servers/run_folder.hpp"
 #include "src/servers/server_faults.hpp"
 #include "src/servers/server_nodes.hpp"
+#include "src/servers/traced_events.hpp"
 #include "src/servers/watched_rounds.hpp"
 
 namespace clio {
@@ -93,8 +93,10 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     network_.set_chance(config_.faults, run::Random(config_.seed).fork(run::kNetwork));
     if (config_.seed != config_.seed_of_start()) reseed(config_.seed);
     disks_.make_durable();
-    for (std::size_t node = 0; node < launch_.nodes; ++node)
-      trace({.what = What::started, .node = run::node_at(node), .text = config_.roles.empty() ? "" : nodes_[node].name});
+    for (const run::Node node : run::NodeSet::first(launch_.nodes)) {
+      const std::string name = config_.roles.empty() ? "" : nodes_[index(node)].name;
+      trace({.what = What::started, .node = node, .text = name, .leads = node == rounds_.said_leader()});
+    }
     faults_.reschedule(schedule_of_servers(config_));
     plan_faults();
     look_for_assertions();
@@ -120,7 +122,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     std::vector<run::Fault> faults = faults_.as_run();
     if (!config_.schedule) std::erase_if(faults, [this](const run::Fault& fault) { return fault.at > healed_at_; });
     lasting_cut_ = {.kind = run::Fault::Kind::partition, .at = now(), .side = minority_to_cut(config_, faults)};
-    trace({.what = What::fault, .text = label_of(*lasting_cut_, config_.roles) + ", until the others serve"});
+    trace_fault(*lasting_cut_, true, text_of_lasting_cut());
     network_.begin(*lasting_cut_);
     return lasting_cut_->side;
   }
@@ -152,7 +154,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     for (const bool pauses : {false, true}) {
       for (const run::Node node : pauses ? nodes : before) {
         const std::string text = "pause " + nodes_[index(node)].name + ", so that the others are needed";
-        trace({.what = pauses ? What::fault : What::healed, .text = text});
+        trace_fault({.kind = run::Fault::Kind::pause, .nodes = {node}}, pauses, text);
         set_paused(node, pauses);
       }
     }
@@ -188,11 +190,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     result.losses = losses_;
     result.coverage.slowest_us = config_.faults.slow_sync;
     result.coverage.exposed_us = std::min(healed_at_.value_or(now()), config_.duration);
-    std::vector<run::TraceEvent> merged;
-    std::merge(std::move_iterator(trace_.begin()), std::move_iterator(trace_.end()), std::move_iterator(result.trace.begin()),
-               std::move_iterator(result.trace.end()), std::back_inserter(merged),
-               [](const auto& one, const auto& other) { return one.at < other.at; });
-    result.trace = std::move(merged);
+    traced_.hand_over(result);
     end_all();
     assertions_.finish(result.coverage);
     result.assertions = assertions_.failed();
@@ -271,7 +269,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       if (!ending_ && is_whole) assertions_.hold_to_rules(node.name, process.title, shown);
       if (!is_whole && written.size() >= ServerLog::kLineBytesMax) assertions_.skip_in_rules(shown);
       exits_.logged(process, shown);
-      if (!ending_) rounds_.logged(run::node_at(node.number), written);
+      line_claims_lead_ = !ending_ && rounds_.logged(run::node_at(node.number), written, shown);
     });
   }
 
@@ -446,10 +444,12 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     return own_faults_.idle();
   }
 
+  [[nodiscard]] std::string text_of_lasting_cut() const { return label_of(*lasting_cut_, config_.roles) + ", until the others serve"; }
+
   void end_lasting_cut() {
     lasting_cut_->until = now();
     network_.end(*lasting_cut_);
-    trace({.what = What::healed, .text = label_of(*lasting_cut_, config_.roles)});
+    trace_fault(*lasting_cut_, false, text_of_lasting_cut());
     losses_.push_back(run::annotation_of(*lasting_cut_, config_.roles));
     events_.push_back(fault_in_words(*lasting_cut_, config_.roles) + ", when all other faults had healed");
     lasting_cut_.reset();
@@ -465,8 +465,8 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   }
 
   void announce(const run::Fault& fault, bool begins) override {
-    trace({.what = begins ? What::fault : What::healed, .text = text_of(fault, config_.roles)});
-    rounds_.announce(fault, begins);
+    const std::size_t round = rounds_.announce(fault, begins);
+    if (config_.trace) trace_fault(fault, begins, text_of(fault, config_.roles), round);
     if (begins) {
       met_.push_back({&fault, fault, events_.size()});
       events_.emplace_back();
@@ -501,13 +501,14 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if (fault == nullptr) return;
     const bool replaced = fault->kind == run::Fault::Kind::replace;
     const char* const what = replaced ? "replaced" : disks_.loses_power(*fault) ? "lost power" : "crashed";
-    const std::string lost = disks_.crash(node.number, *fault, [&] { node.kill(what + at_time()); });
+    const auto [lost, at_length] = disks_.crash(node.number, *fault, [&] { node.kill(what + at_time()); });
     if (const std::string& name = node.name; !lost.empty() && !replaced) {
       losses_.push_back({now(), now(), name + " lost " + lost, clio::Value(name)});
       events_.push_back(name + " lost power" + at_time() + ", and with it " + lost);
       for (Process& process : node.processes) process.log.mark("the disk lost " + lost);
     }
     if (node.down++ == 0) trace_stop(node, "");
+    if (disks_.loses_power(*fault) && !replaced) trace({.what = What::power_failed, .node = run::node_at(node.number), .text = at_length});
     if (replaced) node.set_up = false;
   }
 
@@ -525,8 +526,10 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       if (node.traced_as_running) trace_stop(node, "");
     };
     if (!begins) disks_.end(fault, stop);
-    if (const std::string damage = begins ? disks_.begin(fault, stop) : ""; !damage.empty())
+    if (const std::string damage = begins ? disks_.begin(fault, stop) : ""; !damage.empty()) {
       events_.push_back(damage + " on " + node.name + " was damaged" + at_time());
+      trace({.what = What::damaged, .node = which, .text = damage});
+    }
     run_node(node);
   }
 
@@ -565,10 +568,22 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   void trace(run::TraceEvent event) {
     if (!config_.trace || !began_ || ending_) return;
     event.at = now();
-    trace_.push_back(std::move(event));
+    traced_.add(std::move(event));
   }
 
-  void trace_line(run::Node node, const std::string& line) { trace({.what = What::logged, .node = node, .text = line}); }
+  void trace_line(run::Node node, const std::string& line) {
+    if (!ending_) traced_.sample(line);
+    if (config_.trace) trace({.what = What::logged, .node = node, .text = line, .leads = std::exchange(line_claims_lead_, false)});
+  }
+
+  void trace_fault(const run::Fault& fault, bool begins, std::string text, std::size_t round = 0) {
+    if (!begins) return trace({.what = What::healed, .text = std::move(text)});
+    trace({.what = What::fault,
+           .message = round,
+           .text = std::move(text),
+           .kind = name_of(fault.kind),
+           .nodes = nodes_hit(fault, launch_.nodes)});
+  }
 
   void trace_stop(Node& node, std::string how) {
     node.traced_as_running = false;
@@ -605,7 +620,8 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   std::vector<std::string> events_;
   std::vector<Warning> remarks_;
   std::string unavailable_, recovery_;
-  std::vector<run::TraceEvent> trace_;
+  TracedEvents traced_;
+  bool line_claims_lead_ = false;  ///< the line that was watched last, which is traced next
 };
 
 }  // namespace

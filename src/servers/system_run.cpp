@@ -11,6 +11,7 @@
 #include "adapters/text/shell_word.hpp"
 #include "checker/platform/platform.hpp"
 #include "src/run/finding.hpp"
+#include "src/runtime/capture.hpp"
 #include "src/runtime/visit.hpp"
 #include "src/servers/placeholders.hpp"
 #include "src/servers/run_folder.hpp"
@@ -91,10 +92,12 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
       run.runtime == RuntimeKind::sim ? simulated_runtime(folder.path(), config) : real_runtime(folder.path(), config.roles);
   if (!made) return Unexpected(made.error());
   Runtime& runtime = **made;
+  if (run.capture != nullptr) runtime.capture_into(*run.capture);
   const std::unique_ptr<Servers> servers = Servers::make(runtime, launch, folder.path(), config);
 
   hooks.record = [&, record = std::move(hooks.record)](Journal::Initial initial, Journal::Clock clock) -> Recorder& {
     servers->begin();
+    if (run.capture != nullptr) run.capture->begin_history(runtime.now());
     const auto fill = [&](const std::string& text, std::size_t node) {
       return filled_in(text, launch, runtime, view_of_node(launch, node));
     };

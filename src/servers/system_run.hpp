@@ -20,6 +20,7 @@ struct SystemRun {
   bool stops_at_exit = false;             ///< the run ends when a server has ended by itself, or broken an assertion
   std::vector<std::string> fail_on = {};  ///< beside those of the server file
   LogRules rules = {};                    ///< as well; none is wrong
+  Capture* capture = nullptr;             ///< gets the packets of a simulated run; borrowed
   /// As ClientRunHooks::at_moment, in the simulator.
   std::function<std::optional<run::Time>(tracer::Snapshots&, std::optional<run::Time> now)> at_moment = {};
 };

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "adapters/text/utf8.hpp"
+#include "src/text/masked_line.hpp"
 
 namespace clio {
 namespace {
@@ -52,11 +53,15 @@ void WatchedRounds::begin(run::FaultRunner& runner, run::RoundFaults::Due due, C
   adversary_->start(now());
 }
 
-void WatchedRounds::logged(run::Node node, const std::string& line) {
-  const bool can_lead = runtime_.kind() == RuntimeKind::sim && index(node) < config_.nodes && leader_pattern_ != kNoLeader;
-  if (!can_lead || !(leader_pattern_.empty() ? run::claims_lead(line) : leader_lines_.match(line).has_value())) return;
+bool WatchedRounds::logged(run::Node node, const std::string& written, const std::string& shown) {
+  constexpr std::size_t kQuotedMax = 200;
+  const bool can_lead = index(node) < config_.nodes && leader_pattern_ != kNoLeader;
+  if (!can_lead || !(leader_pattern_.empty() ? run::claims_lead(written) : leader_lines_.match(written).has_value())) return false;
   said_leader_ = node;
-  leads(node, true);
+  heard_.count_leader_line(shortened(masked_line(shown), kQuotedMax));
+  account_for_leader(node);
+  if (adversary_) adversary_->leads(now(), node, true);
+  return true;
 }
 
 void WatchedRounds::syncs(run::Node node, run::Time takes) {
@@ -75,8 +80,11 @@ void WatchedRounds::taken(const run::Arrival& arrival) {
     ++link->packets;
     link->since = std::min(link->since, arrival.at);
   }
-  if (said_leader_ == run::kNobody && followed_.shows_leader(arrival.from, arrival.to, now(), is_late)) leads(arrival.from, false);
-  if (adversary_ && traffic_.is_news(arrival)) adversary_->stepped(now(), arrival.to, false);
+  if (!adversary_) return;
+  // This guess is often wrong, so no account has it.
+  if (said_leader_ == run::kNobody && followed_.shows_leader(arrival.from, arrival.to, now(), is_late))
+    adversary_->leads(now(), arrival.from, false);
+  if (traffic_.is_news(arrival)) adversary_->stepped(now(), arrival.to, false);
 }
 
 void WatchedRounds::call_ended(const EndedCall& ended) {
@@ -87,13 +95,13 @@ void WatchedRounds::call_ended(const EndedCall& ended) {
   if (adversary_) adversary_->call_ended(now(), ended.call, succeeded, ended.heard);
 }
 
-void WatchedRounds::announce(const run::Fault& fault, bool begins) {
+std::size_t WatchedRounds::announce(const run::Fault& fault, bool begins) {
   if (fault.kind == run::Fault::Kind::crash && begins) sync_ends_[index(fault.node())].cancel();
   if (fault.kind == run::Fault::Kind::round || fault.kind == run::Fault::Kind::hold) runtime_.ask_again();
-  if (fault.kind != run::Fault::Kind::round) return;
+  if (fault.kind != run::Fault::Kind::round) return 0;
   under_way_ += begins ? 1 : -1;
   if (!begins) last_end_ = runtime_.now();
-  if (is_between_rounds(fault)) return;
+  if (is_between_rounds(fault)) return 0;
   if (begins) {
     accounts_.push_back({.at = fault.at, .until = fault.until, .side = fault.side});
     followed_ = run::FollowedNode(quorum_of(config_));
@@ -102,6 +110,7 @@ void WatchedRounds::announce(const run::Fault& fault, bool begins) {
   for (run::RoundAccount& account : accounts_) {
     if (!begins && account.at == fault.at) account.until = std::min(fault.until, now());
   }
+  return begins ? accounts_.size() : 0;
 }
 
 bool WatchedRounds::tells_of(const run::Fault& fault) const {
@@ -122,6 +131,7 @@ void WatchedRounds::finish(ClientRunResult& result) {
   if (config_.plays_rounds() && leader_pattern_ != kNoLeader) result.coverage.leader_named = {1, said_leader_ != run::kNobody ? 1U : 0U};
   if (!accounts_.empty()) {
     run::FaultEffect& effect = result.coverage.faults[std::string(name_of(run::Fault::Kind::round))];
+    result.coverage.leader_lines = heard_.leader_lines;
     effect.came = accounts_.size();
     effect.had_effect = effect.amount > 0 ? effect.came : 0;
   }
@@ -133,15 +143,12 @@ bool WatchedRounds::is_between_rounds(const run::Fault& round) const {
   return round.side.size() < 2 || round.side.intersected(config_.cluster().targets()).empty();
 }
 
-void WatchedRounds::leads(run::Node node, bool is_said) {
+void WatchedRounds::account_for_leader(run::Node node) {
   constexpr std::size_t kLeadersMax = 1000;
-  if (!accounts_.empty()) {
-    run::RoundAccount& account = accounts_.back();
-    if (std::exchange(account.leaders_are_guessed, !is_said) && is_said) account.leaders.clear();
-    const bool is_new = account.leaders.empty() || account.leaders.back().node != node || account.leaders.back().at < 0;
-    if (is_new && account.leaders.size() < kLeadersMax) account.leaders.push_back({node, now()});
-  }
-  if (adversary_) adversary_->leads(now(), node, is_said);
+  if (accounts_.empty()) return;
+  std::vector<run::RoundAccount::Lead>& leaders = accounts_.back().leaders;
+  const bool is_new = leaders.empty() || leaders.back().node != node || leaders.back().at < 0;
+  if (is_new && leaders.size() < kLeadersMax) leaders.push_back({node, now()});
 }
 
 }  // namespace clio

@@ -25,14 +25,18 @@ class WatchedRounds {
   /// The history begins now. `sessions` may be null; they and the runner are borrowed.
   void begin(run::FaultRunner& runner, run::RoundFaults::Due due, CallsOnDemand* sessions);
 
-  /// Call these from the start of the servers on.
-  void logged(run::Node node, const std::string& line);
+  // Call these from the start of the servers on.
+  /// The texts are as ServerLog::Watcher gets them. Returns whether the line says that the node has become the leader.
+  bool logged(run::Node node, const std::string& written, const std::string& shown);
   void syncs(run::Node node, run::Time takes);
   /// The arrival's time is that of the history.
   void taken(const run::Arrival& arrival);
   void call_ended(const EndedCall& ended);
-  void announce(const run::Fault& fault, bool begins);
+  /// Returns the number of the round that begins, or 0.
+  std::size_t announce(const run::Fault& fault, bool begins);
 
+  /// The last node whose log has said that it leads.
+  [[nodiscard]] run::Node said_leader() const { return said_leader_; }
   /// As ClientRunHooks::had_round.
   [[nodiscard]] bool had_round(run::Time since) const { return under_way_ > 0 || last_end_ > since; }
   /// Adds the accounts to the result, and corrects its count of rounds. The result has its faults.
@@ -43,7 +47,7 @@ class WatchedRounds {
  private:
   [[nodiscard]] run::Time now() const { return runtime_.now() - began_; }
   [[nodiscard]] bool is_between_rounds(const run::Fault& round) const;
-  void leads(run::Node node, bool is_said);
+  void account_for_leader(run::Node node);
 
   Runtime& runtime_;
   const run::Scenario& config_;
@@ -56,6 +60,7 @@ class WatchedRounds {
   run::IdleTraffic traffic_;
   run::FollowedNode followed_;
   run::Node said_leader_ = run::kNobody;
+  run::Coverage heard_;  ///< only its leader_lines
   std::vector<run::RoundAccount> accounts_;
   std::size_t under_way_ = 0;
   run::Time last_end_ = 0;  ///< on the runtime's clock

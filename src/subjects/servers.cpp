@@ -63,6 +63,7 @@ Order ServersSubject::order_of(const Scenario& scenario, const Site& site, const
               .outputs = {.history = folder / files.history, .record = data / "record.json"}};
   if (!servers().are_started()) return order;
   order.outputs.folder = data;
+  if (site.captures && traits().repeats) order.outputs.pcap = folder / files.capture;
   order.stops_at_exit = may_stop_at_exit(site);
   if (site.keep == Site::Keep::everything || (site.keep == Site::Keep::history && !traits().repeats))
     order.outputs.trace = folder / files.trace;

@@ -736,7 +736,7 @@ class TraceTest(ReportTest):
         pages = [os.path.join(folder, name) for folder, _, names in os.walk(self.path("gate")) for name in names if name == "report.html" and "latest" not in folder]
         self.assertEqual(len(pages), 1, pages)
         self.open("file://" + pages[0])
-        self.assertIn("the smallest run that fails like it", self.text("h1"))
+        self.assertIn("the smallest run that fails like seed", self.text("h1"))
         self.assertEqual(self.text(".failed strong"), "linearizable is violated")
         self.assertIn("linearizable", self.text(".violation h3"))
         self.browser.click("header a")
@@ -827,81 +827,6 @@ class OrderTest(ReportTest):
         self.assertTrue(3 < self.value("timeline.drawn.messages") < 100)
 
 
-class ServerLogsTest(ReportTest):
-    """The trace of other people's servers: traffic and log lines, but nothing about what a node applied."""
-
-    width, height = 1500, 900
-
-    def open_run(self, name, events, end=100_000):
-        """A stale read, with these events between n0 and n1."""
-        history = write_lines(self.path(name + ".jsonl"), [
-            {"process": 0, "op": "write", "key": "k0", "value": 1, "call": 0, "return": 1000},
-            {"process": 0, "op": "write", "key": "k0", "value": 2, "call": 40_000, "return": 41_000},
-            {"process": 1, "op": "read", "key": "k0", "value": 1, "call": 60_000, "return": 61_000},
-            {"process": 1, "op": "write", "key": "k1", "value": 3, "call": end - 1000, "return": end}])
-        with open(self.path(name + "-trace.jsonl"), "w", encoding="utf-8") as file:
-            file.writelines(json.dumps(event, separators=(",", ":")) + "\n" for event in sorted(events, key=lambda event: event["at"]))
-        self.open(self.report("-m", "linearizable", history, name=name + ".html"))
-
-    @staticmethod
-    def traffic(at, number):
-        message = {"from": 0, "to": 1, "number": number, "message": "9 bytes: put k0 2."}
-        return [{"at": at, "event": "sent", **message}, {"at": at + 500, "event": "delivered", **message}]
-
-    @staticmethod
-    def logged(at, text, node=1):
-        return {"at": at, "event": "logged", "node": node, "text": text}
-
-    def show_whole(self):
-        self.browser.click("[data-choice=scope] [data-value=whole]")
-        self.browser.painted()
-
-    def rows(self, selector=".logs tr"):
-        return self.value(f"[...document.querySelectorAll({json.dumps(selector)})].map((row) => row.lastChild.textContent)")
-
-    def test_the_counterexample_shows_traffic_log_lines_and_an_exit(self):
-        ended = {"at": 50_000, "event": "stopped", "node": 1, "text": "exited with status 3"}
-        self.open_run("core", [*self.traffic(40_100, 1), self.logged(45_000, "out of memory"), ended])
-        self.assertEqual(self.value("[page.scope, timeline.drawn.messages, timeline.drawn.logs]"), ["core", 1, 2])
-        self.assertEqual(self.rows(), ["out of memory", "exited with status 3"])
-        self.assertEqual(self.rows(".logs tr.exit"), ["exited with status 3"])
-        self.assertEqual(self.browser.messages(), [])
-
-    def test_a_mark_shows_its_line_as_text_when_it_is_pointed_at_and_chosen(self):
-        self.open_run("marks", [self.logged(10_000 * (i + 1), text) for i, text in enumerate(HOSTILE[:2])])
-        self.show_whole()
-        spot = self.value("(() => { const at = timeline.canvas.getBoundingClientRect(); return [at.left + timeline.logX(page.trace.logs[1]), at.top + timeline.nodeY(1)]; })()")
-        self.browser.move(*spot)
-        self.assertIn(HOSTILE[1], self.text(".tip"))
-        self.browser.press_at(*spot)
-        self.assertIn("n1 logged", self.text(".details h3"))
-        self.assertEqual(self.rows(".logs tr[aria-selected]"), [HOSTILE[1]])
-        self.assertEqual(self.value("location.hash"), "#/h/1/log/1")
-        self.assertIsNone(self.value("window.broken"))
-        self.assertEqual(self.browser.messages(), [])
-
-    def test_the_list_has_the_lines_around_the_chosen_operation(self):
-        self.open_run("near", [self.logged(at, f"at {at}", at // 400 % 2) for at in range(100, 100_000, 400)])
-        self.browser.run("clioReport.page.goOp(clioReport.page.history.at(2))")
-        self.assertEqual(self.rows(".logs tr[aria-selected]"), ["at 60100", "at 60500", "at 60900"])
-        self.assertEqual(len(self.rows()), 27)
-        self.browser.click(".logs tr[aria-selected] button")
-        self.assertIn("at 60100", self.text(".details"))
-
-    def test_a_long_trace_draws_few_shapes_and_keeps_its_last_fault_and_line(self):
-        end = 11_000_000
-        events = [event for i in range(105_000) for event in self.traffic(100 * i, i + 1)]
-        events += [self.logged(at, f"at {at}") for at in range(0, end, 1000)]
-        events += [{"at": end - 900, "event": "fault", "fault": "pause of n1"}, {"at": end - 800, "event": "healed", "fault": "pause of n1"}]
-        self.open_run("long", events, end)
-        self.show_whole()
-        self.assertIn("longer than a report holds", self.text(".warnings"))
-        self.assertEqual(self.value("[page.trace.faults.length, page.trace.logs.length]"), [1, 11_000])
-        for drawn in self.value("[timeline.drawn.messages, timeline.drawn.logs]"):
-            self.assertTrue(100 < drawn < 500, drawn)
-        self.assertEqual(len(self.rows()), 60)
-
-
 class MaelstromTest(ReportTest):
     """A run of Maelstrom's nodes: n1 acknowledges a broadcast at 1 s, and the final read of n2 at 20 s lacks it."""
 
@@ -925,9 +850,9 @@ class MaelstromTest(ReportTest):
             encode = json.JSONEncoder(separators=(",", ":")).encode
             file.writelines(encode(event) + "\n" for event in sorted(trace + events, key=lambda event: event["at"]))
         if command == "check":
-            return self.open(self.report("-m", "eventual", self.path(name + "/history.edn"), name=name + ".html"))
+            return self.open(self.report("-m", "eventual", self.path(name + "/history.edn"), name=name + ".html") + "#/h/1/history")
         clio("maelstrom", "analyze", "-w", "broadcast", *options, "--report", self.path(name + ".html"), self.path(name))
-        return self.open("file://" + self.path(name + ".html"))
+        return self.open("file://" + self.path(name + ".html#/h/1/history"))
 
     def tearDown(self):
         self.assertEqual(self.browser.messages(), [])
@@ -957,6 +882,18 @@ class MaelstromTest(ReportTest):
             self.assertEqual(self.labels(), ["broadcast", "broadcast_ok", "gossip"] + ["read"] * 3 + ["read_ok"] * 3 + ["write"])
             self.assertEqual(self.text(".details h3"), "read_ok n2 → worker 1")
             self.assertEqual(self.text(".details pre"), '{\n  "got": "[]"\n}')
+
+    def test_its_story_has_a_column_for_each_node_and_leads_back_to_the_diagram(self):
+        self.open_run("story", self.gossip() + [{"at": 1_000_200, "event": "logged", "node": 0, "text": "told n2"}])
+        self.browser.click("header a")
+        self.assertIn("eventual is violated", self.text("h1"))
+        self.assertEqual(self.text(".story-head"), "timemessagesclientsn1n2n3seq-kv")
+        self.assertIn("sent to n2 → []", self.text("[aria-current] .story-text"))
+        self.browser.click("input[name=messages]")
+        self.assertIn('n1 → n2 (lost) gossip {"new":[7]}', self.text(".story-scroller"))
+        self.assertIn("told n2", self.text(".story-scroller"))
+        self.browser.click(".story-toolbar a")
+        self.assertEqual(self.text(".details h3"), "read_ok n2 → worker 1")
 
     def test_a_click_or_a_key_opens_a_body_and_it_stays_text(self):
         body = {"id": 2**64 - 1, "steps": [["r", 1, [2, 3]], ["append", 1, 4], ["r", 2, None]], "texts": HOSTILE[:3]}
@@ -1088,7 +1025,8 @@ class LargeTest(ReportTest):
         self.assertEqual(self.browser.messages(), [])
 
 
-if __name__ == "__main__":
+def main():
+    global CLIO
     parser = argparse.ArgumentParser()
     parser.add_argument("--clio", default=os.path.join(SOURCE, "build", "bin", "clio"))
     options, rest = parser.parse_known_args()
@@ -1097,3 +1035,7 @@ if __name__ == "__main__":
         print(f"SKIPPED: the browser tests need {' and '.join(missing())} (scripts/install-dependencies.sh --browser)")
         sys.exit(77)
     unittest.main(argv=[sys.argv[0], *rest], verbosity=1)
+
+
+if __name__ == "__main__":
+    main()

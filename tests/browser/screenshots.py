@@ -52,15 +52,12 @@ def red_gate(clio: str) -> None:
         gate = pathlib.Path(folder, "gate.json")
         gate.write_text(gate.read_text().replace("{folder} {ports}", "{folder} {ports} early-ack"))
         run = failing_run(clio, "gate.json", folder)
-        with Browser(1280, 860) as browser:
+        with Browser(1280, 620) as browser:
             browser.open(f"file://{run}/report.html")
-            save_element(browser, ".violations", "red_gate_story")
-        with Browser(1280, 720) as browser:
-            browser.open(f"file://{run}/report.html#/h/1/log/1")
-            save_element(browser, ".stage", "red_gate_timeline")
-        with Browser(1280, 640) as browser:
-            browser.open(f"file://{run}/report.html#/h/1/log/1")
-            save_element(browser, ".below", "red_gate_log")
+            save_element(browser, ".story", "red_gate_story")
+            browser.click("input[name=messages]")
+            browser.click(".story-links button")
+            save_element(browser, ".story-table", "red_gate_messages")
         subprocess.run([clio, "debug", run, "--when"], cwd=folder, check=True)
         with Browser(1080, 720) as browser:
             browser.open(f"file://{run}/report.html")

@@ -91,6 +91,18 @@ TEST(Measures, TellLatencyAvailabilityAndThroughputOverTime) {
   EXPECT_NEAR(done, 36, 1e-6) << "the area below the line is what was done";
 }
 
+TEST(Measures, HaveAPointForEachOperationAndUnitsOnTheirAxes) {
+  HistoryBuilder builder;
+  builder.set_timed(true);
+  for (const auto& [status, call, response] : {std::tuple<Status, Time, Time>{Status::ok, 0, 10'000}, {Status::fail, 5'000'000, 5'000'200}, {Status::unknown, 40'000'000, kNever}})
+    builder.add({.kind = Kind::write, .status = status, .process = builder.process(call), .key = builder.key("x"), .value = builder.value(call), .call = call, .response = response});
+  const Chart chart = chart_called(charts_of(*std::move(builder).build(), {.unit = "us", .faults = {}}), "latency-points");
+  EXPECT_EQ(chart.series.at(0).points, (Points{{0, 10'000}}));
+  EXPECT_EQ(chart.series.at(1).points, (Points{{5'000'000, 200}}));
+  EXPECT_EQ(chart.series.at(2).points, (Points{{40'000'000, std::numeric_limits<double>::infinity()}}));
+  for (const char* text : {">5 s<", ">10 ms<", ">200 us<", ">no answer<", ">latency<"}) EXPECT_NE(draw::svg_of(chart).find(text), std::string::npos) << text;
+}
+
 TEST(Measures, AreThoseThatAHistoryHasTheDataFor) {
   EXPECT_TRUE(charts_of(history_of("# untimed\nP1: W(x)1 R(x)1")).empty());
   for (const Chart& chart : charts_of(history_of("# object: queue\nP1: E(q)1 Q(q)1"))) EXPECT_FALSE(chart.id.starts_with("staleness")) << chart.id;

@@ -66,7 +66,7 @@ TEST_F(GateOfRounds, AreAScenarioThatMakesTheSameRun) {
     const run::Scenario world = servers.draw(seed);
     const run::RunRecord first = servers.run(world, site), again = servers.run(as_run(world, first), site);
     ASSERT_GT(first.rounds.size(), 3U) << seed;
-    EXPECT_TRUE(std::ranges::any_of(first.rounds, &run::RoundAccount::leaders_are_guessed)) << seed;
+    for (const run::RoundAccount& round : first.rounds) EXPECT_TRUE(round.leaders.empty()) << "no log names one, under seed " << seed;
     EXPECT_EQ(rounds_in_words(first.rounds, first.schedule, {}), rounds_in_words(again.rounds, again.schedule, {})) << seed;
     ASSERT_EQ(first.invoked.size(), again.invoked.size()) << seed;
     for (std::size_t i = 0; i < first.invoked.size(); ++i) ASSERT_EQ(first.invoked[i].ended, again.invoked[i].ended) << seed;

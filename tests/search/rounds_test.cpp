@@ -225,7 +225,8 @@ TEST(Signs, TellTheWordsOfALeaderFromThoseOfItsFollowers) {
     EXPECT_TRUE(claims_lead(line)) << line;
   for (const char* line :
        {"raft.node: 91bc3c39 elected leader 8e9e05c5 at term 2", "FOLLOWING - LEADER ELECTION TOOK - 12 MS", "became follower",
-        "failed to become leader", "will never become leader", "no cluster leader", "stream leader is unknown"})
+        "failed to become leader", "will never become leader", "no cluster leader", "stream leader is unknown",
+        "Insufficient remaining votes to become leader", "waiting for state machine catchup on becoming leader: OFF"})
     EXPECT_FALSE(claims_lead(line)) << line;
 }
 
@@ -269,14 +270,13 @@ TEST(RoundAccounts, SayWhoTalkedAndLedWhatWasWrittenAndWhatCameLate) {
                                           .until = 12'000,
                                           .side = NodeSet::first(3).without(node_at(0)),
                                           .leaders = {{node_at(2), 10'000}},
-                                          .leaders_are_guessed = true,
                                           .late = {{node_at(1), node_at(2), 3, 2000}}}};
   const std::vector<Fault> schedule{{.kind = Fault::Kind::crash, .at = 5000, .until = 8000, .nodes = {node_at(1)}}};
   EXPECT_EQ(rounds_in_words(rounds, schedule, {}),
             (std::vector<std::string>{
                 "round 1, 1 to 5 ms: n0 and n1 could talk; before, n0 took the lead; n1 took the lead; clients wrote 4; clients may have "
                 "written 5; afterwards n1 crashed",
-                "round 2, 9 to 12 ms: n1 and n2 could talk; n2 seemed to lead; late packets: 3 from n1 to n2 (since round 1)"}));
+                "round 2, 9 to 12 ms: n1 and n2 could talk; n2 took the lead; late packets: 3 from n1 to n2 (since round 1)"}));
 }
 
 }  // namespace

@@ -64,6 +64,9 @@ std::vector<const Model*> shown_models(const Judgement& judgement) {
   return models;
 }
 
+/// Whether the page opens as the story of a run.
+bool has_story(const std::optional<Trace>& trace, const History& history) { return trace && history.timed() && (trace->of_servers || trace->named); }
+
 class Page {
  public:
   Page(const Judgement& judgement, const PageExtras& extras) : judgement_(judgement), history_(judgement.history()), extras_(extras), models_(shown_models(judgement)),
@@ -96,6 +99,9 @@ class Page {
     for (const Warning& warning : judgement_.warnings) json["warnings"].push_back(warning.text);
     for (const Figure& figure : extras_.figures) json["figures"].push_back({{"title", figure.title}, {"svg", figure.svg}});
     if (judgement_.staleness) json["staleness"] = staleness();
+    if (extras_.promise != nullptr) json["promise"] = place(extras_.promise);
+    if (!extras_.capture.empty()) json["capture"] = extras_.capture;
+    if (has_story(extras_.trace, history_)) json["latency"] = latency(*extras_.trace);
     if (extras_.outcome) json["outcome"] = outcome(*extras_.outcome);
     else if (const auto measured = asynchrony_text(history_, measure_asynchrony(judgement_, extras_.limits)); !measured.empty()) json["numbers"] = numbers(measured);
     if (const auto advice = advice_on(history_, judgement_.verdicts, extras_.longer_search)) json["advice"] = json_of(*advice);
@@ -222,6 +228,14 @@ class Page {
     return json;
   }
 
+  /// The plot that stands under the story's strip, and so covers the same time.
+  [[nodiscard]] std::string latency(const Trace& trace) const {
+    draw::Chart chart = draw::latency_points(history_, trace.from);
+    chart.x_seconds = chart.y_seconds = 1e-6 / static_cast<double>(trace.microsecond);
+    chart.strip_length = std::max(1.0, static_cast<double>(trace.until) - static_cast<double>(trace.from));
+    return draw::svg_of(chart);
+  }
+
   /// Null if there are too many.
   [[nodiscard]] OrderedJson annotations() const {
     const std::vector<Annotation> all = lasting_annotations(history_);
@@ -294,7 +308,7 @@ class Page {
   }
 
   [[nodiscard]] std::string trace_with_missed() const {
-    if (!history_.timed() || extras_.trace->named || !extras_.trace->missed.empty()) return trace_json(*extras_.trace);
+    if (!history_.timed() || has_story(extras_.trace, history_) || !extras_.trace->missed.empty()) return trace_json(*extras_.trace);
     Trace trace = *extras_.trace;
     find_missed(trace, history_, asked_about());
     return trace_json(trace);
@@ -323,8 +337,8 @@ std::vector<Figure> figures_of(const Judgement& judgement, const std::optional<T
   const History& history = judgement.history();
   if (history.size() < kFiguresFrom) return {};
   std::vector<Figure> figures;
-  for (const draw::Chart& chart : draw::charts_of(history, judgement.staleness, {.unit = {}, .faults = shades_of(trace, history)})) {
-    figures.push_back({chart.title, draw::svg_of(chart)});
+  for (const draw::Chart& chart : draw::charts_of(history, judgement.staleness, {.unit = {}, .faults = shades_of(trace, history), .origin = has_story(trace, history) ? std::optional(trace->from) : std::nullopt})) {
+    if (!chart.dots) figures.push_back({chart.title, draw::svg_of(chart)});
   }
   return figures;
 }

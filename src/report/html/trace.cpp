@@ -21,6 +21,7 @@
 #include <unordered_map>
 
 #include "adapters/input/input_text.hpp"
+#include "adapters/json/json_cursor.hpp"
 #include "checker/support/number_text.hpp"
 #include "src/report/html/trace_event.hpp"
 #include "src/report/html/trace_invocations.hpp"
@@ -37,6 +38,18 @@ std::string cut_to(std::string_view text, std::size_t bytes) {
   return std::string(text.substr(0, bytes)) + "…";
 }
 
+/// The text of a body that is a JSON string. Any other stays JSON.
+std::string text_of_body(std::string_view json) {
+  JsonCursor cursor(json);
+  return (json.starts_with('"') ? cursor.string() : std::nullopt).value_or(std::string(json));
+}
+
+/// Rounds learn the end of a fault only when it comes, so its two events may differ in that.
+std::string_view without_its_end(std::string_view fault) {
+  const std::size_t from = fault.rfind(" from ");
+  return fault.substr(0, from == std::string_view::npos ? fault.rfind(", until ") : fault.find(" to ", from));
+}
+
 class Reader {
  public:
   explicit Reader(const History& history) : history_(history) {
@@ -47,9 +60,12 @@ class Reader {
   /// The first pass. Empty, or what is wrong with the line.
   std::string_view survey(std::size_t number, std::string_view line) {
     const std::optional<TraceEventHead> head = trace_event_head(line);
-    if (head && head->what != "named" && head->what != "started" && head->what != "invoked") return selection_.count(number, *head, line), "";
+    if (head) trace_.until = std::max(trace_.until, head->at);
+    if (head && head->what != "named" && head->what != "started" && head->what != "invoked" && head->what != "found") return selection_.count(number, *head, line), "";
     TraceEvent event;
     if (const std::string_view wrong = parse_trace_event(line, event); !wrong.empty()) return wrong;
+    trace_.until = std::max(trace_.until, event.at);
+    if (event.what == "found") found_.push_back(event.at);
     const bool has_name = event.what == "named" || (event.what == "started" && !event.text.empty());
     if (has_name && event.node) names_[*event.node] = cut_to(event.text, Trace::kTextMax);
     if (event.what == "named") {
@@ -66,13 +82,15 @@ class Reader {
     if (trace_.named) join_by_order();
     else join_by_ids();
     for (Time& moment : moments) moment = (std::clamp(moment, -kTimeMax, kTimeMax) - moved_) / trace_.microsecond;
+    moments.insert(moments.end(), found_.begin(), found_.end());
     selection_.choose(moments, budget);
   }
 
   /// The second pass.
   std::string_view read(std::size_t number, std::string_view line) {
     const std::optional<TraceEventHead> head = trace_event_head(line);
-    if (head && !wanted(number, head->what)) return {};
+    const bool is_marked = head && head->what == "logged" && line.ends_with(":true}");
+    if (head && !is_marked && !wanted(number, head->what)) return {};
     TraceEvent event;
     if (const std::string_view wrong = parse_trace_event(line, event); !wrong.empty()) return wrong;
     line_ = number;
@@ -82,6 +100,8 @@ class Reader {
 
   Trace finish() {
     trace_.gaps = selection_.gaps();
+    trace_.from = in_history(0), trace_.until = in_history(trace_.until);
+    trace_.of_servers = trace_.of_servers && !trace_.named && trace_.exchanges.empty();
     for (Trace::Gap& gap : trace_.gaps) gap.from = in_history(gap.from), gap.until = in_history(gap.until);
     sort_by(trace_.messages, &Trace::Message::sent);
     sort_by(trace_.exchanges, &Trace::Exchange::at);
@@ -157,6 +177,9 @@ class Reader {
     for (Trace::Message& message : trace_.messages) message.from = places[message.from], message.to = places[message.to];
     for (Trace::Exchange& exchange : trace_.exchanges) exchange.node = places[exchange.node];
     for (Trace::Note& note : trace_.notes) note.node = places[note.node];
+    for (Trace::Fault& fault : trace_.faults) {
+      for (std::uint32_t& hit : fault.nodes) hit = places[hit];
+    }
   }
 
   std::optional<std::uint32_t> node(const std::optional<std::uint64_t>& number) {
@@ -170,14 +193,14 @@ class Reader {
     const auto found = event.session && event.request ? operations_.find({*event.session, *event.request}) : operations_.end();
     return found == operations_.end() ? Trace::kNone : static_cast<std::int64_t>(found->second);
   }
-  std::uint32_t intern(std::string_view whole) {
-    const auto [found, fresh] = text_ids_.try_emplace(cut_to(whole, Trace::kTextMax), static_cast<std::uint32_t>(trace_.texts.size()));
+  std::uint32_t intern(std::string_view whole, std::size_t bytes_max = Trace::kTextMax) {
+    const auto [found, fresh] = text_ids_.try_emplace(cut_to(whole, bytes_max), static_cast<std::uint32_t>(trace_.texts.size()));
     if (fresh) trace_.texts.push_back(found->first);
     return found->second;
   }
   std::uint32_t body(const TraceEvent& event) {
-    if (event.body.empty() || !selection_.keeps(line_, Trace::Part::bodies)) return 0;
-    trace_.bodies.push_back(cut_to(event.body, Trace::kBodyMax));
+    if ((event.body.empty() && event.hex.empty()) || !selection_.keeps(line_, Trace::Part::bodies)) return 0;
+    trace_.bodies.push_back(cut_to(event.hex.empty() ? text_of_body(event.body) : event.hex, Trace::kBodyMax));
     return static_cast<std::uint32_t>(trace_.bodies.size() - 1);
   }
 
@@ -186,10 +209,18 @@ class Reader {
     if (what == "sent" || what == "delivered" || what == "dropped") return message(event, at);
     if (what == "fault") {
       open_faults_.push_back(trace_.faults.size());
-      trace_.faults.push_back({.from = at, .until = kNever, .text = intern(event.text)});
+      trace_.faults.push_back({.from = at, .text = intern(event.text), .kind = intern(event.kind), .round = event.round.value_or(0), .line = line_});
+      for (const std::uint64_t number : event.nodes) {
+        if (const auto hit = node(number)) trace_.faults.back().nodes.push_back(*hit);
+      }
       return;
     }
-    if (what == "healed") return heal(intern(event.text), at);
+    if (what == "healed") return heal(trace_.texts[intern(event.text)], at);
+    trace_.of_servers = trace_.of_servers || what == "logged" || what == "found" || !event.nodes.empty();
+    if (what == "found") return trace_.findings.push_back({at, event.kind, cut_to(event.text, Trace::kLineMax), cut_to(text_of_body(event.body), Trace::kLineMax), line_});
+    for (const std::uint64_t number : event.nodes) {
+      if (const auto asked = node(number)) trace_.notes.push_back({.node = *asked, .at = at, .what = intern(what), .operation = operation(event), .line = line_});
+    }
     const auto where = node(event.node);
     if (!where) return;
     if (what == "asked" || what == "answered") {
@@ -197,17 +228,28 @@ class Reader {
                                   .body = body(event), .line = line_, .session = event.session.value_or(0), .request = event.request.value_or(0)});
       return;
     }
-    trace_.notes.push_back({.node = *where, .at = at, .what = intern(what), .operation = about(event), .text = intern(detail(event)), .line = line_,
-                            .leads = what == "view" && event.of ? std::int64_t{event.of == event.node} : Trace::kNone});
+    trace_.notes.push_back({.node = *where, .at = at, .what = intern(what), .operation = about(event), .text = intern(detail(event), Trace::kLineMax), .line = line_,
+                            .leads = what == "view" && event.of ? std::int64_t{event.of == event.node} : event.leads ? 1 : Trace::kNone, .is_quoted = event.quoted});
   }
 
   void message(const TraceEvent& event, Time at) {
     if (!event.from || !event.to || !event.number || *event.from >= kNodesMax || *event.to >= kNodesMax) return;
-    const std::uint64_t link = (*event.number * kNodesMax + *event.from) * kNodesMax + *event.to;
+    const auto link_of = [&](std::uint64_t number) { return (number * kNodesMax + *event.from) * kNodesMax + *event.to; };
+    const std::uint64_t link = link_of(*event.number);
+    if (event.what == "sent" && event.continues) {  // the message arrives with its last piece
+      auto first = links_.extract(link_of(*event.continues));
+      if (first) first.key() = link, links_.insert(std::move(first));
+      return;
+    }
     if (event.what == "sent") {
+      const std::size_t size_end = event.text.find(" byte");
+      const bool is_traffic = !trace_.named && size_end != std::string::npos && event.text.find('{') > size_end;
+      trace_.of_servers = trace_.of_servers || is_traffic || event.text == "connect";
+      const bool has_bytes = is_traffic && !(event.body.empty() && event.hex.empty());  // else its first bytes are all there is
       links_[link] = trace_.messages.size();
       trace_.messages.push_back({.from = node(event.from).value_or(0), .to = node(event.to).value_or(0), .number = *event.number, .sent = at,
-                                 .text = intern(event.text), .body = body(event), .line = line_});
+                                 .text = intern(has_bytes ? event.text.substr(0, event.text.find(':')) : event.text), .body = body(event), .line = line_,
+                                 .is_binary = !event.hex.empty()});
       ++under_way_;
       return;
     }
@@ -229,10 +271,12 @@ class Reader {
     row->lost = false, row->because = 0, row->arrived = at, row->arrival_line = line_;
   }
 
-  void heal(std::uint32_t words, Time at) {
-    const auto open = std::find_if(open_faults_.begin(), open_faults_.end(), [&](std::size_t fault) { return trace_.faults[fault].text == words; });
+  void heal(std::string_view words, Time at) {
+    const auto text = [&](std::size_t fault) { return std::string_view(trace_.texts[trace_.faults[fault].text]); };
+    auto open = std::find_if(open_faults_.begin(), open_faults_.end(), [&](std::size_t fault) { return text(fault) == words; });
+    if (open == open_faults_.end()) open = std::find_if(open_faults_.begin(), open, [&](std::size_t fault) { return without_its_end(text(fault)) == without_its_end(words); });
     if (open == open_faults_.end()) return;
-    trace_.faults[*open].until = at;
+    trace_.faults[*open].until = at, trace_.faults[*open].end_line = line_;
     open_faults_.erase(open);
   }
 
@@ -274,6 +318,7 @@ class Reader {
   TraceSelection selection_;
   std::map<std::uint64_t, std::string> names_;
   std::vector<Invoked> invoked_;
+  std::vector<Time> found_;
   std::vector<bool> used_;  // by node
   std::size_t line_ = 0, under_way_ = 0;
   Time moved_ = 0;

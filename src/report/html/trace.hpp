@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,6 +28,7 @@ struct Trace {
     std::uint32_t body = 0;          ///< in `bodies`
     std::size_t line = 0;            ///< of the trace, where it is sent
     std::size_t arrival_line = 0;    ///< where it arrives or is lost; lines order the events of one microsecond
+    bool is_binary = false;          ///< its body is hexadecimal
   };
   /// An attempt that reached a node, and what the node answered.
   struct Exchange {
@@ -46,11 +48,27 @@ struct Trace {
     std::int64_t operation = kNone;  ///< whose write it is about
     std::uint32_t text = 0;
     std::size_t line = 0;
-    std::int64_t leads = kNone;  ///< of a view: 1 if the node is its primary, 0 if another one is
+    std::int64_t leads = kNone;  ///< of a view: 1 if the node is its primary, 0 if another one is. Also 1 where a log says that it leads
+    bool is_quoted = false;      ///< by a finding
+    std::uint32_t unusual = 0;   ///< of a line that `compared_with` lacks: the number of its pattern, from 1
   };
   struct Fault {
     Time from = 0, until = kNever;
-    std::uint32_t text = 0;
+    std::uint32_t text = 0, kind = 0;
+    std::vector<std::uint32_t> nodes = {};
+    std::uint64_t round = 0;
+    std::size_t line = 0, end_line = 0;
+  };
+  /// What servers did wrong.
+  struct Finding {
+    Time at = 0;
+    std::string kind, text, more;
+    std::size_t line = 0;
+  };
+  /// The runs whose lines count as usual.
+  struct Baseline {
+    bool has_survey = false;
+    std::uint64_t passing_runs = 0;
   };
   /// Why a read was answered without a write that was over: the message that would have brought it.
   struct Missed {
@@ -79,10 +97,14 @@ struct Trace {
   std::vector<Missed> missed;       ///< by read
   std::vector<std::string> bodies = {""};
   std::vector<Gap> gaps;
+  std::vector<Finding> findings;
+  std::optional<Baseline> compared_with;
+  Time from = 0, until = 0;         ///< its time 0, and that of its last event
+  bool of_servers = false;          ///< other people's, which are seen only from outside
   bool named = false;               ///< it names its nodes, as the trace of a Maelstrom run does
   Time microsecond = 1;             ///< in steps of the history's time
 
-  static constexpr std::size_t kTextMax = 240, kBodyMax = 32'000;  ///< bytes; longer ones are cut
+  static constexpr std::size_t kTextMax = 240, kLineMax = 4'200, kBodyMax = 32'000;  ///< bytes; longer ones are cut
 };
 
 /// What a report keeps of a trace at most. With more, a page would be slow to load.

@@ -16,7 +16,8 @@ std::optional<std::uint64_t>* number_member(TraceEvent& event, std::string_view 
                                         {"number", &TraceEvent::number},       {"node", &TraceEvent::node},
                                         {"session", &TraceEvent::session},     {"request", &TraceEvent::request},
                                         {"operation", &TraceEvent::operation}, {"key", &TraceEvent::key},
-                                        {"version", &TraceEvent::version},     {"of", &TraceEvent::of}};
+                                        {"version", &TraceEvent::version},     {"of", &TraceEvent::of},
+                                        {"continues", &TraceEvent::continues}, {"round", &TraceEvent::round}};
   for (const Member& member : kMembers) {
     if (member.first == name) return &(event.*member.second);
   }
@@ -26,7 +27,19 @@ std::optional<std::uint64_t>* number_member(TraceEvent& event, std::string_view 
 std::string* text_member(TraceEvent& event, std::string_view name) {
   if (name == "event") return &event.what;
   if (name == "because") return &event.because;
+  if (name == "kind") return &event.kind;
+  if (name == "hex") return &event.hex;
   return name == "message" || name == "text" || name == "command" || name == "answer" || name == "fault" ? &event.text : nullptr;
+}
+
+std::vector<std::uint64_t> numbers_in_array(std::string_view json) {
+  std::vector<std::uint64_t> numbers;
+  JsonCursor cursor(json);
+  for (bool more = cursor.take('['); more && cursor.next() != ']'; more = cursor.take(',')) {
+    const JsonCursor::Place begin = cursor.place();
+    if (std::uint64_t number = 0; cursor.skip_value() && read_number_text(cursor.since(begin), number)) numbers.push_back(number);
+  }
+  return numbers;
 }
 
 /// False if the member is no JSON. `at` gets the text of the member of that name.
@@ -56,6 +69,10 @@ bool take_event_member(std::string_view line, JsonCursor& cursor, TraceEvent& ev
     event.body = json;
   else if (name == "value")
     event.value = json;
+  else if (name == "nodes")
+    event.nodes = numbers_in_array(json);
+  else if (name == "leads" || name == "quoted")
+    (name == "leads" ? event.leads : event.quoted) = json == "true";
   else if (std::uint64_t number = 0; auto* member = number_member(event, name))
     *member = read_number_text(json, number) ? std::optional(number) : std::nullopt;
   return true;

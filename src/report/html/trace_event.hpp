@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "checker/history/history.hpp"
 
@@ -15,10 +16,12 @@ struct TraceEvent {
 
   Time at = 0;
   std::string what;
-  std::optional<std::uint64_t> node, from, to, of, number, operation, session, request, key, version;
+  std::optional<std::uint64_t> node, from, to, of, number, operation, session, request, key, version, continues, round;
   std::string text;  ///< whichever it has of `message`, `command`, `answer`, `fault` and `text`
-  std::string because;
+  std::string because, kind, hex;
   std::string_view value, body;  ///< JSON
+  std::vector<std::uint64_t> nodes;
+  bool leads = false, quoted = false;
 };
 
 /// Returns what is wrong with the line, or nothing.

@@ -55,20 +55,30 @@ std::string trace_json(const Trace& trace) {
                       {"applied", time(m.applied)}});
   }
   Tree tree{{"named", trace.named}, {"microsecond", trace.microsecond}, {"missed", missed}};
+  tree.update({{"ofServers", trace.of_servers},
+               {"from", trace.from},
+               {"until", trace.until},
+               {"faults", Tree::array()},
+               {"findings", Tree::array()}});
+  for (const Trace::Fault& f : trace.faults)
+    tree["faults"].push_back(Tree::array({f.from, time(f.until), f.text, f.kind, f.nodes, f.round, f.line, f.end_line}));
+  for (const Trace::Finding& f : trace.findings)
+    tree["findings"].push_back({{"at", f.at}, {"kind", f.kind}, {"text", f.text}, {"more", f.more}, {"line", f.line}});
+  if (const auto& runs = trace.compared_with) tree["comparedWith"] = {{"survey", runs->has_survey}, {"runs", runs->passing_runs}};
   tree["nodes"] = trace.nodes;
   tree["texts"] = trace.texts;
   tree["bodies"] = trace.bodies;
   std::string json = json_line(tree);
   json.pop_back();
   add_trace_table(json, "messages", trace.messages, [](TraceTable& table, const Trace::Message& m) {
-    table.row(m.from, m.to, m.number, m.sent, m.arrived, m.lost, m.text, m.because, m.body, m.line, m.arrival_line);
+    table.row(m.from, m.to, m.number, m.sent, m.arrived, m.lost, m.text, m.because, m.body, m.line, m.arrival_line, m.is_binary);
   });
   add_trace_table(json, "exchanges", trace.exchanges, [](TraceTable& table, const Trace::Exchange& e) {
     table.row(e.operation, e.node, e.at, e.answer, e.text, e.body, e.line, e.session, e.request);
   });
-  add_trace_table(json, "notes", trace.notes,
-                  [](TraceTable& table, const Trace::Note& n) { table.row(n.node, n.at, n.what, n.operation, n.text, n.line, n.leads); });
-  add_trace_table(json, "faults", trace.faults, [](TraceTable& table, const Trace::Fault& f) { table.row(f.from, f.until, f.text); });
+  add_trace_table(json, "notes", trace.notes, [](TraceTable& table, const Trace::Note& n) {
+    table.row(n.node, n.at, n.what, n.operation, n.text, n.line, n.leads, n.is_quoted, n.unusual);
+  });
   add_trace_table(json, "gaps", trace.gaps,
                   [](TraceTable& table, const Trace::Gap& g) { table.row(g.part, g.from, g.until, g.first_line, g.last_line, g.count); });
   json += '}';

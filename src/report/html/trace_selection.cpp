@@ -13,7 +13,7 @@ namespace clio {
 
 bool TraceSelection::always_kept(std::string_view what) {
   return what == "fault" || what == "healed" || what == "started" || what == "stopped" || what == "view" || what == "leads" ||
-         what == "steps-down";
+         what == "steps-down" || what == "power-failed" || what == "damaged" || what == "found";
 }
 
 void TraceSelection::count(std::size_t number, const TraceEventHead& head, std::string_view line) {
@@ -27,11 +27,12 @@ void TraceSelection::count(std::size_t number, const TraceEventHead& head, std::
     share.cost += static_cast<std::uint32_t>(cost);
     if (item) ++share.items;
   };
-  if (head.what == "logged") return add(Trace::Part::logs, std::min(line.size(), Trace::kTextMax), true);
+  if (head.what == "logged") return add(Trace::Part::logs, std::min(line.size(), Trace::kLineMax), true);
   const bool message = head.what == "sent" || head.what == "asked" || head.what == "answered";
   if (!message && (head.what == "invoked" || head.what == "completed" || always_kept(head.what))) return;
   add(Trace::Part::events, 1, message);
-  if (const std::size_t body = message ? line.find("\"body\":") : std::string_view::npos; body != std::string_view::npos) {
+  if (const std::size_t body = message ? std::min(line.find("\"body\":"), line.find("\"hex\":")) : std::string_view::npos;
+      body != std::string_view::npos) {
     add(Trace::Part::bodies, std::min(line.size() - body, Trace::kBodyMax), true);
   }
 }

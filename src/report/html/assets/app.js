@@ -12,11 +12,13 @@ function open() {
   let which = place === "h" ? Number(number) : 0;
   if (!location.hash) which = INDEX.opens;
   if (!(which >= 1 && which <= INDEX.histories.length) && INDEX.histories.length === 1) which = 1;
-  if (current && current.number === which) return current.follow(rest);
+  const entry = INDEX.histories[which - 1], isOpen = current?.number === which;
+  const data = isOpen ? current.document : entry && !entry.error && JSON.parse(DATA[which - 1].textContent);
+  const Page = data && leadsToStory(data, rest) ? StoryPage : HistoryPage;
+  if (isOpen && current instanceof Page) return current.follow(rest);
   current?.unmounted();
   current = null;
-  const entry = INDEX.histories[which - 1];
-  if (!entry || entry.error) {
+  if (!data) {
     document.title = "Clio report";
     APP.className = "";
     replace(APP, drawIndex(INDEX));
@@ -24,7 +26,7 @@ function open() {
   }
   document.title = `${shown(entry.title || entry.path)}: Clio report`;
   APP.className = "filled";
-  current = new HistoryPage(which, JSON.parse(DATA[which - 1].textContent), INDEX.histories.length > 1 && INDEX.histories);
+  current = new Page(which, data, INDEX.histories.length > 1 && INDEX.histories);
   replace(APP, current.element);
   current.mounted();
   current.follow(rest);

@@ -80,6 +80,16 @@ function clamp(value, least, most) {
   return Math.max(least, Math.min(most, value));
 }
 
+/** Puts what is chosen into the address, without a step in the browser's history. */
+function replaceAddress(hash) {
+  if (location.hash === hash) return;
+  try {
+    history.replaceState(null, "", hash);
+  } catch {
+    location.hash = hash;  // a viewer that shows the page in a box of its own may forbid the former
+  }
+}
+
 /** Calls at most once a frame. */
 function eachFrame(action) {
   let asked = false;

@@ -63,7 +63,7 @@ Timeline.prototype.listen = function () {
   canvas.addEventListener("dblclick", (event) => this.zoom(0.4, place(event).x));
 };
 
-/** What is drawn at a point: an edge, an operation, a log line, a message, a note, a fault; null: nothing. */
+/** What is drawn at a point: an edge, an operation, a message, a note, a fault; null: nothing. */
 Timeline.prototype.thingAt = function (x, y) {
   if (!this.layout || x < this.gutter || y < AXIS) return null;
   const tag = this.tagAt(x, y);
@@ -72,8 +72,6 @@ Timeline.prototype.thingAt = function (x, y) {
   if (edge >= 0) return { kind: "edge", edge };
   const op = this.opAt(x, y);
   if (op >= 0) return { kind: "op", op };
-  const log = this.logAt(x, y);
-  if (log >= 0) return { kind: "log", log };
   const message = this.messageAt(x, y);
   if (message >= 0) return { kind: "message", message };
   const note = this.noteAt(x, y);

@@ -23,8 +23,8 @@ class History {
     this.object = document.object;
     this.timed = document.timed;
     this.timeUnit = document.unit.replace(/^1(?=\D)/, "");  // "1ms" is called "ms", but "100us" stays
-    // A Maelstrom run counts nanoseconds, which nobody can read: the page shows milliseconds.
-    this.millisecond = document.trace?.named ? document.trace.microsecond * 1000 : document.outcome ? 1e6 : 0;
+    // Runs of servers count microseconds or nanoseconds, which nobody can read: the page shows milliseconds.
+    this.millisecond = document.latency ? document.trace.microsecond * 1000 : document.outcome ? 1e6 : 0;
     if (this.millisecond) this.timeUnit = "ms";
     this.transactional = document.transactional;
     this.kind = columns.kind;

@@ -24,7 +24,6 @@ SpaceTime.prototype.clientMessages = function ({ focus, requests = [] }) {
 SpaceTime.prototype.diagramTimes = function () {
   const times = [];
   for (const message of this.messages) if (!message.hidden) times.push(message.sent, message.arrived);
-  for (const log of times.length < 100 ? this.logs.slice(0, 100) : []) times.push(log.at);
   for (const note of this.drawnNotes) times.push(note.at);
   for (const { from, until } of [...this.faults, ...this.down, ...this.leading]) times.push(from, until);
   for (const { from, until } of this.eventGaps) for (let i = 0; i <= 16; i++) times.push(from + ((until - from) * i) / 16);

@@ -82,7 +82,7 @@ function messageTooltip(page, i) {
     h("div", {}, quoted(shown(body.slice(0, 300)) + (body.length > 300 ? "…" : ""), "says"))];
 }
 
-/** The panel beside the details: the messages, the log lines or the operations, and the filter of messages. */
+/** The panel beside the details: the messages or the operations, and the filter of messages. */
 class MessageList {
   constructor(page) {
     this.page = page;
@@ -94,24 +94,17 @@ class MessageList {
       h("option", { value: "" }, "all types"), options("+", "only"), options("-", "all but"));
     this.search = h("input", { type: "search", placeholder: "filter: node:n1 -type:read 42", "aria-label": "Filter messages", oninput: whenQuiet(() => page.filterMessages(), 200) });
     this.rows = h("div", { class: "messages", tabindex: 0, role: "region", "aria-label": "Messages as a table" });
-    const panels = [["messages", "messages"], ...(page.trace.logs.length ? [["logs", "log lines"]] : []), ...(page.history.size ? [["table", "operations"]] : [])];
+    const panels = [["messages", "messages"], ...(page.history.size ? [["table", "operations"]] : [])];
     this.element = h("div", { class: "lists" },
       h("div", { class: "toolbar" }, page.choice("list", "List", panels, (name) => this.show(name)), this.types, this.search),
-      this.rows, page.logPanel, page.table);
-    const { named, messages, logs } = page.trace;
-    this.show(logs.length && !(named && messages.length) ? "logs" : named ? "messages" : "table");
+      this.rows, page.table);
+    this.show(page.trace.named ? "messages" : "table");
     this.apply();
-  }
-
-  /** Turns to the messages. The log lines of servers stay, for they say more than the bytes of their traffic. */
-  showMessages() {
-    if (!this.page.trace.ofServers || this.element.dataset.list !== "logs") this.show("messages");
   }
 
   show(name) {
     this.element.dataset.list = name;
     this.page.choices.list(name);
-    if (this.page.timeline?.trace === this.page.trace) showLogs(this.page, this.page.described);
   }
 
   /** Hides the messages that do not fit, and the quiet ones unless the reader asks for them. */

@@ -5,13 +5,12 @@
 //     #/h/2/edge/3       the third edge of the first counterexample;  #/h/2/violation/2/edge/3 of the second
 //     #/h/2/step/2       the witness after two steps
 //     #/h/2/message/7    a message of the trace
-//     #/h/2/log/7        a line of the servers' logs
+//     #/h/2/history      nothing, if the run has a story (story_page.js)
 //     #/h/2/finding/1    the first finding of a test
 //     #/h/2/model/causal the answer for one model; the others may follow it, as in #/h/2/model/causal/edge/3
 
 const TABLE_ROWS = 60;
-const STORY_OPERATIONS_MAX = 50;  // a trace of so few operations starts by order,
-const STORY_TRAFFIC_MAX = 2000;   // unless servers exchange more messages than this
+const STORY_OPERATIONS_MAX = 50;  // a trace of so few operations starts by order
 const STORY_MESSAGES_MAX = 60;    // so few messages are shown first, even if there is a counterexample
 const HELP = [
   ["← →", "pan (with shift: further)"], ["↑ ↓", "scroll the lanes"], ["+ −", "zoom"], ["0", "everything into view"], ["Home End", "to the beginning, the end"],
@@ -51,20 +50,19 @@ class HistoryPage {
   }
   /** Whether the run is small enough to be read message by message, as a lecture's scenario is. */
   get story() {
-    const { trace, history } = this, sent = this.list && !this.named ? trace.messages.length : 0;
-    return sent > 0 && history.size <= STORY_OPERATIONS_MAX && (!trace.ofServers || sent <= STORY_TRAFFIC_MAX);
+    return Boolean(this.list) && !this.named && this.trace.messages.length > 0 && this.history.size <= STORY_OPERATIONS_MAX;
   }
 
   /** Takes a history's data; its canvas and its panels stay the same elements. */
   read(document) {
     this.history = new History(document);
-    this.trace = document.trace ? new SpaceTime(this.history, document.trace) : null;
+    this.trace = document.trace && !document.trace.ofServers ? new SpaceTime(this.history, document.trace) : null;
     this.withTrace = this.trace !== null;
     this.findings = findingsOf(this.history);
     const first = this.findings.find((finding) => finding.violation >= 0 || hasPlace(this, finding));
     this.finding = first?.violation < 0 && (first.weight !== "warning" || !document.violations.length) ? first : null;
     this.choices = {};
-    this.list?.element.replaceWith(this.logPanel, this.table);
+    this.list?.element.replaceWith(this.table);
     replace(this.hiddenNote);
     this.list = this.trace && this.history.timed ? new MessageList(this) : null;
     this.answer();
@@ -94,7 +92,7 @@ class HistoryPage {
   /** Whether the counterexample would show none of the few messages that there are. */
   messagesFirst() {
     const { trace } = this;
-    return this.story && !trace.ofServers && trace.messages.length - trace.quietCount <= STORY_MESSAGES_MAX && trace.about(this.subject).messages.size === 0;
+    return this.story && trace.messages.length - trace.quietCount <= STORY_MESSAGES_MAX && trace.about(this.subject).messages.size === 0;
   }
 
   /** What is there whatever the history. */
@@ -112,7 +110,6 @@ class HistoryPage {
     this.counted = h("output", { class: "sub counted" });
     this.hiddenNote = h("span", { class: "hidden-note" });
     this.details = h("div", { class: "details" });
-    this.logPanel = h("div", { class: "logs", tabindex: 0, role: "region", "aria-label": "Log lines of the servers", hidden: true });
     this.table = h("div", { class: "table", tabindex: 0, role: "region", "aria-label": "Operations as a table" });
     this.search = h("input", { type: "search", placeholder: "find: key:x process:P1 value:3", "aria-label": "Find operations", list: "suggestions", oninput: whenQuiet(() => this.filter(this.search.value), 120) });
     this.suggestions = h("datalist", { id: "suggestions" });
@@ -142,7 +139,7 @@ class HistoryPage {
         h("div", { class: "stage" }, this.canvas, this.tip, this.spoken),
         this.under,
         this.stepper,
-        h("div", { class: "below" }, this.details, this.held, this.logPanel, this.table))];
+        h("div", { class: "below" }, this.details, this.held, this.table))];
   }
 
   /** What the history has to say. */
@@ -153,7 +150,7 @@ class HistoryPage {
     if (data.pending) sizes.push(`${grouped(data.pending)} pending`);
     this.cards = this.violations.map((violation, i) => violationCard(this, violation, i));
     replace(this.header,
-      this.several ? h("p", { class: "sub" }, data.outcome ? otherRuns(this) : h("a", { href: "#/" }, "← all histories")) : null,
+      data.latency ? h("p", { class: "sub" }, h("a", { href: `#/h/${this.number}` }, "← the story of this run")) : this.several ? h("p", { class: "sub" }, data.outcome ? otherRuns(this) : h("a", { href: "#/" }, "← all histories")) : null,
       h("h1", {}, quoted(shown(data.title || data.path))),
       h("p", { class: "sub" }, data.outcome ? quoted(shown(data.outcome.about)) : [data.title ? [quoted(shown(data.path), "path"), h("br")] : null, sizes.join(", ")]),
       data.about ? h("p", { class: "about" }, quoted(shown(data.about.replace(/\s*\n\s*/g, " ")))) : null);
@@ -175,7 +172,6 @@ class HistoryPage {
     replace(this.measures, measuresOf(history));
 
     replace(this.suggestions, ["is:unknown", "is:failed", "is:stale", ...(history.final.size ? ["is:final"] : [])].map((value) => h("option", { value })), history.names.keys.slice(0, 100).map((key) => h("option", { value: `key:${key}` })), history.names.processes.slice(0, 100).map((process) => h("option", { value: /\s/.test(process) ? `process:"${process}"` : `process:${process}` })));
-    this.logPanel.hidden = !(history.timed && this.trace?.logs.length);
     this.element.classList.toggle("with-messages", this.list !== null);
     this.element.classList.toggle("named", this.named);
     this.element.classList.toggle("bare", Boolean(data.outcome) && !this.named && history.size === 0);
@@ -270,7 +266,7 @@ class HistoryPage {
     this.mark();
     this.timeline.show(layout, trace, focus);
     if (diagram) this.showMoment(around);
-    if (diagram && !this.named && this.element.dataset.diagram !== "true") this.list.showMessages();
+    if (diagram && !this.named && this.element.dataset.diagram !== "true") this.list.show("messages");
     this.element.dataset.diagram = String(diagram);
     this.minimap.show();
     this.fillTable();
@@ -411,7 +407,7 @@ class HistoryPage {
     }
     const { from, to: receiver } = this.trace.messages[message], ys = [from, receiver].map((node) => this.timeline.nodeY(Math.max(0, node)));
     if (this.timeline.content > this.timeline.height) this.timeline.scrollBy(this.named || this.timeline.diagram ? Math.max(0, Math.max(...ys) + 12 - this.timeline.height) + Math.min(0, Math.min(...ys) - 12 - AXIS) : 1e6);
-    this.list?.showMessages();
+    this.list?.show("messages");
     this.timeline.draw();
     this.describe(this.timeline.chosen);
     this.spoken.textContent = `${messageLabel(this.trace, this.trace.messages[message])}, ${messageRoute(this.trace, this.trace.messages[message])}`;
@@ -422,19 +418,6 @@ class HistoryPage {
     if (!this.list) return;
     if (this.timeline.explainsMessages()) this.setScope("whole");
     this.goMessage(this.list.neighbour(by));
-  }
-  goLog(log, quietly) {
-    if (this.logPanel.hidden || !this.trace.logs[log]) return;
-    if (!this.withTrace) this.setTrace("on");
-    const { timeline } = this, { at } = this.trace.logs[log], whole = timeline.extent();
-    if (at < this.layout.scale.from(whole.low) || at > this.layout.scale.from(whole.high)) this.setScope("whole");
-    timeline.chosen = { kind: "log", log };
-    this.list?.show("logs");
-    const place = this.layout.scale.to(at), half = (timeline.view.high - timeline.view.low) / 2;
-    if (place < timeline.view.low || place > timeline.view.high) timeline.setView({ low: place - half, high: place + half });
-    timeline.scrollBy(timeline.content);
-    this.describe(timeline.chosen);
-    if (!quietly) this.address(`log/${log}`);
   }
   goFinding(i, quietly) {
     const finding = this.findings[i];
@@ -599,16 +582,12 @@ class HistoryPage {
       this.address("");
     } else if (thing.kind === "edge") this.goEdge(this.which, thing.edge);
     else if (thing.kind === "message") this.goMessage(thing.message);
-    else if (thing.kind === "log") this.goLog(thing.log);
     else this.goOp(thing.op);
   }
   describe(thing) {
-    this.described = thing;
-    showLogs(this, thing);
     this.list?.fill();
     if (thing?.kind === "op") replace(this.details, operationDetails(this, thing.op));
     else if (thing?.kind === "message") replace(this.details, messageDetails(this, thing.message));
-    else if (thing?.kind === "log") replace(this.details, logDetails(this, thing.log));
     else if (thing?.kind === "edge" && this.violation.cycle[thing.edge]) {
       const edge = this.violation.cycle[thing.edge], causes = (this.trace?.missed || []).filter((missed) => [edge.from, edge.to].includes(missed.read) || [edge.from, edge.to].includes(missed.write));
       replace(this.details, h("h3", {}, `Edge ${thing.edge + 1}: `, relationText(this.history, edge)), h("p", {}, opLink(this, edge.from, this.history.full(edge.from)), " before ", opLink(this, edge.to, this.history.full(edge.to))), edge.because ? h("p", {}, "because ", quoted(shown(edge.because))) : null,
@@ -639,18 +618,12 @@ class HistoryPage {
     firsts.sort((a, b) => layout.begin[a] - layout.begin[b] || layout.first[a] - layout.first[b]);
     const ops = firsts.slice(0, TABLE_ROWS).flatMap((bar) => layout.shownOps(bar)).slice(0, TABLE_ROWS);
     replace(this.table, operationTable(this, ops, total, all ? "Counterexample" : "In view"));
-    if (!this.described) showLogs(this, null);
     this.list?.fill();
   }
 
   address(rest) {
-    const hash = `#/h/${this.number}${this.model ? `/model/${this.model}` : ""}${rest ? "/" + rest : ""}`;
-    if (location.hash === hash) return;
-    try {
-      history.replaceState(null, "", hash);
-    } catch {
-      location.hash = hash;  // a viewer that shows the page in a box of its own may forbid the former
-    }
+    const chosen = `${this.model ? `/model/${this.model}` : ""}${rest ? "/" + rest : ""}`;
+    replaceAddress(`#/h/${this.number}${chosen || (this.document.latency ? "/history" : "")}`);
   }
   /** Goes where the address says. */
   follow(parts) {
@@ -667,7 +640,6 @@ class HistoryPage {
     else if (parts[0] === "edge" && this.violations[which]) this.goEdge(which, number - 1, true);
     else if (parts[0] === "step") this.goStep(number, true);
     else if (parts[0] === "message") this.goMessage(number, true);
-    else if (parts[0] === "log") this.goLog(number, true);
     else if (parts[0] === "finding") this.goFinding(number - 1, true);
   }
 
@@ -700,18 +672,25 @@ class HistoryPage {
   }
 }
 
+/** When a chosen thing began and ended; null if it has no time. */
+function spanOf(page, thing) {
+  const { history, trace } = page, ended = (from, until) => [from, isFinite(until) ? until : from];
+  if (thing?.kind === "op") return ended(history.call[thing.op], history.end[thing.op]);
+  return thing?.kind === "message" ? ended(trace.messages[thing.message].sent, trace.messages[thing.message].arrived) : null;
+}
+
 /** What the drawing's signs mean. */
 function legend(page) {
   const { history } = page, used = new Set(page.violations.flatMap((violation) => violation.cycle.map((edge) => edge.relation)));
   const swatch = (className, text) => h("span", {}, h("i", { class: `swatch ${className}`, "aria-hidden": "true" }), text);
-  if (page.named) return h("div", { class: "legend" }, swatch("message", "message"), swatch("client", "request, reply"), swatch("leads", "of the operations shown"), swatch("lost", "lost"), swatch("late", "late"), swatch("fault", "fault"), swatch("logged", "log line"), [...used].map((relation) => h("span", {}, relationMark(relation), relation)), page.hiddenNote);
+  if (page.named) return h("div", { class: "legend" }, swatch("message", "message"), swatch("client", "request, reply"), swatch("leads", "of the operations shown"), swatch("lost", "lost"), swatch("late", "late"), swatch("fault", "fault"), [...used].map((relation) => h("span", {}, relationMark(relation), relation)), page.hiddenNote);
   const kinds = ["queue", "stack"].includes(history.object) ? ["puts in", "takes out"] : history.object === "register" ? ["write", "read"] : history.object === "mutex" ? ["acquires, releases", null] : ["changes", "observes"];
   return h("div", { class: "legend" },
     swatch("write", kinds[0]), kinds[1] ? swatch("read", kinds[1]) : null,
     history.outcome.includes("u") ? swatch("open", "unknown: without end") : null, history.outcome.includes("f") ? swatch("failed", "failed") : null,
     page.violations.length ? swatch("marked", "of the counterexample") : null, page.violations.some((violation) => violation.blamed !== undefined) ? swatch("blamed", "most likely at fault") : null, history.stale.size && page.showsStaleness ? swatch("stale", "certainly stale") : null, history.final.size ? swatch("final", "marked final") : null,
     [...used].map((relation) => h("span", {}, relationMark(relation), relation)),
-    page.trace ? [swatch("lost", "message lost"), swatch("late", "late"), swatch("flying", "in flight"), swatch("fault", "fault"), page.trace.ofServers ? swatch("logged", "log line") : swatch("leads", "leads")] : page.document.annotations?.length === 0 ? null : swatch("fault", "annotation"),
+    page.trace ? [swatch("lost", "message lost"), swatch("late", "late"), swatch("flying", "in flight"), swatch("fault", "fault"), swatch("leads", "leads")] : page.document.annotations?.length === 0 ? null : swatch("fault", "annotation"),
     page.hiddenNote);
 }
 
@@ -722,7 +701,7 @@ function attend(open) {
   addEventListener("beforeprint", () => {
     document.documentElement.classList.add("printing");
     open()?.recolour();
-    open()?.timeline.paint();
+    open()?.timeline?.paint();
   });
   addEventListener("afterprint", () => {
     document.documentElement.classList.remove("printing");

@@ -189,7 +189,6 @@ function tooltipOf(page, thing) {
     return [h("strong", {}, quoted(history.full(edge.from)), " before ", quoted(history.full(edge.to))), h("div", { class: "sub" }, relationText(history, edge)), edge.because ? h("div", {}, "because ", quoted(shown(edge.because))) : null];
   }
   if (thing.kind === "message") return messageTooltip(page, thing.message);
-  if (thing.kind === "log") return logTooltip(page, thing.log);
   if (thing.kind === "note") return [h("strong", {}, `${trace.nodes[thing.note.node]} ${thing.note.what}`), h("div", { class: "sub" }, `t=${history.time(thing.note.at)}`), h("div", {}, quoted(thing.note.text))];
   if (thing.kind === "fault") return [h("strong", {}, quoted(trace.faults[thing.fault].text))];
   const { op } = thing, from = history.source[op], stale = page.showsStaleness && history.stale.get(op);

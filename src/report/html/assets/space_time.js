@@ -6,7 +6,6 @@ const LATE = 4;
 const QUIET = new Set(["heartbeat", "heartbeat_ok", "follows", "word"]);  // what nodes and their manager say all the time
 const REPEATS = 3, CROWDED = 60;  // in a trace of more than 60 messages, a text that goes over one link three times is periodic too
 const INSTANT = 4e-4;  // simultaneous events are spread over this part of the unit that is shown; times have three decimals, so they look the same
-const TRAFFIC = /^((?:datagram of )?\d+ bytes?):|^(connect|accept|close|reset)$/;  // how a trace words what goes between other people's servers
 
 class SpaceTime {
   constructor(history, trace) {
@@ -23,15 +22,13 @@ class SpaceTime {
     const names = this.named ? this.texts : this.texts.map(messageName);
     this.messages = trace.messages.map(([from, to, number, sent, arrived, lost, text, because, body, line, arrivalLine], i) => ({ i, from: from + clients, to: to + clients, number, sent: at(sent), arrived: at(arrived), lost: lost === 1, text: this.texts[text], because: this.texts[because], name: names[text], body, line, arrivalLine, late: false, quiet: false, hidden: false }));
     this.exchanges = trace.exchanges.map(([operation, node, time, answer, text, body, line, session, request]) => ({ op: operation < 0 ? -1 : history.at(operation), node: node + clients, at: at(time), answer: answer === 1, text: this.texts[text], body, line, session, request }));
-    this.notes = trace.notes.map(([node, time, what, operation, text, line, leads]) => ({ node: node + clients, line, leads, at: at(time), what: this.texts[what], op: operation < 0 ? -1 : history.at(operation), text: this.texts[text] }));
+    this.notes = trace.notes.filter(([, , what]) => this.texts[what] !== "logged").map(([node, time, what, operation, text, line, leads]) => ({ node: node + clients, line, leads, at: at(time), what: this.texts[what], op: operation < 0 ? -1 : history.at(operation), text: this.texts[text] }));
     this.faults = trace.faults.map(([from, until, text]) => ({ from: at(from), until: at(until), text: this.texts[text] }));
     this.gaps = trace.gaps.map(([part, from, until, firstLine, lastLine, count]) => ({ part: ["events", "bodies", "logs"][part], from: at(from), until: at(until), firstLine, lastLine, count }));
     this.eventGaps = this.gaps.filter((gap) => gap.part === "events");
     this.missed = trace.missed.map((m) => ({ read: history.at(m.read), write: history.at(m.write), message: m.message, acknowledged: at(m.acknowledged), answered: at(m.answered), applied: at(m.applied) }));
     this.lookForLate();
     this.separateEvents();
-    this.takeLogs();
-    this.ofServers = !this.named && this.exchanges.length === 0 && (this.logs.length > 0 || this.messages.some((message) => TRAFFIC.test(message.text)));
     this.lookForQuiet();
     this.addClients();
     this.sent = Float64Array.from(this.messages.map((message) => message.sent));
@@ -39,7 +36,7 @@ class SpaceTime {
     this.intervals();
     this.drawnNotes = this.notes.filter((note) => note.what === "view" || note.what === "applied");
     this.drawnNoteTimes = Float64Array.from(this.drawnNotes, (note) => note.at);
-    const ends = [this.sent[0], this.sent.at(-1), this.messages.at(-1)?.arrived, this.logTimes[0], this.logTimes.at(-1), ...this.eventGaps.flatMap((gap) => [gap.from, gap.until])].filter(Number.isFinite);
+    const ends = [this.sent[0], this.sent.at(-1), this.messages.at(-1)?.arrived, ...this.eventGaps.flatMap((gap) => [gap.from, gap.until])].filter(Number.isFinite);
     this.span = ends.length ? [Math.min(...ends), Math.max(...ends)] : [];
   }
 
@@ -84,7 +81,7 @@ class SpaceTime {
   /** Heartbeats are quiet. So are the store's periodic repeats, apart from the first that is sent and the first that arrives. */
   lookForQuiet() {
     const alike = new Map();
-    for (const message of this.ofServers ? [] : this.messages) {
+    for (const message of this.messages) {
       message.quiet = QUIET.has(message.name);
       if (!message.quiet && !this.named && this.messages.length > CROWDED) push(alike, `${message.from} ${message.to} ${message.text}`, message);
     }
@@ -94,18 +91,6 @@ class SpaceTime {
     }
     for (const { message } of this.missed) if (message >= 0) this.messages[message].quiet = false;
     this.quietCount = this.messages.filter((message) => message.quiet).length;
-  }
-
-  /** Moves the log lines out of the notes. A server that ended by itself gets a line too. */
-  takeLogs() {
-    const isLog = (note) => note.what === "logged" || (note.what === "stopped" && note.text !== "");
-    this.logs = this.notes.filter(isLog).map(({ node, at, text, what }, i) => ({ i, node, at, text, exit: what === "stopped" }));
-    this.notes = this.notes.filter((note) => note.what !== "logged");
-    this.exits = this.logs.filter((log) => log.exit);
-    const times = (logs) => Float64Array.from(logs, (log) => log.at), byNode = this.nodes.map(() => []);
-    for (const log of this.logs) byNode[log.node].push(log);
-    this.logTimes = times(this.logs);
-    this.logsOfNode = byNode.map((logs) => ({ logs, times: times(logs) }));
   }
 
   lookForLate() {
@@ -178,7 +163,6 @@ class SpaceTime {
       times.push(this.messages[i].sent);
       if (isFinite(this.messages[i].arrived)) times.push(this.messages[i].arrived);
     }
-    if (this.ofServers) for (const op of ops) times.push(...[this.history.call[op], this.history.end[op]].filter(isFinite));
     const low = Math.min(...times), high = Math.max(...times);
     for (const fault of this.faults) for (const at of [fault.from, fault.until]) if (at > low && at < high) times.push(at);
     for (const down of this.down) for (const at of [down.from, down.until]) if (at > low && at < high) times.push(at);
@@ -188,8 +172,7 @@ class SpaceTime {
 }
 
 function messageName(text) {
-  const traffic = TRAFFIC.exec(text);
-  return traffic ? traffic[1] ?? traffic[2] : text.split(/[ {]/, 1)[0];
+  return text.split(/[ {]/, 1)[0];
 }
 
 function push(map, key, value) {

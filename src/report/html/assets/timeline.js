@@ -58,7 +58,7 @@ class Timeline {
     this.view = { low: 0, high: 1 };
     this.scroll = 0;
     this.tall = 1;
-    this.hover = null;       // { kind: "op" | "edge" | "message" | "fault" | "note" | "log", ... }
+    this.hover = null;       // { kind: "op" | "edge" | "message" | "fault" | "note", ... }
     this.chosen = null;
     this.edges = [];         // of the cycle: { from, to, relation, because, number }
     this.edge = -1;

@@ -2,9 +2,14 @@
 
 const MESSAGES_MAX = 2000, MESSAGE_SPACING = 4;  // beyond so many in view, those of one link and kind are drawn so many pixels apart
 
-/** Whether only the messages that explain the counterexample are drawn. Nothing tells which those are in the traffic of other people's servers. */
+/** The time that a pixel stands for. */
+Timeline.prototype.timeAt = function (x) {
+  return this.layout.scale.from(this.placeAt(x));
+};
+
+/** Whether only the messages that explain the counterexample are drawn. */
 Timeline.prototype.explainsMessages = function () {
-  return Boolean(this.traceFocus) && !this.trace.ofServers && !this.diagram;
+  return Boolean(this.traceFocus) && !this.diagram;
 };
 
 Timeline.prototype.messageShown = function (message) {
@@ -115,7 +120,6 @@ Timeline.prototype.paintTrace = function () {
   const messages = this.visibleMessages();
   this.paintMessages(messages);
   this.paintExchanges();
-  this.paintLogs();
   if (this.diagram) this.paintNotes();
   if (trace.named || this.diagram) this.paintMessageLabels(messages);
 };
@@ -213,7 +217,7 @@ Timeline.prototype.paintMessages = function (shownMessages) {
     }
     if (this.explainsMessages() || (chosen && !this.trace.named && !this.diagram)) {
       c.font = this.small;
-      const text = `${message.name}${this.trace.ofServers || message.client ? "" : " " + message.number}${undelivered(this.trace, message) || (message.late ? ", late" : "")}`, w = c.measureText(text).width;
+      const text = `${message.name}${message.client ? "" : " " + message.number}${undelivered(this.trace, message) || (message.late ? ", late" : "")}`, w = c.measureText(text).width;
       const x = clamp((message.lost ? x1 : (x0 + x1) / 2) + 6, this.gutter + 4, this.width - w - 4), y = message.lost ? y1 - Math.sign(y1 - y0) * 4 : (y0 + y1) / 2;
       c.fillStyle = this.colours.panel;
       c.globalAlpha = 0.85;

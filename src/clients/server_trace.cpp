@@ -1,0 +1,81 @@
+// Tested by tests/gate/story_test.cpp.
+#include "src/clients/server_trace.hpp"
+
+#include <algorithm>
+#include <ostream>
+#include <set>
+
+#include "adapters/text/utf8.hpp"
+#include "src/runtime/server_log.hpp"
+#include "src/text/words.hpp"
+
+namespace clio {
+namespace {
+
+/// The events of the lines that the run's findings quote. A quote may be cut short, or have "..." between two lines.
+std::set<const run::TraceEvent*> quoted_events(const ClientRunResult& made) {
+  std::vector<LogQuote> quotes;
+  for (const FailedAssertion& failed : made.assertions) quotes.insert(quotes.end(), failed.quotes.begin(), failed.quotes.end());
+  for (const ServerExit& exit : made.exits) quotes.push_back({exit.at, exit.line});
+  std::set<const run::TraceEvent*> events;
+  for (const LogQuote& quote : quotes) {
+    std::string text = quote.text.substr(0, quote.text.find("..."));
+    if (text.ends_with(' ')) text.pop_back();
+    const auto found = std::find_if(made.trace.rbegin(), made.trace.rend(), [&](const run::TraceEvent& event) {
+      return event.what == run::TraceEvent::What::logged && event.at <= quote.at && event.text.find(text) != std::string::npos;
+    });
+    if (!text.empty() && found != made.trace.rend()) events.insert(&*found);
+  }
+  return events;
+}
+
+std::string lines_without_passwords(const std::string& bytes) {
+  std::string hidden;
+  for (std::size_t begin = 0, end = 0; begin < bytes.size(); begin = end + 1) {
+    end = std::min(bytes.find_first_of("\r\n", begin), bytes.size());
+    hidden.append(log_line_without_passwords(bytes.substr(begin, end - begin))).append(bytes, end, 1);
+  }
+  return hidden;
+}
+
+/// By time. Those without one showed at the end.
+std::vector<run::TraceEvent> events_of_findings(const std::vector<run::Finding>& findings, run::Time end) {
+  std::vector<run::TraceEvent> events;
+  for (const run::Finding& finding : findings) {
+    events.push_back({.at = finding.at.value_or(end), .what = run::TraceEvent::What::found, .text = finding.what});
+    events.back().kind = name_of(finding.grade);
+    if (finding.grade == run::Grade::not_available) events.back().bytes = finding.output;  // that of an exit is in the log
+  }
+  std::ranges::stable_sort(events, {}, &run::TraceEvent::at);
+  return events;
+}
+
+}  // namespace
+
+void write_server_trace(std::ostream& out, const ClientRunResult& made, const std::vector<run::Finding>& findings,
+                        const std::function<std::string(const std::string&)>& hidden) {
+  const auto write = [&](run::TraceEvent event) {
+    const bool is_traffic = event.what == run::TraceEvent::What::sent || event.what == run::TraceEvent::What::delivered;
+    event.text = hidden(is_traffic ? log_line_without_passwords(event.text) : event.text);
+    if (first_invalid_utf8(event.text)) event.text = printable(event.text);
+    event.bytes = hidden(lines_without_passwords(event.bytes));
+    out << json_of(event) << '\n';
+  };
+  const std::set<const run::TraceEvent*> quoted = quoted_events(made);
+  const std::vector<run::TraceEvent> found =
+      events_of_findings(findings, std::max(made.ended, made.trace.empty() ? 0 : made.trace.back().at));
+  auto next = found.begin();
+  for (const run::TraceEvent& traced : made.trace) {
+    while (next != found.end() && next->at < traced.at) write(*next++);
+    run::TraceEvent event = traced;
+    event.is_quoted = quoted.contains(&traced);
+    if (event.what == run::TraceEvent::What::completed && event.operation < made.contacts.size()) {
+      const run::Contacts& contacts = made.contacts[event.operation];
+      for (const run::Node node : contacts.heard.empty() ? contacts.asked : contacts.heard) event.nodes.push_back(node);
+    }
+    write(std::move(event));
+  }
+  std::for_each(next, found.end(), write);
+}
+
+}  // namespace clio

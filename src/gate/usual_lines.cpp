@@ -1,0 +1,34 @@
+// Tested by tests/gate/story_test.cpp.
+#include "src/gate/usual_lines.hpp"
+
+#include <unordered_map>
+
+#include "src/report/html/trace.hpp"
+#include "src/text/masked_line.hpp"
+
+namespace clio::gate {
+namespace {
+
+constexpr std::size_t kUsualPatternsMax = 1'000'000;
+
+}  // namespace
+
+void UsualLines::add(std::vector<std::uint64_t>& patterns, bool of_survey) {
+  const std::lock_guard lock(adding_);
+  has_survey_ = has_survey_ || of_survey;
+  passing_runs_ += of_survey ? 0 : 1;
+  std::erase_if(patterns, [this](std::uint64_t one) { return patterns_.size() >= kUsualPatternsMax || !patterns_.insert(one).second; });
+}
+
+void UsualLines::mark_others(Trace& trace) const {
+  if (patterns_.size() >= kUsualPatternsMax || (!has_survey_ && passing_runs_ == 0)) return;
+  trace.compared_with = {has_survey_, passing_runs_};
+  std::unordered_map<std::uint64_t, std::uint32_t> numbers;
+  for (Trace::Note& note : trace.notes) {
+    if (trace.texts[note.what] != "logged") continue;
+    const std::uint64_t pattern = pattern_hash(trace.texts[note.text]);
+    if (!patterns_.contains(pattern)) note.unusual = numbers.try_emplace(pattern, numbers.size() + 1).first->second;
+  }
+}
+
+}  // namespace clio::gate
