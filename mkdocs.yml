@@ -32,6 +32,7 @@ nav:
       - Read a failing run: docs/story.md
       - Runs, faults and replays: docs/runs.md
       - Swarm: docs/swarm.md
+      - Clusters that change: docs/changes.md
       - The gate: docs/gate.md
       - Known failures: docs/known.md
       - What green has tested: docs/tested.md

@@ -303,7 +303,7 @@ Result<Loaded, std::vector<InputError>> load_text(const std::string& path, const
   if (!history) return Unexpected(naming_the_encoding(std::move(history).error(), path));
   if (options.wanted_key && history->has_scans()) return whole_file(std::string(kScansSpanKeys));
   if (options.wanted_key) return Loaded{only_wanted(*std::move(history), options), format, std::move(read_as)};
-  if (history->empty() && !blank) {
+  if (history->empty() && !blank && history->header().annotations.empty()) {
     HistoryBuilder builder(history->header());
     builder.header().notes.emplace_back("there is text but no operation: was the recorder stopped, or its output cut off?");
     history = std::move(builder).build();

@@ -168,6 +168,9 @@ class EtcdClient final : public Client {
       if (connection == nullptr || !connection->open())
         connection = std::make_unique<Connection>(settings_.at[member], settings_.access, settings_.timeout_ms);
       Reply reply = connection->post(target, body, *token_);
+      // Before 3.4, the gateway is at /v3beta.
+      if (reply.status == 404 && !reply.from_gateway && reply.says("404 page not found") && connection->open())
+        reply = connection->post("/v3beta" + target.substr(target.find('/', 1)), body, *token_);
       if (renewed || settings_.access.user.empty() || !needs_login(reply)) return reply;
       token_.reset();
     }

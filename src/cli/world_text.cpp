@@ -28,15 +28,18 @@ std::string recurring_faults_text(const run::Faults& faults, bool managed) {
   std::vector<std::string> all;
   for (const run::Fault::Kind kind : recurring_kinds(faults, managed))
     all.push_back(std::string(name_of(kind)) + " every " + milliseconds_text(faults.*type_of(kind).pace.every));
-  for (const std::string& name : faults.commands) all.push_back(name + " every " + milliseconds_text(faults.command_every));
+  for (const std::string& name : faults.rounds ? std::vector<std::string>() : faults.commands)
+    all.push_back(name + (faults.upgrades_at_once ? " of all nodes at once" : "") + " every " + milliseconds_text(faults.command_every));
   return joined(all, ", ");
 }
 
 std::string rounds_text(const run::Scenario& scenario) {
   if (!scenario.faults.rounds) return "";
   const run::RoundOdds& odds = *scenario.faults.rounds;
-  std::vector<std::string> with;
+  std::vector<std::string> with = scenario.faults.commands;
   for (const auto& [has, name] : {std::pair{odds.crashes > 0, "crashes"},
+                                  {odds.restarts > 0, "restarts"},
+                                  {odds.stalls > 0, "stalls"},
                                   {odds.freezes > 0, "pauses"},
                                   {odds.drops > 0, "resets"},
                                   {odds.late > 0, "late links"},

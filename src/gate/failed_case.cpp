@@ -44,6 +44,7 @@ std::string title_text(const CaseResult& one, const Failure& failure) {
 /// "crashes" for "crash". A fault of the user's keeps its name.
 std::string in_plural(const std::string& kind) {
   const run::FaultType* const type = run::fault_type_named(kind);
+  if (kind == run::kMembersName || kind == run::kVersionsName) return "a change of " + kind;
   if (type == nullptr) return kind == run::kPowerFailure ? kind + "s" : kind;
   return !type->words.several.empty() ? std::string(type->words.several)
                                       : (type->words.one.empty() ? kind : std::string(type->words.one)) + "s";
@@ -55,12 +56,7 @@ std::string smallest_text(const Failure& failure) {
   std::string text =
       "smallest run: " + counted(failure.operations_after, "operation") +
       (failure.rounds.empty() ? " and " + counted(failure.faults_after, "fault") : " in " + counted(failure.rounds.size(), "round"));
-  std::vector<std::string> kinds;
-  const bool needs_power = std::ranges::count(failure.needed_kinds, run::kPowerFailure) > 0;
-  for (const std::string& kind : failure.needed_kinds) {
-    if (!needs_power || kind != name_of(run::Fault::Kind::crash)) kinds.push_back(in_plural(kind));
-  }
-  if (!kinds.empty()) text += "; it needs " + listed(kinds);
+  if (!failure.needed_kinds.empty()) text += "; it needs " + needed_kinds_text(failure);
   return failure.shrinking.empty() ? text : text + "; " + failure.shrinking;
 }
 
@@ -99,6 +95,15 @@ std::string bug_text(const GateResult& result, const CaseResult& one, Failure fa
 }
 
 }  // namespace
+
+std::string needed_kinds_text(const Failure& failure) {
+  std::vector<std::string> kinds;
+  const bool needs_power = std::ranges::count(failure.needed_kinds, run::kPowerFailure) > 0;
+  for (const std::string& kind : failure.needed_kinds) {
+    if (!needs_power || kind != name_of(run::Fault::Kind::crash)) kinds.push_back(in_plural(kind));
+  }
+  return listed(kinds);
+}
 
 std::string entry_lines(const Failure& failure) {
   std::string text;

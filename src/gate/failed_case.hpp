@@ -13,4 +13,7 @@ namespace clio::gate {
 /// For a terminal: what has failed in a case, why, and what to open. The first line follows a sign and a blank.
 [[nodiscard]] std::string failed_case_text(const GateResult& result, const CaseResult& one, std::size_t width, const Palette& palette);
 
+/// "pauses and a change of versions". Empty if no kind is known to be needed.
+[[nodiscard]] std::string needed_kinds_text(const Failure& failure);
+
 }  // namespace clio::gate

@@ -8,6 +8,7 @@
 
 #include <sstream>
 
+#include "src/gate/failed_case.hpp"
 #include "src/gate/report_words.hpp"
 #include "src/judgement/judgement.hpp"
 #include "src/report/html/page.hpp"
@@ -59,6 +60,7 @@ void write_page(const KeptRun& of, const Failure* failure, const History* smalle
                       .promise = failure->model,
                       .account = failure->chain};
     extras.failed = failure->model != nullptr ? run::violation_of(*failure->model).what : failure->what;
+    extras.needs = needed_kinds_text(*failure);
     if (std::filesystem::exists(site.folder / traits.smallest.capture)) extras.capture = traits.smallest.capture;
     if (!failure->cause.empty()) extras.account.insert(extras.account.begin(), failure->cause);
     if (one.simulated_servers()) extras.commands = debug_commands(".");

@@ -41,6 +41,12 @@ class Members {
   [[nodiscard]] std::string path(const std::string& name) const { return where_.empty() ? name : where_ + "." + name; }
 
   [[nodiscard]] std::string text(const std::string& name);
+  /// It must not be empty.
+  [[nodiscard]] std::string required_text(const std::string& name) {
+    const nlohmann::ordered_json& value = required(name);
+    if (!value.is_string() || value.get<std::string>().empty()) expected(path(name), value, "a string that is not empty");
+    return value.get<std::string>();
+  }
   [[nodiscard]] bool truth(const std::string& name, bool otherwise);
   [[nodiscard]] std::int64_t number(const std::string& name, std::int64_t least, std::int64_t most, std::optional<std::int64_t> otherwise = std::nullopt);
   [[nodiscard]] double ratio(const std::string& name, double otherwise);

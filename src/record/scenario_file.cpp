@@ -120,7 +120,7 @@ run::Node node_in(const OrderedJson& json, const std::string& where, std::size_t
   std::vector<std::string> names;
   for (const run::Node node : run::NodeSet::first(nodes)) {
     names.push_back(node_name(node, roles));
-    if (roles.empty() ? json.is_number_integer() && json == index(node) : json == names.back()) return node;
+    if (json == names.back() || (roles.empty() && json.is_number_integer() && json == index(node))) return node;
   }
   expected(where, json, roles.empty() ? otherwise + " from 0 to " + std::to_string(nodes - 1) : "one of " + joined(names, ", "));
 }
@@ -170,7 +170,7 @@ void read_schedule(const OrderedJson& json, run::Scenario& config, const store::
     run::Fault fault;
     fault.kind = kind_in(members, servers ? run::kOfServers : run::kOfStore);
     fault.at = members.number("at", 0, kLongest);
-    if (fault.kind == Kind::reset) fault.until = members.number("until", fault.at, kLongest + 1, fault.at + 1);
+    if (fault.kind == Kind::reset || fault.is_change_by_command()) fault.until = members.number("until", fault.at, kLongest + 1, fault.at + 1);
     else fault.until = fault.kind == Kind::join ? fault.at + 1 : members.number("until", fault.at + 1, kLongest);
     if ((fault.kind == Kind::leave || fault.kind == Kind::join) && !protocol->managed) {
       throw WrongMember{where + ".fault is \"" + std::string(name_of(fault.kind)) + "\", but " + std::string(protocol->id) + " has no manager to ask"};
@@ -178,7 +178,7 @@ void read_schedule(const OrderedJson& json, run::Scenario& config, const store::
     const bool of_some_links = fault.kind == Kind::reset && members.find("side") != nullptr;
     const bool several = fault.kind == Kind::partition || fault.kind == Kind::hold || fault.kind == Kind::round || of_some_links;
     if (fault.kind == Kind::partition) fault.cut = members.choice("cut", std::array{Cut::symmetric, Cut::one_way, Cut::bridge, Cut::ring, Cut::flapping}, std::optional(Cut::symmetric));
-    if ((fault.kind != Kind::partition && fault.kind != Kind::round) || fault.cut == Cut::bridge) {
+    if ((fault.kind != Kind::partition && fault.kind != Kind::round && fault.kind != Kind::finalize) || fault.cut == Cut::bridge) {
       const bool of_the_network = type_of(fault.kind).hits == run::FaultType::Hits::links;
       fault.nodes = {node_in(members.required("node"), members.path("node"), of_the_network ? reachable : config.nodes, config.roles, "a whole number")};
     }
@@ -356,16 +356,18 @@ std::string text_of_run(OrderedJson json, const ScenarioStory& scenario, const r
       if (!fault.name.empty()) one["name"] = fault.name;
       if (partition) one["cut"] = name_of(fault.cut);
       const bool round = fault.kind == run::Fault::Kind::round;
-      if ((!partition && !round) || fault.cut == run::Cut::bridge) one["node"] = name_of_node(fault.node());
+      if ((!partition && !round && !fault.nodes.empty()) || fault.cut == run::Cut::bridge) one["node"] = name_of_node(fault.node());
       if ((round || !fault.side.empty()) && !(partition && fault.cut == run::Cut::ring)) {
         one["side"] = OrderedJson::array();
         for (const store::Node node : fault.side) one["side"].push_back(name_of_node(node));
         for (const store::Node node : fault.other_side) one["against"].push_back(name_of_node(node));
       }
       if ((fault.amount != 0 || fault.kind == run::Fault::Kind::clock) && (!partition || fault.cut == run::Cut::flapping)) one["amount"] = fault.amount;
-      for (const auto& [name, is_set] : {std::pair{"torn", fault.torn}, {"kill", fault.kill}, {"in_sync", fault.in_sync}, {"sector", fault.sector}, {"with_clients", fault.with_clients}, {"connects", fault.connects}, {"overtaken", fault.overtaken}}) {
-        if (is_set) one[name] = true;
-      }
+      run::Fault::fields(fault, [&](const char* name, const auto& member) {
+        if constexpr (std::is_same_v<decltype(member), const bool&>) {
+          if (member) one[name] = true;
+        }
+      });
       json["schedule"].push_back(std::move(one));
     }
   }

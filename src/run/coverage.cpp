@@ -137,6 +137,9 @@ void Coverage::add(const Coverage& other) {
   for (const auto& [line, times] : other.leader_lines) count_leader_line(line, times);
   majority_served.add(other.majority_served);
   rejoined.add(other.rejoined);
+  member_changes.add(other.member_changes);
+  mixed_versions.add(other.mixed_versions);
+  simulated_runs += other.simulated_runs;
   overlaps.add(other.overlaps);
   for (const auto& [setting, theirs] : other.values) {
     for (const auto& [value, times] : theirs) values[setting][value] += times;

@@ -58,6 +58,9 @@ struct Coverage {
   ByName<std::uint64_t> leader_lines = {};    ///< the lines that rounds took for that, with numbers masked, and how often each came
   Share majority_served = {};                 ///< the runs in which a minority stayed cut off, and those in which the rest took an update
   Share rejoined = {};                        ///< the runs in which each node was needed at the end, and those in which updates went on
+  Share member_changes = {};                  ///< those that the faults had, and those that were done; the others left doubt
+  Share mixed_versions = {};                  ///< the runs with versions, and those in which nodes had different ones
+  std::uint64_t simulated_runs = 0;           ///< of servers
   Share overlaps = {};                        ///< the runs with transactions and times, and those in which two of them overlapped
   ByName<ByName<std::uint64_t>> values = {};  ///< by setting or choice: each value that the test asks for, and how many runs had it
   ByName<std::uint64_t> left_out = {};  ///< the operations that a swarm did not draw because the client lacks them, and in how many runs

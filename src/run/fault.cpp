@@ -34,6 +34,9 @@ std::string fault_label(const Fault& fault, const Roles& roles, const std::strin
     return text + (fault.with_clients ? " with clients" : "") + (fault.cut == Cut::bridge ? " around " + node : "");
   }
   if (fault.kind == Fault::Kind::command) return text + " on " + node;
+  if (fault.kind == Fault::Kind::finalize) return text;
+  if (fault.is_change_by_command()) return (fault.kind == Fault::Kind::add ? "addition of " : "removal of ") + node;
+  if (fault.kind == Fault::Kind::stall) return text + " by " + milliseconds_text(fault.amount) + " of a sync of " + node;
   if (fault.kind == Fault::Kind::round)
     return fault.side.size() < 2 ? "round in which no node talks" : "round of " + node_set_text(fault.side, roles);
   if (fault.kind == Fault::Kind::hold) {
@@ -65,6 +68,11 @@ std::string_view name_of(Cut cut) {
 }
 
 std::string name_of(const Fault& fault) { return fault.kind == Fault::Kind::command ? fault.name : std::string(name_of(fault.kind)); }
+
+std::string family_of(const Fault& fault) {
+  const std::string_view family = type_of(fault.kind).family;
+  return family.empty() ? name_of(fault) : std::string(family);
+}
 
 std::string text_of(const Fault& fault, const Roles& roles) {
   const std::string label = fault_label(fault, roles, std::to_string(std::abs(fault.amount)));

@@ -39,7 +39,14 @@ struct Fault {
     io_error,     ///< some of the node's writes and syncs fail
     full,         ///< the node's files cannot grow
     command,      ///< the user's command `name` runs for the node, and is undone at `until`
-    round         ///< only the nodes of `side` hear each other, and all other packets wait; those that have waited come `amount` apart
+    round,        ///< only the nodes of `side` hear each other, and all other packets wait; those that have waited come `amount` apart
+    restart,      ///< the node gets SIGTERM, and starts again at `until`
+    stall,        ///< the node's first sync from `at` on takes `amount`
+    add,          ///< the user's command makes the node a member
+    remove,       ///< or takes it out of the members
+    upgrade,      ///< a restart with the next version
+    rollback,     ///< or with the one before
+    finalize      ///< the user's command makes an upgrade final
   };
   /// Senders and receivers, sorted.
   using Links = std::vector<std::pair<Node, Node>>;
@@ -65,15 +72,29 @@ struct Fault {
   /// The first of `nodes`, or kNobody.
   [[nodiscard]] Node node() const { return nodes.empty() ? kNobody : nodes.front(); }
   /// Whether it happens at `at` and does not last.
-  [[nodiscard]] bool is_instant() const { return kind == Kind::join || kind == Kind::reset; }
+  [[nodiscard]] bool is_instant() const { return kind == Kind::join || kind == Kind::reset || is_change_by_command(); }
+  [[nodiscard]] bool is_change_by_command() const { return kind == Kind::add || kind == Kind::remove || kind == Kind::finalize; }
+  [[nodiscard]] bool moves_version() const { return kind == Kind::upgrade || kind == Kind::rollback; }
   [[nodiscard]] bool is_of_disk() const;
   friend bool operator==(const Fault&, const Fault&) = default;
+
+  /// Calls `f` with each member's name and value. It does not compile if one is missing.
+  template <class Self, class Fields>
+  static void fields(Self& self, Fields&& f) {
+    auto& [kind, at, until, nodes, side, cut, amount, torn, blocked, ratio, kill, in_sync, sector, with_clients, name, other_side, connects,
+           overtaken] = self;
+    f("kind", kind), f("at", at), f("until", until), f("nodes", nodes), f("side", side), f("cut", cut), f("amount", amount);
+    f("torn", torn), f("blocked", blocked), f("ratio", ratio), f("kill", kill), f("in_sync", in_sync), f("sector", sector);
+    f("with_clients", with_clients), f("name", name), f("other_side", other_side), f("connects", connects), f("overtaken", overtaken);
+  }
 };
 
 [[nodiscard]] std::string_view name_of(Fault::Kind kind);
 [[nodiscard]] std::string_view name_of(Cut cut);
 /// The name of its kind, or of its command.
 [[nodiscard]] std::string name_of(const Fault& fault);
+/// What reports say that a failure needs: "members" or "versions" for a change, and else its name.
+[[nodiscard]] std::string family_of(const Fault& fault);
 /// For traces: "partition (one-way) {n0,n1} from 120000 to 270000".
 [[nodiscard]] std::string text_of(const Fault& fault, const Roles& roles = {});
 /// For annotations, without its times: "crash of n0".

@@ -24,7 +24,7 @@ FaultEffects FaultRunner::effects() const {
 std::vector<Fault> FaultRunner::as_run() const {
   std::vector<Fault> all;
   for (std::size_t i = 0; i < schedule_.size(); ++i) {
-    if (i < planned_ || begun_[i]) all.push_back(schedule_[i]);
+    if ((i < planned_ && !left_out_.contains(i)) || begun_[i]) all.push_back(schedule_[i]);
   }
   std::stable_sort(all.begin(), all.end(), [](const Fault& a, const Fault& b) { return a.at < b.at; });
   return all;
@@ -44,7 +44,9 @@ std::size_t FaultRunner::add(Fault fault) {
 }
 
 void FaultRunner::begin(std::size_t number) {
-  if (!healed_) carry_out(number, true);
+  if (healed_) return;
+  if (nodes_.allows(schedule_[number])) return carry_out(number, true);
+  left_out_.insert(number);
 }
 
 void FaultRunner::end(std::size_t number) {
@@ -64,6 +66,7 @@ void FaultRunner::carry_out(std::size_t number, bool begins) {
   begun_count_ += begins ? 1 : 0;
   nodes_.announce(fault, begins);
   if (is_of_links(fault)) return begins ? network_.begin(fault) : network_.end(fault);
+  if (fault.kind == Fault::Kind::command || fault.is_change_by_command()) return nodes_.run_command(fault, begins);
   for (const Node node : fault.nodes) hit(node, number, begins);
 }
 
@@ -79,13 +82,20 @@ void FaultRunner::hit(Node node, std::size_t number, bool begins) {
     case Fault::Kind::corrupt:
     case Fault::Kind::io_error:
     case Fault::Kind::full: return nodes_.break_disk(node, fault, begins);
-    case Fault::Kind::command: return nodes_.run_command(fault, begins);
+    case Fault::Kind::restart:
+    case Fault::Kind::upgrade:
+    case Fault::Kind::rollback: return begins ? nodes_.stop(node, fault) : nodes_.restart(node);
+    case Fault::Kind::stall: return nodes_.stall(node, fault, begins);
     case Fault::Kind::join:
       if (begins) nodes_.set_member(node, true);
       return;
     case Fault::Kind::reset:
       if (begins) nodes_.reset_connections(node, fault.side);
       return;
+    case Fault::Kind::command:
+    case Fault::Kind::add:
+    case Fault::Kind::remove:
+    case Fault::Kind::finalize:
     case Fault::Kind::partition:
     case Fault::Kind::clog:
     case Fault::Kind::hold:

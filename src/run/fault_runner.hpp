@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <deque>
+#include <set>
 #include <vector>
 
 #include "src/run/fault.hpp"
@@ -34,6 +35,8 @@ class FaultRunner {
   /// What faults do to nodes.
   class Nodes {
    public:
+    /// Whether a fault that is due can begin. If not, it is left out.
+    virtual bool allows(const Fault& /*fault*/) { return true; }
     /// Before a fault begins or ends.
     virtual void announce(const Fault& fault, bool begins) = 0;
     /// `number` is the fault's place in as_run(). Kind::replace also empties the disk.
@@ -48,6 +51,9 @@ class FaultRunner {
     virtual void move_clock(Node /*node*/, Time /*by*/) {}
     virtual void break_disk(Node /*node*/, const Fault& /*fault*/, bool /*begins*/) {}
     virtual void run_command(const Fault& /*fault*/, bool /*begins*/) {}
+    /// Begins a restart, an upgrade or a rollback. restart() ends it.
+    virtual void stop(Node /*node*/, const Fault& /*fault*/) {}
+    virtual void stall(Node /*node*/, const Fault& /*fault*/, bool /*begins*/) {}
 
    protected:
     ~Nodes() = default;
@@ -59,12 +65,13 @@ class FaultRunner {
 
   /// With the faults that were added. Their addresses stay the same.
   [[nodiscard]] const std::deque<Fault>& schedule() const { return schedule_; }
-  /// The same by time, without those that were added and have not begun.
+  /// The same by time, without those that were left out, or were added and have not begun.
   [[nodiscard]] std::vector<Fault> as_run() const;
   /// Takes another schedule, which differs only in what has not happened yet. Precondition: none was added.
   void reschedule(const std::vector<Fault>& schedule);
-  [[nodiscard]] bool has_begun(std::size_t number) const { return begun_[number]; }
-  [[nodiscard]] bool has_ended(std::size_t number) const { return begun_[number] && !active_[number]; }
+  /// One that was left out has begun and ended.
+  [[nodiscard]] bool has_begun(std::size_t number) const { return begun_[number] || left_out_.contains(number); }
+  [[nodiscard]] bool has_ended(std::size_t number) const { return has_begun(number) && !active_[number]; }
   /// Returns its number.
   std::size_t add(Fault fault);
   void shorten(std::size_t number, Time until) { schedule_[number].until = until; }
@@ -89,6 +96,7 @@ class FaultRunner {
   Links& network_;
   Nodes& nodes_;
   std::vector<bool> active_, begun_;  ///< by place in the schedule
+  std::set<std::size_t> left_out_;
   bool healed_ = false;
 };
 

@@ -15,6 +15,10 @@ std::vector<FaultType> written_fault_types() {
   using enum FaultType::InRealTime;
   constexpr FaultSubjects kBoth = kOfStore | kOfServers, kAll = kBoth | kOfNodes;
   constexpr bool kLasts = true;
+  const auto change = [](std::string_view name, Kind kind, std::string_view family) {
+    return FaultType{
+        .name = name, .about = "", .kind = kind, .scheduled = kOfServers, .real_time = by_name, .is_late = true, .family = family};
+  };
   return {
       {.name = "delay",
        .about = "All traffic between nodes takes longer.",
@@ -204,6 +208,28 @@ std::vector<FaultType> written_fault_types() {
        .in_servers = "full_every=4s,full_for=3s",
        .by_name = true,
        .words = {"write to a full disk", "writes to a full disk", true}},
+      {.name = "restart",
+       .about = "A node gets SIGTERM, and later starts again. It may exit, but not crash. After 10 s it is killed.",
+       .kind = Kind::restart,
+       .scheduled = kOfServers,
+       .pace = {.every = &Faults::restart_every, .length = &Faults::restart_for, .stream = 16},
+       .in_servers = "restart_every=4s,restart_for=3s",
+       .real_time = in_all,
+       .is_late = true},
+      {.name = "stall",
+       .about = "One sync of one node takes longer than an election.",
+       .kind = Kind::stall,
+       .scheduled = kOfServers,
+       .hits = disk,
+       .pace = {.every = &Faults::stall_every, .length = &Faults::stall_for, .amount = &Faults::stall_takes, .stream = 17},
+       .members = {{"stall_takes", &Faults::stall_takes, kOfServers}},
+       .in_servers = "stall_every=4s,stall_for=3s",
+       .is_late = true},
+      change("add", Kind::add, kMembersName),
+      change("remove", Kind::remove, kMembersName),
+      change("upgrade", Kind::upgrade, kVersionsName),
+      change("rollback", Kind::rollback, kVersionsName),
+      change("finalize", Kind::finalize, kVersionsName),
       {.name = "command",
        .about = "",
        .kind = Kind::command,

@@ -64,6 +64,8 @@ struct FaultType {
   bool needs_manager = false;                ///< in the included store
   int nemesis = 0;                           ///< its place in Maelstrom's --nemesis, from 1; 0: none
   Words words = {};
+  bool is_late = false;          ///< released server files may have a fault of this name, and `all` was released without it
+  std::string_view family = {};  ///< of a change: what lists of faults call it
 
   [[nodiscard]] const std::optional<std::string_view>& stands_for(FaultSubjects subject) const {
     return subject == kOfStore ? in_store : subject == kOfServers ? in_servers : in_nodes;

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "src/run/changes.hpp"
 #include "src/run/fault.hpp"
 #include "src/run/random.hpp"
 #include "src/run/round_odds.hpp"
@@ -57,13 +58,17 @@ struct Faults {
   Time corrupt_every = 0, corrupt_for = 0;     ///< a file is damaged, always on the same minority of the nodes
   Time io_error_every = 0, io_error_for = 0;   ///< some writes and syncs of a node fail
   Time full_every = 0, full_for = 0;           ///< a node's disk is full
-  std::vector<std::string> commands = {};      ///< the names of the user's own faults
+  Time restart_every = 0, restart_for = 0;     ///< a node is asked to end, and started again
+  Time stall_every = 0, stall_for = 0;         ///< if a node syncs during that time,
+  Time stall_takes = 5 * kSecond;              ///< the first sync takes so long
+  std::vector<std::string> commands = {};      ///< the names of the user's own faults, and of the changes of the server file
   Time command_every = 4 * kSecond, command_for = 3 * kSecond;  ///< of each of them
 
   std::optional<Swarm> swarm = {};  ///< if it is there, draw_world() decides all other members
   // Only a swarm draws these.
   Time calm = 0;                          ///< no fault is drawn for the beginning of the run
   std::optional<RoundOdds> rounds = {};  ///< the run is played in rounds
+  bool upgrades_at_once = false;          ///< all nodes are stopped for an upgrade
 
   friend bool operator==(const Faults&, const Faults&) = default;
 };
@@ -90,6 +95,6 @@ struct Faults {
 /// included) may be cut off. Sorted by `at`. At most a minority of the replicas is down at a time, and at most a minority ever loses its disk.
 /// With roles, that holds for each of them, and one node of a small role counts as a minority.
 [[nodiscard]] std::vector<Fault> draw_schedule(const Faults& faults, std::size_t nodes, std::size_t reachable, bool managed, Time duration, Random random,
-                                               const Roles& roles = {});
+                                               const Roles& roles = {}, const Changes& changes = kNoChanges);
 
 }  // namespace clio::run

@@ -9,7 +9,8 @@ namespace clio::run {
 Annotation annotation_of(const Fault& fault, const Roles& roles) {
   Annotation annotation{
       .begin = fault.at, .end = fault.is_instant() ? fault.at : std::max(fault.at, fault.until), .text = label_of(fault, roles)};
-  if (fault.kind != Fault::Kind::partition && fault.kind != Fault::Kind::round) annotation.node = Value(node_name(fault.node(), roles));
+  if (fault.kind != Fault::Kind::partition && fault.kind != Fault::Kind::round && fault.kind != Fault::Kind::finalize)
+    annotation.node = Value(node_name(fault.node(), roles));
   return annotation;
 }
 

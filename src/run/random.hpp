@@ -68,7 +68,7 @@ inline Time Random::across(Time from, Time to) {
 }
 
 /// The streams below a run's seed.
-enum Stream : std::uint64_t { kPlan = 1, kSchedule, kNetwork, kClocks, kTimers, kDisks, kWorld, kRounds, kChoices, kMinority };
+enum Stream : std::uint64_t { kPlan = 1, kSchedule, kNetwork, kClocks, kTimers, kDisks, kWorld, kRounds, kChoices, kMinority, kChanges };
 
 /// FNV-1a over the bytes. It names runs and streams, and is no protection against forgery.
 [[nodiscard]] inline std::uint64_t hash_of(std::string_view bytes) {

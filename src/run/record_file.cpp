@@ -39,10 +39,15 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Warning, code, text)
 
 namespace clio::run {
 
+static void to_json(nlohmann::json& to, const Fault& fault) {
+  Fault::fields(fault, [&](const char* name, const auto& member) { to[name] = member; });
+}
+static void from_json(const nlohmann::json& from, Fault& fault) {
+  Fault::fields(fault, [&](const char* name, auto& member) { member = from.at(name).get<std::decay_t<decltype(member)>>(); });
+}
+
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Call, session, operation, key, value, think, at, request, adapts)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Invoked, call, place, id, completion, began, ended, outcome)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Fault, kind, at, until, nodes, side, cut, amount, torn, blocked, ratio, kill, in_sync, sector,
-                                   with_clients, name, other_side, connects, overtaken)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RoundAccount::Lead, node, at)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RoundAccount::Update, value, is_acknowledged)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RoundAccount::Late, from, to, packets, since)

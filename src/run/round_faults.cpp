@@ -6,8 +6,8 @@
 
 namespace clio::run {
 
-RoundFaults::RoundFaults(const Scenario& scenario, FaultRunner& runner, Due due)
-    : scenario_(scenario), cluster_(scenario.cluster()), runner_(runner), due_(std::move(due)) {}
+RoundFaults::RoundFaults(const Scenario& scenario, const Membership& members, FaultRunner& runner, Due due)
+    : scenario_(scenario), cluster_(scenario.cluster()), members_(members), runner_(runner), due_(std::move(due)) {}
 
 void RoundFaults::let_talk(Time now, NodeSet side, Time gap) {
   while (release_one(now)) {
@@ -32,14 +32,32 @@ void RoundFaults::reset(Time now, Node one, Node other) {
   end(now, begin(now, {.kind = Fault::Kind::reset, .nodes = {one}, .side = NodeSet().with(other)}));
 }
 
-void RoundFaults::crash(Time now, Node node, Random& random) {
-  const Faults& faults = scenario_.faults;
+bool RoundFaults::may_go_down(Node node) const {
   const Cluster::Group& group = cluster_.group_of(node);
-  const std::size_t most = faults.down_max != 0 ? faults.down_max : std::max<std::size_t>(1, group.minority());
-  if (!group.takes_faults() || is_down(node) || recovering_.intersected(group.nodes()).without(node).size() >= most) return;
+  const std::size_t given = scenario_.faults.down_max, most = given != 0 ? given : std::max<std::size_t>(1, members_.minority_of(group));
+  return group.takes_faults() && !is_down(node) && recovering_.intersected(group.nodes()).without(node).size() < most;
+}
+
+bool RoundFaults::crash(Time now, Node node, Random& random) {
+  if (!may_go_down(node)) return false;
+  const bool kill = random.chance(scenario_.faults.kills);
+  return stop(now, {.kind = Fault::Kind::crash, .nodes = {node}, .torn = !kill && random.chance(scenario_.faults.torn), .kill = kill});
+}
+
+bool RoundFaults::stop(Time now, Fault fault) {
+  const Node node = fault.node();
+  if (!may_go_down(node)) return false;
+  if (fault.kind != Fault::Kind::crash) set_paused(now, node, false);  // or it could not shut down
   recovering_.insert(node);
-  const bool kill = random.chance(faults.kills);
-  crashes_[node] = begin(now, {.kind = Fault::Kind::crash, .nodes = {node}, .torn = !kill && random.chance(faults.torn), .kill = kill});
+  crashes_[node] = begin(now, std::move(fault));
+  return true;
+}
+
+void RoundFaults::run_for(Time now, Time length, Fault fault) {
+  const std::size_t number = timed_.emplace_back(begin(now, std::move(fault)));
+  const Time until = std::min(now + 1 + length, runner_.schedule()[number].until);
+  runner_.shorten(number, until);
+  due_(until, number, false);
 }
 
 void RoundFaults::set_paused(Time now, Node node, bool paused) {
@@ -54,6 +72,9 @@ Time RoundFaults::end_all(Time now) {
   for (const Node node : cluster_.targets()) {
     end(now, crashes_, node);
     end(now, pauses_, node);
+  }
+  for (const std::size_t number : timed_) {
+    if (runner_.schedule()[number].until > now) end(now, number);
   }
   return last_end_;
 }

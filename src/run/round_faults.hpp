@@ -17,8 +17,8 @@ class RoundFaults {
   /// Call FaultRunner::begin() or end() for this fault at that time, which is in the future.
   using Due = std::function<void(Time at, std::size_t number, bool begins)>;
 
-  /// It borrows the scenario and the runner. Precondition: the scenario's faults have rounds.
-  RoundFaults(const Scenario& scenario, FaultRunner& runner, Due due);
+  /// It borrows the first three. Precondition: the scenario's faults have rounds.
+  RoundFaults(const Scenario& scenario, const Membership& members, FaultRunner& runner, Due due);
 
   /// Whether the run has ended all faults.
   [[nodiscard]] bool healed() const { return runner_.healed(); }
@@ -31,8 +31,12 @@ class RoundFaults {
   bool release_one(Time now);
   [[nodiscard]] bool holds_any() const { return !holds_.empty(); }
   void reset(Time now, Node one, Node other);
-  /// Nothing happens if the node is down, or if too many others have not recovered.
-  void crash(Time now, Node node, Random& random);
+  /// Nothing happens if the node is down, or if too many others have not recovered. Then it returns false.
+  bool crash(Time now, Node node, Random& random);
+  /// The same for another fault that takes its node down.
+  bool stop(Time now, Fault fault);
+  /// A fault that ends by itself, whatever the rounds do.
+  void run_for(Time now, Time length, Fault fault);
   void restart(Time now, Node node) { end(now, crashes_, node); }
   /// An update has succeeded while these nodes could talk. Only now do they count as recovered from their crashes.
   void served(NodeSet side) { recovering_ = recovering_.without(side); }
@@ -44,16 +48,18 @@ class RoundFaults {
  private:
   using ByNode = std::map<Node, std::size_t>;  ///< places in the schedule
 
+  [[nodiscard]] bool may_go_down(Node node) const;
   std::size_t begin(Time now, Fault fault);
   void end(Time now, std::size_t number);
   void end(Time now, ByNode& faults, Node node);
 
   const Scenario& scenario_;
   const Cluster cluster_;
+  const Membership& members_;
   FaultRunner& runner_;
   Due due_;
   std::optional<std::size_t> round_;
-  std::vector<std::size_t> holds_;
+  std::vector<std::size_t> holds_, timed_;
   ByNode crashes_, pauses_;
   NodeSet recovering_;  ///< also those that are still down
   Time last_end_ = 0;

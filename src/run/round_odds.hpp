@@ -40,6 +40,13 @@ struct RoundOdds {
   double until_update = 0;  ///< the round ends when an update is acknowledged
   double long_rounds = 0;
 
+  // Commands and changes (round_changes.hpp).
+  double commands = 0;  ///< for each of the user's own faults
+  double restarts = 0, stalls = 0;
+  double member_changes = 0;
+  double version_moves = 0;
+  double mixed_until = 0;  ///< the share of the rounds in which an upgrade lingers
+
   bool tours = false;  ///< at the end each node is made to lead, and is read
 
   friend bool operator==(const RoundOdds&, const RoundOdds&) = default;

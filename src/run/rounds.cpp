@@ -4,7 +4,8 @@
 //
 // Each phase of a round is a member function, which ends by waiting for the next:
 //
-//     next_round -> strike -> burst -> choose_side -> let_solo_stand -> open_links -> choose_length -> next_round
+//     next_round -> strike -> burst -> change_while_cut -> choose_side -> let_solo_stand -> open_links -> choose_length
+//                -> change_in_round -> next_round
 //
 // A calm round measures how many steps a commit takes. One also comes whenever updates have failed for long, so that no run starves.
 //
@@ -18,20 +19,21 @@
 namespace clio::run {
 namespace {
 
-constexpr std::size_t kRoundsWithoutUpdateMax = 8, kFailedCalmRoundsMax = 2, kRoundsMax = 1000;
+constexpr std::size_t kRoundsWithoutUpdateMax = 8, kRoundsInDoubtMax = 4, kFailedCalmRoundsMax = 2, kRoundsMax = 1000;
 constexpr std::size_t kTouredMax = 7, kTriesOnTour = 3;
 constexpr Time kScalesOfElection = 4, kScalesOfRecovery = 10;
 
 }  // namespace
 
-Rounds::Rounds(const Scenario& scenario, FaultRunner& runner, Hooks hooks)
+Rounds::Rounds(const Scenario& scenario, FaultRunner& runner, Hooks hooks, const Changes& changes)
     : scenario_(scenario),
       odds_(scenario.faults.rounds.value()),
       cluster_(scenario.cluster()),
       hooks_(std::move(hooks)),
       random_(Random(scenario.seed).fork(kRounds)),
-      faults_(scenario, runner, hooks_.due),
+      faults_(scenario, changes.members, runner, hooks_.due),
       clients_(scenario.workload, Random(scenario.seed).fork(kPlan), 1 + odds_.scale / 10, hooks_.send),
+      changes_(scenario, changes, faults_),
       side_(cluster_.targets()) {}
 
 void Rounds::start(Time now) { wait(now, 0, scenario_.workload.opening_reads ? &Rounds::play_calmly : &Rounds::next_round); }
@@ -45,6 +47,7 @@ void Rounds::wake(Time now) {
 void Rounds::stepped(Time now, Node node, bool is_sync) {
   ++(is_sync ? calm_steps_.syncs : calm_steps_.messages);
   if (awaited_ == Awaited::solo_sync && is_sync && node == solo_) return wait(now, random_.across(odds_.hop, odds_.scale), next_);
+  if (awaited_ == Awaited::change_taken && is_sync && node == leader_) return wait(now, odds_.hop, next_);
   if ((awaited_ != Awaited::steps && awaited_ != Awaited::election) || faults_.healed()) return;
   // Unless its node crashes, a sync ends whether the round does or not. So it would only repeat the state after the step before.
   if (is_sync && !ends_in_crash_) return;
@@ -75,7 +78,7 @@ void Rounds::call_ended(Time now, const Call& call, bool succeeded, NodeSet hear
   // With a workload of reads alone, those stand for updates.
   const bool updated = succeeded && (call.operation != Operation::read || scenario_.workload.reads == 1);
   if (updated) without_update_ = 0;
-  if (updated && (awaited_ == Awaited::steps || awaited_ == Awaited::updates)) faults_.served(side_);
+  if (updated && (awaited_ == Awaited::steps || awaited_ == Awaited::updates)) note_served();
   if (updated && awaited_ == Awaited::updates) {
     if (++calm_updates_ == 1) calm_steps_ = {};
     if (calm_updates_ == (commit_ ? 1 : 2)) go_on(now);
@@ -88,6 +91,10 @@ void Rounds::call_ended(Time now, const Call& call, bool succeeded, NodeSet hear
   }
   clients_.ended(now, call, succeeded, heard);
   if (awaited_ == Awaited::reads && clients_.has_read_all()) go_on(now);
+}
+
+void Rounds::change_ended(Time now, Node node) {
+  if ((awaited_ == Awaited::change_taken || awaited_ == Awaited::change_ended) && node == changing_) wait(now, 0, next_);
 }
 
 void Rounds::wait(Time now, Time length, Phase then, Awaited awaited) {
@@ -103,8 +110,16 @@ void Rounds::go_on(Time now) {
 }
 
 void Rounds::end_round(Time now) {
-  next_ = &Rounds::next_round;
+  const bool can_change = std::exchange(has_served_, false) && !faults_.holds_any();
+  if (can_change) changes_.plan_members(/*can_succeed=*/true);
+  next_ = can_change ? &Rounds::change_in_round : &Rounds::next_round;
   go_on(now);
+}
+
+void Rounds::note_served() {
+  faults_.served(side_);
+  has_served_ = true;
+  unrivalled_ = side_;
 }
 
 // A round.
@@ -114,12 +129,12 @@ void Rounds::next_round(Time now) {
   if (failed_calm_rounds_ == kFailedCalmRoundsMax) return finish(now);
   if (has_enough && (!odds_.tours || !clients_.can_ask())) return finish(now);
   if (has_enough) {
-    for (const Node node : cluster_.targets())
+    for (const Node node : cluster_.targets().without(changes_.leaving()))
       to_tour_.insert(to_tour_.begin(), to_tour_.size() < kTouredMax * kTriesOnTour ? kTriesOnTour : 0, node);
     return read_on_tour(now);
   }
   ++played_;
-  if (++without_update_ > kRoundsWithoutUpdateMax) return play_calmly(now);
+  if (++without_update_ > (changes_.doubtful().empty() ? kRoundsWithoutUpdateMax : kRoundsInDoubtMax)) return play_calmly(now);
   cut(now);
   if (!std::exchange(ends_in_crash_, false)) return burst(now);
   random_.chance(0.3) ? wait(now, random_.across(1, odds_.hop), &Rounds::strike) : strike(now);
@@ -138,33 +153,68 @@ void Rounds::end_calm_round(Time now) {
     return (steps * majority(scenario_.nodes) + scenario_.nodes - 1) / scenario_.nodes;
   };
   if (calm_updates_ == 2) commit_ = {among_majority(calm_steps_.messages + 1), among_majority(calm_steps_.syncs)};  // with the answer
-  next_round(now);
+  end_round(now);
 }
 
 void Rounds::strike(Time now) {
   const NodeSet targets = cluster_.targets();
   const Node victim = targets.contains(last_stepped_) && random_.chance(0.8) ? last_stepped_ : some_node_of(targets, random_);
-  faults_.crash(now, victim, random_);
-  for (const Node node : random_.chance(odds_.together) ? targets : NodeSet()) faults_.crash(now, node, random_);
-  for (const Node node : targets) {
-    if (faults_.is_down(node)) have_led_.erase(node);
-  }
+  const auto crash = [&](Node node) {
+    if (faults_.crash(now, node, random_)) changes_.after_crash(now, node);
+  };
+  crash(victim);
+  for (const Node node : random_.chance(odds_.together) ? targets : NodeSet()) crash(node);
   burst(now);
 }
 
 /// A leader that nobody hears takes requests, and syncs them.
 void Rounds::burst(Time now) {
+  changes_.between_rounds(now, {leader_, have_led_}, static_cast<double>(played_) / static_cast<double>(odds_.rounds));
+  for (const Node node : cluster_.targets()) {
+    if (faults_.is_down(node)) have_led_.erase(node);
+  }
   const bool bursts = random_.chance(odds_.bursts);
   if (bursts) clients_.burst(now);
-  wait(now, scenario_.faults.slow_sync + (bursts ? random_.across(2 * odds_.hop, odds_.scale) : 0), &Rounds::choose_side);
+  const bool has_leader = (side_.contains(leader_) && have_led_.contains(leader_)) || !leaders_speak_;
+  const bool changes = has_leader && changes_.plan_members(/*can_succeed=*/false);
+  // A leader that nobody hears soon steps down, so a change cannot wait for long.
+  const Time length = bursts ? random_.across(2 * odds_.hop, changes ? 4 * odds_.hop : odds_.scale) : 0;
+  wait(now, scenario_.faults.slow_sync + length, changes ? &Rounds::change_while_cut : &Rounds::choose_side);
+}
+
+/// It takes changes of members too. Its sync shows that one has reached it.
+void Rounds::change_while_cut(Time now) {
+  if (!change_members(now)) return choose_side(now);
+  wait(now, odds_.scale / 3, &Rounds::change_while_cut, Awaited::change_taken);
+}
+
+/// A change of members must never let two sides without a common node serve. So the leader's newest majority serves first, and then a
+/// majority of some other set that shares no node with it.
+std::optional<NodeSet> Rounds::side_after_change(Time now) {
+  constexpr int kDraws = 8;
+  if (std::exchange(has_changed_, false) && changes_.chance(0.7)) return majorities(false, leader_, kNobody, changes_.leaving());
+  for (int draws = !unrivalled_.empty() && changes_.chance(0.8) ? kDraws : 0; draws > 0; --draws) {
+    const NodeSet rival = majorities(false, kNobody, kNobody, changes_.no_members(), unrivalled_);
+    if (!rival.intersected(unrivalled_).intersected(changes_.changing()).empty()) continue;
+    if (changes_.chance(0.6)) unrivalled_.clear();
+    for (const Node node : rival) {
+      if (changes_.chance(odds_.crashes)) faults_.crash(now, node, random_);  // what it knows of commits may be only in its memory
+    }
+    return rival;
+  }
+  return std::nullopt;
 }
 
 void Rounds::choose_side(Time now) {
   if (!random_.chance(odds_.stays)) {
     const double lot = random_.fraction();
     const Node left_out = random_.chance(odds_.deposes) ? leader_ : kNobody;
-    side_ = lot < odds_.everybody ? cluster_.targets() : majorities(lot < odds_.everybody + odds_.minority, kNobody, left_out);
+    const NodeSet no_members = changes_.chance(changes_.doubtful().empty() ? 0.1 : 0.6) ? changes_.no_members() : changes_.leaving();
+    side_ = lot < odds_.everybody ? cluster_.targets() : majorities(lot < odds_.everybody + odds_.minority, kNobody, left_out, no_members);
   }
+  const std::optional<NodeSet> aimed = side_after_change(now);
+  side_ = aimed.value_or(side_);
+  must_serve_ = aimed.has_value();
   solo_ = !is_led() && random_.chance(odds_.solos) ? some_node_of(side_, random_) : kNobody;
   bool greeted = false;
   for (const Node node : cluster_.targets()) {
@@ -197,7 +247,14 @@ void Rounds::open_links(Time now) {
   }
   faults_.let_talk(now, side_, odds_.gap);
   for (const auto& [from, to] : late) faults_.hold(now, from, to, random_.chance(odds_.overtakes));
+  changes_.in_round(now, {leader_, have_led_}, side_);
   choose_length(now);
+}
+
+/// The nodes outside of the side miss these changes.
+void Rounds::change_in_round(Time now) {
+  if (!change_members(now)) return next_round(now);
+  wait(now, kScalesOfElection * odds_.scale, &Rounds::change_in_round, Awaited::change_ended);
 }
 
 void Rounds::choose_length(Time now) {
@@ -209,7 +266,8 @@ void Rounds::choose_length(Time now) {
   const bool is_long = random_.chance(odds_.long_rounds);
   steps_after_election_ = is_long ? some_steps(steps_max(), kLongRound * steps_max()) : some_steps(1, steps_max() + 1) - 1;
   works_ = is_long || random_.chance(odds_.busy);
-  ends_at_update_ = !is_long && random_.chance(odds_.until_update);
+  ends_at_update_ = !is_long && (random_.chance(odds_.until_update) || must_serve_);
+  has_served_ = false;
   if (ends_at_update_) {
     works_ = true;
     steps_after_election_ = kLongRound * steps_max();
@@ -269,13 +327,23 @@ void Rounds::next_on_tour(Time now) {
 }
 
 void Rounds::elect_on_tour(Time now) {
-  side_ = majorities(false, solo_, leader_);
+  side_ = majorities(false, solo_, leader_, changes_.leaving());
   run_only(now, side_);
   faults_.let_talk(now, side_);
   wait(now, kScalesOfElection * odds_.scale, &Rounds::read_on_tour, Awaited::new_leader);
 }
 
 // Helpers.
+
+/// False if none is left. A command that asks a paused node first would wait until the leader has stepped down, so all nodes run.
+bool Rounds::change_members(Time now) {
+  changing_ = changes_.change_members(now, leader_);
+  if (changing_ == kNobody) return false;
+  has_changed_ = has_changed_ || changes_.has_changed_members();
+  clients_.rest();
+  for (const Node node : changes_.changing()) faults_.set_paused(now, node, false);
+  return true;
+}
 
 void Rounds::cut(Time now) {
   awaited_ = Awaited::nothing;
@@ -296,17 +364,19 @@ void Rounds::open_to_all(Time now) {
   faults_.let_talk(now, side_);
 }
 
-/// A bare majority of each role. In a role of one or two nodes that would be all, so there one is sometimes missing.
-NodeSet Rounds::majorities(bool too_few, Node with, Node without) {
+/// A bare majority of each role's members, with as few `avoided` nodes as possible. In a role of one or two nodes that would be all, so
+/// there one is sometimes missing.
+NodeSet Rounds::majorities(bool too_few, Node with, Node without, NodeSet no_members, NodeSet avoided) {
   NodeSet side;
   for (const Cluster::Group& group : cluster_.groups()) {
     if (!group.takes_faults()) continue;
-    const bool is_small = group.size < 3;
-    const bool lacks_one = is_small ? with == kNobody && random_.chance(0.3) : too_few && group.size > 3;
-    NodeSet rest = group.nodes();
-    if (rest.contains(without) && (!is_small || lacks_one)) rest.erase(without);
-    for (std::size_t left = majority(group.size) - (lacks_one ? 1 : 0); left > 0; --left) {
-      const Node node = rest.contains(with) ? with : some_node_of(rest, random_);
+    NodeSet rest = group.nodes().without(no_members);
+    const std::size_t size = rest.size();
+    const bool lacks_one = group.size < 3 ? with == kNobody && random_.chance(0.3) : too_few && size > 3;
+    if (rest.contains(without) && (size >= 3 || lacks_one)) rest.erase(without);
+    if (group.nodes().contains(with)) side.insert(with);  // a leader that removes itself must still commit that
+    for (std::size_t left = majority(size) - (lacks_one ? 1 : 0); left > 0; --left) {
+      const Node node = rest.contains(with) ? with : some_node_of(rest.without(avoided).empty() ? rest : rest.without(avoided), random_);
       rest.erase(node);
       side.insert(node);
     }

@@ -10,22 +10,31 @@ namespace {
 
 class ScheduleDraw {
  public:
-  ScheduleDraw(const Faults& faults, Cluster cluster, std::size_t reachable, Time duration, Random random)
-      : faults_(faults), cluster_(std::move(cluster)), reachable_(reachable), duration_(duration), random_(random) {}
+  ScheduleDraw(const Faults& faults, Cluster cluster, std::size_t reachable, Time duration, Random random, const Changes& changes)
+      : faults_(faults), cluster_(std::move(cluster)), reachable_(reachable), duration_(duration), random_(random), changes_(changes) {}
 
   std::vector<Fault> schedule(bool managed) {
     for (const Kind kind : recurring_kinds(faults_, managed)) draw(type_of(kind));
-    for (const std::string& name : faults_.commands) draw_command(name);
+    bool upgrades = false;
+    for (const std::string& name : faults_.rounds ? std::vector<std::string>() : faults_.commands) {
+      if (!changes_.are_named(name))
+        draw_command(name);
+      else if (name == kMembersName)
+        draw_members();
+      else
+        draw_stops_for_upgrade(), upgrades = true;
+    }
     const auto is_earlier = [](const Fault& one, const Fault& other) { return one.at < other.at; };
     std::stable_sort(down_.begin(), down_.end(), is_earlier);
-    for (const Fault& fault : within_minority(down_)) schedule_.push_back(fault);
+    const std::vector<Fault> down = within_minority(down_);
+    for (const Fault& fault : upgrades ? with_versions(down) : down) schedule_.push_back(fault);
     std::stable_sort(schedule_.begin(), schedule_.end(), is_earlier);
     return std::move(schedule_);
   }
 
  private:
   using Kind = Fault::Kind;
-  static constexpr std::uint64_t kStreamOfOutages = 10, kStreamOfCompany = 14, kStreamOfClients = 15;
+  static constexpr std::uint64_t kStreamOfOutages = 10, kStreamOfCompany = 14, kStreamOfClients = 15, kStreamOfMoves = 18;
 
   /// Calls `happen` with each fault of the type. The fault has only its kind and its beginning.
   template <class Happen>
@@ -67,7 +76,7 @@ class ScheduleDraw {
       }
       if (fault.kind == Kind::leave && fault.at < over) return;  // one at a time
       over = fault.until;
-      (fault.kind == Kind::crash || fault.kind == Kind::replace ? down_ : schedule_).push_back(fault);
+      (fault.kind == Kind::crash || fault.kind == Kind::replace || fault.kind == Kind::restart ? down_ : schedule_).push_back(fault);
       if (fault.kind == Kind::crash && company.chance(faults_.together)) take_others_along(fault, company);
     });
   }
@@ -128,7 +137,7 @@ class ScheduleDraw {
     std::vector<Node> damaged;
     for (const Cluster::Group& group : cluster_.groups()) {
       const std::size_t first = random.below(group.size);
-      for (std::size_t i = 0; group.takes_faults() && i < std::max<std::size_t>(group.minority(), 1); ++i)
+      for (std::size_t i = 0; group.takes_faults() && i < std::max<std::size_t>(changes_.members.minority_of(group), 1); ++i)
         damaged.push_back(group.node(first + i));
     }
     now_and_then(type, random, [&](Fault fault) {
@@ -152,12 +161,64 @@ class ScheduleDraw {
     });
   }
 
+  /// What comes of a change shows only in the run, which leaves out those that are not allowed then.
+  void draw_members() {
+    Random random = random_.fork(hash_of(kMembersName));
+    now_and_then(type_of(Kind::command), random, [&](const Fault& fault) {
+      const Node node = some_node_of(changes_.members.nodes(), random);
+      const Time back = end_of(fault, random);
+      schedule_.push_back({.kind = Kind::remove, .at = fault.at, .until = fault.at + 1, .nodes = {node}});
+      if (back < duration_) schedule_.push_back({.kind = Kind::add, .at = back, .until = back + 1, .nodes = {node}});
+    });
+  }
+
+  /// The nodes take turns. with_versions() decides which way each goes.
+  void draw_stops_for_upgrade() {
+    Random random = random_.fork(hash_of(kVersionsName));
+    const NodeSet nodes = changes_.versions.nodes();
+    const auto rest = [&] { return 1 + faults_.command_every / 2 + random.waiting(faults_.command_every / 2); };
+    std::size_t turn = random.below(nodes.size());
+    for (Time at = faults_.calm + rest(), until = 0; faults_.command_every > 0 && at < duration_; at = until + rest()) {
+      until = std::min(duration_, at + random.across(1 + faults_.command_for / 20, faults_.command_for / 2));
+      for (const Node node : faults_.upgrades_at_once ? nodes : NodeSet().with(nodes.at(turn++ % nodes.size())))
+        down_.push_back({.kind = Kind::upgrade, .at = at, .until = until, .nodes = {node}});
+    }
+  }
+
+  /// Those stops move their node if they may, and so do half of the other restarts.
+  [[nodiscard]] std::vector<Fault> with_versions(const std::vector<Fault>& down) const {
+    Random random = random_.fork(kStreamOfMoves);
+    const Time lingers_until =
+        faults_.upgrades_at_once || random.chance(0.3) ? 0 : faults_.calm + random.across(1 + duration_ / 30, duration_ / 6);
+    Versions versions = changes_.versions;
+    std::vector<Fault> all;
+    Time all_started = 0;
+    for (Fault fault : down) {
+      const bool is_for_upgrade = fault.kind == Kind::upgrade, lingers = fault.at < lingers_until;
+      if (!is_for_upgrade) all.push_back(fault);
+      if (!lingers && fault.at > all_started && versions.why_not(Kind::finalize).empty()) {
+        versions.finalized(versions.begin(Kind::finalize));
+        all.push_back({.kind = Kind::finalize, .at = fault.at, .until = fault.at + 1});
+        continue;
+      }
+      const std::optional<Kind> move =
+          is_for_upgrade || random.chance(0.5) ? versions.some_move(fault.node(), lingers, random) : std::nullopt;
+      if (!move) continue;
+      versions.begin(*move, fault.node());
+      versions.started(fault.node());
+      all_started = std::max(all_started, fault.until);
+      all.push_back({.kind = *move, .at = is_for_upgrade ? fault.at : fault.until - 1, .until = fault.until, .nodes = fault.nodes});
+    }
+    return all;
+  }
+
   /// By default at most a minority is down at a time, so that what a majority holds is never lost for good.
   [[nodiscard]] std::vector<Fault> within_minority(const std::vector<Fault>& down) const {
     std::vector<Fault> kept;
     for (const Fault& fault : down) {
       const Cluster::Group& group = cluster_.group_of(fault.node());
-      const std::size_t minority = std::max<std::size_t>(group.minority(), cluster_.has_roles() ? 1 : 0);
+      const bool may_be_small = cluster_.has_roles() || !changes_.members.nodes().empty();
+      const std::size_t minority = std::max<std::size_t>(changes_.members.minority_of(group), may_be_small ? 1 : 0);
       NodeSet at_once = NodeSet().with(fault.node());
       bool twice = false;
       for (const Fault& other : kept) {
@@ -179,15 +240,16 @@ class ScheduleDraw {
   const std::size_t reachable_;
   const Time duration_;
   const Random random_;
+  const Changes& changes_;
   std::vector<Fault> schedule_;
-  std::vector<Fault> down_;  ///< crashes and replaced disks, of which only some are kept
+  std::vector<Fault> down_;  ///< the faults that take a node down, of which only some are kept
 };
 
 }  // namespace
 
 std::vector<Fault> draw_schedule(const Faults& faults, std::size_t nodes, std::size_t reachable, bool managed, Time duration, Random random,
-                                 const Roles& roles) {
-  return ScheduleDraw(faults, {nodes, roles}, reachable, duration, random).schedule(managed);
+                                 const Roles& roles, const Changes& changes) {
+  return ScheduleDraw(faults, {nodes, roles}, reachable, duration, random, changes).schedule(managed);
 }
 
 }  // namespace clio::run

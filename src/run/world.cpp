@@ -21,6 +21,8 @@ namespace {
 
 // Of each 16 seeds, three have faults by the clock, and the others are played in rounds. The first two of these share all kinds out.
 constexpr std::uint64_t kCycle = 16, kFirstByClock = 2, kSecondByClock = 6, kThirdByClock = 12;
+// With versions, two more have an upgrade and no fault.
+constexpr std::uint64_t kRollingUpgrade = 3, kUpgradeAtOnce = 7;
 constexpr std::size_t kWorldsOfDeal = 4;  // in a swarm without rounds
 constexpr double kShareOfAll = 0.1;       // of the worlds by the clock
 constexpr Fault::Kind kDeposingKinds[] = {Fault::Kind::crash, Fault::Kind::partition, Fault::Kind::pause, Fault::Kind::clog};
@@ -47,17 +49,24 @@ class WorldDraw {
 
   [[nodiscard]] bool has_rounds() const {
     const std::uint64_t place = seed_ % kCycle;
-    return can_play_ && (swarm_.only_rounds || (place != kFirstByClock && place != kSecondByClock && place != kThirdByClock));
+    return can_play_ && !is_calm_upgrade() &&
+           (swarm_.only_rounds || (place != kFirstByClock && place != kSecondByClock && place != kThirdByClock));
   }
   /// Whether this is the world of `--faults all`.
-  [[nodiscard]] bool is_all() const { return !has_rounds() && stream("all").chance(kShareOfAll); }
+  [[nodiscard]] bool is_all() const { return !has_rounds() && !is_calm_upgrade() && stream("all").chance(kShareOfAll); }
 
   [[nodiscard]] Faults faults() {
     if (is_all()) {
       faults_ = all_faults_of(swarm_);
+    } else if (is_calm_upgrade()) {
+      faults_.commands = {kVersionsName};
+      faults_.command_every = faults_.command_for = stream("own commands").across(2 * scale_, 4 * scale_);
+      faults_.upgrades_at_once = seed_ % kCycle == kUpgradeAtOnce;
+      faults_.down_max = faults_.upgrades_at_once ? static_cast<std::uint32_t>(nodes_) : 1;
     } else {
       draw_network();
       draw_disks_and_clocks();
+      draw_commands();
       has_rounds() ? draw_rounds() : draw_recurring();
       // Data that only a minority has lost can be had again. So lost disks never come with the crash of a majority.
       const bool replaces = faults_.replace_every != 0;
@@ -111,8 +120,15 @@ class WorldDraw {
  private:
   [[nodiscard]] Random stream(std::string_view name) const { return random_.fork(hash_of(name)); }
 
-  /// How long the operations take if no fault holds them up.
-  [[nodiscard]] Time calm_length() const { return stream("length").across(8 * scale_, 48 * scale_); }
+  [[nodiscard]] bool is_calm_upgrade() const {
+    return swarm_.find(kVersionsName) != nullptr && !swarm_.only_rounds &&
+           (seed_ % kCycle == kRollingUpgrade || seed_ % kCycle == kUpgradeAtOnce);
+  }
+
+  /// How long the operations take if no fault holds them up. An upgrade needs time for each node.
+  [[nodiscard]] Time calm_length() const {
+    return is_calm_upgrade() ? static_cast<Time>(12 * nodes_) * scale_ : stream("length").across(8 * scale_, 48 * scale_);
+  }
 
   /// The kind's stream, if this world has the kind.
   [[nodiscard]] std::optional<Random> having(std::string_view name, double share) const {
@@ -168,6 +184,7 @@ class WorldDraw {
     const Time every = faults_.*type.pace.every = random.across(scale_, 8 * scale_);
     if (type.pace.length != nullptr) faults_.*type.pace.length = random.across(1 + every / 10, every);
     if (type.kind == Fault::Kind::clog) faults_.clog_delay = random.across(1 + scale_ / 20, 2 * scale_);
+    if (type.kind == Fault::Kind::stall) faults_.stall_takes = random.across(2 * scale_, 6 * scale_);
     if (type.kind == Fault::Kind::slow) faults_.slow_step = random.across(1 + scale_ / 500, 1 + scale_ / 30);
   }
 
@@ -186,12 +203,11 @@ class WorldDraw {
     if (auto random = having("with-clients", 0.5)) faults_.with_clients = ratio_between(*random, 0.3, 1);
     Random together = stream("together");
     faults_.together = std::clamp(ratio_between(together, -0.6, 1.4), 0.0, 0.9);
-    draw_commands();
   }
 
   void draw_commands() {
     for (const Swarm::Kind& kind : swarm_.kinds) {
-      if (kind.own && having(kind.name, 0.5)) faults_.commands.push_back(kind.name);
+      if (kind.own && having(kind.name, kind.name == kVersionsName ? 0.9 : 0.8)) faults_.commands.push_back(kind.name);
     }
     if (faults_.commands.empty()) return;
     Random random = stream("own commands");
@@ -232,10 +248,26 @@ class WorldDraw {
                       .until_update = odds(-0.2, 0.3),
                       .long_rounds = odds(-0.05, 0.2),
                       .tours = random.chance(0.8) && swarm_.find("pause") != nullptr};
+    draw_changes_in_rounds(*faults_.rounds);
     // A lost packet only stalls its connection, and rounds do that better.
     faults_.loss = faults_.reordering = 0;
     faults_.lag = swarm_.find("delay") != nullptr ? hop / 2 : 0;
     faults_.slow_sync = swarm_.find("disk") != nullptr ? random.across(hop, 4 * hop) : 0;
+  }
+
+  void draw_changes_in_rounds(RoundOdds& odds) const {
+    Random random = stream("odds of changes");
+    const auto odds_if = [&](bool has_it, double from, double to) {
+      return std::max(0.0, ratio_between(random, from, to)) * (has_it ? 1 : 0);
+    };
+    const auto has = [&](const char* name) { return std::count(faults_.commands.begin(), faults_.commands.end(), name) > 0; };
+    const auto offers = [&](const char* name) { return swarm_.find(name) != nullptr && !swarm_.find(name)->own; };
+    odds.commands = odds_if(true, 0.05, 0.3);
+    odds.restarts = odds_if(offers("restart"), -0.3, 0.15);
+    odds.stalls = odds_if(offers("stall"), -0.3, 0.1);
+    odds.member_changes = odds_if(has(kMembersName), 0.1, 0.6);
+    odds.version_moves = odds_if(has(kVersionsName), 0.15, 0.6);
+    odds.mixed_until = odds_if(true, 0.2, 1.4);
   }
 
   const Swarm swarm_;
@@ -289,6 +321,8 @@ void add_asked(const Scenario& scenario, bool managed, FaultEffects& effects) {
     std::erase(kinds, Fault::Kind::partition);
     std::erase(kinds, Fault::Kind::clog);
   }
+  // Servers need not sync at all, and rounds have these two in few worlds.
+  if (swarm) std::erase_if(kinds, [](Fault::Kind kind) { return type_of(kind).is_late; });
   add_asked(kinds, effects);
   for (const std::string& name : all.commands) effects.try_emplace(name);
   if (has_power_failures(all)) effects.try_emplace(kPowerFailures);

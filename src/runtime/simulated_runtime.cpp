@@ -369,6 +369,7 @@ class SimulatedRuntime final : public Runtime {
     const bool is_lost = fate.loss != run::Network::Loss::none;
     if (rest && rest.mapped().bytes == packet.bytes.size()) event.continues = rest.mapped().of;
     if (event.continues == 0) event.bytes = packet.bytes;
+    if (event.continues != 0) event.text = text_of_piece(packet), pieces_.emplace(packet.from, packet.to, fate.number);
     if (is_lost ? event.continues != 0 : split_at > 0 && split_at < packet.bytes.size())
       rests_[connection] = {fate.number, packet.bytes.size() - (is_lost ? 0 : split_at)};
     links_.trace(event);
@@ -387,8 +388,10 @@ class SimulatedRuntime final : public Runtime {
                   .node = run::node_at(packet.to),
                   .peer = run::node_at(packet.from),
                   .message = fate.number,
-                  .text = packet_text(packet)});
+                  .text = pieces_.contains({packet.from, packet.to, fate.number}) ? text_of_piece(packet) : packet_text(packet)});
   }
+
+  static std::string text_of_piece(const Packet& packet) { return std::to_string(packet.bytes.size()) + " bytes"; }
 
   /// What is still to be sent of a message that was split.
   struct Rest {
@@ -406,6 +409,7 @@ class SimulatedRuntime final : public Runtime {
   Links links_;
   Capture* capture_ = nullptr;
   std::map<std::tuple<HostId, HostId, std::uint16_t, std::uint16_t>, Rest> rests_;  ///< by hosts and ports
+  std::set<std::tuple<HostId, HostId, std::uint64_t>> pieces_;                      ///< the packets that continue a message
   std::vector<run::Time> clock_offsets_;                                            ///< by node
   std::vector<std::string> port_names_;                                             ///< in the order of their first use
   std::map<HostId, std::optional<std::size_t>> client_hosts_;                       ///< those in use, with Command::beside

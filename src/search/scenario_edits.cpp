@@ -230,7 +230,11 @@ std::vector<std::string> kinds_of_faults() {
 }
 
 Scenario without_faults(Scenario scenario, std::string_view kind) {
-  std::erase_if(*scenario.schedule, [&](const Fault& fault) { return name_of(fault) == kind; });
+  const auto is_meant = [&](const Fault& fault) { return name_of(fault) == kind || family_of(fault) == kind; };
+  for (Fault& fault : *scenario.schedule) {
+    if (fault.moves_version() && is_meant(fault)) fault.kind = Fault::Kind::restart;  // which may be all that the failure needs
+  }
+  std::erase_if(*scenario.schedule, is_meant);
   for (const ChanceFault& fault : chance_faults()) {
     if (kind_of(fault) == kind) fault.calm(scenario);
   }
@@ -255,11 +259,14 @@ std::size_t fingerprint_of(const Scenario& scenario) {
     if (!call.request.is_null()) bytes += call.request.to_json();
   }
   for (const Fault& fault : *scenario.schedule) {
-    add(fault.kind, fault.at, fault.until, fault.side, fault.cut, fault.amount, fault.torn, fault.kill, fault.in_sync, fault.sector,
-        fault.ratio, fault.with_clients, fault.other_side, fault.connects, fault.overtaken, fault.nodes.size(), fault.blocked.size());
-    bytes += fault.name;
-    for (const Node node : fault.nodes) add(node);
-    for (const auto& [from, to] : fault.blocked) add(from, to);
+    Fault::fields(fault, [&](const char*, const auto& member) {
+      if constexpr (requires { member.data(); }) {
+        add(member.size());
+        for (const auto& item : member) add(item);
+      } else {
+        add(member);
+      }
+    });
   }
   return std::hash<std::string>()(bytes);
 }

@@ -121,13 +121,18 @@ void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& fo
   }
   auto idle = names_where(coverage.faults, [](const FaultEffect& effect) { return effect.came > 0 && effect.had_effect == 0; });
   std::erase(idle, kPowerFailures);  // a server that syncs everything rightly loses nothing
+  if (std::erase(idle, "stall") > 0) found.push_back({"no-data", "no sync began during a stall; the node must sync its files then"});
   std::vector<std::string> own, of_files, of_links;
   for (const std::string& name : idle) {
     const FaultType* const type = fault_type_named(name);
-    (type == nullptr ? own : type->hits == FaultType::Hits::disk ? of_files : of_links).push_back(name);
+    (type == nullptr || type->hits == FaultType::Hits::node ? own
+     : type->hits == FaultType::Hits::disk                  ? of_files
+                                                            : of_links)
+        .push_back(name);
   }
   if (!own.empty())
-    found.push_back({"command-failed", "the command of " + listed(own) + " never succeeded; its output is beside the servers' logs"});
+    found.push_back(
+        {"command-failed", "the command of " + listed(own) + " never succeeded in its time; its output is beside the servers' logs"});
   if (!of_files.empty()) {
     found.push_back(
         {"no-data", "no file was hit by " + listed(of_files, "or") + "; servers must write to {folder}, and runs must be long enough"});
@@ -172,16 +177,27 @@ void add_shortfalls_of_assertions(const Coverage& coverage, std::vector<Warning>
                                       (count > kNamedMax ? ", and more (result.json and --tested have all)" : "")});
 }
 
-std::string faults_line(const FaultEffects& faults) {
+std::string faults_line(const Coverage& coverage) {
   std::vector<std::string> events, amounts;
-  for (const auto& [kind, effect] : faults) {
+  for (const auto& [kind, effect] : coverage.faults) {
     const FaultType* const type = fault_type_named(kind);
+    if (type != nullptr && type->family == kMembersName && coverage.member_changes.asked > 0) continue;  // these have a line of their own
     const FaultType::Words words = type == nullptr || type->words.one.empty() ? FaultType::Words{kind} : type->words;
     if (effect.had_effect > 0)
       (words.by_amount ? amounts : events).push_back(many(words.by_amount ? effect.amount : effect.had_effect, words.one, words.several));
   }
   events.insert(events.end(), amounts.begin(), amounts.end());
   return joined(events, ", ");
+}
+
+/// Those that `all` and `swarm` leave out.
+std::vector<std::string> untried_faults_of_disks(const Coverage& coverage) {
+  std::vector<std::string> kinds;
+  for (const FaultType& type : fault_table()) {
+    if (coverage.simulated_runs > 0 && type.by_name && type.hits == FaultType::Hits::disk && !coverage.faults.contains(type.name))
+      kinds.emplace_back(type.name);
+  }
+  return kinds;
 }
 
 }  // namespace
@@ -258,7 +274,7 @@ std::string followed_lines(const Coverage& coverage) {
 std::vector<std::string> coverage_lines(const Coverage& coverage) {
   const Coverage::Share all = coverage.all_operations();
   if (all.asked == 0) return {};
-  const std::string faults = faults_line(coverage.faults);
+  const std::string faults = faults_line(coverage);
   std::vector<std::string> lines{!faults.empty()           ? faults
                                  : coverage.faults.empty() ? "no fault that Clio made"
                                                            : "no fault had an effect",
@@ -280,6 +296,14 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
     lines.push_back("with a minority cut off, a successful update in " + with_commas(served.answered) + " of " + many(served.asked, "run"));
   if (const Coverage::Share& back = coverage.rejoined; back.asked > 0)
     lines.push_back("with each node needed in turn, updates in " + with_commas(back.answered) + " of " + many(back.asked, "run"));
+  if (const Coverage::Share& changes = coverage.member_changes; changes.asked > 0)
+    lines.push_back("changes of members: " + with_commas(changes.answered) + " done, " + with_commas(changes.asked - changes.answered) +
+                    " in doubt");
+  if (const Coverage::Share& mixed = coverage.mixed_versions; mixed.asked > 0)
+    lines.push_back("mixed versions in " + with_commas(mixed.answered) + " of " + many(mixed.asked, "run"));
+  if (const std::vector<std::string> kinds = untried_faults_of_disks(coverage); !kinds.empty())
+    lines.push_back("not tried: " + listed(kinds) + "; a store that is made for " + (kinds.size() == 1 ? "it" : "them") +
+                    " can ask, as in swarm," + kinds.back());
   if (!coverage.goals.empty()) {
     const std::size_t met = names_where(coverage.goals, [](std::uint64_t runs) { return runs > 0; }).size();
     lines.push_back(with_commas(met) + " of " + many(coverage.goals.size(), "assertion") + " of the servers met");

@@ -50,7 +50,7 @@ bool name_faults(Shrinker& shrinker, Shrunk& shrunk) {
   shrunk.untested.clear();
   shrunk.needed_kinds.clear();
   std::set<std::string> kinds{kPowerFailure};
-  for (const Fault& fault : *shrinker.best().schedule) kinds.insert(name_of(fault));
+  for (const Fault& fault : *shrinker.best().schedule) kinds.insert(family_of(fault));
   kinds.erase(std::string(name_of(Fault::Kind::round)));
   for (const std::string& kind : kinds) {
     const Scenario without = without_faults(shrinker.best(), kind);
@@ -88,6 +88,12 @@ std::string Shrunk::needed_text() const {
   if (needed.empty() && untested.empty())
     return smallest.majority_serves ? "It needs no fault but the minority that is cut off." : "It fails without any fault.";
   std::vector<std::string> sentences;
+  for (const std::string family : {kMembersName, kVersionsName}) {
+    const auto has_it = [&](const Scenario& scenario) {
+      return scenario.schedule && std::ranges::any_of(*scenario.schedule, [&](const Fault& fault) { return family_of(fault) == family; });
+    };
+    if (has_it(whole) && !has_it(smallest)) sentences.push_back("It needs no change of " + family + ".");
+  }
   if (needed.size() == 1) sentences.push_back("The smallest run does not fail without this fault: " + needed.front() + ".");
   const bool has_rounds = smallest.schedule && std::ranges::count(*smallest.schedule, Fault::Kind::round, &Fault::kind) > 0;
   if (needed.size() > kUntestedNamedMax && has_rounds)

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <csignal>
 
 #include "adapters/text/utf8.hpp"
 
@@ -27,6 +28,7 @@ void ServerExits::begin_life(const ServerProcess& process) {
   OfProcess& known = processes_[process.title];
   known.last_lines.clear();
   known.child.reset();
+  known.reason_at = 0;
 }
 
 void ServerExits::logged(const ServerProcess& process, const std::string& line) {
@@ -34,7 +36,9 @@ void ServerExits::logged(const ServerProcess& process, const std::string& line) 
   known.last_lines.emplace_back(runtime_.now(), line);
   if (known.last_lines.size() > kLastWordsMax) known.last_lines.pop_front();
   const std::optional<CrashReason> reason = process.log.crash_reason();
-  if (reason && reason->lines.back() == line) known.reason_at = runtime_.now();
+  if (!reason || reason->lines.back() != line) return;
+  known.reason_at = runtime_.now();
+  known.reason_is_sigterm = reason->line.find("signal 15") != std::string::npos || reason->line.find("SIGTERM") != std::string::npos;
 }
 
 /// A server may have survived the exception that looks like its reason. Many say "shutting down" or print their usage after the cause. One
@@ -51,6 +55,17 @@ std::optional<CrashReason> ServerExits::reason_of(const ServerProcess& process, 
     if (sounds_fatal(line->second)) return CrashReason{.line = line->second + " ... " + last, .lines = {}};
   }
   return how.kind == run::Ending::Kind::exited ? std::optional(CrashReason{.line = last, .lines = {}}) : std::nullopt;
+}
+
+bool ServerExits::is_crash(const ServerProcess& process, const run::Ending& how, run::Time since) {
+  constexpr int kOfShell = 128, kDeadly[] = {SIGSEGV, SIGBUS, SIGILL, SIGFPE, SIGABRT, SIGTRAP, SIGSYS, SIGKILL};
+  constexpr run::Time kReportWithin = 2 * run::kSecond;
+  if (how.kind != run::Ending::Kind::exited) return how != run::Ending{run::Ending::Kind::killed, SIGTERM};
+  if (how.number == 0 || how.number == kOfShell + SIGTERM) return false;
+  const OfProcess& known = processes_[process.title];
+  const bool has_report =
+      known.reason_at > 0 && known.reason_at >= std::max(since, runtime_.now() - kReportWithin) && !known.reason_is_sigterm;
+  return has_report || std::ranges::count(kDeadly, how.number - kOfShell) > 0;
 }
 
 ServerExit ServerExits::exit_of(const ServerProcess& process, const run::Ending& how) {

@@ -25,6 +25,9 @@ class ServerExits {
 
   void begin_life(const ServerProcess& process);
   void logged(const ServerProcess& process, const std::string& line);
+  /// Whether it has died of a fault in its program, such as a bad address, a panic or an uncaught exception.
+  /// What it has logged before `since` does not count.
+  [[nodiscard]] bool is_crash(const ServerProcess& process, const run::Ending& how, run::Time since);
   /// Returns how often the process has ended in a row.
   std::size_t ended(const ServerProcess& process, const run::Ending& how);
   void child_crashed(ServerProcess& process, const run::Ending& how);
@@ -39,6 +42,7 @@ class ServerExits {
   struct OfProcess {
     std::deque<std::pair<run::Time, std::string>> last_lines;
     run::Time reason_at = 0;  ///< of the latest line about a crash
+    bool reason_is_sigterm = false;
     run::Time last_end = 0;
     std::size_t ends_in_a_row = 0;
     std::optional<std::pair<run::Time, ServerExit>> child;  ///< the last one that has crashed in this life

@@ -42,6 +42,18 @@ const Launch::OfRole& Launch::of_node(std::size_t node) const {
   return roles.empty() ? kDefaults : of_roles[cluster().place_of(run::node_at(node))];
 }
 
+run::Changes Launch::changes() const {
+  std::vector<run::Membership::Rules> groups;
+  for (const MemberCommands& group : members) groups.push_back(group.rules);
+  return {run::Membership(std::move(groups)), run::Versions(versions.rules)};
+}
+
+const std::string& Launch::command_of(const run::Fault& change) const {
+  if (change.kind == run::Fault::Kind::finalize) return versions.finalize;
+  const auto group = std::ranges::find_if(members, [&](const MemberCommands& one) { return one.rules.nodes.contains(change.node()); });
+  return change.kind == run::Fault::Kind::add ? group->add : group->remove;
+}
+
 run::NodeSet Launch::homes_of(std::size_t session) const {
   run::NodeSet all, named;
   for (const run::Cluster groups = cluster(); const run::Cluster::Group& group : groups.groups()) {

@@ -24,9 +24,10 @@ struct Launch {
   struct Process {
     std::size_t node = 0;  ///< `nodes` stands for a process beside the nodes, which no fault hits
     std::string name, command;
-    Texts files = {};              ///< written into the node's folder while that is new
-    bool fenced = false;           ///< a supervisor may end it with SIGKILL, which is then no failure
-    std::string first_start = {};  ///< replaces `command` when it is started for the first time
+    Texts files = {};               ///< written into the node's folder while that is new
+    bool fenced = false;            ///< a supervisor may end it with SIGKILL, which is then no failure
+    std::string first_start = {};   ///< replaces `command` when it is started for the first time
+    std::string join_command = {};  ///< replaces `command` once the node has been emptied to be added
   };
   /// A placeholder that stands for one entry for each node.
   struct List {
@@ -37,6 +38,16 @@ struct Launch {
   struct OwnFault {
     std::string name, command;
     std::string undo = {};  ///< is repeated until it succeeds, once the fault's time is over
+  };
+  /// How the members of all nodes, or of a role, are changed.
+  struct MemberCommands {
+    run::Membership::Rules rules;
+    std::string add, remove;
+  };
+  struct Versions {
+    run::Versions::Rules rules = {};
+    std::vector<std::string> order = {};  ///< the values of {version}
+    std::string finalize = {};
   };
   /// A placeholder whose value each run draws.
   struct Choice {
@@ -72,7 +83,13 @@ struct Launch {
   std::vector<std::string> fail_on = {};  ///< as LinePatterns takes them
   LogRules rules = {};
   std::string leader = {};  ///< as in ServersToRun
+  std::vector<MemberCommands> members = {};
+  Versions versions = {};
 
+  /// As they are at the start of a run.
+  [[nodiscard]] run::Changes changes() const;
+  /// Of an add, remove or finalize. Precondition: there is one.
+  [[nodiscard]] const std::string& command_of(const run::Fault& change) const;
   [[nodiscard]] run::Cluster cluster() const { return {nodes, roles}; }
   /// Without roles, it has only defaults.
   [[nodiscard]] const OfRole& of_node(std::size_t node) const;

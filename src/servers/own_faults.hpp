@@ -1,34 +1,26 @@
 #pragma once
 
-#include <deque>
-#include <filesystem>
-#include <functional>
-#include <memory>
+#include <list>
 #include <string>
 #include <vector>
 
 #include "src/run/fault_effects.hpp"
-#include "src/runtime/alarm.hpp"
-#include "src/runtime/server_log.hpp"
-#include "src/servers/launch.hpp"
+#include "src/servers/fault_commands.hpp"
 
 namespace clio {
 
-/// Runs the commands that a server file has as faults. They run beside the nodes, as clients do.
+/// Carries out the faults that a server file has as commands, and undoes them.
 class OwnFaults {
  public:
-  using Logged = std::function<void(run::Node node, const std::string& line)>;
+  /// It borrows the first three. `tell` gets what the user must know.
+  OwnFaults(Runtime& runtime, const Launch& launch, FaultCommands& commands, FaultCommands::Told tell);
 
-  /// It borrows the runtime and the launch. Throws std::runtime_error for a wrong placeholder, and if the schedule names another command.
-  OwnFaults(Runtime& runtime, const Launch& launch, const std::filesystem::path& logs, const std::vector<run::Fault>& schedule,
-            const Logged& logged);
-
-  /// It is skipped while the same command, or its undo, is under way: a second member must not leave before the first is back.
+  /// Precondition: the launch has a fault of its name.
   void begin(const run::Fault& fault);
   /// A command with an undo is killed if it still runs.
   void end(const run::Fault& fault);
   /// Whether no command runs, and none waits to be undone.
-  [[nodiscard]] bool idle() const;
+  [[nodiscard]] bool idle() const { return under_way_.empty(); }
   /// After a signal: starts the undo of each fault under way. give_up() then gives it a moment.
   void undo_all();
   /// Kills what still runs. Returns a remark for each undo that has not succeeded.
@@ -37,24 +29,27 @@ class OwnFaults {
   void set_effects(run::FaultEffects& effects) const;
 
  private:
-  struct Command {
+  struct UnderWay {
+    UnderWay(const run::Fault& its_fault, const Launch::OwnFault& its_own, Runtime& runtime)
+        : fault(its_fault), own(its_own), retry(runtime) {}
+
+    const run::Fault& fault;
     const Launch::OwnFault& own;
-    ServerLog log;
-    std::unique_ptr<Alarm> retry;
-    const run::Fault* fault = nullptr;  ///< null while it is idle
-    std::unique_ptr<Runtime::Program> program = {};
+    Alarm retry;
+    FaultCommands::Id command = 0;
     bool undoing = false;
-    run::FaultEffect effect = {};
   };
 
-  [[nodiscard]] Command& command_of(const run::Fault& fault);
-  [[nodiscard]] std::string line_of(const std::string& text, std::size_t node) const;
-  void start(Command& command);
-  void ended(Command& command, const run::Ending& how);
+  void start(UnderWay& one);
+  void undo(UnderWay& one);
+  void kill(const UnderWay& one, const std::string& when);
 
   Runtime& runtime_;
   const Launch& launch_;
-  std::deque<Command> commands_;
+  FaultCommands& commands_;
+  const FaultCommands::Told tell_;
+  std::list<UnderWay> under_way_;
+  run::FaultEffects effects_;
 };
 
 }  // namespace clio

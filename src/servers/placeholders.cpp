@@ -56,7 +56,7 @@ class PlaceholderFiller {
 
   std::string filled(std::string_view text) {
     std::string in_name = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-[]";
-    if (cluster_.has_roles()) in_name += '.';
+    if (cluster_.has_roles() || !launch_.members.empty()) in_name += '.';
     std::string result;
     for (std::size_t at = 0; at < text.size(); ++at) {
       const bool opens = text[at] == '{' && (at == 0 || text[at - 1] != '$');
@@ -80,8 +80,28 @@ class PlaceholderFiller {
   std::optional<std::string> value_of(std::string_view inside) {
     const std::string shown = "{" + std::string(inside) + "}";
     const std::size_t dot = inside.find('.');
-    return dot == std::string_view::npos ? own_value_of(inside, shown)
-                                         : value_in_role(inside.substr(0, dot), inside.substr(dot + 1), shown);
+    if (dot == std::string_view::npos || (is_list_of_members(inside) && cluster_.group_named(run::kMembersName) == nullptr))
+      return own_value_of(inside, shown);
+    return cluster_.has_roles() ? value_in_role(inside.substr(0, dot), inside.substr(dot + 1), shown) : std::nullopt;
+  }
+
+  /// {members} has their numbers, and {members.NAME} their entries of another list.
+  [[nodiscard]] bool is_list_of_members(std::string_view name) const {
+    return !launch_.members.empty() && name.substr(0, name.find('.')) == run::kMembersName;
+  }
+
+  /// Those that are certainly members. A node's own processes also count the node itself.
+  std::vector<std::string> list_of_members(std::string_view name, std::string& separator) {
+    const std::size_t dot = name.find('.');
+    const std::vector<std::string> all = dot == std::string_view::npos ? std::vector<std::string>() : list(name.substr(dot + 1), separator);
+    if (all.empty() && dot != std::string_view::npos)
+      throw std::runtime_error("{" + std::string(name) + "} names no list; expected such as {members.addresses}");
+    std::vector<std::string> entries;
+    for (std::size_t id = 0; id < group().size; ++id) {
+      if (view_.changes->members.is_in(group().node(id)) || view_.at_home == group().first + id)
+        entries.push_back(all.empty() ? std::to_string(id) : all[id]);
+    }
+    return entries;
   }
 
   /// {ROLE.NAME} is {NAME} as the role's node with the same number has it.
@@ -96,8 +116,9 @@ class PlaceholderFiller {
       throw std::runtime_error(shown + " names no role; expected one of " + joined(launch_.roles, ", ", &run::Role::name) + ", as in {" +
                                launch_.roles.front().name + ".hosts[0]}");
     }
-    PlaceholderFiller of_role(launch_, runtime_,
-                              {.id = view_.id % group->size, .node = index(group->node(view_.id)), .at_home = view_.at_home});
+    PlaceholderFiller of_role(
+        launch_, runtime_,
+        {.id = view_.id % group->size, .node = index(group->node(view_.id)), .at_home = view_.at_home, .changes = view_.changes});
     of_role.in_list_ = in_list_;
     if (std::optional<std::string> value = of_role.own_value_of(inside, shown)) return value;
     refuse(shown, known);
@@ -127,7 +148,8 @@ class PlaceholderFiller {
   std::optional<std::string> own_value_of(std::string_view inside, const std::string& shown) {
     const std::string_view name = inside.substr(0, inside.find('[')), index = inside.substr(name.size());
     const std::vector<std::string> known = placeholder_names(launch_);
-    const bool is_of_run = name == "id" || std::ranges::count(launch_.choices, name, &Launch::Choice::name) > 0;
+    if (is_list_of_members(name)) expect_role_for(name);
+    const bool is_of_run = name == "id" || name == "version" || std::ranges::count(launch_.choices, name, &Launch::Choice::name) > 0;
     if (!is_of_run && std::ranges::count(known, name.substr(name.starts_with(kAdvertised) ? kAdvertised.size() : 0)) > 0)
       expect_role_for(name);
     if (std::optional<std::string> value = single(name, view_.node)) {
@@ -137,7 +159,7 @@ class PlaceholderFiller {
       return value;
     }
     std::string separator = ",";
-    const std::vector<std::string> entries = list(name, separator);
+    const std::vector<std::string> entries = is_list_of_members(name) ? list_of_members(name, separator) : list(name, separator);
     if (entries.empty()) {
       if (!looks_like_placeholder(name, known) && !(cluster_.has_roles() && names::plain_word(name) == "hostname")) return std::nullopt;
       refuse(shown, known);
@@ -153,6 +175,10 @@ class PlaceholderFiller {
   std::optional<std::string> single(std::string_view name, std::size_t node) {
     if (name == "id") return std::to_string(view_.id);
     if (name == "nodes") return std::to_string(group().size);
+    if (name == "version" && !launch_.versions.order.empty())
+      return launch_.versions.order[node < launch_.nodes ? view_.changes->versions.of(run::node_at(node)) : 0];
+    if (name == "identity" && !launch_.members.empty() && node < launch_.nodes)
+      return std::to_string(node - group().first + group().size * view_.changes->members.returns_of(run::node_at(node)));
     const std::string called = node_name(run::node_at(node), launch_.roles);
     if (name == "folder") return runtime_ == nullptr ? "" : runtime_->seen_folder() + "/" + called;
     const bool simulated = runtime_ != nullptr && runtime_->kind() == RuntimeKind::sim;
@@ -183,7 +209,8 @@ class PlaceholderFiller {
       if (in_list_) throw std::runtime_error("the list {" + own.name + "} cannot be used inside a list");
       separator = own.separator;
       for (std::size_t id = 0; id < group().size; ++id) {
-        PlaceholderFiller entry(launch_, runtime_, {.id = id, .node = group().first + id, .at_home = view_.at_home});
+        PlaceholderFiller entry(launch_, runtime_,
+                                {.id = id, .node = group().first + id, .at_home = view_.at_home, .changes = view_.changes});
         entry.in_list_ = true;
         entries.push_back(entry.filled(own.each));
       }
@@ -207,8 +234,8 @@ class PlaceholderFiller {
 
 }  // namespace
 
-PointOfView view_of_node(const Launch& launch, std::size_t node) {
-  return {.id = node - launch.cluster().group_of(run::node_at(node)).first, .node = node};
+PointOfView view_of_node(const Launch& launch, std::size_t node, const run::Changes& changes) {
+  return {.id = node - launch.cluster().group_of(run::node_at(node)).first, .node = node, .changes = &changes};
 }
 
 PointOfView view_of_client(const Launch& launch, std::size_t session) {
@@ -224,6 +251,8 @@ std::uint16_t own_port_of(const Launch& launch, Runtime& runtime, const std::str
 std::vector<std::string> placeholder_names(const Launch& launch) {
   std::vector<std::string> names{"id", "nodes", "folder"};
   if (!launch.roles.empty()) names.insert(names.end(), {"host", "hosts"});
+  if (!launch.members.empty()) names.insert(names.end(), {run::kMembersName, "identity"});
+  if (!launch.versions.order.empty()) names.emplace_back("version");
   for (const std::string& prefix : port_prefixes(launch)) {
     for (const std::string_view form : kPortForms) names.push_back(prefix + std::string(form));
   }
@@ -241,12 +270,16 @@ std::optional<std::string> wrong_placeholder(const Launch& launch) try {
   for (const std::string& command : {launch.client, launch.ready, launch.init}) check(command, view_of_client(launch, 0));
   for (const Launch::Process& process : launch.processes) {
     const PointOfView view = view_of_node(launch, process.node);
-    for (const std::string& command : {process.command, process.first_start}) check(command, view);
+    for (const std::string& command : {process.command, process.first_start, process.join_command}) check(command, view);
     for (const auto& [name, text] : process.files) check(text, view);
     if (process.node == launch.nodes) continue;
     const Launch::OfRole& role = launch.of_node(process.node);
     check(role.setup.empty() ? launch.setup : role.setup, view);
     for (const auto& [name, value] : launch.roles.empty() ? launch.environment : role.environment) check(value, view);
+    for (const Launch::MemberCommands& group : launch.members) {
+      if (group.rules.nodes.contains(run::node_at(process.node))) check(group.add, view), check(group.remove, view);
+    }
+    if (launch.versions.rules.nodes.contains(run::node_at(process.node))) check(launch.versions.finalize, view);
     for (const Launch::OwnFault& fault : launch.faults) {
       if (launch.cluster().targets(fault.name).contains(run::node_at(process.node))) check(fault.command, view), check(fault.undo, view);
     }

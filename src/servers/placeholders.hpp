@@ -25,10 +25,11 @@ struct PointOfView {
   std::size_t node = 0;  ///< whose {port} and {folder} are meant; Launch::nodes for nobody's
   /// The node that gets its own port, not the one that leads there through the network. Nothing for clients.
   std::optional<std::size_t> at_home = {};
+  const run::Changes* changes = &run::kNoChanges;  ///< so far
 };
 
 /// For a command that is about the node. Its own processes also set `at_home`.
-[[nodiscard]] PointOfView view_of_node(const Launch& launch, std::size_t node);
+[[nodiscard]] PointOfView view_of_node(const Launch& launch, std::size_t node, const run::Changes& changes = run::kNoChanges);
 /// With roles, a client has no node of its own, but one of each role. `ready` and `init` get the view of session 0.
 [[nodiscard]] PointOfView view_of_client(const Launch& launch, std::size_t session);
 

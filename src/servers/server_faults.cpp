@@ -35,7 +35,7 @@ bool runtime_has(RuntimeKind runtime, const run::FaultType& type) {
   return runtime == RuntimeKind::sim || type.real_time != InRealTime::never;
 }
 
-bool is_in_all(RuntimeKind runtime, const run::FaultType& type) {
+bool is_in_swarm(RuntimeKind runtime, const run::FaultType& type) {
   return type.in_servers && !type.by_name && (runtime == RuntimeKind::sim || type.real_time == InRealTime::in_all);
 }
 
@@ -101,10 +101,15 @@ bool has_own_rounds(const std::vector<std::string>& own) { return std::find(own.
 
 Result<run::Faults, std::string> swarm_of_servers(const std::string& list, RuntimeKind runtime, const std::vector<std::string>& own) {
   const bool simulated = runtime == RuntimeKind::sim;
+  const std::vector<std::string> items = split_at_commas(list);
+  const auto has = [&](std::string_view item) { return std::find(items.begin(), items.end(), item) != items.end(); };
   std::vector<run::Swarm::Kind> kinds;
   for (const run::FaultType& type : run::fault_table()) {
-    if (type.in_servers && runtime_has(runtime, type))
-      kinds.push_back({std::string(type.name), std::string(*type.in_servers), !is_in_all(runtime, type)});
+    if (!type.in_servers || !runtime_has(runtime, type) || std::find(own.begin(), own.end(), type.name) != own.end()) continue;
+    // A store that cannot have crashes or slow disks cannot have these either.
+    const bool is_unfit = (type.kind == run::Fault::Kind::restart && (has("-crash") || has("-kill"))) ||
+                          (type.kind == run::Fault::Kind::stall && has("-disk"));
+    kinds.push_back({std::string(type.name), std::string(*type.in_servers), is_unfit || !is_in_swarm(runtime, type)});
   }
   for (const std::string& name : own) kinds.push_back({.name = name, .own = true});
   if (simulated) kinds.push_back({"with-clients"});
@@ -132,7 +137,7 @@ std::vector<std::string> unknown_names_in(std::string_view list) {
 bool is_name_of_fault(std::string_view word) {
   constexpr std::string_view kOthers[] = {"none", "all", "swarm"};
   const run::FaultType* const type = run::fault_type_named(word);
-  if (type != nullptr) return type->kind != run::Fault::Kind::round;  // no list has it, and a released server file may use its name
+  if (type != nullptr) return type->kind != run::Fault::Kind::round && !type->is_late;  // a released server file may use these names
   return std::find(std::begin(kOthers), std::end(kOthers), word) != std::end(kOthers) ||
          (run::is_word_of_swarm(word) && word != run::kRoundsName);
 }
@@ -145,7 +150,7 @@ Result<run::Faults, std::string> faults_of_servers(std::string_view list, Runtim
   for (const std::string& item : split_at_commas(faults_in_microseconds(list))) {
     if (item == "all") {
       for (const run::FaultType& type : run::fault_table()) {
-        if (is_in_all(runtime, type)) items.emplace_back(type.in_servers.value_or(""));
+        if (is_in_swarm(runtime, type) && !type.is_late) items.emplace_back(type.in_servers.value_or(""));
       }
       commands = own;
     } else if (std::find(own.begin(), own.end(), item) != own.end()) {
@@ -182,12 +187,12 @@ std::optional<std::string> beyond_runtime(const run::Scenario& config, RuntimeKi
   return std::nullopt;
 }
 
-std::vector<run::Fault> schedule_of_servers(const run::Scenario& config) {
+std::vector<run::Fault> schedule_of_servers(const run::Scenario& config, const run::Changes& changes) {
   if (config.schedule) return *config.schedule;
   run::Faults faults = config.faults;
   if (faults.down_max == 0 && config.nodes <= 2) faults.down_max = 1;  // a minority would be nobody
   std::vector<run::Fault> schedule = run::draw_schedule(faults, config.nodes, ends_of_network(config), /*managed=*/true, config.duration,
-                                                        run::Random(config.seed).fork(run::kSchedule), config.roles);
+                                                        run::Random(config.seed).fork(run::kSchedule), config.roles, changes);
   for (run::Fault& fault : schedule) {
     if (fault.kind == run::Fault::Kind::partition) fit_partition(fault, config);
   }

@@ -30,7 +30,7 @@ inline const OwnFaultNames kNoOwnFaults = std::vector<std::string>();
 [[nodiscard]] std::optional<std::string> beyond_runtime(const run::Scenario& config, RuntimeKind runtime);
 
 /// The given schedule, or else the one that the seed draws. With a single node, a partition cuts it off from its clients.
-[[nodiscard]] std::vector<run::Fault> schedule_of_servers(const run::Scenario& config);
+[[nodiscard]] std::vector<run::Fault> schedule_of_servers(const run::Scenario& config, const run::Changes& changes = run::kNoChanges);
 
 /// The clients of a single node count as a second node of the network.
 [[nodiscard]] inline std::size_t ends_of_network(const run::Scenario& config) { return std::max<std::size_t>(2, config.nodes); }

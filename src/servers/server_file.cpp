@@ -8,6 +8,7 @@
 #include "adapters/json/configuration_text.hpp"
 #include "checker/support/number_text.hpp"
 #include "src/runtime/line_patterns.hpp"
+#include "src/servers/changes_in_file.hpp"
 #include "src/servers/placeholders.hpp"
 #include "src/servers/server_faults.hpp"
 
@@ -21,12 +22,6 @@ constexpr std::size_t kNodesOfRolesMax = run::kNodesMax - 1;
 void expect_plain_name(const std::string& name, const std::string& where) {
   if (name.empty() || name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_") != std::string::npos || name[0] < 'a')
     expected(where, name, "a name of small letters, digits and _ that begins with a letter");
-}
-
-std::string required_text(Members& members, const std::string& name) {
-  const LaunchJson& value = members.required(name);
-  if (!value.is_string() || value.get<std::string>().empty()) expected(members.path(name), value, "a string that is not empty");
-  return value.get<std::string>();
 }
 
 /// A member that is an object with names of the user's; absent is empty.
@@ -59,9 +54,13 @@ void add_process(Launch& launch, const run::Cluster::Group& group, Members membe
   Launch::Process process{.name = members.find("name") == nullptr ? "server" : members.text("name"), .files = files_of_process(members)};
   process.fenced = members.truth("fenced", false);
   process.first_start = members.text("first_start");
+  process.join_command = members.text("join_command");
+  const auto returns_empty = [&](const Launch::MemberCommands& one) { return one.rules.returns_empty && one.rules.nodes == group.nodes(); };
+  if (!process.join_command.empty() && std::ranges::none_of(launch.members, returns_empty))
+    throw WrongMember{members.path("join_command") + R"( has no effect; it needs members with "returns": "empty")"};
   expect_plain_name(process.name, members.path("name"));
   if (process.name == kSetupName) expected(members.path("name"), process.name, "another name, since the set-up command has this one");
-  const std::string command = required_text(members, "command"), first_command = members.text("first_command");
+  const std::string command = members.required_text("command"), first_command = members.text("first_command");
   std::size_t begin = group.first, end = group.first + group.size;
   if (const LaunchJson* const node = members.find("node")) {
     const bool is_beside = *node == "none" && group.role == nullptr;
@@ -111,7 +110,7 @@ std::vector<Launch::OwnFault> own_faults_in(Members& file, run::Roles& roles) {
     if (!value.is_string() && !value.is_object()) expected("faults." + name, value, "a command, or an object with command and undo");
     const LaunchJson object = value.is_string() ? LaunchJson{{"command", value}} : value;
     Members fault(object, "faults." + name);
-    faults.push_back({name, required_text(fault, "command"), fault.text("undo")});
+    faults.push_back({name, fault.required_text("command"), fault.text("undo")});
     if (const std::string role = fault.text("role"); !role.empty()) {
       const auto found = std::ranges::find(roles, role, &run::Role::name);
       if (found == roles.end())
@@ -163,7 +162,7 @@ void add_lists(Launch& launch, Members& file) {
   for (const auto& [name, value] : lists.items()) {
     expect_free_placeholder(launch, name, "a name in lists");
     Members list(value, "lists." + name);
-    launch.lists.push_back({name, required_text(list, "each"), list.find("separator") == nullptr ? "," : list.text("separator")});
+    launch.lists.push_back({name, list.required_text("each"), list.find("separator") == nullptr ? "," : list.text("separator")});
     list.nothing_else();
   }
 }
@@ -213,6 +212,7 @@ ServerFileOutline outline_in(Members& file, const std::vector<std::string>& choo
   if (file.find("roles") != nullptr && std::ranges::none_of(outline.roles, &run::Role::faults))
     throw WrongMember{"roles has no role that takes faults; expected at least one"};
   for (Launch::OwnFault& fault : own_faults_in(file, outline.roles)) outline.faults.push_back(std::move(fault.name));
+  add_names_of_changes(file, outline.faults);
   return outline;
 }
 
@@ -263,7 +263,7 @@ void add_roles(Launch& launch, Members& file) {
     Launch::OfRole& own = launch.of_roles.emplace_back(ports_of_role(launch, name, role, file));
     own.setup = role.text("setup");
     own.environment = environment_in(role);
-    for (const char* of_outline : {"nodes", "faults"}) (void)role.find(of_outline);
+    for (const char* of_outline : {"nodes", "faults", run::kMembersName}) (void)role.find(of_outline);
     add_processes(launch, group, role);
   }
 }
@@ -304,6 +304,7 @@ Launch launch_in(Members& file, std::size_t nodes, const run::Roles& roles) {
   launch.leader = file.text("leader");
   if (const auto wrong = wrong_pattern(launch.leader)) throw WrongMember{"leader: " + *wrong};
   (void)file.text("$schema");
+  add_changes(launch, file);
   if (!roles.empty()) add_roles(launch, file);
   for (const std::string& port : launch.ports) expect_plain_name(port, "an entry of ports");
   for (const std::string& port : launch.translated_ports) {
@@ -313,6 +314,7 @@ Launch launch_in(Members& file, std::size_t nodes, const run::Roles& roles) {
   add_lists(launch, file);
   add_choices(launch, file);
   if (roles.empty()) add_processes(launch, {.size = nodes}, file);
+  expect_version_in_each_start(launch, file);
   file.nothing_else();
   return launch;
 }

@@ -5,6 +5,7 @@
 #include <fstream>
 #include <numeric>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "adapters/text/utf8.hpp"
@@ -22,7 +23,8 @@ Launch::Texts environment_of_node(const Launch& launch, std::size_t node, const 
   }
   for (const auto& [variable, value] : given) {
     try {
-      if (variable != kSdkOutputVariable) environment.emplace_back(variable, fill(value));
+      (void)fill(value);
+      if (variable != kSdkOutputVariable) environment.emplace_back(variable, value);
     } catch (const NoOwnPort&) {  // the variable is for the nodes
     }
   }
@@ -54,7 +56,7 @@ std::optional<std::string> ServerNode::renew_folder() const {
     for (const std::filesystem::path& entry : old) std::filesystem::remove_all(entry);
     for (const auto& [file, text] : files) {
       std::filesystem::create_directories((folder / file).parent_path());
-      if (!(std::ofstream(folder / file, std::ios::binary) << text << std::flush)) return file + " cannot be written";
+      if (!(std::ofstream(folder / file, std::ios::binary) << fill(text) << std::flush)) return file + " cannot be written";
     }
     return std::nullopt;
   } catch (const std::filesystem::filesystem_error& error) {
@@ -62,7 +64,24 @@ std::optional<std::string> ServerNode::renew_folder() const {
   }
 }
 
+bool ServerNode::runs_any() const {
+  return std::ranges::any_of(processes, [](const ServerProcess& one) { return one.program != nullptr; });
+}
+
+Runtime::Command ServerNode::next_start(ServerProcess& process, bool has_returned) const {
+  // Without the trap, SIGTERM would end the shell at once, and that would kill a server which is still shutting down.
+  constexpr const char* kAwaitsServer = "trap 'exit $?' TERM; ";
+  const std::string first_start = std::exchange(process.first_start, {});
+  const std::string& line = has_returned && !process.join_command.empty() ? process.join_command
+                            : first_start.empty()                         ? process.command
+                                                                          : first_start;
+  Runtime::Command command{.name = process.title, .line = (line.starts_with("exec ") ? "" : kAwaitsServer) + fill(line)};
+  for (const auto& [variable, value] : environment) command.environment.emplace_back(variable, fill(value));
+  return command;
+}
+
 void ServerNode::kill(const std::string& why) {
+  stopping.reset();
   for (ServerProcess& process : processes) {
     if (!process.program) continue;
     process.program->kill();
@@ -121,15 +140,17 @@ std::string last_errors(const std::deque<ServerNode>& nodes, std::size_t length_
   return lines;
 }
 
-std::deque<ServerNode> nodes_of_launch(const Launch& launch, Runtime& runtime, const std::filesystem::path& folder,
+std::deque<ServerNode> nodes_of_launch(const Launch& launch, const run::Changes& changes, Runtime& runtime,
+                                       const std::filesystem::path& folder,
                                        const std::function<void(run::Node, const std::string& line)>& logged) {
   std::deque<ServerNode> nodes;  // moving it keeps the nodes in their places
   for (const Launch::Process& process : launch.processes) {
     const std::string name = node_name(run::node_at(process.node), launch.roles);
     const bool beside = process.node == launch.nodes;
-    PointOfView view = view_of_node(launch, process.node);
+    PointOfView view = view_of_node(launch, process.node, changes);
     view.at_home = process.node;
-    const auto fill = [&](const std::string& text) { return filled_in(text, launch, runtime, view); };
+    const auto fill = [&launch, &runtime, view](const std::string& text) { return filled_in(text, launch, runtime, view); };
+    const auto checked = [&](const std::string& text) { return (void)fill(text), text; };  // this also takes the ports
     if (nodes.size() <= process.node) nodes.resize(process.node + 1);
     ServerNode& node = nodes[process.node];
     const auto add_process = [&](const std::string& its_name, const std::string& command) {
@@ -138,7 +159,7 @@ std::deque<ServerNode> nodes_of_launch(const Launch& launch, Runtime& runtime, c
       };
       node.processes.push_back({.name = its_name,
                                 .title = beside ? its_name : its_name + " of " + name,
-                                .command = fill(command),
+                                .command = checked(command),
                                 .log = ServerLog(folder / "logs" / (name + "-" + its_name + ".log"), kept),
                                 .is_setup = its_name == kSetupName});
     };
@@ -146,6 +167,7 @@ std::deque<ServerNode> nodes_of_launch(const Launch& launch, Runtime& runtime, c
       node.number = process.node;
       node.name = name;
       node.folder = folder / name;
+      node.fill = fill;
       node.environment = environment_of_node(launch, process.node, fill);
       const std::string& own_setup = launch.of_node(process.node).setup;
       const std::string& setup = own_setup.empty() ? launch.setup : own_setup;
@@ -153,8 +175,9 @@ std::deque<ServerNode> nodes_of_launch(const Launch& launch, Runtime& runtime, c
     }
     add_process(process.name, process.command);
     node.processes.back().fenced = process.fenced;
-    node.processes.back().first_start = fill(process.first_start);
-    for (const auto& [file, text] : process.files) node.files.emplace_back(file, fill(text));
+    node.processes.back().first_start = checked(process.first_start);
+    node.processes.back().join_command = checked(process.join_command);
+    for (const auto& [file, text] : process.files) node.files.emplace_back(file, checked(text));
   }
   return nodes;
 }

@@ -14,10 +14,11 @@
 
 namespace clio {
 
-/// One of a node's commands, with its placeholders filled in.
+/// One of a node's commands. Its placeholders are filled in at each start.
 struct ServerProcess {
   std::string name, title, command;
   std::string first_start = {};  ///< empty once it is used
+  std::string join_command = {};
   ServerLog log;
   bool is_setup = false, fenced = false;
   std::unique_ptr<Runtime::Program> program = {};  ///< null while it does not run
@@ -29,12 +30,19 @@ struct ServerNode {
   std::string name;
   std::filesystem::path folder;
   Launch::Texts environment, files;
-  std::deque<ServerProcess> processes;  ///< the set-up command comes first, if there is one
-  int down = 0, paused = 0;             ///< how many faults say so
-  bool set_up = false;                  ///< false while its folder is new
+  std::function<std::string(const std::string& text)> fill;  ///< puts in the placeholders' present values
+  std::deque<ServerProcess> processes;                       ///< the set-up command comes first, if there is one
+  int down = 0, paused = 0;                                  ///< how many faults say so
+  bool set_up = false;                                       ///< false while its folder is new
   bool traced_as_running = true;
+  bool has_left = false;              ///< it has exited while it was out, and stays down until it is added
+  std::optional<run::Time> stopping;  ///< since when its processes are asked to end
   const run::Fault* aimed = nullptr;  ///< a crash that waits for a sync
+  const run::Fault* stall = nullptr;  ///< which waits for a sync
 
+  [[nodiscard]] bool runs_any() const;
+  /// What starts the process now. `has_returned`: the node has been emptied to be added.
+  [[nodiscard]] Runtime::Command next_start(ServerProcess& process, bool has_returned) const;
   /// Empties its folder, and writes its files there. Says why that has failed.
   [[nodiscard]] std::optional<std::string> renew_folder() const;
   /// `why` goes into the logs.
@@ -54,8 +62,9 @@ void remark_on_refusals(std::deque<ServerNode>& nodes);
 [[nodiscard]] std::string last_errors(const std::deque<ServerNode>& nodes, std::size_t length_max);
 
 /// The nodes of a launch, none of which runs yet. `logged` gets what their logs keep, with the process's name if a node has several.
-/// Throws std::runtime_error for a wrong placeholder.
-[[nodiscard]] std::deque<ServerNode> nodes_of_launch(const Launch& launch, Runtime& runtime, const std::filesystem::path& folder,
+/// They borrow the first three arguments. Throws std::runtime_error for a wrong placeholder.
+[[nodiscard]] std::deque<ServerNode> nodes_of_launch(const Launch& launch, const run::Changes& changes, Runtime& runtime,
+                                                     const std::filesystem::path& folder,
                                                      const std::function<void(run::Node, const std::string& line)>& logged);
 
 }  // namespace clio

@@ -21,6 +21,7 @@
 #include "src/runtime/runtime.hpp"
 #include "src/runtime/server_log.hpp"
 #include "src/servers/assertions.hpp"
+#include "src/servers/change_commands.hpp"
 #include "src/servers/exits.hpp"
 #include "src/servers/faults_without_effect.hpp"
 #include "src/servers/node_disks.hpp"
@@ -52,20 +53,35 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
         launch_(launch),
         config_(config),
         network_(network_of_servers(config)),
-        faults_(schedule_of_servers(config), network_, *this),
+        changes_(launch.changes()),
+        faults_(schedule_of_servers(config, changes_), network_, *this),
         readiness_(runtime, launch, "ready", launch.ready, config.liveness),
         init_(runtime, launch, "init", launch.init, config.liveness),
         disks_(runtime.machines(), config),
         rounds_(runtime, config, launch.leader),
-        own_faults_(runtime, launch, folder / "logs", faults_.as_run(), std::bind_front(&StartedServers::trace_line, this)),
+        commands_(runtime, launch, changes_, folder / "logs", std::bind_front(&StartedServers::trace_line, this)),
+        own_faults_(runtime, launch, commands_, std::bind_front(&StartedServers::tell, this)),
+        change_commands_(runtime, launch, config, changes_, commands_,
+                         {.returns = std::bind_front(&StartedServers::bring_back, this),
+                          .listens = [this](run::Node node) { return !readiness_.silent_node({.first = index(node), .size = 1}); },
+                          .tell = std::bind_front(&StartedServers::tell, this),
+                          .ended = std::bind_front(&WatchedRounds::change_ended, &rounds_)}),
         assertions_(launch.fail_on, launch.rules, folder / RunFolder::kAssertions, runtime.seen_folder() + "/" + RunFolder::kAssertions,
                     [this] { return began_ ? std::optional(now()) : std::nullopt; }) {
     network_.set_dormant(true);
-    nodes_ = nodes_of_launch(launch, runtime, folder, std::bind_front(&StartedServers::trace_line, this));
+    nodes_ = nodes_of_launch(launch, changes_, runtime, folder, std::bind_front(&StartedServers::trace_line, this));
     for (Node& node : nodes_) {
       for (Process& process : node.processes) watch_log(node, process);
     }
     (void)client_command(0);  // refuses a wrong placeholder before anything starts
+    if (const std::optional<std::string> wrong = wrong_placeholder(launch)) throw std::runtime_error(*wrong);
+    for (const run::Fault& fault : faults_.schedule()) {
+      const bool is_known = fault.kind == run::Fault::Kind::command
+                                ? std::ranges::count(launch.faults, fault.name, &Launch::OwnFault::name) > 0
+                                : family_of(fault) == name_of(fault) || changes_.are_named(family_of(fault));
+      if (!is_known)
+        throw std::runtime_error("the run has the fault " + name_of(fault) + ", but the server file has no " + family_of(fault));
+    }
     runtime.set_links(links());
   }
   ~StartedServers() override {
@@ -97,7 +113,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       const std::string name = config_.roles.empty() ? "" : nodes_[index(node)].name;
       trace({.what = What::started, .node = node, .text = name, .leads = node == rounds_.said_leader()});
     }
-    faults_.reschedule(schedule_of_servers(config_));
+    faults_.reschedule(schedule_of_servers(config_, changes_));
     plan_faults();
     look_for_assertions();
   }
@@ -111,7 +127,9 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   }
 
   void connect_rounds(ClientRunHooks& hooks) override {
-    hooks.began = [this](CallsOnDemand* sessions) { rounds_.begin(faults_, std::bind_front(&StartedServers::due, this), sessions); };
+    hooks.began = [this](CallsOnDemand* sessions) {
+      rounds_.begin(faults_, changes_, std::bind_front(&StartedServers::due, this), sessions);
+    };
     hooks.call_ended = std::bind_front(&WatchedRounds::call_ended, &rounds_);
     hooks.had_round = std::bind_front(&WatchedRounds::had_round, &rounds_);
   }
@@ -131,8 +149,10 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if (!faults_are_over()) return false;
     if (!std::exchange(awaits_recovery_, true)) {
       if (lasting_cut_) end_lasting_cut();
-      readiness_.await([this] { return all_run(nodes_); });
+      unavailable_ = change_commands_.failure();
+      if (unavailable_.empty()) readiness_.await([this] { return all_run(nodes_); });
     }
+    if (!change_commands_.failure().empty()) return true;
     if (!readiness_.decided() || now() < held_until_) return false;
     if (std::exchange(told_recovery_, true)) return true;
     if (!readiness_.ready()) {
@@ -143,11 +163,11 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     return true;
   }
 
-  bool recovered() const override { return readiness_.ready(); }
+  bool recovered() const override { return readiness_.ready() && change_commands_.failure().empty(); }
 
-  bool has_failed() const override { return !exits_.empty() || assertions_.has_failed(); }
+  bool has_failed() const override { return !exits_.empty() || assertions_.has_failed() || has_failed_for_good(); }
 
-  bool has_failed_for_good() const override { return !exits_.keeps_ending().empty(); }
+  bool has_failed_for_good() const override { return !exits_.keeps_ending().empty() || !change_commands_.mistake().empty(); }
 
   void keep_paused(run::NodeSet nodes) override {
     const run::NodeSet before = std::exchange(kept_paused_, nodes);
@@ -169,6 +189,8 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       if (!met.over) result.faults.back().until = now();
     }
     result.coverage.faults = fault_effects();
+    result.coverage.simulated_runs = runtime_.kind() == RuntimeKind::sim ? 1 : 0;
+    change_commands_.add_to(result.coverage);
     rounds_.finish(result);
     for (std::size_t i = 0; i < met_.size(); ++i) {
       if (!rounds_.tells_of(met_[i].fault)) events_[met_[i].event] = fault_in_words(result.faults[i], config_.roles);
@@ -178,7 +200,11 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if (!recovery_.empty() && !result.lacks_node) result.events.push_back(recovery_);
     if (result.has_unreadable_keys) result.unavailable += last_errors(nodes_, kReasonMax);
     if (!unavailable_.empty()) result.unavailable = unavailable_, result.majority_stalled = false;
-    if (has_failed_for_good() && result.unavailable.empty()) result.unavailable = "the " + exits_.keeps_ending() + " keeps ending";
+    if (result.stopped.empty()) result.stopped = change_commands_.mistake();
+    if (config_.schedule && left_out_ > 0)
+      result.remarks.push_back(
+          {"no-fault-met", std::to_string(left_out_) + " of the scenario's faults could not begin; the run lists them as left out"});
+    if (!exits_.keeps_ending().empty() && result.unavailable.empty()) result.unavailable = "the " + exits_.keeps_ending() + " keeps ending";
     if (!result.unavailable.empty()) remark_on_refusals(nodes_);
     result.remarks.insert(result.remarks.end(), remarks_.begin(), remarks_.end());
     if (healed_at_) {
@@ -205,6 +231,8 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   static constexpr std::size_t kQuickRestarts = 5;                     // in a row; later ones come once a second
   static constexpr std::size_t kReasonMax = 300;
   static constexpr run::Time kEndingMax = 2 * run::kSecond;
+  static constexpr run::Time kStoppingMax = 10 * run::kSecond;  // as long as Docker waits
+  static constexpr run::Time kDoubtfulRestartAfter = 5 * run::kSecond;
   static constexpr run::Time kLookEvery = 100 * run::kMillisecond;
 
   using Process = ServerProcess;
@@ -238,7 +266,13 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     links.taken = [this](run::Arrival arrival) { rounds_.taken(in_history(arrival)); };
     links.syncs = [this](run::Node node) {
       const bool is_slow = now() < slow_until_ && config_.cluster().targets().contains(node);
-      const run::Time takes = is_slow ? slow_sync_of(config_.faults, config_.seed, node) : config_.faults.sync;
+      run::Time takes = is_slow ? slow_sync_of(config_.faults, config_.seed, node) : config_.faults.sync;
+      if (const run::Fault* const stall = std::exchange(nodes_[index(node)].stall, nullptr)) {
+        takes = std::max(takes, stall->amount);
+        held_until_ = std::max(held_until_, now() + takes);
+        ++stalled_syncs_;
+        tell(node, nodes_[index(node)].name + " begins a sync that takes " + milliseconds_text(takes));
+      }
       rounds_.syncs(node, takes);
       return takes;
     };
@@ -275,7 +309,9 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
 
   /// Starts what should run and does not.
   void run_node(Node& node) {
-    if (node.down > 0 || node.paused > 0 || ending_) return;
+    if (node.down > 0 || node.paused > 0 || node.stopping || node.has_left || ending_) return;
+    if (const run::Node which = run::node_at(node.number); changes_.versions.started(which))
+      tell(which, node.name + " now runs " + launch_.versions.order[changes_.versions.of(which)]);
     Process& first = node.processes.front();
     if (!node.set_up && !first.program) {
       if (const std::optional<std::string> why = node.renew_folder())
@@ -293,13 +329,14 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     process.log.mark("started" + at_time());
     process.log.begin_life();
     exits_.begin_life(process);
-    Launch::Texts environment = node.environment;
-    environment.emplace_back(kSdkOutputVariable, assertions_.prepare(process.title));
+    const bool is_node = node.number < launch_.nodes;
+    Runtime::Command start = node.next_start(process, is_node && changes_.members.returns_of(run::node_at(node.number)) > 0);
+    start.environment.emplace_back(kSdkOutputVariable, assertions_.prepare(process.title));
     auto program =
         runtime_.start({.name = process.title,
-                        .line = process.first_start.empty() ? process.command : std::exchange(process.first_start, {}),
-                        .environment = std::move(environment),
-                        .node = node.number < launch_.nodes ? std::optional(node.number) : std::nullopt,
+                        .line = std::move(start.line),
+                        .environment = std::move(start.environment),
+                        .node = is_node ? std::optional(node.number) : std::nullopt,
                         .output = [&process](std::string_view bytes) { process.log.take(bytes); },
                         .errors_with_output = true,
                         .by_lines = assertions_.searches_logs(),
@@ -316,6 +353,12 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if (ending_) return process.log.mark("the run is over");
     process.log.mark(how.text() + at_time());
     assertions_.look();
+    const bool was_asked = node.stopping.has_value();
+    const run::Time since = node.stopping.value_or(0);
+    if (!node.runs_any()) node.stopping.reset();
+    const bool may_exit = was_asked || (!process.is_setup && !changes_.members.is_in(run::node_at(node.number)));
+    if (may_exit && !exits_.is_crash(process, how, since))
+      return ended_as_it_may(node, process.title + " " + (how.kind == run::Ending::Kind::killed ? "ended" : how.text()), was_asked);
     if (process.is_setup && how.has_status(0)) {
       program.reset();
       disks_.end_setup(node.number);
@@ -340,6 +383,15 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     recovery_.clear();
     if (node.number < launch_.nodes) trace_stop(node, node.processes.size() > 1 ? process.name + " " + how.text() : how.text());
     at(runtime_.now() + (in_a_row <= kQuickRestarts ? kRestartAfter : run::kSecond), [this, &node] { run_node(node); });
+  }
+
+  /// After SIGTERM, or while the node is not certainly a member.
+  void ended_as_it_may(Node& node, const std::string& what, bool was_asked) {
+    const run::Node which = run::node_at(node.number);
+    node.has_left = !was_asked && changes_.members.is_out(which);
+    tell_end(node, "the " + what + (was_asked ? " after SIGTERM" : node.has_left ? " as no member" : " as a doubtful member"));
+    const run::Time rest = changes_.members.is_being_added(which) ? run::kSecond : kDoubtfulRestartAfter;
+    at(runtime_.now() + (was_asked ? 0 : rest), [this, &node] { run_node(node); });
   }
 
   void child_crashed(const Node& node, Process& process, const run::Ending& how) {
@@ -384,10 +436,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       }
       const run::Time deadline = runtime_.now() + kEndingMax;
       runtime_.at(deadline, [] {});
-      const auto runs = [](const Node& node) {
-        return std::any_of(node.processes.begin(), node.processes.end(), [](const Process& one) { return one.program != nullptr; });
-      };
-      const auto over = [&] { return runtime_.now() >= deadline || std::none_of(nodes_.begin(), nodes_.end(), runs); };
+      const auto over = [&] { return runtime_.now() >= deadline || std::ranges::none_of(nodes_, &Node::runs_any); };
       if (runtime_.run_until(over)) return nodes_.clear();  // after Ctrl-C the runtime waits for them
     }
     for (Node& node : nodes_) node.kill("the run is over");
@@ -431,7 +480,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if (tracer::Snapshots* const simulator = runtime_.snapshots()) simulator->reseed(seed);
   }
 
-  /// Ends them when it is first asked. The user's own get `liveness` to be undone.
+  /// Ends them when it is first asked. The user's own get `liveness` to be undone. Then all nodes become members again.
   bool faults_are_over() {
     if (!faults_.healed()) {
       healed_at_ = now();
@@ -441,7 +490,8 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if (now() >= *healed_at_ + config_.liveness) {
       for (Warning& remark : own_faults_.give_up()) remarks_.push_back(std::move(remark));
     }
-    return own_faults_.idle();
+    const bool is_any_stopping = std::ranges::any_of(nodes_, [](const Node& node) { return node.stopping.has_value(); });
+    return own_faults_.idle() && !is_any_stopping && change_commands_.make_whole();
   }
 
   [[nodiscard]] std::string text_of_lasting_cut() const { return label_of(*lasting_cut_, config_.roles) + ", until the others serve"; }
@@ -461,7 +511,50 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     disks_.add_effects(effects);
     own_faults_.set_effects(effects);
     if (!config_.schedule) add_asked(config_, /*managed=*/true, effects);
+    for (const auto& [name, first] :
+         {std::pair{run::kMembersName, run::Fault::Kind::remove}, {run::kVersionsName, run::Fault::Kind::upgrade}}) {
+      if (changes_.are_named(name) && effects.erase(name) > 0) run::add_asked({first}, effects);
+    }
+    const auto is_stall = [](const Met& met) { return met.fault.kind == run::Fault::Kind::stall; };
+    if (const auto came = static_cast<std::uint64_t>(std::ranges::count_if(met_, is_stall)); came > 0) {
+      effects["stall"] = {came, stalled_syncs_, stalled_syncs_};
+      if (stalled_syncs_ == 0 && config_.faults.swarm) effects.erase("stall");  // a store need not sync
+    }
     return effects;
+  }
+
+  bool allows(const run::Fault& fault) override {
+    const std::string why = obstacle_to(fault);
+    if (why.empty()) return true;
+    tell(fault.node(), label_of(fault, config_.roles) + " was left out, because " + why);
+    ++left_out_;
+    return false;
+  }
+
+  [[nodiscard]] std::string obstacle_to(const run::Fault& fault) const {
+    using Kind = run::Fault::Kind;
+    const std::string_view of_changes = changes_.why_not(fault);
+    if (!of_changes.empty()) return std::string(of_changes);
+    if ((fault.kind == Kind::command || fault.is_change_by_command()) && commands_.is_full())
+      return std::to_string(FaultCommands::kRunningMax) + " commands are still running";
+    if (fault.kind == Kind::restart && (nodes_[index(fault.node())].stopping || !nodes_[index(fault.node())].runs_any()))
+      return "it is not running";
+    const bool takes_down =
+        fault.kind == Kind::crash || fault.kind == Kind::replace || fault.kind == Kind::restart || fault.moves_version();
+    return takes_down && !config_.schedule && is_limit_used_by_slow_stop(fault.node()) ? "another node is still shutting down" : "";
+  }
+
+  /// Whoever has drawn the faults takes a node for running once its restart is over.
+  [[nodiscard]] bool is_limit_used_by_slow_stop(run::Node next) const {
+    const run::Cluster cluster = config_.cluster();
+    const run::Cluster::Group& group = cluster.group_of(next);
+    std::size_t down = 0, slow = 0;
+    for (const run::Node other : group.nodes().without(next)) {
+      const Node& node = nodes_[index(other)];
+      if (node.down > 0 || node.stopping) ++(node.down > 0 ? down : slow);
+    }
+    const std::size_t given = config_.faults.down_max;
+    return slow > 0 && down + slow >= (given != 0 ? given : std::max<std::size_t>(1, changes_.members.minority_of(group)));
   }
 
   void announce(const run::Fault& fault, bool begins) override {
@@ -507,9 +600,47 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       events_.push_back(name + " lost power" + at_time() + ", and with it " + lost);
       for (Process& process : node.processes) process.log.mark("the disk lost " + lost);
     }
-    if (node.down++ == 0) trace_stop(node, "");
+    ++node.down;
+    if (node.traced_as_running) trace_stop(node, "");
     if (disks_.loses_power(*fault) && !replaced) trace({.what = What::power_failed, .node = run::node_at(node.number), .text = at_length});
     if (replaced) node.set_up = false;
+  }
+
+  void stop(run::Node which, const run::Fault& fault) override {
+    Node& node = nodes_.at(index(which));
+    strike(node);
+    ++node.down;
+    if (fault.moves_version()) changes_.versions.begin(fault.kind, which);
+    if (node.stopping || !node.runs_any()) return;
+    node.stopping = runtime_.now();
+    for (Process& process : node.processes) {
+      if (process.program) process.log.mark("SIGTERM" + at_time()), process.program->ask_to_end();
+    }
+    at(runtime_.now() + kStoppingMax, [this, &node, since = node.stopping] {
+      if (node.stopping != since) return;
+      const std::string what = "had not ended " + milliseconds_text(kStoppingMax) + " after SIGTERM, and was killed";
+      node.kill(what);
+      tell_end(node, node.name + " " + what);
+      run_node(node);
+    });
+  }
+
+  void stall(run::Node which, const run::Fault& fault, bool begins) override {
+    const run::Fault*& waiting = nodes_.at(index(which)).stall;
+    if (begins || waiting == &fault) waiting = begins ? &fault : nullptr;
+  }
+
+  /// As ChangeCommands::Hooks::returns. A node that is down is emptied at once too, because the command may look into its folder.
+  void bring_back(run::Node which, bool empties) {
+    Node& node = nodes_.at(index(which));
+    node.has_left = false;
+    if (empties) {
+      node.kill("emptied, to be added" + at_time());
+      tell_end(node, node.name + " is emptied, to be added");
+      if (!node.renew_folder()) disks_.adopt_files(node.number);
+      node.set_up = false;
+    }
+    run_node(node);
   }
 
   void restart(run::Node which) override {
@@ -540,7 +671,10 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     run_node(node);
   }
 
-  void run_command(const run::Fault& fault, bool begins) override { begins ? own_faults_.begin(fault) : own_faults_.end(fault); }
+  void run_command(const run::Fault& fault, bool begins) override {
+    if (fault.kind == run::Fault::Kind::command) return begins ? own_faults_.begin(fault) : own_faults_.end(fault);
+    if (begins) change_commands_.begin(fault);
+  }
   void reset_connections(run::Node node, run::NodeSet only_to) override {
     if (only_to.empty()) runtime_.reset_connections(index(node));
     for (const run::Node other : only_to) runtime_.reset_link(index(node), index(other));
@@ -585,6 +719,20 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
            .nodes = nodes_hit(fault, launch_.nodes)});
   }
 
+  /// Lists something that has come of a fault, and traces it as one that takes no time.
+  void tell(run::Node node, const std::string& what) { tell_as("outcome", node, what); }
+  void tell_end(Node& node, const std::string& what) {
+    tell_as("end", run::node_at(node.number), what);
+    if (node.traced_as_running && !node.runs_any()) trace_stop(node, "");
+  }
+  void tell_as(std::string_view kind, run::Node node, const std::string& what) {
+    if (ending_) return;
+    events_.push_back("at " + milliseconds_text(now()) + ", " + what);
+    const std::string text = what + " at " + std::to_string(now());
+    trace({.what = What::fault, .text = text, .kind = kind, .nodes = std::vector(node == run::kNobody ? 0 : 1, node)});
+    trace({.what = What::healed, .text = text});
+  }
+
   void trace_stop(Node& node, std::string how) {
     node.traced_as_running = false;
     trace({.what = What::stopped, .node = run::node_at(node.number), .text = std::move(how)});
@@ -594,11 +742,14 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   const Launch& launch_;
   const run::Scenario& config_;
   run::Network network_;
+  run::Changes changes_;
   run::FaultRunner faults_;
   Readiness readiness_, init_;
   NodeDisks disks_;
   WatchedRounds rounds_;
+  FaultCommands commands_;
   OwnFaults own_faults_;
+  ChangeCommands change_commands_;
   Assertions assertions_;
   std::deque<Node> nodes_;
   const std::shared_ptr<bool> alive_ = std::make_shared<bool>();
@@ -614,6 +765,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   bool has_excused_ = false;  ///< an exit, by a broken disk
   bool started_ = false, awaits_recovery_ = false, told_recovery_ = false, ending_ = false;
   std::vector<Met> met_;
+  std::uint64_t stalled_syncs_ = 0, left_out_ = 0;
   std::vector<Annotation> losses_;
   ServerExits exits_{runtime_, [this] { return began_ ? std::optional(now()) : std::nullopt; }};
   run::NodeSet kept_paused_;

@@ -37,7 +37,7 @@ WatchedRounds::WatchedRounds(Runtime& runtime, const run::Scenario& config, std:
   for (std::size_t node = 0; node < config.nodes; ++node) sync_ends_.emplace_back(runtime);
 }
 
-void WatchedRounds::begin(run::FaultRunner& runner, run::RoundFaults::Due due, CallsOnDemand* sessions) {
+void WatchedRounds::begin(run::FaultRunner& runner, const run::Changes& changes, run::RoundFaults::Due due, CallsOnDemand* sessions) {
   began_ = runtime_.now();
   if (!config_.plays_rounds()) return;
   run::Rounds::Hooks hooks{.due = std::move(due),
@@ -48,7 +48,7 @@ void WatchedRounds::begin(run::FaultRunner& runner, run::RoundFaults::Due due, C
     hooks.send = std::bind_front(&CallsOnDemand::send, sessions);
     hooks.over = std::bind_front(&CallsOnDemand::close, sessions);
   }
-  adversary_.emplace(config_, runner, std::move(hooks));
+  adversary_.emplace(config_, runner, std::move(hooks), changes);
   if (said_leader_ != run::kNobody) adversary_->leads(now(), said_leader_, true);
   adversary_->start(now());
 }
@@ -93,6 +93,10 @@ void WatchedRounds::call_ended(const EndedCall& ended) {
   if (!accounts_.empty() && under_way_ > 0 && ended.call.operation != run::Operation::read && ended.status != Status::fail)
     accounts_.back().updates.push_back({ended.value.is_null() ? "" : shortened(ended.value.to_json(), kValueMax), succeeded});
   if (adversary_) adversary_->call_ended(now(), ended.call, succeeded, ended.heard);
+}
+
+void WatchedRounds::change_ended(run::Node node) {
+  if (adversary_) adversary_->change_ended(now(), node);
 }
 
 std::size_t WatchedRounds::announce(const run::Fault& fault, bool begins) {

@@ -22,8 +22,8 @@ class WatchedRounds {
   /// "none": only the traffic counts.
   WatchedRounds(Runtime& runtime, const run::Scenario& config, std::string leader);
 
-  /// The history begins now. `sessions` may be null; they and the runner are borrowed.
-  void begin(run::FaultRunner& runner, run::RoundFaults::Due due, CallsOnDemand* sessions);
+  /// The history begins now. `sessions` may be null; they, the runner and the changes are borrowed.
+  void begin(run::FaultRunner& runner, const run::Changes& changes, run::RoundFaults::Due due, CallsOnDemand* sessions);
 
   // Call these from the start of the servers on.
   /// The texts are as ServerLog::Watcher gets them. Returns whether the line says that the node has become the leader.
@@ -32,6 +32,7 @@ class WatchedRounds {
   /// The arrival's time is that of the history.
   void taken(const run::Arrival& arrival);
   void call_ended(const EndedCall& ended);
+  void change_ended(run::Node node);
   /// Returns the number of the round that begins, or 0.
   std::size_t announce(const run::Fault& fault, bool begins);
 

@@ -4,6 +4,7 @@
 usage: raft_bugs.py --clio build/bin/clio --data FOLDER [BUG...]
 
 FOLDER has raftkv.cpp and its Makefile. The gate names only the commands, three or five nodes, and the faults.
+With --changes it names also members or versions, or both, and four nodes. The bug "none" must pass.
 Each figure is the median over the ranges of seeds. It includes the survey of the store, and one second of shrinking.
 """
 import argparse
@@ -21,10 +22,25 @@ import tempfile
 SEEDS_OF_RANGE = 100_000
 
 
+def server_file(bug, changes):
+    node = f"exec ./raftkv node {{id}} {{folder}} {{ports}} {bug}" + (" {version}" if "versions" in changes else "")
+    file = {"processes": [{"command": node}], "client": "exec ./raftkv client {id} {ports}"}
+    if changes:
+        file["processes"][0]["first_start"] = node + " --found {nodes}"
+    if "members" in changes:
+        file["members"] = {name: f"exec ./raftkv {name} {{id}} {{ports}} --folder {{folder}}" for name in ("add", "remove")}
+    if "empty" in changes:
+        file["members"]["returns"] = "empty"
+    if "versions" in changes:
+        file["versions"] = {"order": ["v1", "v2"], "roll_back": "while-mixed", "finalize": "exec ./raftkv finalize {ports}"}
+    return file
+
+
 def search(options, folder, bug, first_seed):
     """The CPU seconds until the gate fails, or infinity."""
-    subject = {"name": bug, "server": f"exec ./raftkv node {{id}} {{folder}} {{ports}} {bug}", "client": "exec ./raftkv client {id} {ports}",
-               "nodes": [3, 5], "keeps": ["linearizable"]}
+    servers = pathlib.Path(folder, f"{bug}-{first_seed}.json")
+    servers.write_text(json.dumps(server_file(bug, options.changes)))
+    subject = {"name": bug, "server_file": str(servers), "nodes": [3, 4, 5] if options.changes else [3, 5], "keeps": ["linearizable"]}
     config = {"clio_gate": 1, "seeds": {"from": first_seed, "seconds": options.seconds}, "stop": "first", "limits": {"shrink": 1},
               "faults": {"swarm": options.faults}, "subjects": [subject]}
     with tempfile.TemporaryDirectory() as out:
@@ -49,6 +65,7 @@ def main():
     parser.add_argument("--seconds", type=int, default=200)
     parser.add_argument("--ranges", type=int, default=3)
     parser.add_argument("--faults", default="swarm")
+    parser.add_argument("--changes", type=lambda text: text.split(","), default=[], help="some of members, empty and versions")
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     parser.add_argument("bugs", nargs="*")
     options = parser.parse_args()

@@ -137,7 +137,7 @@ class StoryTest(ReportTest):
     def test_unusual_lines_stand_out_and_search_finds_what_is_folded(self):
         odd = logged(400_500, 2, "short read of the snapshot")
         self.open_run("unusual", [*chatter(100_000, 600), odd, *message(200_001, 0, 1, body=VOTE)], compared=odd["text"])
-        self.assertIn("not seen in the calm first run and 2 passing runs", self.text(".story-unusual"))
+        self.assertIn("not seen in the calibration runs and 2 passing runs", self.text(".story-unusual"))
         self.browser.click(".story-unusual button")
         self.assertEqual(self.text("[aria-current].is-unusual .story-text"), "unusual short read of the snapshot")
         self.assertLess(self.value("page.rows.rows.length"), 50)

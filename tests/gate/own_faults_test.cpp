@@ -47,6 +47,17 @@ TEST_F(OwnFaults, AreNamedIfTheyNeverSucceed) {
   EXPECT_NE(said().find(", compact, or one of"), std::string::npos) << said();
 }
 
+TEST_F(OwnFaults, OverlapAndAreNotKilledWithoutAWord) {
+  file_["faults"] = {{"long", "printf s >>order; sleep 1; printf S >>order"}, {"drain", {{"command", "sleep 9"}, {"undo", "true"}}}};
+  root_.write("a project/servers.json", file_.dump());
+  root_.write("a project/scenario.json", R"({"settings": {"nodes": 1, "clients": 1, "ops": 2}, "schedule": [
+    {"fault": "command", "name": "long", "node": 0, "at": 0, "until": 1}, {"fault": "command", "name": "long", "node": 0, "at": 9000, "until": 9001},
+    {"fault": "command", "name": "drain", "node": 0, "at": 0, "until": 500000}]})");
+  ASSERT_EQ(shell("\"$clio\" record --server-file servers.json --scenario scenario.json -o run.jsonl"), 0) << said();
+  EXPECT_EQ(text_of(project_ / "order"), "ssSS");
+  EXPECT_NE(said().find("drain on n0 was still running when its time was over, and was killed"), std::string::npos) << said();
+}
+
 TEST_F(OwnFaults, RefuseAChoiceThatNothingUses) {
   file_["choices"]["snapshot"] = {1, 2};
   EXPECT_EQ(record(""), 2);

@@ -100,7 +100,7 @@ TEST_F(GateOfRounds, DrawOnlySyncsThatTheClientOutwaitsAndNameSlowerOnes) {
   set_flaws("");
   subject().update({{"object", "register"}, {"seeds_per_start", 1}});
   config_["workloads"] = {{"w", {{"ops", 12}, {"clients", 2}, {"keys", 1}, {"deadline", "100ms"}, {"cas-ratio", 0}, {"read-ratio", 0.2}}}};
-  const std::string only_disks = "swarm,-crash,-pause,-partition,-clog,-reset,-clock,-loss,-delay,-reordering,scale=20s";
+  const std::string only_disks = "swarm,-stall,-crash,-pause,-partition,-clog,-reset,-clock,-loss,-delay,-reordering,scale=20s";
   config_.update({{"faults", {{"f", only_disks}}}, {"seeds", {{"count", 6}}}});
   EXPECT_EQ(gate(), 0) << said();
   EXPECT_EQ(result().cases.at(0).coverage.quiet_runs, 0U) << said();

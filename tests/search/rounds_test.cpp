@@ -150,7 +150,7 @@ TEST(PlayedRounds, EndAFewStepsAfterALeaderAppears) {
 
 TEST(PlayedRounds, HaveOnlyTheFaultsOfTheirList) {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
-    Game game("rounds,-crash,-pause,-reset,-hold", seed, 3);
+    Game game("rounds,-crash,-pause,-reset,-hold,-stall", seed, 3);
     game.play();
     EXPECT_EQ(count_of(game.schedule, Fault::Kind::round), game.schedule.size()) << seed;
   }

@@ -40,7 +40,7 @@ TEST(Swarm, LeavesKindsOutAndDrawsRatesOverOrdersOfMagnitude) {
 }
 
 TEST(Swarm, HasAllAsOneOfItsWorlds) {
-  const Faults all = faults_of_servers("all", RuntimeKind::sim).value();
+  const Faults all = faults_of_servers("all,restart,stall", RuntimeKind::sim).value();
   const auto is_all = [&](Scenario world) { return world.faults.swarm.reset(), world.faults == all; };
   const auto count = std::ranges::count_if(worlds_of("swarm,-rounds"), is_all);
   EXPECT_GT(count, 10);

@@ -25,7 +25,7 @@ Scenario servers_under(const std::string& list) {
 }
 
 TEST(FaultTable, HasARowForEachKindWithAStreamOfItsOwn) {
-  for (int kind = 0; kind <= static_cast<int>(Fault::Kind::command); ++kind)
+  for (int kind = 0; kind <= static_cast<int>(Fault::Kind::finalize); ++kind)
     EXPECT_NE(type_of(static_cast<Fault::Kind>(kind)).scheduled, 0);
   std::set<std::uint64_t> streams{10};  // that of kills and crashes in syncs
   for (const FaultType& type : fault_table()) {

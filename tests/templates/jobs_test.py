@@ -96,6 +96,16 @@ class SlurmShardsTest(ShardedGate, InFolder):
         self.assertEqual((services.slurm(project, TEMPLATES / self.template), project.count("starts")), (0, 0), project.output)
 
 
+class BuildVersionsTest(InFolder):
+    def test_it_builds_the_base_and_the_head_of_a_shallow_clone(self):
+        result = run("sh", "-ec", f"""cd "$1"; git init -q origin; cd origin
+            for text in old new; do echo $text >source; git add source; git -c user.name=a -c user.email=a@example.org commit -qm $text; done
+            base=$(git rev-parse HEAD~); git clone -q --depth 1 "file://$PWD" ../clone; cd ../clone
+            for again in 1 2; do '{TEMPLATES}/clio/build-versions.sh' $base cp source kv; done
+            cat versions/old/kv versions/new/kv""", "-", self.folder)
+        self.assertEqual((result.returncode, result.stdout), (0, "old\nnew\n"))
+
+
 class WithServerTest(InFolder):
     def setUp(self):
         super().setUp()

@@ -9,8 +9,9 @@ try:
 except ImportError:
     models = None
 
-GITHUB = [TEMPLATES / ".github/workflows/gate.yml", TEMPLATES / "shards/github.yml", *sorted((ROOT / ".github/workflows").glob("*.yml"))]
-GITLAB = [TEMPLATES / ".gitlab-ci.yml", TEMPLATES / "shards/gitlab.yml"]
+GITHUB = [TEMPLATES / ".github/workflows/gate.yml", TEMPLATES / "shards/github.yml", TEMPLATES / "upgrade/github.yml",
+          *sorted((ROOT / ".github/workflows").glob("*.yml"))]
+GITLAB = [TEMPLATES / ".gitlab-ci.yml", TEMPLATES / "shards/gitlab.yml", TEMPLATES / "upgrade/gitlab.yml"]
 KUBERNETES = TEMPLATES / "shards/kubernetes.yml"
 
 

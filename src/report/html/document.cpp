@@ -65,7 +65,7 @@ std::vector<const Model*> shown_models(const Judgement& judgement) {
 }
 
 /// Whether the page opens as the story of a run.
-bool has_story(const std::optional<Trace>& trace, const History& history) { return trace && history.timed() && (trace->of_servers || trace->named); }
+bool has_story(const std::optional<Trace>& trace, const History& history) { return trace && (history.timed() || history.empty()) && (trace->of_servers || trace->named); }
 
 class Page {
  public:
@@ -100,6 +100,7 @@ class Page {
     for (const Figure& figure : extras_.figures) json["figures"].push_back({{"title", figure.title}, {"svg", figure.svg}});
     if (judgement_.staleness) json["staleness"] = staleness();
     if (extras_.promise != nullptr) json["promise"] = place(extras_.promise);
+    if (!extras_.needs.empty()) json["needs"] = extras_.needs;
     if (!extras_.capture.empty()) json["capture"] = extras_.capture;
     if (has_story(extras_.trace, history_)) json["latency"] = latency(*extras_.trace);
     if (extras_.outcome) json["outcome"] = outcome(*extras_.outcome);

@@ -51,6 +51,7 @@ struct PageExtras {
   std::string longer_search = {};    ///< the command that goes on with the models that stayed unknown; may be empty
   Limits limits = {};                ///< the search for the least staleness bound stays within these, and within 2 s
   std::optional<TestOutcome> outcome = {};
+  std::string needs = {};            ///< the kinds of faults without which the run passes: "pauses and crashes"
   std::string capture = {};          ///< the file in the page's folder that has the run's traffic
 };
 

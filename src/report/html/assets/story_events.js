@@ -4,6 +4,7 @@
 
 const ALL_COLUMNS = -1;
 const GIVES_UP_LEAD = /step(?:ped|ping|s)? down|bec[ao]m\w* (?:an? )?(?:follower|candidate)|entering follower state|leader -> follower|lost leadership/i;
+const OF_COMMAND = "command ";  // begins the output of a fault's command, which is no line of the node
 const LOG_TIME = /(?:\d{4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z| UTC|[+-]\d\d:?\d\d)? ?/;
 const FOLD_FROM = 30, FOLD_KEEPS_FIRST = 4, FOLD_KEEPS_LAST = 10;  // usual events in a row
 const LATE_FROM_MS = 10, ANSWER_MAX = 30;
@@ -64,6 +65,7 @@ class Story {
 
   addNotes() {
     const { trace, history } = this, seen = new Set();
+    const toldEnds = new Set(trace.faults.filter((fault) => trace.texts[fault[3]] === "end").map((fault) => fault[7] + 1));  // the lines after them
     for (const [node, time, what, operation, text, line, leads, quoted, unusual] of trace.notes) {
       const said = trace.texts[text], event = { kind: "fault", column: node + 1, at: this.at(time), line, leads: leads === 1 };
       const isFirst = !seen.has(node);
@@ -71,7 +73,7 @@ class Story {
         case "logged": this.add({ ...event, kind: "log", raw: said, marked: quoted === 1, unusual }); break;
         case "completed": push(this.nodesOf, history.at(operation), node + 1); break;
         case "started": seen.add(node), this.add({ ...event, down: false, silent: isFirst && !event.leads, text: event.leads ? "leads, by its log" : "starts" }); break;
-        case "stopped": this.add({ ...event, down: true, text: said || (trace.named ? "is killed" : "crashes"), exit: said !== "" }); break;
+        case "stopped": this.add({ ...event, down: true, silent: toldEnds.has(line), text: said || (trace.named ? "is killed" : "crashes"), exit: said !== "" }); break;
         case "power-failed": this.add({ ...event, text: said ? `power fails; the disk loses ${said}` : "power fails; the disk loses nothing", loss: said !== "" }); break;
         case "damaged": this.add({ ...event, text: `${said} is damaged`, loss: true }); break;
       }
@@ -97,11 +99,11 @@ class Story {
       const talking = listed(this.columns.filter((_, column) => column > 0 && !columns.includes(column)));
       const [begins, ends] = kind === "round" ? [round ? `${talking} can talk` : "no node hears another", roundsBegin.has(until) ? "" : "all nodes can talk"]
         : kind === "pause" ? [name.includes(", so that") ? "is paused, so that the others are needed" : "is paused", "resumes"]
-        : kind === "crash" ? ["", ""] : [name, / at \d+$/.test(texts[text]) ? "" : `ends: ${name}`];
+        : kind === "crash" ? ["", ""] : [name, / at \d+$/.test(texts[text]) || ["restart", "upgrade", "rollback"].includes(kind) ? "" : `ends: ${name}`];
       const [first] = add(from, line, 1, begins, round ? { kind: "round", round } : {});
       if (until !== null) add(until, endLine, -1, ends);
       if (round) this.rounds.push({ event: first, from: this.at(from), until: this.at(until) });
-      else if (!["round", "pause", "crash"].includes(kind)) this.otherFaults.push({ name, from: this.at(from), until: this.at(until) });
+      else if (!["round", "pause", "crash", "outcome", "end"].includes(kind)) this.otherFaults.push({ name, from: this.at(from), until: this.at(until) });
     }
   }
 
@@ -141,7 +143,7 @@ class Story {
     let states = nodes.map(() => "");
     this.spans = [];
     for (const event of this.events) {
-      const own = nodes[event.column], givesUp = event.kind === "log" && own.leads && !event.leads && GIVES_UP_LEAD.test(event.raw);
+      const own = nodes[event.column], givesUp = event.kind === "log" && own.leads && !event.leads && !event.raw.startsWith(OF_COMMAND) && GIVES_UP_LEAD.test(event.raw);
       if (event.leads) nodes.forEach((node) => (node.leads = Number(node === own)));
       if (event.down !== undefined) own.down = Number(event.down);
       if (event.down || givesUp) own.leads = 0;

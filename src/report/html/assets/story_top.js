@@ -47,7 +47,7 @@ function unusualLines(page) {
   const { story } = page, { comparedWith } = story.trace, patterns = new Map();
   if (!comparedWith) return null;
   for (const event of story.events) if (event.unusual) push(patterns, event.unusual, event);
-  const others = listed([comparedWith.survey && "the calm first run", comparedWith.runs > 0 && count(comparedWith.runs, "passing run")].filter(Boolean));
+  const others = listed([comparedWith.survey && "the calibration runs", comparedWith.runs > 0 && count(comparedWith.runs, "passing run")].filter(Boolean));
   if (patterns.size === 0) return h("p", { class: "sub" }, `No log line is unusual: lines like them all came in ${others}.`);
   return h("details", { class: "story-unusual", open: patterns.size <= UNUSUAL_OPEN_MAX },
     h("summary", {}, `${count(patterns.size, "unusual kind of line", "unusual kinds of lines")}, not seen in ${others}`),
@@ -74,7 +74,7 @@ function storyTop(page) {
   const links = linked.length > FAILURE_LINKS_MAX ? [...linked.slice(0, FAILURE_LINKS_MAX / 2), ...linked.slice(-FAILURE_LINKS_MAX / 2)] : linked;
   return h("header", { class: "story-top" },
     h("h1", {}, h("span", { class: kind }, `${SIGN[kind]} `, quoted(shown(title))), " ", h("span", { class: "story-name" }, quoted(shown(data.title || data.path))), page.several && h("span", { class: "sub" }, otherRuns(page))),
-    first && h("p", {}, quoted(shown(first.text))),
+    first && h("p", {}, quoted(shown(first.text)), data.needs && h("span", { class: "sub" }, quoted(` (This run needs ${shown(data.needs)} to fail.)`))),
     links.length > 0 && h("p", { class: "story-links" }, toldApart(links.map((event) => page.story.textOf(event))).map((text, i) => eventLink(page, links[i], text))),
     first && lossLinks(page, first),
     first?.more && h("details", {}, h("summary", {}, "More"), h("pre", { class: "body" }, readableText(first.more))),

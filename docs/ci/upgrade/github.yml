@@ -1,0 +1,17 @@
+name: upgrade
+on: {pull_request: {}}
+permissions: {contents: read}
+jobs:
+  upgrade:
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v7
+      - run: sudo clio/install.sh https://example.org/clio.git  # or a release's tarball, see clio/install.sh
+      - run: clio/build-versions.sh "$BASE" make  # the command that builds your server
+        env: {BASE: '${{ github.event.pull_request.base.sha }}'}
+      - run: clio gate clio/upgrade.json
+      - run: cat clio-gate/latest/summary.md >>"$GITHUB_STEP_SUMMARY"
+        if: always()
+      - uses: actions/upload-artifact@v7
+        if: always()
+        with: {name: upgrade, path: clio-gate/, overwrite: true}

@@ -1,0 +1,10 @@
+upgrade:
+  image: debian:12
+  rules: [{if: $CI_PIPELINE_SOURCE == "merge_request_event"}]
+  cache: {key: clio-1, paths: [clio.deb, clio.tar.gz], when: always}  # change the key to get a newer Clio
+  script:
+    - clio/install.sh https://example.org/clio.git  # or a release's tarball, see clio/install.sh
+    - apt-get update && apt-get install --yes git make  # and what else your build needs
+    - clio/build-versions.sh "$CI_MERGE_REQUEST_DIFF_BASE_SHA" make  # the command that builds your server
+    - clio gate clio/upgrade.json
+  artifacts: {when: always, paths: [clio-gate/], reports: {junit: clio-gate/latest/junit.xml}}

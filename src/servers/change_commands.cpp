@@ -1,0 +1,117 @@
+// Tested by tests/gate/changes_test.cpp.
+#include "src/servers/change_commands.hpp"
+
+#include <algorithm>
+
+#include "adapters/text/utf8.hpp"
+#include "src/run/time_units.hpp"
+
+namespace clio {
+
+using ChangeKind = run::Fault::Kind;
+
+ChangeCommands::ChangeCommands(Runtime& runtime, const Launch& launch, const run::Scenario& config, run::Changes& changes,
+                               FaultCommands& commands, Hooks hooks)
+    : runtime_(runtime), launch_(launch), config_(config), changes_(changes), commands_(commands), hooks_(std::move(hooks)) {}
+
+void ChangeCommands::begin(const run::Fault& fault) {
+  if (fault.kind != ChangeKind::finalize) return void(change_members(fault));
+  UnderWay& one = under_way_.emplace_back(fault, runtime_);
+  one.settle = [this, version = changes_.versions.begin(fault.kind)](bool succeeded) {
+    if (succeeded) changes_.versions.finalized(version);
+  };
+  start(one);
+}
+
+ChangeCommands::UnderWay& ChangeCommands::change_members(const run::Fault& fault) {
+  const run::Node node = fault.node();
+  const bool adds = fault.kind == ChangeKind::add, empties = adds && changes_.members.empties(node);
+  UnderWay& one = under_way_.emplace_back(fault, runtime_);
+  one.settle = [this, node, adds, attempt = changes_.members.begin(node, adds)](bool succeeded) {
+    changes_.members.end(attempt, succeeded);
+    if (!adds && !succeeded && !changes_.members.rules_of(node)->returns_empty) may_be_removed_late_.insert(node);
+    if (changes_.members.is_in(node)) hooks_.returns(node, false);
+    hooks_.ended(node);
+  };
+  if (adds) hooks_.returns(node, empties);
+  start_once_it_listens(one, runtime_.now() + (empties ? run::kSecond : 0));
+  return one;
+}
+
+/// The command may need what the node writes at its first start. But a node may also refuse to run until it is added.
+void ChangeCommands::start_once_it_listens(UnderWay& one, run::Time deadline) {
+  constexpr run::Time kLookEvery = 10 * run::kMillisecond;
+  if (runtime_.now() >= deadline || hooks_.listens(one.fault.node())) return start(one);
+  one.alarm.after(kLookEvery, [this, &one, deadline] { start_once_it_listens(one, deadline); });
+}
+
+void ChangeCommands::start(UnderWay& one) {
+  const run::Fault& fault = one.fault;
+  ++effects_[name_of(fault)].came;
+  const run::Node node = fault.nodes.empty() ? changes_.versions.nodes().at(0) : fault.node();
+  const FaultCommands::Id id =
+      commands_.start(name_of(fault), node, launch_.command_of(fault), std::bind_front(&ChangeCommands::ended, this, std::ref(one)));
+  one.alarm.after(config_.liveness, [this, &one, id] {
+    const std::string why = "was still running after " + milliseconds_text(config_.liveness) + ", and was killed";
+    commands_.kill(id, why);
+    ended(one, run::Ending::lost(why), "");
+  });
+}
+
+void ChangeCommands::ended(UnderWay& one, const run::Ending& how, const std::string& last_line) {
+  constexpr int kNotExecutable = 126, kNotFound = 127;
+  constexpr std::size_t kQuotedMax = 200;
+  const run::Node node = one.fault.node();
+  const bool succeeded = how.has_status(0);
+  if (succeeded) ++effects_[name_of(one.fault)].had_effect, ++effects_[name_of(one.fault)].amount;
+  if (one.is_scheduled && one.fault.kind != ChangeKind::finalize) of_members_.add({1, succeeded ? 1U : 0U});
+  const std::string end = how.text() + (last_line.empty() ? "" : " (" + shortened(last_line, kQuotedMax) + ")");
+  if (how.has_status(kNotExecutable) || how.has_status(kNotFound))
+    mistake_ = "the shell cannot run the command " + name_of(one.fault) + ": it " + end;
+  const auto found = insisting_.find(node);
+  if (succeeded || found == insisting_.end() || found->second.last_end.empty())
+    hooks_.tell(node, label_of(one.fault, launch_.roles) + (succeeded ? " is done" : " is in doubt: its command " + end));
+  if (found != insisting_.end()) {
+    found->second.next = runtime_.now() + FaultCommands::kRepeatAfter;
+    found->second.last_end = end;
+    if (succeeded) insisting_.erase(found);
+  }
+  const std::function<void(bool)> settle = std::move(one.settle);
+  under_way_.remove_if([&one](const UnderWay& other) { return &other == &one; });
+  settle(succeeded);
+}
+
+bool ChangeCommands::make_whole() {
+  const run::Membership& members = changes_.members;
+  if (!calm_from_) calm_from_ = runtime_.now() + config_.settle;  // requests that have waited in the network come first
+  const bool is_whole = members.doubtful().with(members.leaving()).with(may_be_removed_late_).empty();
+  if (is_whole || !failure_.empty()) return under_way_.empty();
+  if (runtime_.now() < *calm_from_) return false;
+  for (const run::Node node : members.doubtful()) insist(node, !members.leaving().contains(node));
+  if (!members.doubtful().empty() || !under_way_.empty()) return false;
+  const run::Node node = members.leaving().with(may_be_removed_late_).at(0);
+  may_be_removed_late_.erase(node);
+  insist(node, true);
+  return false;
+}
+
+void ChangeCommands::insist(run::Node node, bool adds) {
+  if (std::ranges::any_of(under_way_, [node](const UnderWay& one) { return one.fault.node() == node; })) return;
+  const run::Fault fault{.kind = adds ? ChangeKind::add : ChangeKind::remove, .nodes = {node}};
+  const Insisting& tries = insisting_.try_emplace(node, Insisting{.since = runtime_.now()}).first->second;
+  if (runtime_.now() >= tries.since + config_.liveness) {
+    failure_ = label_of(fault, launch_.roles) + " did not succeed for " + milliseconds_text(config_.liveness) +
+               " after the faults had healed: its command last " + tries.last_end + "; see fault-" + name_of(fault) + ".log";
+  } else if (runtime_.now() >= tries.next) {
+    if (tries.last_end.empty()) hooks_.tell(node, label_of(fault, launch_.roles) + " is tried until it succeeds, as the faults are over");
+    change_members(fault).is_scheduled = false;
+  }
+}
+
+void ChangeCommands::add_to(run::Coverage& coverage) const {
+  for (const auto& [name, effect] : effects_) coverage.faults[name] = effect;
+  coverage.member_changes = of_members_;
+  if (!changes_.versions.nodes().empty()) coverage.mixed_versions = {1, changes_.versions.have_been_mixed() ? 1U : 0U};
+}
+
+}  // namespace clio
