@@ -207,7 +207,8 @@ class WorldDraw {
 
   void draw_commands() {
     for (const Swarm::Kind& kind : swarm_.kinds) {
-      if (kind.own && having(kind.name, kind.name == kVersionsName ? 0.9 : 0.8)) faults_.commands.push_back(kind.name);
+      const double share = seed_ == 1 ? 1 : kind.name == kVersionsName ? 0.9 : 0.8;  // a gate may have only one seed
+      if (kind.own && having(kind.name, share)) faults_.commands.push_back(kind.name);
     }
     if (faults_.commands.empty()) return;
     Random random = stream("own commands");
