@@ -44,7 +44,8 @@ void RoundChanges::after_crash(Time now, Node node) {
 /// A command comes again only after the time of its undo, because that may be all that makes it safe.
 void RoundChanges::run_commands(Time now, const Leaders& leaders) {
   for (const std::string& name : scenario_.faults.commands) {
-    if (changes_.are_named(name) || now < undone_at_[name] || !random_.chance(odds_.commands)) continue;
+    const bool is_urgent = undone_at_[name] == 0 && !scenario_.calls_on_demand();  // such a run may have only a few rounds
+    if (changes_.are_named(name) || now < undone_at_[name] || !random_.chance(is_urgent ? 0.7 : odds_.commands)) continue;
     const Time length = random_.across(1 + odds_.scale / 2, 6 * odds_.scale);
     undone_at_[name] = now + length + 1;
     faults_.run_for(now, length, {.kind = Fault::Kind::command, .nodes = {aim(scenario_.cluster().targets(name), leaders)}, .name = name});

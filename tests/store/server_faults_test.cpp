@@ -69,7 +69,8 @@ TEST(ServerFaults, TakeTimesWithUnits) {
 
 TEST(ServerFaults, AreRefusedWithWhatToType) {
   const std::string expected =
-      "; expected none, all, swarm, delay, partition, clog, crash, pause, replace, reset, restart, or one of their members with a value, such as "
+      "; expected none, all, swarm, delay, partition, clog, crash, pause, replace, reset, restart, or one of their members with a value, "
+      "such as "
       "crash_for=2s";
   for (const std::string wrong : {"slow", "leave_every=5", ""}) EXPECT_EQ(server_faults(wrong), "found \"" + wrong + "\"" + expected);
   EXPECT_EQ(server_faults("crash_for=soon"), "found \"crash_for=soon\"; expected crash_for= and a time such as 2s");
