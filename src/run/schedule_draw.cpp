@@ -193,7 +193,7 @@ class ScheduleDraw {
     Versions versions = changes_.versions;
     std::vector<Fault> all;
     Time all_started = 0;
-    for (Fault fault : down) {
+    for (const Fault& fault : down) {
       const bool is_for_upgrade = fault.kind == Kind::upgrade, lingers = fault.at < lingers_until;
       if (!is_for_upgrade) all.push_back(fault);
       if (!lingers && fault.at > all_started && versions.why_not(Kind::finalize).empty()) {

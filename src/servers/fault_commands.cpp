@@ -20,9 +20,7 @@ FaultCommands::Id FaultCommands::start(const std::string& name, run::Node node, 
   command.log->mark(command.title + " started");
   const auto ends = [this, id, ended = std::move(ended)](const run::Ending& how) {
     const Ended then = ended;  // this closure goes with its program
-    const run::Ending its = how;
-    const std::string last_line = forget(id, its.text());
-    then(its, last_line);
+    then(how, forget(id, how.text()));
   };
   auto program = runtime_.start({.name = "command of the fault " + name,
                                  .line = filled_in(text, launch_, runtime_, view_of_node(launch_, index(node), changes_)),

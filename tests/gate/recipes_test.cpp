@@ -35,13 +35,14 @@ TEST(ShippedRecipes, HaveTwoGatesOfSwarmsThatTheirPagesDescribe) {
     ASSERT_TRUE(recipe) << recipe.error();
     const std::string page = run::file_text(folder / "README.md");
     expect_usable_gate(folder / Recipe::kPromises, page);
-    if (!recipe->name().starts_with("starter-") || exists(folder / Recipe::kLosses)) expect_usable_gate(folder / Recipe::kLosses, page);
+    const bool knows_losses = !recipe->name().starts_with("starter-") && !recipe->name().ends_with("-upgrade");
+    if (knows_losses || exists(folder / Recipe::kLosses)) expect_usable_gate(folder / Recipe::kLosses, page);
     if (!exists(folder / "servers.json")) continue;
     const run::Roles roles = outline_of_file(folder / "servers.json").value().roles;
     const Result<Launch, std::string> launch = launch_of_file(folder / "servers.json", roles.empty() ? 3 : nodes_in(roles), roles);
     EXPECT_TRUE(launch) << launch.error();
   }
-  EXPECT_EQ(recipes, 20U);
+  EXPECT_EQ(recipes, 21U);
 }
 
 }  // namespace
