@@ -187,6 +187,8 @@ class RecipeCommand final : public Command {
     if (out_.empty()) throw UsageError("--out needs the name of a folder, and got an empty one");
     make_search_paths_absolute();
     const fs::path out = fs::absolute(out_).lexically_normal(), program = platform::own_program();
+    // A server file may use a program that comes with Clio as its client.
+    if (const char* const path = std::getenv("PATH")) setenv("PATH", (path + (":" + program.parent_path().string())).c_str(), 1);
     std::vector<std::string> build;
     if (with_) build.push_back(folder_of_build(recipe, *with_));
     const gate::Provision provision = gate::provision_of(recipe, build, program);
