@@ -4,7 +4,7 @@
 usage: raft_bugs.py --clio build/bin/clio --data FOLDER [BUG...]
 
 FOLDER has raftkv.cpp and its Makefile. The gate names only the commands, three or five nodes, and the faults.
-With --changes it names also members or versions, or both, and four nodes. The bug "none" must pass.
+With --changes it names also members or versions, or both, and four nodes.
 Each figure is the median over the ranges of seeds. It includes the survey of the store, and one second of shrinking.
 """
 import argparse
