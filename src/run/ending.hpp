@@ -23,6 +23,8 @@ struct Ending {
 
   [[nodiscard]] static Ending lost(std::string why) { return {.kind = Kind::lost, .why = std::move(why)}; }
   [[nodiscard]] bool has_status(int status) const { return kind == Kind::exited && number == status; }
+  /// The signal that has ended it, or 0. A shell exits with 128 and the number of the signal that has ended its command.
+  [[nodiscard]] int signal() const { return kind == Kind::killed ? number : kind == Kind::exited && number > 128 ? number - 128 : 0; }
   /// Continues "the program ...": "exited with status 1", "was killed by signal 9".
   [[nodiscard]] std::string text() const {
     if (kind == Kind::stopped || kind == Kind::lost) return kind == Kind::stopped ? "was stopped" : why;

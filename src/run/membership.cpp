@@ -57,6 +57,8 @@ Membership::Attempt Membership::begin(Node node, bool adds) {
 void Membership::end(const Attempt& attempt, bool succeeded) {
   State& state = states_[index(attempt.node)];
   --(attempt.adds ? state.adding : state.removing);
+  // An emptied node has a new identity, which an old request cannot remove.
+  if (!succeeded && !attempt.adds && !rules_of(attempt.node)->returns_empty) late_removals_.insert(attempt.node);
   if (succeeded && attempt.is_alone && attempt.turn == state.turns) doubtful_.erase(attempt.node);
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <string_view>
@@ -39,11 +40,20 @@ class Membership {
   [[nodiscard]] NodeSet doubtful() const { return doubtful_; }
   [[nodiscard]] bool is_in(Node node) const { return !leaving_.with(doubtful_).contains(node); }
   [[nodiscard]] bool is_out(Node node) const { return leaving_.without(doubtful_).contains(node); }
+  /// The nodes whose failed removal may have left a request behind, which can take effect even after a later addition.
+  [[nodiscard]] NodeSet late_removals() const { return late_removals_; }
+  [[nodiscard]] bool may_be_out(Node node) const { return !is_in(node) || late_removals_.contains(node); }
+  /// No request of an earlier command can come any more.
+  void forget_late_removal(Node node) { late_removals_.erase(node); }
   [[nodiscard]] bool is_being_added(Node node) const { return index(node) < kNodesMax && states_[index(node)].adding > 0; }
   /// How often it has been emptied to be added.
   [[nodiscard]] std::size_t returns_of(Node node) const { return states_[index(node)].returns; }
   /// The most nodes of the group that leave a majority, whoever its members are.
   [[nodiscard]] std::size_t minority_of(const Cluster::Group& group) const;
+  /// How many nodes of the group may be down at a time: as many as are `given`, or else a minority, but at least one.
+  [[nodiscard]] std::size_t down_max_of(const Cluster::Group& group, std::size_t given) const {
+    return given != 0 ? given : std::max<std::size_t>(1, minority_of(group));
+  }
   /// Those who are missing from the newest set of members, from a recent one, or from one that is possible.
   [[nodiscard]] NodeSet missing_from_some_set(Random& random) const;
 
@@ -61,7 +71,7 @@ class Membership {
   };
 
   std::vector<Rules> groups_;
-  NodeSet leaving_, doubtful_;
+  NodeSet leaving_, doubtful_, late_removals_;
   std::vector<NodeSet> left_before_;  ///< the last few values of `leaving_`
   std::array<State, kNodesMax> states_{};
 };

@@ -34,7 +34,7 @@ void RoundFaults::reset(Time now, Node one, Node other) {
 
 bool RoundFaults::may_go_down(Node node) const {
   const Cluster::Group& group = cluster_.group_of(node);
-  const std::size_t given = scenario_.faults.down_max, most = given != 0 ? given : std::max<std::size_t>(1, members_.minority_of(group));
+  const std::size_t most = members_.down_max_of(group, scenario_.faults.down_max);
   return group.takes_faults() && !is_down(node) && recovering_.intersected(group.nodes()).without(node).size() < most;
 }
 

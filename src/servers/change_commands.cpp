@@ -27,9 +27,8 @@ ChangeCommands::UnderWay& ChangeCommands::change_members(const run::Fault& fault
   const run::Node node = fault.node();
   const bool adds = fault.kind == ChangeKind::add, empties = adds && changes_.members.empties(node);
   UnderWay& one = under_way_.emplace_back(fault, runtime_);
-  one.settle = [this, node, adds, attempt = changes_.members.begin(node, adds)](bool succeeded) {
+  one.settle = [this, node, attempt = changes_.members.begin(node, adds)](bool succeeded) {
     changes_.members.end(attempt, succeeded);
-    if (!adds && !succeeded && !changes_.members.rules_of(node)->returns_empty) may_be_removed_late_.insert(node);
     if (changes_.members.is_in(node)) hooks_.returns(node, false);
     hooks_.ended(node);
   };
@@ -84,13 +83,13 @@ void ChangeCommands::ended(UnderWay& one, const run::Ending& how, const std::str
 bool ChangeCommands::make_whole() {
   const run::Membership& members = changes_.members;
   if (!calm_from_) calm_from_ = runtime_.now() + config_.settle;  // requests that have waited in the network come first
-  const bool is_whole = members.doubtful().with(members.leaving()).with(may_be_removed_late_).empty();
+  const bool is_whole = members.doubtful().with(members.leaving()).with(members.late_removals()).empty();
   if (is_whole || !failure_.empty()) return under_way_.empty();
   if (runtime_.now() < *calm_from_) return false;
   for (const run::Node node : members.doubtful()) insist(node, !members.leaving().contains(node));
   if (!members.doubtful().empty() || !under_way_.empty()) return false;
-  const run::Node node = members.leaving().with(may_be_removed_late_).at(0);
-  may_be_removed_late_.erase(node);
+  const run::Node node = members.leaving().with(members.late_removals()).at(0);
+  changes_.members.forget_late_removal(node);
   insist(node, true);
   return false;
 }

@@ -66,7 +66,6 @@ class ChangeCommands {
   FaultCommands& commands_;
   const Hooks hooks_;
   std::list<UnderWay> under_way_;
-  run::NodeSet may_be_removed_late_;  ///< by a request that a failed command has left behind
   std::optional<run::Time> calm_from_;
   std::map<run::Node, Insisting> insisting_;
   std::string failure_, mistake_;

@@ -58,14 +58,14 @@ std::optional<CrashReason> ServerExits::reason_of(const ServerProcess& process, 
 }
 
 bool ServerExits::is_crash(const ServerProcess& process, const run::Ending& how, run::Time since) {
-  constexpr int kOfShell = 128, kDeadly[] = {SIGSEGV, SIGBUS, SIGILL, SIGFPE, SIGABRT, SIGTRAP, SIGSYS, SIGKILL};
+  constexpr int kDeadly[] = {SIGSEGV, SIGBUS, SIGILL, SIGFPE, SIGABRT, SIGTRAP, SIGSYS, SIGKILL};
   constexpr run::Time kReportWithin = 2 * run::kSecond;
-  if (how.kind != run::Ending::Kind::exited) return how != run::Ending{run::Ending::Kind::killed, SIGTERM};
-  if (how.number == 0 || how.number == kOfShell + SIGTERM) return false;
+  if (how.has_status(0) || how.signal() == SIGTERM) return false;
+  if (how.kind != run::Ending::Kind::exited) return true;
   const OfProcess& known = processes_[process.title];
   const bool has_report =
       known.reason_at > 0 && known.reason_at >= std::max(since, runtime_.now() - kReportWithin) && !known.reason_is_sigterm;
-  return has_report || std::ranges::count(kDeadly, how.number - kOfShell) > 0;
+  return has_report || std::ranges::count(kDeadly, how.signal()) > 0;
 }
 
 ServerExit ServerExits::exit_of(const ServerProcess& process, const run::Ending& how) {

@@ -18,10 +18,7 @@ FaultCommands::Id FaultCommands::start(const std::string& name, run::Node node, 
   command.node = node;
   command.title = "command " + std::to_string(id) + ", for " + node_name(node, launch_.roles) + ",";
   command.log->mark(command.title + " started");
-  const auto ends = [this, id, ended = std::move(ended)](const run::Ending& how) {
-    const Ended then = ended;  // this closure goes with its program
-    then(how, forget(id, how.text()));
-  };
+  const auto ends = [this, id, ended = std::move(ended)](const run::Ending& how) { ended(how, forget(id, how.text())); };
   auto program = runtime_.start({.name = "command of the fault " + name,
                                  .line = filled_in(text, launch_, runtime_, view_of_node(launch_, index(node), changes_)),
                                  .output = [this, &command](std::string_view bytes) { take(command, bytes); },

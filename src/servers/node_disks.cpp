@@ -34,9 +34,8 @@ std::string format_in_words(std::optional<tracer::DiskFormat> format) {
   return format == tracer::DiskFormat::ext4 ? " (as ext4 can)" : " (as XFS can)";
 }
 
-/// A shell exits with 128 and the number of the signal that has ended its command.
 bool is_memory_fault(const run::Ending& how) {
-  const int signal = how.kind == run::Ending::Kind::killed ? how.number : how.number - 128;
+  const int signal = how.signal();
   return signal == SIGSEGV || signal == SIGBUS || signal == SIGILL || signal == SIGFPE;
 }
 
