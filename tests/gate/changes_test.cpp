@@ -63,6 +63,14 @@ TEST_F(ChangingServers, MayExitButNotCrashWhileTheyAreOut) {
   EXPECT_EQ(record(entry("remove", 2, 100)), 1) << said();
 }
 
+TEST_F(ChangingServers, MayExitAfterTheirAdditionOnlyIfARemovalHadFailed) {
+  add_helper("until rm {folder}/removed 2>/dev/null; do sleep 0.1; done; sleep 1");
+  for (const int status : {3, 0}) {
+    file_["members"] = {{"add", "true"}, {"remove", "touch {folder}/removed; exit " + std::to_string(status)}};
+    EXPECT_EQ(record(entry("remove", 2, 100) + "," + entry("add", 2, 300)), status == 0 ? 1 : 0) << said();
+  }
+}
+
 TEST_F(ChangingServers, ReturnEmptyWithTheirOwnCommand) {
   file_["members"] = {{"add", "ls {folder} | grep old >>asked; true"}, {"remove", "true"}, {"returns", "empty"}};
   add_helper("touch {folder}/old; exec sleep 1000");
