@@ -58,14 +58,14 @@ void ChangeCommands::start(UnderWay& one) {
 }
 
 void ChangeCommands::ended(UnderWay& one, const run::Ending& how, const std::string& last_line) {
-  constexpr int kNotExecutable = 126, kNotFound = 127;
+  constexpr int kNotExecutable = 126, kNoSuchCommand = 127;
   constexpr std::size_t kQuotedMax = 200;
   const run::Node node = one.fault.node();
   const bool succeeded = how.has_status(0);
   if (succeeded) ++effects_[name_of(one.fault)].had_effect, ++effects_[name_of(one.fault)].amount;
   if (one.is_scheduled && one.fault.kind != ChangeKind::finalize) of_members_.add({1, succeeded ? 1U : 0U});
   const std::string end = how.text() + (last_line.empty() ? "" : " (" + shortened(last_line, kQuotedMax) + ")");
-  if (how.has_status(kNotExecutable) || how.has_status(kNotFound))
+  if (how.has_status(kNotExecutable) || how.has_status(kNoSuchCommand))
     mistake_ = "the shell cannot run the command " + name_of(one.fault) + ": it " + end;
   const auto found = insisting_.find(node);
   if (succeeded || found == insisting_.end() || found->second.last_end.empty())

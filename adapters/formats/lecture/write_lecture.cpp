@@ -41,7 +41,7 @@ std::size_t picture_bytes(const Layout& layout, const Pieces& pieces) {
 
 /// A column for each step of time, so that a staleness bound keeps its meaning. Nothing if an operation is shorter than its text.
 std::optional<Layout> at_own_times(const Pieces& pieces, std::size_t processes) {
-  constexpr std::uint64_t kColumnsMax = 10'000;
+  constexpr std::uint64_t kWidthMax = 10'000;
   Time begin = kNever;
   for (const lecture::Block& block : pieces.blocks) begin = std::min(begin, block.call);
   const auto column = [&](Time time) { return static_cast<std::uint64_t>(time) - static_cast<std::uint64_t>(begin); };
@@ -49,7 +49,7 @@ std::optional<Layout> at_own_times(const Pieces& pieces, std::size_t processes) 
   std::vector<std::vector<std::size_t>> ends(processes);  // by process and line: the last column in use
   for (const lecture::Block& block : pieces.blocks) {
     const std::uint64_t first = column(block.call), last = block.response == kNever ? first + block.width - 1 : column(block.response);
-    if (first > kColumnsMax || last > kColumnsMax || last + 1 < first + block.width) return std::nullopt;
+    if (first > kWidthMax || last > kWidthMax || last + 1 < first + block.width) return std::nullopt;
     std::vector<std::size_t>& lines = ends[index(block.process)];
     auto line = std::find_if(lines.begin(), lines.end(), [&](std::size_t end) { return end + 1 < first; });
     if (line == lines.end()) line = lines.emplace(line);
