@@ -37,13 +37,13 @@ std::string rounds_text(const run::Scenario& scenario) {
   if (!scenario.faults.rounds) return "";
   const run::RoundOdds& odds = *scenario.faults.rounds;
   std::vector<std::string> with = scenario.faults.commands;
-  for (const auto& [has, name] : {std::pair{odds.crashes > 0, "crashes"},
-                                  {odds.restarts > 0, "restarts"},
-                                  {odds.stalls > 0, "stalls"},
-                                  {odds.freezes > 0, "pauses"},
-                                  {odds.drops > 0, "resets"},
-                                  {odds.late > 0, "late links"},
-                                  {odds.tours && scenario.calls_on_demand(), "a tour"}}) {
+  for (const auto& [has, name] : {std::pair{odds.crash_probability > 0, "crashes"},
+                                  {odds.restart_probability > 0, "restarts"},
+                                  {odds.stall_probability > 0, "stalls"},
+                                  {odds.pause_probability > 0, "pauses"},
+                                  {odds.reset_probability > 0, "resets"},
+                                  {odds.late_link_probability > 0, "late links"},
+                                  {odds.has_tour && scenario.calls_on_demand(), "a tour"}}) {
     if (has) with.emplace_back(name);
   }
   return (scenario.calls_on_demand() ? counted(odds.rounds, "round") : "rounds") + (with.empty() ? "" : " with " + listed(with));

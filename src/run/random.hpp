@@ -27,6 +27,8 @@ class Random {
   /// Uniform in [0, 1).
   double fraction() { return static_cast<double>(next() >> 11) * 0x1.0p-53; }
   bool chance(double ratio) { return ratio > 0 && fraction() < ratio; }
+  /// Uniform in [from, to], and rounded to two decimals, so that it prints exactly.
+  double hundredths_between(double from, double to) { return std::round(100 * (from + (to - from) * fraction())) / 100; }
   /// Uniform in [from, to]. Precondition: from <= to.
   Time between(Time from, Time to) { return from + static_cast<Time>(below(static_cast<std::uint64_t>(to - from) + 1)); }
   /// In [from, to]; each doubling is about as likely as the next. Precondition: 0 < from.

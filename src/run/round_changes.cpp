@@ -19,25 +19,25 @@ Node RoundChanges::aim(NodeSet among, const Leaders& leaders) {
 }
 
 void RoundChanges::between_rounds(Time now, const Leaders& leaders, double progress) {
-  lingers_ = progress < odds_.mixed_until;
+  lingers_ = progress < odds_.mixed_versions_share;
   run_commands(now, leaders);
-  if (random_.chance(odds_.version_moves)) return move_version(now, leaders);
-  if (random_.chance(odds_.restarts))
+  if (random_.chance(odds_.version_move_probability)) return move_version(now, leaders);
+  if (random_.chance(odds_.restart_probability))
     faults_.stop(now, {.kind = Fault::Kind::restart, .nodes = {aim(scenario_.cluster().targets(), leaders)}});
 }
 
 void RoundChanges::in_round(Time now, const Leaders& leaders, NodeSet side) {
   run_commands(now, leaders);
-  if (random_.chance(odds_.stalls)) {
-    const Time takes = random_.across(2 * odds_.scale, 6 * odds_.scale);
-    faults_.run_for(now, odds_.scale, {.kind = Fault::Kind::stall, .nodes = {aim(side, leaders)}, .amount = takes});
+  if (random_.chance(odds_.stall_probability)) {
+    const Time takes = random_.across(2 * odds_.time_scale, 6 * odds_.time_scale);
+    faults_.run_for(now, odds_.time_scale, {.kind = Fault::Kind::stall, .nodes = {aim(side, leaders)}, .amount = takes});
   }
-  if (!lingers_ && random_.chance(odds_.version_moves) && changes_.versions.why_not(Fault::Kind::finalize).empty())
+  if (!lingers_ && random_.chance(odds_.version_move_probability) && changes_.versions.why_not(Fault::Kind::finalize).empty())
     faults_.run_for(now, 1, {.kind = Fault::Kind::finalize});
 }
 
 void RoundChanges::after_crash(Time now, Node node) {
-  if (!random_.chance(odds_.version_moves)) return;
+  if (!random_.chance(odds_.version_move_probability)) return;
   if (const auto kind = changes_.versions.some_move(node, lingers_, random_)) faults_.run_for(now, 1, {.kind = *kind, .nodes = {node}});
 }
 
@@ -45,8 +45,8 @@ void RoundChanges::after_crash(Time now, Node node) {
 void RoundChanges::run_commands(Time now, const Leaders& leaders) {
   for (const std::string& name : scenario_.faults.commands) {
     const bool is_urgent = undone_at_[name] == 0 && !scenario_.calls_on_demand();  // such a run may have only a few rounds
-    if (changes_.are_named(name) || now < undone_at_[name] || !random_.chance(is_urgent ? 0.7 : odds_.commands)) continue;
-    const Time length = random_.across(1 + odds_.scale / 2, 6 * odds_.scale);
+    if (changes_.are_named(name) || now < undone_at_[name] || !random_.chance(is_urgent ? 0.7 : odds_.command_probability)) continue;
+    const Time length = random_.across(1 + odds_.time_scale / 2, 6 * odds_.time_scale);
     undone_at_[name] = now + length + 1;
     faults_.run_for(now, length, {.kind = Fault::Kind::command, .nodes = {aim(scenario_.cluster().targets(name), leaders)}, .name = name});
   }
@@ -64,7 +64,7 @@ void RoundChanges::move_version(Time now, const Leaders& leaders) {
 bool RoundChanges::plan_members(bool can_succeed) {
   // Nobody knows which sides can serve while a doubt lasts, so most rounds are then wasted.
   to_repeat_ = can_succeed && chance(0.8) ? changes_.members.doubtful() : NodeSet();
-  changes_left_ = chance(odds_.member_changes) ? static_cast<std::size_t>(random_.between(1, 3)) : 0;
+  changes_left_ = chance(odds_.member_change_probability) ? static_cast<std::size_t>(random_.between(1, 3)) : 0;
   changed_.clear();
   return changes_left_ > 0;
 }

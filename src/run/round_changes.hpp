@@ -41,7 +41,7 @@ class RoundChanges {
   /// The nodes that can be removed and added.
   [[nodiscard]] NodeSet changing() const { return changes_.members.nodes(); }
   /// False if the members never change.
-  [[nodiscard]] bool chance(double ratio) { return odds_.member_changes > 0 && !changing().empty() && random_.chance(ratio); }
+  [[nodiscard]] bool chance(double ratio) { return odds_.member_change_probability > 0 && !changing().empty() && random_.chance(ratio); }
 
  private:
   void run_commands(Time now, const Leaders& leaders);

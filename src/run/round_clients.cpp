@@ -14,19 +14,19 @@ void RoundClients::burst(Time now) {
   for (const std::size_t session : some_sessions(1 + random_.below(sessions_.size()))) ask(now + 1, session, reads);
 }
 
-bool RoundClients::greet(Time now, Node node, double chance) {
+bool RoundClients::read_from_former_leader(Time now, Node node, double probability) {
   const std::size_t before = sent_;
   for (std::size_t session = 0; session < sessions_.size() && workload_.reads > 0; ++session) {
-    if (sessions_[session].heard.contains(node) && random_.chance(chance)) send(now + 1, {.session = session, .key = newest_});
+    if (sessions_[session].heard.contains(node) && random_.chance(probability)) send(now + 1, {.session = session, .key = newest_});
   }
   return sent_ > before;
 }
 
-void RoundClients::work(Time now) {
-  give(now, Task::work, some_sessions(static_cast<std::size_t>(random_.across(1, static_cast<Time>(sessions_.size())))));
+void RoundClients::keep_asking(Time now) {
+  give(now, Task::ask, some_sessions(static_cast<std::size_t>(random_.across(1, static_cast<Time>(sessions_.size())))));
 }
 
-void RoundClients::update(Time now) { give(now, Task::update, {first_idle(random_.below(sessions_.size()))}); }
+void RoundClients::keep_updating(Time now) { give(now, Task::update, {first_idle(random_.below(sessions_.size()))}); }
 
 void RoundClients::read_all(Time now, Node node) {
   to_read_ = written_;
@@ -46,7 +46,7 @@ void RoundClients::ended(Time now, const Call& call, bool succeeded, NodeSet hea
   if (!state.has_task) return;
   if (succeeded) to_read_.erase(call.key);
   // A client may know only a node that cannot serve.
-  const std::size_t next = succeeded || task_ == Task::work ? call.session : first_idle(call.session + 1);
+  const std::size_t next = succeeded || task_ == Task::ask ? call.session : first_idle(call.session + 1);
   state.has_task = false;
   sessions_[next].has_task = true;
   go_on(now + (succeeded ? 1 : pause_), next);
@@ -62,7 +62,7 @@ void RoundClients::give(Time now, Task task, const std::vector<std::size_t>& ses
 }
 
 void RoundClients::go_on(Time at, std::size_t session) {
-  if (task_ == Task::work) ask(at, session, random_.chance(workload_.reads));
+  if (task_ == Task::ask) ask(at, session, random_.chance(workload_.reads));
   if (task_ == Task::update) ask(at, session, workload_.reads == 1);
   if (task_ == Task::read_all && !to_read_.empty()) send(at, {.session = session, .key = *to_read_.begin()});
 }

@@ -23,12 +23,12 @@ class RoundClients {
   [[nodiscard]] bool can_ask() const { return send_ && sent_ < workload_.operations; }
   /// Some idle sessions all update, or all read.
   void burst(Time now);
-  /// Each idle session that has last heard from the node reads the newest key, by this chance. False if none does.
-  bool greet(Time now, Node node, double chance);
+  /// Each idle session that has last heard from the node reads the newest key, with this probability. False if none does.
+  bool read_from_former_leader(Time now, Node node, double probability);
   /// Some sessions ask again and again.
-  void work(Time now);
+  void keep_asking(Time now);
   /// One session at a time updates, again and again.
-  void update(Time now);
+  void keep_updating(Time now);
   /// One session at a time reads the keys that may have been written, until has_read_all(). That beside the node begins.
   void read_all(Time now, Node node);
   [[nodiscard]] bool has_read_all() const { return to_read_.empty(); }
@@ -39,7 +39,7 @@ class RoundClients {
   void ended(Time now, const Call& call, bool succeeded, NodeSet heard);
 
  private:
-  enum class Task : std::uint8_t { none, work, update, read_all };
+  enum class Task : std::uint8_t { none, ask, update, read_all };
   struct SessionState {
     bool is_busy = false;
     bool has_task = false;

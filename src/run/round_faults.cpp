@@ -14,7 +14,8 @@ void RoundFaults::let_talk(Time now, NodeSet side, Time gap) {
   }
   if (round_) end(now, *round_);
   side = side.with(NodeSet::first(scenario_.nodes).without(cluster_.targets()));
-  round_ = begin(now, {.kind = Fault::Kind::round, .side = side, .amount = gap, .connects = scenario_.faults.rounds.value().connects});
+  round_ =
+      begin(now, {.kind = Fault::Kind::round, .side = side, .amount = gap, .connects = scenario_.faults.rounds.value().handshakes_pass});
 }
 
 void RoundFaults::hold(Time now, Node from, Node to, bool overtaken) {

@@ -2,26 +2,36 @@
 // So a round counts steps: syncs, packets that are no heartbeats, and answers. It lets only a bare majority talk, and ends a few steps
 // after a leader appears. All other packets wait, and come in a later round.
 //
-// Each phase of a round is a member function, which ends by waiting for the next:
+// Each phase is a member function. It ends by calling the next one, or by waiting for an event or a timeout:
 //
-//     next_round -> strike -> burst -> change_while_cut -> choose_side -> let_solo_stand -> open_links -> choose_length
-//                -> change_in_round -> next_round
+//     all links are cut:   next_round -> [crash_nodes] -> ask_while_cut -> [change_while_cut] -> choose_side -> [await_first_vote]
+//     the side may talk:   open_links -> [open_late_link] -> end_round -> [change_within_side]
 //
-// A calm round measures how many steps a commit takes. One also comes whenever updates have failed for long, so that no run starves.
+// A calm round has no faults, and measures how many steps a commit takes. One also comes whenever updates have failed for long, so that no
+// run starves. The tour closes a run. It makes each node lead and reads it, because a follower's state shows only then.
 //
-// Tested by tests/search/rounds_test.cpp and tests/gate/rounds_test.cpp.
+// round_odds.cpp has the tuning, round_sides.cpp chooses the sides, and assert_invariants() says what holds between two phases.
+//
+// Tested by tests/search/rounds_test.cpp and tests/gate/rounds_test.cpp. tests/raft measures how fast it finds bugs.
 #include "src/run/rounds.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <utility>
 
+#include "checker/support/assert.hpp"
+
 namespace clio::run {
 namespace {
 
-constexpr std::size_t kRoundsWithoutUpdateMax = 8, kRoundsInDoubtMax = 4, kFailedCalmRoundsMax = 2, kRoundsMax = 1000;
-constexpr std::size_t kTouredMax = 7, kTriesOnTour = 3;
-constexpr Time kScalesOfElection = 4, kScalesOfRecovery = 10;
+// A calm round comes after so many without an update. It comes sooner while a change of members is in doubt, because it settles that.
+constexpr std::size_t kRoundsWithoutUpdateMax = 8, kRoundsWithoutUpdateInDoubtMax = 4;
+constexpr std::size_t kFailedCalmRoundsMax = 2;  // then the store is broken, and more faults would only hide the cause
+constexpr std::size_t kRoundsMax = 1000;         // for clients that keep their own pace
+constexpr std::size_t kTouredNodesMax = 7, kTriesOnTour = 3;
+constexpr std::size_t kTourLengthMax = kTouredNodesMax * kTriesOnTour;
+// Timeouts, in time scales. An election may need several tries, and a recovery may need a snapshot too.
+constexpr Time kElectionTimeout = 4, kRecoveryTimeout = 10;
 
 }  // namespace
 
@@ -32,320 +42,352 @@ Rounds::Rounds(const Scenario& scenario, FaultRunner& runner, Hooks hooks, const
       hooks_(std::move(hooks)),
       random_(Random(scenario.seed).fork(kRounds)),
       faults_(scenario, changes.members, runner, hooks_.due),
-      clients_(scenario.workload, Random(scenario.seed).fork(kPlan), 1 + odds_.scale / 10, hooks_.send),
+      clients_(scenario.workload, Random(scenario.seed).fork(kPlan), 1 + odds_.time_scale / 10, hooks_.send),
       changes_(scenario, changes, faults_),
+      sides_(scenario, changes_, random_),
       side_(cluster_.targets()) {}
 
-void Rounds::start(Time now) { wait(now, 0, scenario_.workload.opening_reads ? &Rounds::play_calmly : &Rounds::next_round); }
+void Rounds::start(Time now) {
+  CLIO_ASSERT(next_phase_ == nullptr && !is_over_);
+  wait(now, 0, scenario_.workload.opening_reads ? &Rounds::begin_calm_round : &Rounds::next_round);
+  assert_invariants();
+}
 
-// What the run does.
+// Events of the run.
 
 void Rounds::wake(Time now) {
-  if (next_ != nullptr) go_on(now);
+  if (next_phase_ != nullptr) run_next_phase(now);
 }
 
 void Rounds::stepped(Time now, Node node, bool is_sync) {
-  ++(is_sync ? calm_steps_.syncs : calm_steps_.messages);
-  if (awaited_ == Awaited::solo_sync && is_sync && node == solo_) return wait(now, random_.across(odds_.hop, odds_.scale), next_);
-  if (awaited_ == Awaited::change_taken && is_sync && node == leader_) return wait(now, odds_.hop, next_);
-  if ((awaited_ != Awaited::steps && awaited_ != Awaited::election) || faults_.healed()) return;
+  ++(is_sync ? calm_.steps.syncs : calm_.steps.messages);
+  if (awaited_ == Awaited::first_vote && is_sync && node == head_start_)
+    return wait(now, random_.across(odds_.round_trip, odds_.time_scale), next_phase_);
+  if (awaited_ == Awaited::change_taken && is_sync && node == leaders_.present) return wait(now, odds_.round_trip, next_phase_);
+  if (!counts_steps() || faults_.healed()) return;
   // Unless its node crashes, a sync ends whether the round does or not. So it would only repeat the state after the step before.
-  if (is_sync && !ends_in_crash_) return;
+  if (is_sync && !round_.ends_in_crash) return;
+  CLIO_ASSERT(round_.steps_left > 0);
   last_stepped_ = node;
-  const bool awaits_sync = steps_left_ == 1 && !is_sync && steps_to_sync_ > 0;
-  --(awaits_sync ? steps_to_sync_ : steps_left_);
-  if (steps_left_ == 0) return end_round(now);
-  if (faults_.holds_any() && --steps_to_release_ == 0) return go_on(now);
-  count_steps(now, steps_left_);
+  const bool awaits_sync = round_.steps_left == 1 && !is_sync && round_.extra_steps_left > 0;
+  --(awaits_sync ? round_.extra_steps_left : round_.steps_left);
+  if (round_.steps_left == 0) return end_round(now);
+  if (faults_.holds_any() && --round_.steps_until_late_link == 0) return run_next_phase(now);
+  await_steps(now, round_.steps_left);
 }
 
-void Rounds::leads(Time now, Node node, bool is_said) {
-  leader_ = node;
-  have_led_.insert(node);
-  leaders_speak_ = is_said;
-  if (awaited_ == Awaited::new_leader) return go_on(now);
+void Rounds::leads(Time now, Node node, bool is_logged) {
+  leaders_.present = node;
+  leaders_.all.insert(node);
+  are_leaders_logged_ = is_logged;
+  if (awaited_ == Awaited::new_leader) return run_next_phase(now);
   // A leader that has stayed may still be replaced.
-  const bool is_awaited = awaited_ == Awaited::election || (awaited_ == Awaited::steps && !has_elected_);
+  const bool is_awaited = awaited_ == Awaited::election || (awaited_ == Awaited::steps && !round_.has_elected);
   if (!is_awaited || !side_.contains(node) || faults_.healed()) return;
-  has_elected_ = true;
-  if (steps_after_election_ == 0) return end_round(now);
-  if (works_ && is_said) clients_.work(now);
+  round_.has_elected = true;
+  if (round_.steps_after_election == 0) return end_round(now);
+  if (round_.has_load && is_logged) clients_.keep_asking(now);
   awaited_ = Awaited::steps;
-  count_steps(now, steps_after_election_);
+  await_steps(now, round_.steps_after_election);
 }
 
 void Rounds::call_ended(Time now, const Call& call, bool succeeded, NodeSet heard) {
   // With a workload of reads alone, those stand for updates.
   const bool updated = succeeded && (call.operation != Operation::read || scenario_.workload.reads == 1);
-  if (updated) without_update_ = 0;
-  if (updated && (awaited_ == Awaited::steps || awaited_ == Awaited::updates)) note_served();
+  if (updated) progress_.rounds_without_update = 0;
+  if (updated && (awaited_ == Awaited::steps || awaited_ == Awaited::updates)) {
+    round_.has_served = true;
+    faults_.served(side_);
+    sides_.note_served(side_);
+  }
   if (updated && awaited_ == Awaited::updates) {
-    if (++calm_updates_ == 1) calm_steps_ = {};
-    if (calm_updates_ == (commit_ ? 1 : 2)) go_on(now);
-  } else if (updated && ends_at_update_ && awaited_ == Awaited::steps) {
+    // The first update includes the recovery, so only the second measures a commit.
+    if (++calm_.updates == 1) calm_.steps = {};
+    if (calm_.updates == (commit_steps_ ? 1 : 2)) run_next_phase(now);
+  } else if (updated && round_.ends_at_update && awaited_ == Awaited::steps) {
     end_round(now);
-  } else if (succeeded && heard.size() == 1) {
-    stepped(now, heard.at(0), false);
   } else if (succeeded) {
-    stepped(now, last_stepped_, false);
+    stepped(now, heard.size() == 1 ? heard.at(0) : last_stepped_, /*is_sync=*/false);
   }
   clients_.ended(now, call, succeeded, heard);
-  if (awaited_ == Awaited::reads && clients_.has_read_all()) go_on(now);
+  if (awaited_ == Awaited::reads && clients_.has_read_all()) run_next_phase(now);
 }
 
 void Rounds::change_ended(Time now, Node node) {
-  if ((awaited_ == Awaited::change_taken || awaited_ == Awaited::change_ended) && node == changing_) wait(now, 0, next_);
+  if ((awaited_ == Awaited::change_taken || awaited_ == Awaited::change_ended) && node == changing_) wait(now, 0, next_phase_);
 }
 
-void Rounds::wait(Time now, Time length, Phase then, Awaited awaited) {
-  next_ = then;
+// From one phase to the next.
+
+/// It wakes two microseconds before the run's end at the latest, because ending a fault takes one.
+void Rounds::wait(Time now, Time timeout, Phase then, Awaited awaited) {
+  CLIO_ASSERT(then != nullptr && !is_over_);
+  next_phase_ = then;
   awaited_ = awaited;
-  hooks_.wake_at(std::min(now + std::max<Time>(1, length), scenario_.duration - 2));
+  hooks_.wake_at(std::min(now + std::max<Time>(1, timeout), scenario_.duration - 2));
 }
 
-void Rounds::go_on(Time now) {
-  const Phase phase = std::exchange(next_, nullptr);
-  if (faults_.healed() || now + 2 >= scenario_.duration) return finish(now);
-  (this->*phase)(now);
+void Rounds::run_next_phase(Time now) {
+  const Phase phase = std::exchange(next_phase_, nullptr);
+  CLIO_ASSERT(phase != nullptr);
+  const bool is_time_up = faults_.healed() || now + 2 >= scenario_.duration;
+  is_time_up ? finish(now) : (this->*phase)(now);
+  assert_invariants();
 }
 
-void Rounds::end_round(Time now) {
-  const bool can_change = std::exchange(has_served_, false) && !faults_.holds_any();
-  if (can_change) changes_.plan_members(/*can_succeed=*/true);
-  next_ = can_change ? &Rounds::change_in_round : &Rounds::next_round;
-  go_on(now);
-}
-
-void Rounds::note_served() {
-  faults_.served(side_);
-  has_served_ = true;
-  unrivalled_ = side_;
+void Rounds::assert_invariants() const {
+  // A phase that neither waits nor finishes would leave its faults in place for the rest of the run.
+  CLIO_ASSERT(is_over_ == (next_phase_ == nullptr));
+  CLIO_ASSERT(!is_over_ || awaited_ == Awaited::nothing);
+  CLIO_ASSERT(!side_.empty() && side_.without(cluster_.targets()).empty());
+  CLIO_ASSERT(progress_.failed_calm_rounds <= kFailedCalmRoundsMax && tour_.size() <= kTourLengthMax);
+  CLIO_ASSERT(awaited_ != Awaited::first_vote || side_.contains(head_start_));
+  CLIO_ASSERT((awaited_ != Awaited::change_taken && awaited_ != Awaited::change_ended) || changes_.changing().contains(changing_));
+  if (!counts_steps()) return;
+  // The side can work, and each of its late links will open unless the round ends before.
+  for (const Node node : side_) CLIO_ASSERT(!faults_.is_down(node));
+  CLIO_ASSERT(round_.steps_left > 0 && round_.steps_until_late_link > 0);
+  CLIO_ASSERT(faults_.holds_any() == (next_phase_ == &Rounds::open_late_link));
+  CLIO_ASSERT(round_.ends_in_crash || round_.extra_steps_left == 0);
+  CLIO_ASSERT(round_.has_load || !round_.ends_at_update);
 }
 
 // A round.
 
 void Rounds::next_round(Time now) {
-  const bool has_enough = hooks_.send ? played_ >= odds_.rounds || !clients_.can_ask() : played_ >= kRoundsMax;
-  if (failed_calm_rounds_ == kFailedCalmRoundsMax) return finish(now);
-  if (has_enough && (!odds_.tours || !clients_.can_ask())) return finish(now);
-  if (has_enough) {
-    for (const Node node : cluster_.targets().without(changes_.leaving()))
-      to_tour_.insert(to_tour_.begin(), to_tour_.size() < kTouredMax * kTriesOnTour ? kTriesOnTour : 0, node);
-    return read_on_tour(now);
-  }
-  ++played_;
-  if (++without_update_ > (changes_.doubtful().empty() ? kRoundsWithoutUpdateMax : kRoundsInDoubtMax)) return play_calmly(now);
-  cut(now);
-  if (!std::exchange(ends_in_crash_, false)) return burst(now);
-  random_.chance(0.3) ? wait(now, random_.across(1, odds_.hop), &Rounds::strike) : strike(now);
+  const bool has_enough = hooks_.send ? progress_.rounds >= odds_.rounds || !clients_.can_ask() : progress_.rounds >= kRoundsMax;
+  if (progress_.failed_calm_rounds == kFailedCalmRoundsMax) return finish(now);
+  if (has_enough) return odds_.has_tour && clients_.can_ask() ? begin_tour(now) : finish(now);
+  ++progress_.rounds;
+  if (++progress_.rounds_without_update > (changes_.doubtful().empty() ? kRoundsWithoutUpdateMax : kRoundsWithoutUpdateInDoubtMax))
+    return begin_calm_round(now);
+  cut_all_links(now);
+  if (!std::exchange(round_.ends_in_crash, false)) return ask_while_cut(now);
+  // Usually the crash undoes the last step. One that comes a little later meets what the node does next.
+  constexpr double kLateCrashProbability = 0.3;
+  random_.chance(kLateCrashProbability) ? wait(now, random_.across(1, odds_.round_trip), &Rounds::crash_nodes) : crash_nodes(now);
 }
 
-void Rounds::play_calmly(Time now) {
-  open_to_all(now);
-  calm_updates_ = 0;
-  clients_.update(now);
-  wait(now, kScalesOfRecovery * odds_.scale, &Rounds::end_calm_round, Awaited::updates);
-}
-
-void Rounds::end_calm_round(Time now) {
-  failed_calm_rounds_ = calm_updates_ == 0 ? failed_calm_rounds_ + 1 : 0;
-  const auto among_majority = [this](std::size_t steps) {
-    return (steps * majority(scenario_.nodes) + scenario_.nodes - 1) / scenario_.nodes;
-  };
-  if (calm_updates_ == 2) commit_ = {among_majority(calm_steps_.messages + 1), among_majority(calm_steps_.syncs)};  // with the answer
-  end_round(now);
-}
-
-void Rounds::strike(Time now) {
+/// The node of the last step has the most to lose, so it is the usual victim.
+void Rounds::crash_nodes(Time now) {
+  constexpr double kLastSteppedProbability = 0.8;
   const NodeSet targets = cluster_.targets();
-  const Node victim = targets.contains(last_stepped_) && random_.chance(0.8) ? last_stepped_ : some_node_of(targets, random_);
+  const bool hits_last_stepped = targets.contains(last_stepped_) && random_.chance(kLastSteppedProbability);
   const auto crash = [&](Node node) {
     if (faults_.crash(now, node, random_)) changes_.after_crash(now, node);
   };
-  crash(victim);
-  for (const Node node : random_.chance(odds_.together) ? targets : NodeSet()) crash(node);
-  burst(now);
+  crash(hits_last_stepped ? last_stepped_ : some_node_of(targets, random_));
+  for (const Node node : random_.chance(odds_.crash_all_probability) ? targets : NodeSet()) crash(node);
+  ask_while_cut(now);
 }
 
 /// A leader that nobody hears takes requests, and syncs them.
-void Rounds::burst(Time now) {
-  changes_.between_rounds(now, {leader_, have_led_}, static_cast<double>(played_) / static_cast<double>(odds_.rounds));
+void Rounds::ask_while_cut(Time now) {
+  changes_.between_rounds(now, leaders_, static_cast<double>(progress_.rounds) / static_cast<double>(odds_.rounds));
   for (const Node node : cluster_.targets()) {
-    if (faults_.is_down(node)) have_led_.erase(node);
+    if (faults_.is_down(node)) leaders_.all.erase(node);
   }
-  const bool bursts = random_.chance(odds_.bursts);
+  const bool bursts = random_.chance(odds_.burst_probability);
   if (bursts) clients_.burst(now);
-  const bool has_leader = (side_.contains(leader_) && have_led_.contains(leader_)) || !leaders_speak_;
-  const bool changes = has_leader && changes_.plan_members(/*can_succeed=*/false);
+  const bool changes = (side_has_leader() || !are_leaders_logged_) && changes_.plan_members(/*can_succeed=*/false);
   // A leader that nobody hears soon steps down, so a change cannot wait for long.
-  const Time length = bursts ? random_.across(2 * odds_.hop, changes ? 4 * odds_.hop : odds_.scale) : 0;
+  const Time length = bursts ? random_.across(2 * odds_.round_trip, changes ? 4 * odds_.round_trip : odds_.time_scale) : 0;
   wait(now, scenario_.faults.slow_sync + length, changes ? &Rounds::change_while_cut : &Rounds::choose_side);
 }
 
-/// It takes changes of members too. Its sync shows that one has reached it.
+/// That leader takes changes of members too. Its sync shows that one has reached it.
 void Rounds::change_while_cut(Time now) {
-  if (!change_members(now)) return choose_side(now);
-  wait(now, odds_.scale / 3, &Rounds::change_while_cut, Awaited::change_taken);
-}
-
-/// A change of members must never let two sides without a common node serve. So the leader's newest majority serves first, and then a
-/// majority of some other set that shares no node with it.
-std::optional<NodeSet> Rounds::side_after_change(Time now) {
-  constexpr int kDraws = 8;
-  if (std::exchange(has_changed_, false) && changes_.chance(0.7)) return majorities(false, leader_, kNobody, changes_.leaving());
-  for (int draws = !unrivalled_.empty() && changes_.chance(0.8) ? kDraws : 0; draws > 0; --draws) {
-    const NodeSet rival = majorities(false, kNobody, kNobody, changes_.no_members(), unrivalled_);
-    if (!rival.intersected(unrivalled_).intersected(changes_.changing()).empty()) continue;
-    if (changes_.chance(0.6)) unrivalled_.clear();
-    for (const Node node : rival) {
-      if (changes_.chance(odds_.crashes)) faults_.crash(now, node, random_);  // what it knows of commits may be only in its memory
-    }
-    return rival;
-  }
-  return std::nullopt;
+  if (!ask_for_change(now)) return choose_side(now);
+  wait(now, odds_.time_scale / 3, &Rounds::change_while_cut, Awaited::change_taken);
 }
 
 void Rounds::choose_side(Time now) {
-  if (!random_.chance(odds_.stays)) {
-    const double lot = random_.fraction();
-    const Node left_out = random_.chance(odds_.deposes) ? leader_ : kNobody;
-    const NodeSet no_members = changes_.chance(changes_.doubtful().empty() ? 0.1 : 0.6) ? changes_.no_members() : changes_.leaving();
-    side_ = lot < odds_.everybody ? cluster_.targets() : majorities(lot < odds_.everybody + odds_.minority, kNobody, left_out, no_members);
-  }
-  const std::optional<NodeSet> aimed = side_after_change(now);
+  side_ = sides_.draw(side_, leaders_.present);
+  const std::optional<NodeSet> aimed = side_that_must_serve(now);
   side_ = aimed.value_or(side_);
-  must_serve_ = aimed.has_value();
-  solo_ = !is_led() && random_.chance(odds_.solos) ? some_node_of(side_, random_) : kNobody;
-  bool greeted = false;
+  must_side_serve_ = aimed.has_value();
+  head_start_ = !side_has_leader() && random_.chance(odds_.head_start_probability) ? some_node_of(side_, random_) : kNobody;
+  bool has_read = false;
   for (const Node node : cluster_.targets()) {
-    const bool is_inside = side_.contains(node);
+    const bool is_inside = side_.contains(node), waits_for_head_start = head_start_ != kNobody && node != head_start_;
     // A leader that comes back is first asked for the newest value, by those who still believe in it.
-    if (is_inside && node != leader_ && have_led_.contains(node)) {
-      greeted = clients_.greet(now, node, odds_.greets) || greeted;
-      have_led_.erase(node);
+    if (is_inside && node != leaders_.present && leaders_.all.contains(node)) {
+      has_read = clients_.read_from_former_leader(now, node, odds_.read_former_leader_probability) || has_read;
+      leaders_.all.erase(node);
     }
-    faults_.set_paused(now, node, is_inside ? solo_ != kNobody && node != solo_ : random_.chance(odds_.freezes));
-    if (is_inside && (solo_ == kNobody || node == solo_)) faults_.restart(now, node);
+    faults_.set_paused(now, node, is_inside ? waits_for_head_start : random_.chance(odds_.pause_probability));
+    if (is_inside && !waits_for_head_start) faults_.restart(now, node);
   }
-  if (solo_ != kNobody) return wait(now, 2 * odds_.hop + 3 * scenario_.faults.slow_sync, &Rounds::let_solo_stand);
-  wait(now, greeted ? 2 * odds_.hop : 0, &Rounds::open_links);
+  // A node that has just started syncs its files, and those syncs are no votes.
+  if (head_start_ != kNobody) return wait(now, 2 * odds_.round_trip + 3 * scenario_.faults.slow_sync, &Rounds::await_first_vote);
+  wait(now, has_read ? 2 * odds_.round_trip : 0, &Rounds::open_links);
 }
 
-/// Its next sync is probably that of a vote for itself.
-void Rounds::let_solo_stand(Time now) { wait(now, 2 * odds_.scale, &Rounds::open_links, Awaited::solo_sync); }
+/// The next sync of the node with the head start is probably that of a vote for itself.
+void Rounds::await_first_vote(Time now) { wait(now, 2 * odds_.time_scale, &Rounds::open_links, Awaited::first_vote); }
 
 void Rounds::open_links(Time now) {
-  std::vector<std::pair<Node, Node>> late;
+  std::vector<std::pair<Node, Node>> late;  // in a random order
   for (const Node from : side_) {
     faults_.set_paused(now, from, false);
     faults_.restart(now, from);
     for (const Node to : side_.without(from)) {
-      if (from < to && random_.chance(odds_.drops)) faults_.reset(now, from, to);
-      if (!random_.chance(odds_.late)) continue;
+      if (from < to && random_.chance(odds_.reset_probability)) faults_.reset(now, from, to);
+      if (!random_.chance(odds_.late_link_probability)) continue;
       late.insert(late.begin() + static_cast<std::ptrdiff_t>(random_.below(late.size() + 1)), {from, to});
     }
   }
-  faults_.let_talk(now, side_, odds_.gap);
-  for (const auto& [from, to] : late) faults_.hold(now, from, to, random_.chance(odds_.overtakes));
-  changes_.in_round(now, {leader_, have_led_}, side_);
-  choose_length(now);
+  faults_.let_talk(now, side_, odds_.release_gap);
+  for (const auto& [from, to] : late) faults_.hold(now, from, to, random_.chance(odds_.overtake_probability));
+  changes_.in_round(now, leaders_, side_);
+
+  draw_round(now);
+  if (round_.has_load && (side_has_leader() || !are_leaders_logged_)) clients_.keep_asking(now);
+  awaited_ = side_has_leader() ? Awaited::steps : Awaited::election;
+  // A leader that has stayed first works off what has waited. An election that never ends must not use up the run.
+  constexpr std::size_t kCommitsOfElectionPerNode = 4;
+  await_steps(now, side_has_leader() ? 1 + round_.steps_after_election + random_.below(1 + steps_of_usual_round() / 2)
+                                     : kCommitsOfElectionPerNode * scenario_.nodes * steps_of_commit());
+}
+
+void Rounds::open_late_link(Time now) {
+  faults_.release_one(now);
+  round_.last_link_opened = now;
+  round_.steps_until_late_link = draw_steps(1, steps_of_usual_round());
+  await_steps(now, round_.steps_left);
+}
+
+/// A side that has just served can commit a change of members too.
+void Rounds::end_round(Time now) {
+  const bool can_change = std::exchange(round_.has_served, false) && !faults_.holds_any();
+  if (can_change) changes_.plan_members(/*can_succeed=*/true);
+  next_phase_ = can_change ? &Rounds::change_within_side : &Rounds::next_round;
+  run_next_phase(now);
 }
 
 /// The nodes outside of the side miss these changes.
-void Rounds::change_in_round(Time now) {
-  if (!change_members(now)) return next_round(now);
-  wait(now, kScalesOfElection * odds_.scale, &Rounds::change_in_round, Awaited::change_ended);
+void Rounds::change_within_side(Time now) {
+  if (!ask_for_change(now)) return next_round(now);
+  wait(now, kElectionTimeout * odds_.time_scale, &Rounds::change_within_side, Awaited::change_ended);
 }
 
-void Rounds::choose_length(Time now) {
-  ends_in_crash_ = random_.chance(odds_.crashes);
-  steps_to_sync_ = ends_in_crash_ && random_.chance(0.6) ? steps_of_commit() : 0;
-  steps_to_release_ = some_steps(1, steps_max());
-  has_elected_ = false;
-  constexpr std::size_t kLongRound = 8, kElection = 4;  // times a usual round, and a commit for each node
-  const bool is_long = random_.chance(odds_.long_rounds);
-  steps_after_election_ = is_long ? some_steps(steps_max(), kLongRound * steps_max()) : some_steps(1, steps_max() + 1) - 1;
-  works_ = is_long || random_.chance(odds_.busy);
-  ends_at_update_ = !is_long && (random_.chance(odds_.until_update) || must_serve_);
-  has_served_ = false;
-  if (ends_at_update_) {
-    works_ = true;
-    steps_after_election_ = kLongRound * steps_max();
-  }
-  opened_ = now;
-  patience_ = random_.across(odds_.scale / 2, 2 * odds_.scale);
-  if (works_ && (is_led() || !leaders_speak_)) clients_.work(now);
-  awaited_ = is_led() ? Awaited::steps : Awaited::election;
-  count_steps(now,
-              is_led() ? 1 + steps_after_election_ + random_.below(1 + steps_max() / 2) : kElection * scenario_.nodes * steps_of_commit());
+// A calm round.
+
+void Rounds::begin_calm_round(Time now) {
+  open_all_links(now);
+  calm_.updates = 0;
+  clients_.keep_updating(now);
+  wait(now, kRecoveryTimeout * odds_.time_scale, &Rounds::end_calm_round, Awaited::updates);
 }
 
-/// A link that is late also opens when nothing happens.
-void Rounds::count_steps(Time now, std::size_t steps) {
-  steps_left_ = steps;
-  if (faults_.holds_any()) return wait(now, patience_ / 2, &Rounds::open_one_more, awaited_);
-  wait(now, awaited_ == Awaited::election ? opened_ + kScalesOfElection * odds_.scale - now : patience_, &Rounds::next_round, awaited_);
+void Rounds::end_calm_round(Time now) {
+  progress_.failed_calm_rounds = calm_.updates == 0 ? progress_.failed_calm_rounds + 1 : 0;
+  const auto among_majority = [this](std::size_t steps) {
+    return (steps * majority(scenario_.nodes) + scenario_.nodes - 1) / scenario_.nodes;
+  };
+  const std::size_t messages_with_answer = calm_.steps.messages + 1;
+  if (calm_.updates == 2) commit_steps_ = {among_majority(messages_with_answer), among_majority(calm_.steps.syncs)};
+  end_round(now);
 }
 
-void Rounds::open_one_more(Time now) {
-  faults_.release_one(now);
-  opened_ = now;
-  steps_to_release_ = some_steps(1, steps_max());
-  count_steps(now, steps_left_);
-}
+// The tour.
 
-void Rounds::finish(Time now) {
-  next_ = nullptr;
-  awaited_ = Awaited::nothing;
-  clients_.rest();
-  if (!faults_.healed()) hooks_.over(faults_.end_all(now));
+void Rounds::begin_tour(Time now) {
+  for (const Node node : cluster_.targets().without(changes_.leaving()))
+    tour_.insert(tour_.begin(), tour_.size() < kTourLengthMax ? kTriesOnTour : 0, node);
+  read_on_tour(now);
 }
-
-// The tour. A follower's state shows only once it leads.
 
 void Rounds::read_on_tour(Time now) {
-  std::erase(to_tour_, leader_);
-  open_to_all(now);
-  clients_.read_all(now, leader_ == kNobody ? solo_ : leader_);
-  wait(now, clients_.has_read_all() ? 0 : kScalesOfRecovery * odds_.scale, &Rounds::catch_up_on_tour, Awaited::reads);
+  std::erase(tour_, leaders_.present);
+  open_all_links(now);
+  clients_.read_all(now, leaders_.present == kNobody ? head_start_ : leaders_.present);
+  wait(now, clients_.has_read_all() ? 0 : kRecoveryTimeout * odds_.time_scale, &Rounds::catch_up_on_tour, Awaited::reads);
 }
 
 /// Only a node with the whole log can win.
 void Rounds::catch_up_on_tour(Time now) {
   clients_.rest();
-  wait(now, to_tour_.empty() ? 0 : odds_.scale / 2, &Rounds::next_on_tour);
+  wait(now, tour_.empty() ? 0 : odds_.time_scale / 2, &Rounds::give_head_start_on_tour);
 }
 
 /// The node times out while the others stand still, so it is the first to ask for their votes.
-void Rounds::next_on_tour(Time now) {
-  if (to_tour_.empty() || !clients_.has_read_all()) return finish(now);
-  solo_ = to_tour_.back();
-  to_tour_.pop_back();
-  cut(now);
-  run_only(now, NodeSet().with(solo_));
-  wait(now, 3 * odds_.scale / 2, &Rounds::elect_on_tour);
+void Rounds::give_head_start_on_tour(Time now) {
+  if (tour_.empty() || !clients_.has_read_all()) return finish(now);
+  head_start_ = tour_.back();
+  tour_.pop_back();
+  cut_all_links(now);
+  run_only(now, NodeSet().with(head_start_));
+  wait(now, 3 * odds_.time_scale / 2, &Rounds::elect_on_tour);
 }
 
 void Rounds::elect_on_tour(Time now) {
-  side_ = majorities(false, solo_, leader_, changes_.leaving());
+  side_ = sides_.bare_majority({.with = head_start_, .without = leaders_.present, .no_members = changes_.leaving()});
+  CLIO_ASSERT(side_.contains(head_start_));
   run_only(now, side_);
   faults_.let_talk(now, side_);
-  wait(now, kScalesOfElection * odds_.scale, &Rounds::read_on_tour, Awaited::new_leader);
+  wait(now, kElectionTimeout * odds_.time_scale, &Rounds::read_on_tour, Awaited::new_leader);
+}
+
+void Rounds::finish(Time now) {
+  CLIO_ASSERT(!is_over_);
+  is_over_ = true;
+  next_phase_ = nullptr;
+  awaited_ = Awaited::nothing;
+  clients_.rest();
+  if (!faults_.healed()) hooks_.over(faults_.end_all(now));
 }
 
 // Helpers.
 
-/// False if none is left. A command that asks a paused node first would wait until the leader has stepped down, so all nodes run.
-bool Rounds::change_members(Time now) {
-  changing_ = changes_.change_members(now, leader_);
+/// Some nodes of a rival crash first, because what they know of commits may be only in their memory.
+std::optional<NodeSet> Rounds::side_that_must_serve(Time now) {
+  if (const std::optional<NodeSet> newest = sides_.after_change(leaders_.present)) return newest;
+  const std::optional<NodeSet> rival = sides_.rival();
+  for (const Node node : rival.value_or(NodeSet())) {
+    if (changes_.chance(odds_.crash_probability)) faults_.crash(now, node, random_);
+  }
+  return rival;
+}
+
+void Rounds::draw_round(Time now) {
+  constexpr double kCrashAtSyncProbability = 0.6;  // a power failure loses the most just before a sync ends
+  constexpr std::size_t kUsualRoundsInLongRound = 8;
+  round_ = {.ends_in_crash = random_.chance(odds_.crash_probability), .last_link_opened = now};
+  const std::size_t usual = steps_of_usual_round(), longest = kUsualRoundsInLongRound * usual;
+  round_.extra_steps_left = round_.ends_in_crash && random_.chance(kCrashAtSyncProbability) ? steps_of_commit() : 0;
+  round_.steps_until_late_link = draw_steps(1, usual);
+  const bool is_long = random_.chance(odds_.long_round_probability);
+  round_.steps_after_election = is_long ? draw_steps(usual, longest) : draw_steps(1, usual + 1) - 1;
+  round_.has_load = is_long || random_.chance(odds_.load_probability);
+  round_.ends_at_update = !is_long && (random_.chance(odds_.end_at_update_probability) || must_side_serve_);
+  if (round_.ends_at_update) {
+    round_.has_load = true;
+    round_.steps_after_election = longest;
+  }
+  round_.idle_timeout = random_.across(odds_.time_scale / 2, 2 * odds_.time_scale);
+}
+
+/// When nothing happens, a late link opens, or else the round ends.
+void Rounds::await_steps(Time now, std::size_t steps) {
+  CLIO_ASSERT(counts_steps() && steps > 0);
+  round_.steps_left = steps;
+  if (faults_.holds_any()) return wait(now, round_.idle_timeout / 2, &Rounds::open_late_link, awaited_);
+  const Time election_ends = round_.last_link_opened + kElectionTimeout * odds_.time_scale;
+  wait(now, awaited_ == Awaited::election ? election_ends - now : round_.idle_timeout, &Rounds::next_round, awaited_);
+}
+
+/// False if no change of members is left. All members run, because a command that first asks a paused one would reach the leader too late.
+bool Rounds::ask_for_change(Time now) {
+  changing_ = changes_.change_members(now, leaders_.present);
   if (changing_ == kNobody) return false;
-  has_changed_ = has_changed_ || changes_.has_changed_members();
+  if (changes_.has_changed_members()) sides_.note_change();
   clients_.rest();
   for (const Node node : changes_.changing()) faults_.set_paused(now, node, false);
   return true;
 }
 
-void Rounds::cut(Time now) {
+void Rounds::cut_all_links(Time now) {
   awaited_ = Awaited::nothing;
   clients_.rest();
   faults_.let_talk(now, {});
@@ -358,48 +400,33 @@ void Rounds::run_only(Time now, NodeSet nodes) {
   }
 }
 
-void Rounds::open_to_all(Time now) {
+void Rounds::open_all_links(Time now) {
   side_ = cluster_.targets();
   run_only(now, side_);
   faults_.let_talk(now, side_);
 }
 
-/// A bare majority of each role's members, with as few `avoided` nodes as possible. In a role of one or two nodes that would be all, so
-/// there one is sometimes missing.
-NodeSet Rounds::majorities(bool too_few, Node with, Node without, NodeSet no_members, NodeSet avoided) {
-  NodeSet side;
-  for (const Cluster::Group& group : cluster_.groups()) {
-    if (!group.takes_faults()) continue;
-    NodeSet rest = group.nodes().without(no_members);
-    const std::size_t size = rest.size();
-    const bool lacks_one = group.size < 3 ? with == kNobody && random_.chance(0.3) : too_few && size > 3;
-    if (rest.contains(without) && (size >= 3 || lacks_one)) rest.erase(without);
-    if (group.nodes().contains(with)) side.insert(with);  // a leader that removes itself must still commit that
-    for (std::size_t left = majority(size) - (lacks_one ? 1 : 0); left > 0; --left) {
-      const Node node = rest.contains(with) ? with : some_node_of(rest.without(avoided).empty() ? rest : rest.without(avoided), random_);
-      rest.erase(node);
-      side.insert(node);
-    }
-  }
-  return side.empty() ? cluster_.targets() : side;
-}
-
-std::size_t Rounds::some_steps(std::size_t least, std::size_t most) {
+/// Small numbers are likelier, because the first steps of a leader matter most.
+std::size_t Rounds::draw_steps(std::size_t least, std::size_t most) {
+  CLIO_ASSERT(0 < least && least <= most);
   return static_cast<std::size_t>(random_.across(static_cast<Time>(least), static_cast<Time>(most)));
 }
 
-/// Those that count in the present round.
+/// Only the steps that count in the present round. The bounds guard against a calm round that met odd traffic.
 std::size_t Rounds::steps_of_commit() const {
   constexpr std::size_t kLeast = 3, kMost = 40;
-  const Steps steps = commit_.value_or(Steps{4, 2});
-  return std::clamp(steps.messages + (ends_in_crash_ ? steps.syncs : 0), kLeast, kMost);
+  constexpr StepCounts kOfPlainRaft{.messages = 4, .syncs = 2};
+  const StepCounts steps = commit_steps_.value_or(kOfPlainRaft);
+  return std::clamp(steps.messages + (round_.ends_in_crash ? steps.syncs : 0), kLeast, kMost);
 }
 
-std::size_t Rounds::steps_max() const {
-  return static_cast<std::size_t>(std::ceil(odds_.commits * static_cast<double>(steps_of_commit())));
+std::size_t Rounds::steps_of_usual_round() const {
+  return static_cast<std::size_t>(std::ceil(odds_.commits_per_round * static_cast<double>(steps_of_commit())));
 }
 
-/// The traffic shows anew in each round whether a leader has stayed.
-bool Rounds::is_led() const { return leaders_speak_ && side_.contains(leader_) && have_led_.contains(leader_); }
+/// False if leaders are only guessed, because the traffic shows anew in each round whether one has stayed.
+bool Rounds::side_has_leader() const {
+  return are_leaders_logged_ && side_.contains(leaders_.present) && leaders_.all.contains(leaders_.present);
+}
 
 }  // namespace clio::run

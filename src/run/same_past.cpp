@@ -3,8 +3,9 @@
 
 #include <algorithm>
 #include <functional>
-#include <tuple>
 #include <utility>
+
+#include "src/run/world.hpp"
 
 namespace clio::run {
 namespace {
@@ -16,13 +17,9 @@ bool reads_anything(const Scenario& scenario) {
          (scenario.plan && std::any_of(scenario.plan->begin(), scenario.plan->end(), reads));
 }
 
-auto what_the_start_uses(const Scenario& scenario) {
-  const Workload& workload = scenario.workload;
-  const Faults& faults = scenario.faults;
-  return std::tuple(scenario.seed_of_start(), scenario.nodes, scenario.roles, scenario.choices, scenario.settle, scenario.liveness,
-                    scenario.trace, workload.sessions, workload.keys, workload.object, workload.transaction_max, workload.scans,
-                    workload.opening_reads, faults.skew_max, faults.drift_ppm, faults.sync, faults.forgets, hits_disks(scenario),
-                    scenario.date);
+template <class Settings, class... Values>
+void blank_out(Settings& settings, const Settings& blank, Values Settings::*... members) {
+  ((settings.*members = blank.*members), ...);
 }
 
 /// Of the items from the first difference on.
@@ -68,8 +65,25 @@ bool hits_disks(const Scenario& scenario) {
   return std::any_of(kinds.begin(), kinds.end(), [](Fault::Kind kind) { return Fault{.kind = kind}.is_of_disk(); });
 }
 
+Scenario what_the_start_uses(const Scenario& scenario) {
+  const Scenario blank;
+  Scenario start = scenario;
+  start.seed = scenario.seed_of_start();
+  blank_out(start, blank, &Scenario::start_seed, &Scenario::reseed, &Scenario::fewer_rounds, &Scenario::plan, &Scenario::schedule,
+            &Scenario::duration, &Scenario::deadline, &Scenario::majority_serves, &Scenario::rejoin);
+  blank_out(start.workload, blank.workload, &Workload::operations, &Workload::reads, &Workload::cas, &Workload::skew, &Workload::rotates,
+            &Workload::think, &Workload::bursts, &Workload::final_reads, &Workload::on_demand);
+  // The other faults come from a schedule, which begins with the history.
+  start.faults = lasting_faults(scenario.faults);
+  blank_out(start.faults, blank.faults, &Faults::delay_min, &Faults::delay_mean, &Faults::far_min, &Faults::far_mean, &Faults::lag,
+            &Faults::loss, &Faults::duplication, &Faults::reordering, &Faults::reordering_max, &Faults::split, &Faults::slow_sync,
+            &Faults::garbage);
+  return start;
+}
+
 bool same_start(const Scenario& one, const Scenario& other) {
-  return one == other || (reads_anything(one) && reads_anything(other) && what_the_start_uses(one) == what_the_start_uses(other));
+  return one == other || (reads_anything(one) && reads_anything(other) && hits_disks(one) == hits_disks(other) &&
+                          what_the_start_uses(one) == what_the_start_uses(other));
 }
 
 Time same_until(const Scenario& one, const Scenario& other) {

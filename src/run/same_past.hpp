@@ -1,7 +1,6 @@
 #pragma once
 
 #include <limits>
-#include <string_view>
 
 #include "src/run/scenario.hpp"
 
@@ -10,9 +9,9 @@ namespace clio::run {
 
 inline constexpr Time kAlways = std::numeric_limits<Time>::max();
 
-/// The settings that the start uses, beside some members of the faults.
-inline constexpr std::string_view kSettingsOfStart[] = {"nodes",        "clients", "keys",     "object",
-                                                        "transactions", "settle",  "liveness", "opening-reads"};
+/// The scenario without the settings that are known to matter only from the first operation on. A new setting stays in it, so forgetting
+/// one costs a shared start, and never reuses a wrong one.
+[[nodiscard]] Scenario what_the_start_uses(const Scenario& scenario);
 
 /// Whether the simulator must follow what is synced.
 [[nodiscard]] bool hits_disks(const Scenario& scenario);

@@ -39,7 +39,7 @@ struct Swarm {
 
 inline constexpr const char* kRoundsName = "rounds";
 
-/// Whether a list of faults has the item "swarm", or else "rounds" if that counts.
+/// True if the list has "swarm", or has "rounds" and `or_rounds` is set.
 [[nodiscard]] bool names_swarm(std::string_view list, bool or_rounds = true);
 
 /// Whether the word is no fault, and every swarm's list takes it. It has no effect on a subject that does not offer it.

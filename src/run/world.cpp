@@ -1,6 +1,9 @@
 // Swarm testing (Groce et al., ISSTA 2012). A run with every fault at one rate hides many bugs, because one fault undoes what another has
-// prepared. So each seed leaves some kinds out, and draws the rates of the others over orders of magnitude. All times are multiples of the
-// swarm's scale.
+// prepared. So each seed leaves some kinds out, and draws the rates of the others over orders of magnitude. What one seed draws is a
+// world, which the manual calls a fault profile.
+//
+// All times are multiples of the swarm's scale, which is about as long as a failover takes. A ratio whose range begins below 0 is 0 in
+// some worlds. The bounds are judgements, and their comments give the reasons. round_odds.cpp has those of rounds.
 //
 // Each kind draws from a stream of its own, so leaving one out changes little else. The kinds are dealt out over a few worlds at a time,
 // so the first eight seeds meet all of them.
@@ -27,9 +30,6 @@ constexpr std::size_t kWorldsOfDeal = 4;  // in a swarm without rounds
 constexpr double kShareOfAll = 0.1;       // of the worlds by the clock
 constexpr Fault::Kind kDeposingKinds[] = {Fault::Kind::crash, Fault::Kind::partition, Fault::Kind::pause, Fault::Kind::clog};
 constexpr Time kLongestSetting = 3600 * kSecond;
-
-double hundredths(double ratio) { return std::round(100 * ratio) / 100; }
-double ratio_between(Random& random, double from, double to) { return hundredths(from + (to - from) * random.fraction()); }
 
 bool can_play_rounds(const Scenario& scenario) {
   const Swarm::Kind* const rounds = scenario.faults.swarm->find(kRoundsName);
@@ -60,6 +60,7 @@ class WorldDraw {
       faults_ = all_faults_of(swarm_);
     } else if (is_calm_upgrade()) {
       faults_.commands = {kVersionsName};
+      // The cluster recovers from each restart before the next, as in a careful upgrade.
       faults_.command_every = faults_.command_for = stream("own commands").across(2 * scale_, 4 * scale_);
       faults_.upgrades_at_once = seed_ % kCycle == kUpgradeAtOnce;
       faults_.down_max = faults_.upgrades_at_once ? static_cast<std::uint32_t>(nodes_) : 1;
@@ -68,7 +69,8 @@ class WorldDraw {
       draw_disks_and_clocks();
       draw_commands();
       has_rounds() ? draw_rounds() : draw_recurring();
-      // Data that only a minority has lost can be had again. So lost disks never come with the crash of a majority.
+      // A missing sync shows only if a majority may be down, so most worlds allow that. Lost disks never come with it, because only data
+      // that a minority has lost can be had again.
       const bool replaces = faults_.replace_every != 0;
       if (!replaces && stream("down").chance(0.85)) faults_.down_max = static_cast<std::uint32_t>(nodes_);
     }
@@ -83,17 +85,22 @@ class WorldDraw {
       if (!fixed.contains(name)) setting = value;
     };
     Workload& workload = scenario.workload;
+    // Three clients can overlap a write with two reads, and more than eight make the check slow. One must reach each majority.
     draw("clients", workload.sessions, std::max(static_cast<std::size_t>(random.across(3, 8)), majority(nodes_)));
+    // With keys in turn, a lost write is read before the next one hides it. Few keys give more conflicts.
     draw("rotate-keys", workload.rotates, random.chance(0.6) && !fixed.contains("skew") && workload.object != "list");
     // Each client reads each key before and after the run.
     const Time keys = workload.rotates ? random.across(4, static_cast<Time>(kDrawnKeysMax / workload.sessions)) : random.across(1, 4);
     draw("keys", workload.keys, static_cast<std::size_t>(keys));
-    draw("read-ratio", workload.reads, ratio_between(random, 0.2, 0.8));
-    draw("cas-ratio", workload.cas, ratio_between(random, 0.05, 0.6) * static_cast<double>(dealt("cas-ratio", seed_ - 1, 2)));
-    draw("skew", workload.skew, std::max(0.0, ratio_between(random, -4, 2)));
-    draw("bursts", workload.bursts, std::max(0.0, ratio_between(random, -1, 0.6)));
+    // A violation needs both an update and a read.
+    draw("read-ratio", workload.reads, random.hundredths_between(0.2, 0.8));
+    // Every second world has no compare-and-set, because most of them fail under contention and change nothing.
+    draw("cas-ratio", workload.cas, random.hundredths_between(0.05, 0.6) * static_cast<double>(dealt("cas-ratio", seed_ - 1, 2)));
+    // A third of the worlds have hot keys, and about as many have requests without a pause between them.
+    draw("skew", workload.skew, std::max(0.0, random.hundredths_between(-4, 2)));
+    draw("bursts", workload.bursts, std::max(0.0, random.hundredths_between(-1, 0.6)));
 
-    // The operations are spread over the run's length.
+    // The operations are spread over the run's length. With fewer than a hundred, most faults would meet none.
     const auto length = static_cast<double>(fixed.contains("duration") || is_all() ? scenario.duration : calm_length());
     const double pausing = std::max(0.05, 1 - workload.bursts) / static_cast<double>(workload.sessions);
     const double to_fill_it = length / pausing / static_cast<double>(std::max(workload.think, kMillisecond));
@@ -110,9 +117,11 @@ class WorldDraw {
     if (workload.on_demand) {
       constexpr std::size_t kCallsMax = 2000;
       draw("ops", workload.operations, kCallsMax);
-      draw("read-ratio", workload.reads, ratio_between(random, 0.05, 0.6));
+      // Rounds add reads of their own, so the drawn calls are mostly updates.
+      draw("read-ratio", workload.reads, random.hundredths_between(0.05, 0.6));
       draw("duration", scenario.duration, std::min(kLongestSetting, 500 * scale_));
     }
+    // A correct store must not fail for being slow to recover, so these are generous.
     draw("settle", scenario.settle, std::max(scenario.settle, 2 * scale_));
     draw("liveness", scenario.liveness, std::max(scenario.liveness, 30 * scale_));
   }
@@ -125,7 +134,7 @@ class WorldDraw {
            (seed_ % kCycle == kRollingUpgrade || seed_ % kCycle == kUpgradeAtOnce);
   }
 
-  /// How long the operations take if no fault holds them up. An upgrade needs time for each node.
+  /// How long the operations take if no fault holds them up. That is enough for a few failovers, and an upgrade has time for each node.
   [[nodiscard]] Time calm_length() const {
     return is_calm_upgrade() ? static_cast<Time>(12 * nodes_) * scale_ : stream("length").across(8 * scale_, 48 * scale_);
   }
@@ -151,6 +160,7 @@ class WorldDraw {
   }
 
   void draw_network() {
+    // From hardly any delay to the most with which the store still serves.
     if (auto random = having("delay", 0.5)) faults_.lag = random->across(1 + slowest_ / 125, slowest_ / 2);
     for (const FaultType& type : fault_table()) {
       std::optional<Random> random = type.chance.ratio == nullptr ? std::nullopt : having(type.name, type.chance.of_worlds);
@@ -158,18 +168,22 @@ class WorldDraw {
       // A short gate may have only this world with the kind, and few messages.
       const std::int64_t least = seed_ % kCycle <= kSecondByClock && !has_rounds() ? type.chance.most / 2 : type.chance.least;
       faults_.*type.chance.ratio = static_cast<double>(random->across(least, type.chance.most)) / 1000;
+      // The longest delay lets a message of one leader arrive under the next.
       if (type.chance.ratio == &Faults::reordering) faults_.reordering_max = random->across(1 + scale_ / 50, scale_);
     }
   }
 
   /// What the subject's disks and clocks can do at all shows in what their names set.
   void draw_disks_and_clocks() {
+    // A power failure finds all that a kill finds, and more. So most worlds have them, and few of their crashes are only kills.
     if (auto random = having("disk", 0.9)) {
       set(swarm_.find("disk")->usual);
+      // A slow sync widens the moment in which a crash loses something.
       if (random->chance(0.8)) faults_.slow_sync = random->across(1 + slowest_ / 50, slowest_);
-      faults_.torn = ratio_between(*random, 0, 1);
-      if (faults_.kills > 0) faults_.kills = std::max(0.0, ratio_between(*random, -0.4, 0.6));
+      faults_.torn = random->hundredths_between(0, 1);
+      if (faults_.kills > 0) faults_.kills = std::max(0.0, random->hundredths_between(-0.4, 0.6));
     }
+    // Only stores with leases or timestamps mind the clock. Its errors range from well below a lease to far above one.
     if (auto random = having("clock", 0.3)) {
       set(swarm_.find("clock")->usual);
       faults_.skew_max = random->across(1 + scale_ / 10, 30 * scale_);
@@ -180,16 +194,18 @@ class WorldDraw {
     }
   }
 
+  /// Faults come from once in each failover to once in a short run. One ends, on average, before the next of its kind begins.
   void draw_pace(const FaultType& type, Random random) {
     const Time every = faults_.*type.pace.every = random.across(scale_, 8 * scale_);
     if (type.pace.length != nullptr) faults_.*type.pace.length = random.across(1 + every / 10, every);
+    // A clog may or may not outlast an election, a stall always does, and a slow node keeps answering.
     if (type.kind == Fault::Kind::clog) faults_.clog_delay = random.across(1 + scale_ / 20, 2 * scale_);
     if (type.kind == Fault::Kind::stall) faults_.stall_takes = random.across(2 * scale_, 6 * scale_);
     if (type.kind == Fault::Kind::slow) faults_.slow_step = random.across(1 + scale_ / 500, 1 + scale_ / 30);
   }
 
   void draw_recurring() {
-    // A world has at least one of the faults that can depose a leader.
+    // A world has at least one of the faults that can depose a leader. It has few others, so that the store still serves.
     std::vector<std::string_view> deposing;
     for (const Fault::Kind kind : kDeposingKinds) {
       if (swarm_.find(name_of(kind)) != nullptr) deposing.push_back(name_of(kind));
@@ -200,11 +216,13 @@ class WorldDraw {
       const double share = type.name == certain ? 1 : std::count(deposing.begin(), deposing.end(), type.name) > 0 ? 0.5 : 0.25;
       if (const std::optional<Random> random = having(type.name, share)) draw_pace(type, *random);
     }
-    if (auto random = having("with-clients", 0.5)) faults_.with_clients = ratio_between(*random, 0.3, 1);
+    // A client that stays with a deposed leader shows its stale reads. Crashes of several nodes at once show missing syncs.
+    if (auto random = having("with-clients", 0.5)) faults_.with_clients = random->hundredths_between(0.3, 1);
     Random together = stream("together");
-    faults_.together = std::clamp(ratio_between(together, -0.6, 1.4), 0.0, 0.9);
+    faults_.together = std::clamp(together.hundredths_between(-0.6, 1.4), 0.0, 0.9);
   }
 
+  /// The user has asked for these, so most worlds have each. An undo comes before or after a failover.
   void draw_commands() {
     for (const Swarm::Kind& kind : swarm_.kinds) {
       const double share = seed_ == 1 ? 1 : kind.name == kVersionsName ? 0.9 : 0.8;  // a gate may have only one seed
@@ -216,59 +234,23 @@ class WorldDraw {
     faults_.command_for = random.across(1 + scale_ / 4, 4 * scale_);
   }
 
-  /// Many ranges reach beyond 0 or 1, so that some worlds never have a thing, and some always.
   void draw_rounds() {
+    const auto allows = [&](std::string_view kind) { return swarm_.find(kind) != nullptr && !swarm_.find(kind)->own; };
+    const auto has = [&](const char* name) { return std::count(faults_.commands.begin(), faults_.commands.end(), name) > 0; };
+    const RoundBounds bounds{.time_scale = scale_,
+                             .round_trip_min = faults_.delay_min + faults_.delay_mean,
+                             .sync_max = slowest_,
+                             .allows = allows,
+                             .changes_members = has(kMembersName),
+                             .changes_versions = has(kVersionsName)};
     Random random = stream("odds");
-    const auto odds = [&](double from, double to) { return std::clamp(ratio_between(random, from, to), 0.0, 1.0); };
-    const auto odds_of = [&](std::string_view kind, double from, double to) {
-      return odds(from, to) * (swarm_.find(kind) != nullptr ? 1 : 0);
-    };
-    const Time usual_delay = faults_.delay_min + faults_.delay_mean, longest_hop = 1 + slowest_ / 4;
-    const Time hop = random.across(std::min(std::max(usual_delay, slowest_ / 75), longest_hop), longest_hop);
-    faults_.rounds = {.rounds = static_cast<std::size_t>(random.across(16, 64)),
-                      .scale = scale_,
-                      .hop = hop,
-                      .gap = random.chance(0.8) ? hop : 0,
-                      .commits = static_cast<double>(random.across(15, 45)) / 10,
-                      .stays = odds(-0.1, 0.4),
-                      .everybody = odds(-0.1, 0.2),
-                      .minority = odds(-0.2, 0.4),
-                      .deposes = odds(0.2, 0.9),
-                      .crashes = odds_of("crash", -0.2, 0.5),
-                      .together = odds(-0.5, 0.3),
-                      .can_pause = swarm_.find("pause") != nullptr,
-                      .freezes = odds_of("pause", 0.5, 1.7),
-                      .solos = odds_of("pause", -0.5, 0.8),
-                      .drops = odds_of("reset", -0.3, 1),
-                      .late = odds_of("hold", -0.3, 0.5),
-                      .overtakes = odds_of("reordering", -0.5, 1),
-                      .connects = random.chance(0.3),
-                      .bursts = odds(0, 0.8),
-                      .greets = odds(0, 1.5),
-                      .busy = odds(0, 1),
-                      .until_update = odds(-0.2, 0.3),
-                      .long_rounds = odds(-0.05, 0.2),
-                      .tours = random.chance(0.8) && swarm_.find("pause") != nullptr};
-    draw_changes_in_rounds(*faults_.rounds);
+    RoundOdds& odds = faults_.rounds.emplace(draw_round_odds(bounds, random));
+    draw_odds_of_changes(odds, bounds, stream("odds of changes"));
     // A lost packet only stalls its connection, and rounds do that better.
     faults_.loss = faults_.reordering = 0;
-    faults_.lag = swarm_.find("delay") != nullptr ? hop / 2 : 0;
-    faults_.slow_sync = swarm_.find("disk") != nullptr ? random.across(hop, 4 * hop) : 0;
-  }
-
-  void draw_changes_in_rounds(RoundOdds& odds) const {
-    Random random = stream("odds of changes");
-    const auto odds_if = [&](bool has_it, double from, double to) {
-      return std::max(0.0, ratio_between(random, from, to)) * (has_it ? 1 : 0);
-    };
-    const auto has = [&](const char* name) { return std::count(faults_.commands.begin(), faults_.commands.end(), name) > 0; };
-    const auto offers = [&](const char* name) { return swarm_.find(name) != nullptr && !swarm_.find(name)->own; };
-    odds.commands = odds_if(true, 0.05, 0.3);
-    odds.restarts = odds_if(offers("restart"), -0.3, 0.15);
-    odds.stalls = odds_if(offers("stall"), -0.3, 0.1);
-    odds.member_changes = odds_if(has(kMembersName), 0.1, 0.6);
-    odds.version_moves = odds_if(has(kVersionsName), 0.15, 0.6);
-    odds.mixed_until = odds_if(true, 0.2, 1.4);
+    faults_.lag = allows("delay") ? odds.round_trip / 2 : 0;
+    // A sync outlasts a packet, so that an answer which was sent too early arrives before the crash.
+    faults_.slow_sync = allows("disk") ? random.across(odds.round_trip, 4 * odds.round_trip) : 0;
   }
 
   const Swarm swarm_;

@@ -44,7 +44,7 @@ class Survey {
   [[nodiscard]] const std::optional<SurveyFailure>& failure() const { return failure_; }
 
  private:
-  /// The shares of a pace's updates that succeed in time, before and after a forced election.
+  /// The fractions of the updates that succeed in time, before and after a forced election.
   struct Success {
     double before = 0, after = 0;
   };

@@ -35,7 +35,13 @@ Worlds::Worlds(TestDescription test) : test_(std::move(test)), fixed_(test_.give
 std::uint64_t Worlds::start_of(std::uint64_t seed) const { return seed == 0 ? 0 : (seed - 1) / seeds_per_start() + 1; }
 
 const std::string& Worlds::value_of(const std::string& setting, const std::vector<std::string>& values, std::uint64_t seed) const {
-  const bool of_start = std::ranges::count(kSettingsOfStart, setting) > 0;
+  const auto start_with = [&](const std::string& value) {
+    Scenario scenario = test_.scenario;
+    CLIO_ASSERT(!setting_named(setting)->set(scenario, value));
+    return what_the_start_uses(scenario);
+  };
+  const Scenario first = start_with(values.front());
+  const bool of_start = std::ranges::any_of(values, [&](const std::string& value) { return start_with(value) != first; });
   return values[dealt(setting, (of_start ? start_of(seed) : seed) - 1, values.size())];
 }
 
@@ -154,8 +160,8 @@ void Worlds::survey(const Subject& subject, const Site& site, bool real_time) co
     if (has_scale && survey.is_unanswered()) (void)survey.time_scale(calm, real_time);  // only its runs are long enough to tell
     survey_failure_ = survey.failure();
     if (survey.is_unanswered() && !test_.is(kProtocol))
-      remarks_ = {
-          {kSurveyUnanswered, "no operation of the survey succeeded. Does the client reach the servers, and do they form a cluster?"}};
+      remarks_ = {{kSurveyUnanswered,
+                   "no operation of the survey succeeded. Does the client reach the servers, and do they form a cluster?"}};
     else if (test_.judges_servers() && !fixed_.contains("rejoin"))
       survey_rejoining(subject, site, calm);
   });

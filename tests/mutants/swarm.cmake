@@ -6,7 +6,7 @@ mutant(NAME heartbeats_are_steps TESTS clio_search_tests FILE src/run/signs.cpp
   FIND "return differs || is_reply;" REPLACE "return true;"
   CAUGHT_BY "Signs.TellHeartbeatsFromRequestsAndTheirReplies")
 mutant(NAME rounds_ignore_new_leaders TESTS clio_search_tests FILE src/run/rounds.cpp
-  FIND "count_steps(now, steps_after_election_);" REPLACE "count_steps(now, steps_left_);"
+  FIND "await_steps(now, round_.steps_after_election);" REPLACE "await_steps(now, round_.steps_left);"
   CAUGHT_BY "PlayedRounds.EndAFewStepsAfterALeaderAppears" FEW)
 mutant(NAME a_swarm_draws_what_is_given TESTS clio_search_tests FILE src/run/world.cpp
   FIND "if (!fixed.contains(name)) setting = value;" REPLACE "setting = value;"

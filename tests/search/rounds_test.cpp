@@ -142,7 +142,7 @@ TEST(PlayedRounds, FollowEachOtherWithoutAGapAndEndAllTheirFaults) {
 TEST(PlayedRounds, EndAFewStepsAfterALeaderAppears) {
   Game game("rounds", 1, 3);
   game.scenario.workload.opening_reads = false;
-  game.odds() = {.rounds = 8, .scale = 300 * kMillisecond, .hop = kMillisecond, .commits = 1, .deposes = 1};
+  game.odds() = {.rounds = 8, .time_scale = 300 * kMillisecond, .round_trip = kMillisecond, .exclude_leader_probability = 1};
   game.play();
   ASSERT_EQ(game.steps_after_elections.size(), 8U);
   for (const std::size_t steps : game.steps_after_elections) EXPECT_LE(steps, 4U);
@@ -196,7 +196,7 @@ TEST(PlayedRounds, EndWithTheDuration) {
 
 TEST(PlayedRounds, CloseWithATourOnWhichEachNodeLeadsAndIsRead) {
   Game game("rounds", 1, 5);
-  game.odds() = {.rounds = 0, .scale = 300 * kMillisecond, .can_pause = true, .tours = true};
+  game.odds() = {.rounds = 0, .time_scale = 300 * kMillisecond, .can_pause = true, .has_tour = true};
   game.play();
   EXPECT_EQ(game.read_leaders.size(), 5U);
 }

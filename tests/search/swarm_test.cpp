@@ -24,7 +24,7 @@ std::vector<Scenario> worlds_of(const std::string& list, const GivenSettings& gi
 }
 
 bool world_crashes(const Scenario& world) {
-  return world.faults.crash_every > 0 || (world.faults.rounds && world.faults.rounds->crashes > 0);
+  return world.faults.crash_every > 0 || (world.faults.rounds && world.faults.rounds->crash_probability > 0);
 }
 
 TEST(Swarm, LeavesKindsOutAndDrawsRatesOverOrdersOfMagnitude) {

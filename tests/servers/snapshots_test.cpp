@@ -127,6 +127,9 @@ TEST(SamePast, EndsAtTheFirstCallOrFaultThatDiffers) {
   EXPECT_EQ(until([](Scenario& other) { other.seed = 2, other.start_seed = 1; }), 0);
   EXPECT_EQ(until([](Scenario& other) { other.seed = 2; }), -1);
   EXPECT_EQ(until([](Scenario& other) { other.nodes = 5; }), -1);
+  EXPECT_EQ(until([](Scenario& other) { other.workload.scans = true; }), -1);
+  EXPECT_EQ(until([](Scenario& other) { other.faults.skew_max = 1; }), -1);
+  EXPECT_EQ(until([](Scenario& other) { other.faults.pause_every = 1; }), 0);
 }
 
 }  // namespace

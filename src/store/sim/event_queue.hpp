@@ -29,7 +29,6 @@ class EventQueue {
     std::push_heap(heap_.begin(), heap_.end(), later);
   }
   [[nodiscard]] bool empty() const { return heap_.empty(); }
-  [[nodiscard]] Time next_at() const { return heap_.front().at; }
   Event take() {
     std::pop_heap(heap_.begin(), heap_.end(), later);
     const Event event = heap_.back();
