@@ -2,6 +2,10 @@ cmake_minimum_required(VERSION 3.25)
 project(clio VERSION 0.4.0 LANGUAGES CXX
         DESCRIPTION "Judges recorded histories of replicated stores")
 
+if(POLICY CMP0167)
+  cmake_policy(SET CMP0167 NEW)  # Boost is found by its own package file
+endif()
+
 include(GNUInstallDirs)
 include(cmake/options.cmake)
 include(cmake/platform.cmake)
@@ -25,3 +29,4 @@ if(CLIO_BUILD_TESTS)
   enable_testing()
   add_subdirectory(tests)
 endif()
+clio_compile_alone(${PROJECT_SOURCE_DIR})

@@ -18,10 +18,21 @@ if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYP
   set(CMAKE_BUILD_TYPE Release CACHE STRING "Build type" FORCE)
 endif()
 
-# Sources of a library are compiled several at once, since half of the time went into reading the same headers; so names within a library are unique. Those who change one file after the other switch it off.
+# Sources of a library are compiled several at once, since half of the time went into reading the same headers; so names within a library are unique.
 option(CLIO_UNITY "Compile the sources of a library several at once" ON)
 set(CMAKE_UNITY_BUILD ${CLIO_UNITY})
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 48)
+set(CLIO_EDITED "" CACHE STRING "Sources that are compiled alone, so that an edit does not compile their whole batch. scripts/test.sh --quick sets it")
+# clio_compile_alone(FOLDER): takes CLIO_EDITED out of the batches of all targets in and below FOLDER.
+function(clio_compile_alone folder)
+  foreach(source IN LISTS CLIO_EDITED)
+    set_source_files_properties(${PROJECT_SOURCE_DIR}/${source} DIRECTORY ${folder} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  endforeach()
+  get_directory_property(subfolders DIRECTORY ${folder} SUBDIRECTORIES)
+  foreach(subfolder IN LISTS subfolders)
+    clio_compile_alone(${subfolder})
+  endforeach()
+endfunction()
 # GCC 12 needs about five parts of time at -O3 or -O2, three at -O1 and two at -Og.
 # Code then runs a fifth more instructions at -O1, and half more at -Og. So only sources that are hot in a benchmark get -O3.
 set(clio_cold_code $<$<CONFIG:Release>:-O1> $<$<CONFIG:Release>:-fstrict-aliasing>)

@@ -39,6 +39,25 @@ END
   exit 0  # they may be installed already; CMake names what is missing
 fi
 
+# require_version PROGRAM PACKAGE LEAST: exits if the program is older. If it is not installed, the version that apt offers counts.
+require_version() {
+  local found
+  if command -v "$1" >/dev/null; then
+    found=$("$1" --version | sed -nE '1s/.*[ ]([0-9]+[.][0-9]+)[.][0-9]+.*/\1/p')
+  else
+    found=$(LC_ALL=C apt-cache policy "$2" | sed -nE 's/^ *Candidate: ([0-9]+:)?([0-9]+[.][0-9]+).*/\2/p')
+  fi
+  [[ -n $found && $(printf '%s\n' "$found" "$3" | sort -V | head -n 1) != "$3" ]] || return 0
+  echo "clio: this system has $1 $found, and Clio needs $3 or later. Build it on Debian 12, Ubuntu 24.04 or a later release." >&2
+  echo "A wheel or tarball from there runs on older systems too (docs/install.md)." >&2
+  exit 1
+}
+require_versions() {
+  require_version cmake cmake 3.25
+  [[ -n ${CXX:-} ]] || require_version g++ g++ 12
+}
+require_versions
+
 missing=()
 for package in "${packages[@]}" "${browser[@]}"; do
   dpkg-query -W -f='${Status}' "$package" 2>/dev/null | grep -q 'install ok installed' || missing+=("$package")
@@ -51,6 +70,7 @@ if [[ $(id -u) -ne 0 ]]; then
   as_root=(sudo)
 fi
 "${as_root[@]}" apt-get update -qq
+require_versions  # apt may have known no package before
 offered=()
 for package in "${missing[@]}"; do
   if [[ " ${browser[*]} " == *" $package "* ]] && [[ -z $(apt-cache madison "$package") ]]; then

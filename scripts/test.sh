@@ -2,7 +2,7 @@
 # Installs what is missing, builds the tests, and runs them.
 # usage: scripts/test.sh [CTEST OPTION...]                 all but tests/long-tests.txt and what needs a browser, a real store or a package
 #        scripts/test.sh --all [CTEST OPTION...]           all tests
-#        scripts/test.sh --quick FOLDER [CTEST OPTION...]  the tests of tests/FOLDER, compiled a file at a time in build-dev
+#        scripts/test.sh --quick FOLDER [CTEST OPTION...]  the tests of tests/FOLDER, in build-dev, where each edited file is compiled alone
 set -euo pipefail
 cd "$(dirname "$0")/.."
 cores=$(nproc)
@@ -25,9 +25,12 @@ case ${1:-} in
     targets=(clio clio_c)  # for a folder whose tests are scripts
     ! compgen -G "tests/$folder/*_test.c*" >/dev/null || targets=("clio_${folder}_tests")
     if [[ ! -f build-dev/build.ninja ]]; then
-      echo "The first build compiles each file alone. With $cores processors that can take $(((100 + cores - 1) / cores)) minutes."
+      echo "With $cores processors, the first build takes about $(((20 + cores - 1) / cores)) minutes."
       scripts/install-dependencies.sh
-      cmake --preset dev >/dev/null
+    fi
+    edited=$(git status --porcelain --no-renames --untracked-files=all -- '*.cpp' 2>/dev/null | cut -c4- | sort | paste -sd';') || edited=""
+    if [[ ! -f build-dev/build.ninja ]] || ! grep -qxF "CLIO_EDITED:STRING=$edited" build-dev/CMakeCache.txt; then
+      cmake --preset dev -DCLIO_UNITY=ON -DCLIO_EDITED="$edited" >/dev/null
     fi
     cmake --build build-dev --target "${targets[@]}"
     run_tests --test-dir build-dev --label-regex "^$folder\$" "${@:3}"
@@ -40,7 +43,7 @@ case ${1:-} in
     run_tests --test-dir build "${@:2}"
     ;;
   *)
-    announce 34
+    announce 45
     scripts/install-dependencies.sh
     cmake --preset release -DCLIO_BUILD_TESTS=ON >/dev/null
     cmake --build build --target clio_short_tests
