@@ -52,7 +52,7 @@ std::optional<LintFinding> look_for_missing_answers(const History& history) {
     request.each_member([&](const std::string& name, const Value&) { unknown = stray.at(name) ? &name : unknown; });
     if ((unknown == nullptr && !expects_answer.at(operation)) || !tally.add(op)) return;
     first = "operation " + std::to_string(index(op)) + ", " + std::string(operation);
-    if (unknown != nullptr) first += ", has the member " + Value(shortened(*unknown, 40)).to_json() + ", which the script never names";
+    if (unknown != nullptr) first += ", has the field " + Value(shortened(*unknown, 40)).to_json() + ", which the script never names";
   });
   if (tally.count == 0) return std::nullopt;
   const std::string subject = counted(tally.count, "ok operation has", "ok operations have");

@@ -317,7 +317,7 @@ def _value(value: Json, depth: int = 0, objects: bool = False) -> Json:
         if depth == 16:
             raise ValueError("a value has lists more than 16 levels deep")
         if isinstance(value, dict) and not all(isinstance(name, str) for name in value):
-            raise TypeError(f"a member's name is a string, unlike one of {value!r}")
+            raise TypeError(f"a field's name is a string, unlike one of {value!r}")
         for element in value.values() if isinstance(value, dict) else value:
             _value(element, depth + 1, objects)
     elif isinstance(value, int):

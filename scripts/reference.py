@@ -37,7 +37,7 @@ def members(of: Schema, definitions: Schema, prefix: str = "") -> Iterator[List[
 
 def table_of_members(of: Schema) -> str:
     rows = list(members(of, of.get("$defs", {})))
-    return table(["member", "meaning"], [row for place, row in enumerate(rows) if row not in rows[:place]])
+    return table(["field", "meaning"], [row for place, row in enumerate(rows) if row not in rows[:place]])
 
 
 def table_of_subjects(definitions: Schema) -> str:
@@ -52,7 +52,7 @@ def table_of_subjects(definitions: Schema) -> str:
         where = "all" if not lacking else f"all but {', '.join(lacking)}" if len(lacking) < 3 else ", ".join(having)
         meaning = definitions[having[0]]["properties"][name].get("description") or definitions[name]["description"]
         rows.append([f"`{name}`", meaning, where])
-    return table(["member", "meaning", "of"], rows)
+    return table(["field", "meaning", "of"], rows)
 
 
 def with_tables(page: Path, tables: Dict[str, str]) -> str:

@@ -80,7 +80,7 @@ std::string wrong_rows(const Scan& scan, const Value& answer) {
   const Value::Array* const rows = answer.as_array();
   if (rows == nullptr || !std::all_of(rows->begin(), rows->end(), is_row))
     return "a scan has the rows " + cut_text(answer) +
-           R"(; expected keys with their values: pairs such as [["b",1]], objects with just the members key and value, )"
+           R"(; expected keys with their values: pairs such as [["b",1]], objects with just the fields key and value, )"
            R"(or a map such as {"b":1} of keys that are written or have an initial value)";
   for (const Value& row : *rows) {
     if (row.as_array()->back().is_null())

@@ -158,6 +158,7 @@ class ExploreCommand final : public Command {
       if (name != "clients") add_setting(command_, *setting_named(name), settings_[std::string(name)]);
     }
     command_.get_option("--protocol")->description("The protocol")->type_name(joined(explorable_protocols(), "|"))->group("Options");
+    command_.get_option("--nodes")->group("Options");
     command_.get_option("--reads")->default_str("primary if the protocol has it")->group(std::string(setting_named("mutant")->group));
   }
 

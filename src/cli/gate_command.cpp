@@ -28,7 +28,7 @@ constexpr const char* kGateFooter = R"(Examples:
   clio gate gate.json --base main/result.json   also fail if this change is weaker than main
   clio gate gate.json --shard 3/8               run one of eight shares on this machine
   clio gate --merge shards/                     combine the shares into one result
-  clio gate --self-test --seeds 20              test the included store
+  clio gate --self-test                         test the included store
 
 Exit status (the first of 4, 2, 1, 3, 0 that applies):
   0  every expectation is met; with --shard, the share is complete, even if runs failed
@@ -40,7 +40,7 @@ Exit status (the first of 4, 2, 1, 3, 0 that applies):
 class GateCommand final : public Command {
  public:
   explicit GateCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("gate", "Test a protocol in CI: run many seeds under faults and check each run");
+    CLI::App& command = *program.add_subcommand("gate", "Test your servers or a protocol in CI: run many seeds under faults and check each");
     const gate::Config usual;
     command.add_option("CONFIG", path_, "A JSON file that says what to run and what it promises (docs/gate.md)")->type_name("");
     command.add_option("--base", base_, "Fail if anything is weaker than in this earlier result.json")->type_name("FILE");

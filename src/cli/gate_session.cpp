@@ -15,7 +15,7 @@ std::string standing_text(const gate::Standing& standing, double seconds) {
     return "shrinking, " + counted(small->calls, "operation") + " and " + counted(small->faults, "fault") + " after " +
            counted(small->tried, "attempt");
   }
-  if (standing.runs == 0) return "waiting for the first run, after the survey of a swarm";
+  if (standing.runs == 0) return "waiting for the first run, after the swarm's calibration";
   return runs_text(seconds, standing.runs, standing.runs_max, standing.seconds_max) +
          (standing.failing == 0 ? "" : "; " + std::to_string(standing.failing) + " failing") +
          (standing.bugs == 0 ? "" : ", " + counted(standing.bugs, "bug"));

@@ -107,10 +107,19 @@ CLI::Option* add_setting(CLI::App& command, const Setting& setting, std::string&
   CLI::Option* option = command.add_option("--" + std::string(setting.name), value, std::string(setting.about))->group(std::string(setting.group));
   if (setting.name == "protocol") return option->type_name(joined(store::protocols(), "|", &store::Entry::id))->option_text("PROTOCOL");
   option->type_name(std::string(setting.type));
-  if (setting.type == "US") option->option_text("MICROSECONDS");
+  if (setting.type == "US") option->option_text("TIME");
   if (setting.name == "reads") return option->option_text("POLICY")->default_str("depends on the protocol or system");
-  const std::string usual = setting.get(default_config(*store::protocols().front()));
-  return option->default_str(usual.empty() ? "none" : usual);
+  return option->default_str(shown_in_help(setting, setting.get(default_config(*store::protocols().front()))));
+}
+
+std::string shown_in_help(const Setting& setting, std::string value) {
+  if (value.empty()) return "none";
+  if (setting.type != "US") return value;
+  for (const char* unit : {"us", "ms"}) {
+    if (!value.ends_with("000")) return value + unit;
+    value.resize(value.size() - 3);
+  }
+  return value + "s";
 }
 
 const Format* known_format(const std::string& id) {

@@ -91,5 +91,7 @@ CLI::Option* add_choice(CLI::App& command, const std::string& name, std::string&
 struct Setting;
 /// Adds the option for a setting of the store, with its default. `value` stays empty unless the option is given.
 CLI::Option* add_setting(CLI::App& command, const Setting& setting, std::string& value);
+/// A setting's value as a default in the help. A time gets its largest whole unit, as in "200ms".
+[[nodiscard]] std::string shown_in_help(const Setting& setting, std::string value);
 
 }  // namespace clio

@@ -37,7 +37,8 @@ constexpr const char* kRecordFooter = R"(Placeholders in --server and its --clie
   {peer_port}, {peer_ports}, {peer_addresses}  a second set, for traffic between the nodes
   {host}, {ROLE.hosts}, {ROLE.addresses}, ...  with the roles of a server file
 
-Times are microseconds, or have a unit: --think 200ms, --faults crash,crash_for=2s.
+A time has a unit, as in --think 200ms or --faults crash,crash_for=2s.
+A bare number is microseconds.
 
 Examples:
   clio record --server 'python3 node.py {id} {folder} {ports}' --nodes 3 \
@@ -75,36 +76,37 @@ class RecordCommand final : public Command {
   explicit RecordCommand(CLI::App& program) {
     CLI::App& command = *program.add_subcommand("record", "Record a history of your server, a real store such as Redis, or the included store");
     const std::string source(setting_named("protocol")->group), workload(setting_named("keys")->group);
+    const std::string running(setting_named("nodes")->group), checks(setting_named("rejoin")->group);
     command.add_option("--server", request_.servers.server, "Your own server, started and broken by Clio; needs --client. A shell runs the command once for each node (docs/own-server.md)")->type_name("COMMAND")->group(kOwnServer);
     command.add_option("--client", request_.servers.client, "The client of your server. A shell runs the command once for each client. Without --server, the server must run already (docs/clients.md)")->type_name("COMMAND")->group(kOwnServer);
     command.add_option("--server-file", request_.servers.server_file, "Instead of --server, for servers that need more than one command (docs/formats/server-file.md)")->type_name("FILE")->group(kOwnServer);
-    command.add_option("-o,--out", request_.outputs.history, "Write the history to this file; - is standard output. Required, except with --scenario")->type_name("OUT");
+    command.add_option("-o,--out", request_.outputs.history, "Write the history to this file; - is standard output. Required, except with --scenario")->type_name("OUT")->group(kOutput);
+    command.add_option("--folder", request_.outputs.folder, "Keep the servers' data in DIR/NODE and their logs in DIR/logs. The included store has data only with --runtime tcp")->type_name("DIR")->default_str("a temporary one")->group(kOutput);
+    command.add_option("--trace", request_.outputs.trace, "Also write a trace of messages, faults and what the nodes did or logged")->type_name("OUT")->group(kOutput);
+    command.add_option("--pcap", request_.outputs.pcap, "Also write the traffic of simulated servers as pcapng, for Wireshark. It holds secrets as they were sent")->type_name("OUT")->group(kOutput);
+    command.add_option("--tested", request_.outputs.tested, "Also write what the run has tested, as JSON")->type_name("OUT")->group(kOutput);
     add_choice(command, "--runtime", request_.runtime, {"sim", "tcp"}, "Run the servers in virtual time, where a seed repeats a run exactly, or in real time")
         ->default_str("sim; tcp with --launch")
-        ->group(kRunning);
-    command.add_option("--folder", request_.outputs.folder, "Keep the servers' data in DIR/NODE and their logs in DIR/logs. The included store has data only with --runtime tcp")->type_name("DIR")->default_str("a temporary one")->group(kRunning);
-    const auto add_repeated = [&](const char* name, const char* type, std::vector<std::string>& values, const std::string& description) {
-      command.add_option(name, values, description + ". It may be repeated")->type_name(type)->allow_extra_args(false)->multi_option_policy(CLI::MultiOptionPolicy::TakeAll)->group(kRunning);
+        ->group(running);
+    const auto add_repeated = [&](const char* name, const char* type, std::vector<std::string>& values, const std::string& description, const std::string& group) {
+      command.add_option(name, values, description + ". It may be repeated")->type_name(type)->allow_extra_args(false)->multi_option_policy(CLI::MultiOptionPolicy::TakeAll)->group(group);
     };
-    add_repeated("--fail-on", "TEXT", request_.fail_on, "Fail the run if a server logs a line with this text, or with this /regular expression/");
-    add_repeated("--agree", "/REGEX/", request_.rules.agree, "Fail the run if two lines of the logs have the same first group, but another second group or node (docs/swarm.md)");
-    add_repeated("--never-falls", "/REGEX/", request_.rules.never_falls, "Fail the run if this group of a server's lines is a number that falls while the server lives");
-    command.add_option("--leader", request_.servers.leader, "The text or /regular expression/ by which a server's log says that it has become the leader; rounds know the usual words")->type_name("TEXT")->group(kRunning);
-    add_repeated("--choose", "NAME=VALUE", request_.servers.choose, "Give a choice of the server file this value, instead of drawing one");
-    add_repeated("--path", "DIR", request_.servers.path, "Put this folder first on the PATH of servers and clients");
-    command.add_option("--trace", request_.outputs.trace, "Also write a trace of messages, faults and what the nodes did or logged")->type_name("OUT")->group(kRunning);
-    command.add_option("--pcap", request_.outputs.pcap, "Also write the traffic of simulated servers as pcapng, for Wireshark. It holds secrets as they were sent")->type_name("OUT")->group(kRunning);
-    command.add_option("--tested", request_.outputs.tested, "Also write what the run has tested, as JSON")->type_name("OUT")->group(kRunning);
+    add_repeated("--choose", "NAME=VALUE", request_.servers.choose, "Give a choice of the server file this value, instead of drawing one", running);
+    add_repeated("--path", "DIR", request_.servers.path, "Put this folder first on the PATH of servers and clients", running);
+    command.add_option("--leader", request_.servers.leader, "The text or /regular expression/ by which a server's log says that it has become the leader; rounds know the usual words")->type_name("TEXT")->group(running);
     const run::Scenario of_store, of_client = default_client_config(), of_launch = default_system_config();
     for (const Setting& setting : settings()) {
       if (setting.name == "protocol") continue;
       CLI::Option* option = add_setting(command, setting, request_.settings[std::string(setting.name)]);
       const auto add_default = [&](const run::Scenario& config, const run::Scenario& otherwise, const char* when) {
-        if (setting.get(config) != setting.get(otherwise)) option->default_str(option->get_default_str() + "; " + setting.get(config) + when);
+        if (setting.get(config) != setting.get(otherwise)) option->default_str(option->get_default_str() + "; " + shown_in_help(setting, setting.get(config)) + when);
       };
       add_default(of_client, of_store, " with --client or --system");
       add_default(of_launch, of_client, " with --server or --launch");
     }
+    add_repeated("--fail-on", "TEXT", request_.fail_on, "Fail the run if a server logs a line with this text, or with this /regular expression/", checks);
+    add_repeated("--agree", "/REGEX/", request_.rules.agree, "Fail the run if two lines of the logs have the same first group, but another second group or node (docs/swarm.md)", checks);
+    add_repeated("--never-falls", "/REGEX/", request_.rules.never_falls, "Fail the run if this group of a server's lines is a number that falls while the server lives", checks);
     CLI::Option* faults = command.get_option("--faults");
     faults->description(faults->get_description() + ". " + kinds_of_faults_text());
     CLI::Option* duration = command.get_option("--duration");
@@ -138,7 +140,7 @@ class RecordCommand final : public Command {
 
  private:
   static constexpr const char* kOwnServer = "Your own server";
-  static constexpr const char* kRunning = "Running servers";
+  static constexpr const char* kOutput = "Output";
 
   [[nodiscard]] ExitStatus record_store(const AskedRun& asked, Console& console) const {
     const RecordOutputs& files = asked.outputs;

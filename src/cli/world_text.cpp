@@ -56,7 +56,7 @@ std::string world_text(const run::Scenario& scenario, bool managed) {
   std::vector<std::string> parts{scenario.workload.opening_reads ? "" : "from boot", rounds_text(scenario), lasting_faults_text(faults),
                                  recurring_faults_text(faults, managed)};
   std::erase(parts, "");
-  return "world: " + (parts.empty() ? "no faults" : joined(parts, "; "));
+  return "fault profile: " + (parts.empty() ? "no faults" : joined(parts, "; "));
 }
 
 }  // namespace clio

@@ -52,7 +52,7 @@ std::string AnswerCheck::objection_to_step(const Value& request, const Value& an
   answer.each_member([&](const std::string& name, const Value&) { stray = request.member(name) == nullptr ? name : stray; });
   // Clients may leave out an answer that says nothing, such as "ok".
   if (!script_->only_reads(op) && (stray.empty() || !script_answers(request))) return "";
-  return (stray.empty() ? "found no answer" : "found the member " + Value(stray).to_json() + ", which is not judged") +
+  return (stray.empty() ? "found no answer" : "found the field " + Value(stray).to_json() + ", which is not judged") +
          "; expected what the server answered in \"result\", also if that is null";
 }
 

@@ -20,7 +20,7 @@ void refuse_wrong_members(const Value& step, const std::string& where) {
     wanted.emplace_back("value");
   const auto given = [&](const std::string& name) { return step.member(name) != nullptr; };
   if (std::get<Value::Array>(step.data()).size() != 2 * wanted.size() || !std::all_of(wanted.begin(), wanted.end(), given))
-    throw UsageError(where + "has " + step.to_json() + "; expected the members " + joined(wanted, ", "));
+    throw UsageError(where + "has " + step.to_json() + "; expected the fields " + joined(wanted, ", "));
 }
 
 void refuse_foreign_requests(const run::Plan& plan, const KeyObject& object, bool scans) {

@@ -171,7 +171,7 @@ class Checks {
     if (one_.survey_failure.empty()) return;
     Check& check = add("passes the survey");
     check.standing = CheckStanding::failed;
-    check.message = "a run of the swarm's survey failed, and takes the place of the first seed: " + one_.survey_failure;
+    check.message = "a calibration run of the swarm failed, and takes the place of the first seed: " + one_.survey_failure;
   }
 
   void sdk() {
@@ -216,7 +216,7 @@ class Checks {
     if (one_.complete || one_.runs == 0) return;
     check.standing = CheckStanding::not_judged;
     const bool is_unanswered = std::ranges::count(one_.remarks, run::kSurveyUnanswered, &Warning::code) > 0;
-    check.message = is_unanswered ? "only one seed was run, because no operation of the survey succeeded"
+    check.message = is_unanswered ? "only one seed was run, because no operation of the calibration runs succeeded"
                                   : "not every seed was run: the gate ended after " + counted(one_.runs, "run");
   }
 

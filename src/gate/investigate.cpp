@@ -166,7 +166,7 @@ class Investigation {
     }
     if (second.difference.empty()) return std::move(second.record);
     failure_.difference = second.difference + " The run is not shrunk.";
-    if (subject_.shares_starts()) failure_.difference += " If only shared starts differ, set \"seeds_per_start\" to 1.";
+    if (subject_.shares_starts()) failure_.difference += " If only runs that share a cluster start differ, set \"seeds_per_start\" to 1.";
     return std::nullopt;
   }
 

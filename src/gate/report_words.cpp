@@ -209,7 +209,7 @@ std::vector<std::string> bug_lines(const GateResult& result) {
     for (const Bug& bug : one.bugs) {
       const auto shrunk = std::find_if(one.failures.begin(), one.failures.end(), [&](const Failure& failure) { return failure.bug == bug.reason; });
       const bool renamed = shrunk != one.failures.end() && shrunk->grade == Grade::violated && !shrunk->title.empty() && shrunk->title != bug.reason;
-      const std::string of_starts = one.seeds_per_start == 1 ? "" : " and " + std::to_string(bug.starts) + " of " + counted(one.starts, "start");
+      const std::string of_starts = one.seeds_per_start == 1 ? "" : " and " + std::to_string(bug.starts) + " of " + counted(one.starts, "cluster start");
       lines.push_back(one.name + ": " + bug.reason + (renamed ? " (once shrunk, " + shrunk->title.substr(shrunk->title.find(": ") == std::string::npos ? 0 : shrunk->title.find(": ") + 2) + ")" : "") + "; in " + std::to_string(bug.runs) + " of " + counted(one.runs, "run") + of_starts + ", first under seed " + std::to_string(bug.first_seed) +
                       "; " + counted(one.clean_runs(bug), "clean run") + " would make a fix 99 % credible");
     }

@@ -42,7 +42,7 @@ nlohmann::ordered_json parsed(std::string_view text) {
   };
   try {
     nlohmann::ordered_json json = parse_shallow<nlohmann::ordered_json>(text, watch);
-    if (!twice.empty()) throw WrongMember{"an object has the member \"" + twice + "\" twice"};
+    if (!twice.empty()) throw WrongMember{"an object has the field \"" + twice + "\" twice"};
     return json;
   } catch (const nlohmann::ordered_json::parse_error& error) {
     if (const std::optional<std::string> fault = json_fault(text)) throw WrongMember{*fault};
@@ -118,7 +118,7 @@ std::vector<std::string> Members::texts(const std::string& name) {
 
 void Members::nothing_else() const {
   for (const auto& [name, value] : object_.items()) {
-    if (std::find(known_.begin(), known_.end(), name) == known_.end()) throw WrongMember{"unknown member " + path(name)};
+    if (std::find(known_.begin(), known_.end(), name) == known_.end()) throw WrongMember{"unknown field " + path(name)};
   }
 }
 

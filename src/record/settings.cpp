@@ -78,8 +78,8 @@ constexpr store::Time kForever = 3600 * store::kSecond;
       CLIO_WRITE { return read_choice(text, PATH, CHOICES); }
 
 // `clio node` shows the groups that begin with "Protocol", and `clio record` only with --help-all.
-constexpr std::string_view kSource = "Other stores", kCommon = "Options", kAsked = "Workload", kHow = "Protocol settings", kTimers = "Protocol timers",
-                           kLength = "Timeouts and length of the run";
+constexpr std::string_view kSource = "Other stores", kRunning = "Running servers", kFaults = "Faults and seeds", kAsked = "Workload",
+                           kChecks = "Checks of servers", kLength = "Timeouts and length of the run", kHow = "Protocol settings", kTimers = "Protocol timers";
 constexpr SubjectKinds kWithWorkload = kProtocol | kWithClients, kWithFaults = kProtocol | kStartedServers;
 
 const Setting kSettings[] = {
@@ -97,9 +97,9 @@ const Setting kSettings[] = {
      }},
     {"transactions", "N", kAsked, kWithClients, "With --object, send transactions of up to N operations, at most 100", CLIO_NUMBER(c.workload.transaction_max, 1, 100)},
     {"scans", "yes|no", kAsked, kWithClients, "With --object register, reads scan ranges, and writes insert new keys", CLIO_CHOICE(c.workload.scans, kYesNo)},
-    {"nodes", "N", kCommon, kWithFaults, "Number of replicas", CLIO_NUMBER(c.nodes, 1, store::kNodesMax - 1)},
-    {"clients", "N", kCommon, kWithWorkload, "Number of concurrent clients", CLIO_NUMBER(c.workload.sessions, 1, 10'000)},
-    {"ops", "N", kCommon, kWithWorkload, "Number of operations of all clients together, not counting final reads", CLIO_NUMBER(c.workload.operations, 0, kMany)},
+    {"nodes", "N", kRunning, kWithFaults, "Number of replicas", CLIO_NUMBER(c.nodes, 1, store::kNodesMax - 1)},
+    {"clients", "N", kAsked, kWithWorkload, "Number of concurrent clients", CLIO_NUMBER(c.workload.sessions, 1, 10'000)},
+    {"ops", "N", kAsked, kWithWorkload, "Number of operations of all clients together, not counting final reads", CLIO_NUMBER(c.workload.operations, 0, kMany)},
     {"keys", "N", kAsked, kWithWorkload, "Number of keys, named k0, k1, ...", CLIO_NUMBER(c.workload.keys, 1, 1'000'000)},
     {"reads", "primary|sticky|any|quorum|lease", kAsked, kProtocol | kKnownSystem | kDeployment, "Which replicas answer reads", CLIO_CHOICE(p.reads, kReads)},
     {"read-ratio", "RATIO", kAsked, kWithWorkload, "Fraction of operations that are reads", CLIO_NUMBER(c.workload.reads, 0.0, 1.0)},
@@ -111,9 +111,9 @@ const Setting kSettings[] = {
     {"final-reads", "yes|no", kAsked, kWithWorkload, "Read every key at the end, after all faults have healed", CLIO_CHOICE(c.workload.final_reads, kYesNo)},
     {"opening-reads", "yes|no", kAsked, kStartedServers, "With --server or --launch, read every key before the run. Without them faults meet the servers at boot, and all keys must be empty", CLIO_CHOICE(c.workload.opening_reads, kYesNo)},
     {"on-demand", "yes|no", kAsked, kStartedServers, "In a run of rounds, clients ask when a round needs it. Then --ops is only a limit, and --think has no effect", CLIO_CHOICE(c.workload.on_demand, kYesNo)},
-    {"majority-serves", "yes|no", kAsked, kStartedServers, "With --server or --launch, a majority must take an update while the other nodes stay cut off", CLIO_CHOICE(c.majority_serves, kYesNo)},
-    {"rejoin", "yes|no", kAsked, kStartedServers, "With --server or --launch, every node must come back: at the end minorities are paused in turn, and the others must take an update. A swarm sets it if the calm cluster can", CLIO_CHOICE(c.rejoin, kYesNo)},
-    {"faults", "none|all|swarm|LIST", kCommon, kWithFaults | kMaelstrom, "Faults to inject, separated by commas, such as crash,loss=0.05. With swarm or rounds, the seed draws the faults and the workload",
+    {"majority-serves", "yes|no", kChecks, kStartedServers, "With --server or --launch, a majority must take an update while the other nodes stay cut off", CLIO_CHOICE(c.majority_serves, kYesNo)},
+    {"rejoin", "yes|no", kChecks, kStartedServers, "With --server or --launch, every node must come back: at the end minorities are paused in turn, and the others must take an update. A swarm sets it if the calm cluster can", CLIO_CHOICE(c.rejoin, kYesNo)},
+    {"faults", "none|all|swarm|LIST", kFaults, kWithFaults | kMaelstrom, "Faults to inject, separated by commas, such as crash,loss=0.05. With swarm or rounds, the seed draws the faults and the workload",
      CLIO_READ { return run::text_of(c.faults); },
      CLIO_WRITE {
        std::string unknown;
@@ -121,7 +121,7 @@ const Setting kSettings[] = {
        if (!faults) {
          std::string expected = "none, all, swarm";
          for (const std::string_view name : run::fault_names()) (expected += ", ") += name;
-         return "one or more of " + expected + ", or MEMBER=VALUE" + (unknown == text ? "" : "; \"" + unknown + "\" is none of these");
+         return "one or more of " + expected + ", or PARAMETER=VALUE" + (unknown == text ? "" : "; \"" + unknown + "\" is none of these");
        }
        c.faults = *faults;
        return std::nullopt;
@@ -131,11 +131,11 @@ const Setting kSettings[] = {
        p.options.mutant = text;
        return std::nullopt;
      }},
-    {"seed", "S", kCommon, kWithWorkload, "Seed for all random choices", CLIO_NUMBER(c.seed, 0, std::numeric_limits<std::uint64_t>::max())},
-    {"start-seed", "S", kLength, kStartedServers, "With --server or --launch, start the servers and clients as this seed does. A gate's runs use it to share a start",
+    {"seed", "S", kFaults, kWithWorkload, "Seed for all random choices", CLIO_NUMBER(c.seed, 0, std::numeric_limits<std::uint64_t>::max())},
+    {"start-seed", "S", kFaults, kStartedServers, "With --server or --launch, start the servers and clients as this seed does. A gate's runs use it to share a cluster start",
      CLIO_READ { return c.start_seed ? number_as_text(*c.start_seed) : std::string(); },
      CLIO_WRITE { return read_number<std::uint64_t>(text, c.start_seed.emplace(), 0, std::numeric_limits<std::uint64_t>::max()); }},
-    {"date", "DATE", kLength, kStartedServers, "In the simulator, the date on which servers start: 2030-01-31, 2030-01-31T12:00:00Z or tomorrow",
+    {"date", "DATE", kRunning, kStartedServers, "In the simulator, the date on which servers start: 2030-01-31, 2030-01-31T12:00:00Z or tomorrow",
      CLIO_READ { return run::text_of_date(c.date); },
      CLIO_WRITE {
        const std::optional<run::Date> date = run::date_named(text);

@@ -65,7 +65,7 @@ Result<Faults, std::string> swarm_of_store(std::string_view list) {
   if (!swarm) return Unexpected(swarm.error());
   Faults faults;
   if (std::string unknown; !swarm->fixed.empty() && !set_faults(faults, swarm->fixed, &unknown))
-    return Unexpected("found \"" + unknown + "\"; expected a member with a value, such as down_max=1");
+    return Unexpected("found \"" + unknown + "\"; expected a parameter with a value, such as down_max=1");
   faults.swarm = std::move(swarm).value();
   return faults;
 }

@@ -70,7 +70,7 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
       return Unexpected("found \"" + item + "\"; expected " + item + "= and a share from 0 to 1");
     } else if (item != "swarm") {
       return Unexpected("found \"" + item + "\" beside swarm; expected one of " + joined(offered, ", ", &Swarm::Kind::name) +
-                        ", with - in front to leave it out, or a member with a value, such as down_max=1");
+                        ", with - in front to leave it out, or a parameter with a value, such as down_max=1");
     }
   }
   swarm.only_rounds = std::find(said.begin(), said.end(), "swarm") == said.end();
@@ -79,7 +79,8 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
       return Unexpected("found both " + kind.name + " and -" + kind.name + "; expected one of them");
     const bool comes_by_clock = kind.by_name || kind.name == "clog" || kind.name == "loss";
     if (swarm.only_rounds && comes_by_clock && added.contains(kind.name))
-      return Unexpected("found " + kind.name + ", which rounds do not have; expected swarm," + kind.name + ", which also has other worlds");
+      return Unexpected("found " + kind.name + ", which rounds do not have; expected swarm," + kind.name +
+                        ", which also has faults by the clock");
     if ((!kind.by_name || added.contains(kind.name)) && !left_out.contains(kind.name)) swarm.kinds.push_back(kind);
   }
   swarm.list = joined(said, ",");

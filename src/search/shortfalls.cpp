@@ -209,7 +209,7 @@ bool is_mostly_unanswered(const Coverage::Share& operations, bool had_rounds) {
 std::optional<Warning> why_untested(const Coverage& coverage, const Model& model) {
   if (coverage.runs == 0) return std::nullopt;
   if (coverage.unusable_ok > 0)
-    return Warning{"unusable-answers", unusable_text(coverage) + ", and a violation may hide in them; mend the server or its client"};
+    return Warning{"unusable-answers", unusable_text(coverage) + ", and a violation may hide in them; fix the server or its client"};
   const Need* const need = coverage.gaps.first(&model);
   if (need == nullptr) {
     const auto transactions = coverage.operations.find("txn");

@@ -59,7 +59,7 @@ std::string no_server_fault(std::string_view item, RuntimeKind runtime, const st
   }
   names.insert(names.end(), own.begin(), own.end());
   return "found \"" + std::string(item) + "\"; expected none, all, swarm, " + (runtime == RuntimeKind::sim ? "rounds, " : "") +
-         joined(names, ", ") + ", or one of their members with a value, such as crash_for=2s";
+         joined(names, ", ") + ", or one of their parameters with a value, such as crash_for=2s";
 }
 
 /// The simulator counts nanoseconds in 64 bits, and its clocks must go forward. Precondition: a value in `item` is a number.

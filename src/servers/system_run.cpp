@@ -136,7 +136,7 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
          "in real time every {host} is 127.0.0.1, and every {port} is a free one; host names and fixed ports need --runtime sim"});
   }
   if (const std::string obstacle = run.at_moment ? runtime.snapshots()->obstacle() : ""; !obstacle.empty())
-    result.remarks.push_back({run::kNoSnapshot, "runs are slower, because they cannot share a start: " + obstacle});
+    result.remarks.push_back({run::kNoSnapshot, "runs are slower, because they cannot share a cluster start: " + obstacle});
   if (ran && result.exits.empty() && result.assertions.empty() && result.unavailable.empty() && result.stopped.empty()) return result;
   const std::string logs = "the servers' logs are in " + folder.keep_logs();
   if (ran) {

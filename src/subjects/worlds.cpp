@@ -161,7 +161,7 @@ void Worlds::survey(const Subject& subject, const Site& site, bool real_time) co
     survey_failure_ = survey.failure();
     if (survey.is_unanswered() && !test_.is(kProtocol))
       remarks_ = {{kSurveyUnanswered,
-                   "no operation of the survey succeeded. Does the client reach the servers, and do they form a cluster?"}};
+                   "no operation of the calibration runs succeeded. Does the client reach the servers, and do they form a cluster?"}};
     else if (test_.judges_servers() && !fixed_.contains("rejoin"))
       survey_rejoining(subject, site, calm);
   });
@@ -205,7 +205,7 @@ void Worlds::survey_servers(Survey& survey, Scenario calm, bool real_time) const
     lacks_cas_ = !cas.has_it;
     if (!cas.trouble.empty())
       remarks_.push_back(
-          {"no-cas", "the swarm draws no cas. Mend it, or set cas-ratio to 0: when the client was asked for one, " + cas.trouble});
+          {"no-cas", "the swarm draws no cas. Fix it, or set cas-ratio to 0: when the client was asked for one, " + cas.trouble});
   }
   if (lacks_cas_ || !registers) fixed_.insert("cas-ratio");
 

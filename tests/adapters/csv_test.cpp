@@ -166,7 +166,7 @@ TEST(Csv, TakesNumbersAsPeopleTypeThem) {
   for (const char* error : {"#DIV/0!", "#NAME?", "#####"}) {
     EXPECT_EQ(csv_complaint("process,op,key,value\n0,write,x," + std::string(error) + "\n"),
               "found '" + std::string(error) +
-                  "', which a spreadsheet shows instead of what belongs there; expected that (mend the cell before saving)");
+                  "', which a spreadsheet shows instead of what belongs there; expected that (fix the cell before saving)");
   }
   EXPECT_EQ(csv("process,op,key,value\n0,write,x,#5\n").size(), 1u);
 }

@@ -90,10 +90,10 @@ TEST(JepsenEvents, MembersThatNobodyKnowsAreNamed) {
   const std::string_view known = "{:process 0, :type :invoke, :f :write, :value 1, :node \"n1\", :clock {:a 1}, :debug nil, :link [1]}";
   EXPECT_EQ(notes_of(edn_events(known)), "");
   EXPECT_EQ(notes_of(edn_events("{:process 0, :type :invoke, :f :write, :value 1, :colour :red, :shape 5}")),
-            "the members :colour and :shape are not known and left out (first in line 1); of an event, :process, :type, :f, :value, :key, "
+            "the fields :colour and :shape are not known and left out (first in line 1); of an event, :process, :type, :f, :value, :key, "
             ":time and :error count\n");
-  EXPECT_EQ(notes_of(json_events(R"({"client":7,"process":0,"type":"invoke","f":"write","value":1})")).substr(0, 23),
-            "the member \"client\" is ");
+  EXPECT_EQ(notes_of(json_events(R"({"client":7,"process":0,"type":"invoke","f":"write","value":1})")).substr(0, 22),
+            "the field \"client\" is ");
 }
 
 TEST(JepsenEvents, AreRecognisedWhateverTheOrderOfTheirMembers) {

@@ -90,7 +90,7 @@ TEST(Help, HasNoWordsOfTheParser) {
 }
 
 TEST(Help, StatesTheDefaultsOfEachWayToRecordAsTheManualDoes) {
-  const std::string deadline = "2000000 with --client or --system)";
+  const std::string deadline = "2s with --client or --system)";
   EXPECT_NE(unwrapped_help(help_of("record")).find(deadline), std::string::npos);
   std::string manual = test::run_clio({"man"}).text;
   std::erase(manual, '\\');

@@ -38,9 +38,9 @@ TEST_F(Unread, AnArgumentThatTheScriptNeverReadsKeepsAViolationOpen) {
   };
   const std::vector<std::string> options{"-m", "linearizable", "--object", "sorted-map"};
   EXPECT_EQ(check("h.jsonl", history("", R"(,"starting":"b")"), options), 2);
-  EXPECT_TRUE(says("never reads the member \"starting\" of scan"));
+  EXPECT_TRUE(says("never reads the field \"starting\" of scan"));
   EXPECT_EQ(check("h.jsonl", history(R"(,"span":7)", R"(,"span":8)"), options), 1);
-  EXPECT_TRUE(says("never reads the member \"span\""));
+  EXPECT_TRUE(says("never reads the field \"span\""));
 }
 
 TEST_F(Unread, BoundsThatTheScriptNeverReadsKeepASuccessOpen) {
@@ -50,7 +50,7 @@ TEST_F(Unread, BoundsThatTheScriptNeverReadsKeepASuccessOpen) {
                   R"({"process":2,"op":"scan","end_key":5,"result":[[9,"i"]],"call":4,"return":5})",
                   {"-m", "linearizable", "--object", "sorted-map"}),
             2);
-  EXPECT_TRUE(says("never reads the member \"end_key\" of scan"));
+  EXPECT_TRUE(says("never reads the field \"end_key\" of scan"));
 }
 
 TEST_F(Unread, AnAddThatAnswersItsOwnAmountIsNamed) {

@@ -115,8 +115,8 @@ TEST(GateConfiguration, SaysWhatIsWrongAndWhere) {
       {"\"stop\": \"first\"", "\"stop\": \"last\"", "stop is \"last\"; expected \"first\" (at the first failure) or \"never\""},
       {"\"timeout\": 3", "\"timeout\": -3", "limits.timeout is -3; expected a whole number from 1 to 86400"},
       {"\"ops\": 60", "\"ops\": \"many\"", "workloads.few keys.ops is \"many\"; expected a number of at least 0"},
-      {"\"ops\": 60", "\"oops\": 60", "unknown member workloads.few keys.oops"},
-      {"\"ops\": 60", "\"seed\": 60", "unknown member workloads.few keys.seed"},
+      {"\"ops\": 60", "\"oops\": 60", "unknown field workloads.few keys.oops"},
+      {"\"ops\": 60", "\"seed\": 60", "unknown field workloads.few keys.seed"},
       {"loss=0.02", "flood", "faults.crashes is \"crash,flood\"; expected one or more of none, all"},
       {"\"protocol\": \"primary-backup\"", "\"protocol\": \"secondary\"", "subjects[0].protocol is \"secondary\"; expected one of read-only-replicas"},
       {"\"nodes\": 5", "\"nodes\": 500", "subjects[0].settings.nodes is 500; expected a number from 1 to 63"},
@@ -136,7 +136,7 @@ TEST(GateConfiguration, SaysWhatIsWrongAndWhere) {
       {"\"command\": ", "\"available\": true, \"command\": ", "subjects[3].available goes with an included protocol, a server or a system that Clio starts"},
       {"\"name\": \"ours\"", "\"name\": \"local reads / reads / crashes\"", "subjects[3] makes the case \"local reads / reads / crashes\", which another subject has made"},
       {"\"name\": \"ours\", ", "", "subjects[3].name is missing: reports and folders are called by it"},
-      {"\"stop\": \"first\",", "\"stop\": \"first\", \"stop\": \"never\",", "an object has the member \"stop\" twice"},
+      {"\"stop\": \"first\",", "\"stop\": \"first\", \"stop\": \"never\",", "an object has the field \"stop\" twice"},
       {"\"clio_gate\": 1,", "\"clio_gate\": 1,\n]", "line 3: the text is not JSON"},
   };
   for (const auto& [from, to, message] : kWrong) {

@@ -148,7 +148,7 @@ TEST_F(GateOfObjects, AScenarioIsRefusedIfItsRequestsDoNotFit) {
   const std::string list = R"(, "object": "list")";
   has(refusal("", R"("request": {"op": "append", "value": 1})"), "needs the setting object");
   has(refusal(list, R"("request": {"op": "pop"})"), "asks for \"pop\"");
-  has(refusal(list, R"("request": {"op": "append", "vaule": 1})"), "expected the members op, key, value");
+  has(refusal(list, R"("request": {"op": "append", "vaule": 1})"), "expected the fields op, key, value");
   has(refusal(list, R"("request": {"op": "read", "key": 0})"), "the name of a key");
   has(refusal(list, R"("requests": {"op": "read"})"), "plan[0].request is missing");
   has(refusal(list, R"("op": "read", "request": {"op": "read"})"), "exclude each other");

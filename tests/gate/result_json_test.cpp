@@ -142,7 +142,7 @@ TEST(ResultJson, RefusesWhatIsNoResult) {
   EXPECT_EQ(error("{\"schema\":1,\n"), "line 2: the text is not JSON: it ends too early (was it cut off?)");
   EXPECT_EQ(error("[1]"), "the result is [1]; expected an object");
   EXPECT_EQ(error("{}"), "schema is missing");
-  EXPECT_EQ(error("{\"schema\":1,\"schema\":1}"), "an object has the member \"schema\" twice");
+  EXPECT_EQ(error("{\"schema\":1,\"schema\":1}"), "an object has the field \"schema\" twice");
   EXPECT_EQ(error("{\"schema\":1e400}"), "a number is too large for a floating-point number");
 }
 

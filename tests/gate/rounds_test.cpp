@@ -35,7 +35,7 @@ TEST_F(GateOfRounds, ShrinksARunOverUdpAndTellsItRoundByRound) {
   EXPECT_LE(failure().faults_after, 3U) << said();
   EXPECT_EQ(shell(shell_quoted((latest() / failure().folder / "repro.sh").string())), 1) << said();
   const std::string whole = text_of(latest() / failure().folder / "output.txt");
-  for (const char* words : {"world: ", "round 9, ", " could talk", "clients wrote ", "late packets: "})
+  for (const char* words : {"fault profile: ", "round 9, ", " could talk", "clients wrote ", "late packets: "})
     EXPECT_NE(whole.find(words), std::string::npos) << words << whole;
 }
 

@@ -104,7 +104,7 @@ TEST_F(ScenarioFile, NamesWhatIsWrong) {
   EXPECT_EQ(with("0.05", "5"), "faults[4].ratio is 5; expected a number from 0 to 1");
   EXPECT_EQ(with(R"("nodes": ["n1"])", R"("nodes": [])"), "faults[2].nodes is []; expected at least one node");
   EXPECT_EQ(with(R"("nodes": ["n1"])", R"("nodes": ["n1", "n1"])"), "faults[2].nodes has n1 twice");
-  EXPECT_EQ(with(R"("nodes": ["n1"])", R"("nodes": ["n1"], "ratio": 1)"), "unknown member faults[2].ratio");
+  EXPECT_EQ(with(R"("nodes": ["n1"])", R"("nodes": ["n1"], "ratio": 1)"), "unknown field faults[2].ratio");
   EXPECT_EQ(with(R"(["n2", "n0"])", R"(["n2"])"), R"(faults[1].blocked[1] is ["n2"]; expected a sender and a receiver)");
   EXPECT_EQ(with(R"(["n1"]])", R"(["n1", "n0"]])"), "faults[0].groups[1] has n0, which is in another group too");
   EXPECT_EQ(with("groups", "sides"), R"(faults[0].fault is "partition", which takes either "groups" or "blocked")");

@@ -97,8 +97,8 @@ TEST_F(ServerFiles, AreRefusedByMember) {
   const std::pair<const char*, const char*> cases[] = {
       {R"({})", "processes is missing"},
       {R"({"clio_servers": 2, "nodes": []})", "clio_servers is 2; expected 1"},
-      {R"({"proceses": []})", "unknown member proceses"},
-      {R"({"processes": [{"command": "a", "cwd": "b"}]})", "unknown member processes[0].cwd"},
+      {R"({"proceses": []})", "unknown field proceses"},
+      {R"({"processes": [{"command": "a", "cwd": "b"}]})", "unknown field processes[0].cwd"},
       {R"({"processes": [{"name": "a"}]})", "processes[0].command is missing"},
       {R"({"processes": [{"command": "a", "node": 0}]})", "no process runs on node 1; add one, or give fewer --nodes"},
       {R"({"processes": [{"command": "a", "node": 2}]})", R"(processes[0].node is 2; expected "none" or a node from 0 to 1)"},

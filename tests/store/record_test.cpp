@@ -174,7 +174,7 @@ TEST(Scenarios, SayWhatIsWrongAndWhere) {
   EXPECT_EQ(error_in(R"({"settings": {}})"), "settings.protocol is missing; a scenario of other servers needs --server, --server-file or --launch");
   EXPECT_EQ(with("\"nodes\": 3", "\"nodes\": 0"), "settings.nodes is 0; expected a number from 1 to 63");
   EXPECT_EQ(with("\"nodes\": 3", "\"nodes\": [3]"), "settings.nodes is [3]; expected a string, a number or a boolean");
-  EXPECT_EQ(with("\"nodes\": 3", "\"knots\": 3"), "unknown member settings.knots");
+  EXPECT_EQ(with("\"nodes\": 3", "\"knots\": 3"), "unknown field settings.knots");
   EXPECT_EQ(with("\"session\": 1", "\"session\": 2"), "plan[1].session is 2; expected a whole number from 0 to 1");
   EXPECT_EQ(with("\"op\": \"read\"", "\"op\": \"peek\""), "plan[1].op is \"peek\"; expected one of read, write, cas");
   EXPECT_EQ(with("\"fault\": \"crash\"", "\"fault\": \"flood\""),

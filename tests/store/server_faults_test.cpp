@@ -69,7 +69,8 @@ TEST(ServerFaults, TakeTimesWithUnits) {
 
 TEST(ServerFaults, AreRefusedWithWhatToType) {
   const std::string expected =
-      "; expected none, all, swarm, delay, partition, clog, crash, pause, replace, reset, restart, or one of their members with a value, "
+      "; expected none, all, swarm, delay, partition, clog, crash, pause, replace, reset, restart, or one of their parameters with a "
+      "value, "
       "such as "
       "crash_for=2s";
   for (const std::string wrong : {"slow", "leave_every=5", ""}) EXPECT_EQ(server_faults(wrong), "found \"" + wrong + "\"" + expected);

@@ -48,7 +48,7 @@ class DbcopJsonReader {
     if (json_.take('}')) return true;
     do {
       const auto name = json_.plain_string();
-      if (!name || !json_.take(':')) return expected("a member's name and :");
+      if (!name || !json_.take(':')) return expected("a field's name and :");
       if (!member(*name)) return false;
     } while (json_.take(','));
     return json_.take('}') || expected(", or }");
@@ -68,7 +68,7 @@ class DbcopJsonReader {
     };
     const bool read = json_.next() == '{' ? object("", [&](std::string_view name) { return name == "data" ? data() : skip(); }) : data();
     if (!read) return false;
-    if (!found) return expected("a member \"data\" with the sessions");
+    if (!found) return expected("a field \"data\" with the sessions");
     return json_.at_end() || expected("the end of the file");
   }
 

@@ -27,7 +27,7 @@ std::string some_of(const std::vector<std::string>& names) {
 
 std::vector<std::string> notes_on_members(const Report& report) {
   if (report.unknown_members.empty()) return {};
-  return {"members that Clio does not know are left out, and all of them are empty: " +
+  return {"fields that Clio does not know are left out, and all of them are empty: " +
           some_of({report.unknown_members.begin(), report.unknown_members.end()})};
 }
 

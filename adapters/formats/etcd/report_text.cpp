@@ -88,7 +88,7 @@ class RequestReader {
     for (const Json::Member& found : json.members) {
       if (std::find(known.begin(), known.end(), found.name) != known.end()) continue;
       if (!is_zero(found.value)) {
-        throw BadRequest("found the member " + quoted_word(found.name) + " in " + std::string(name) +
+        throw BadRequest("found the field " + quoted_word(found.name) + " in " + std::string(name) +
                          ", whose meaning Clio does not know; the report may be from a newer etcd");
       }
       unknown_members_->insert(found.name);

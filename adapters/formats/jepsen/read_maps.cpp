@@ -100,7 +100,7 @@ class MapReader {
     if (log_.positions() != 0 && !clients_ && !unknown_.empty() && log_.error_count() == 0) {
       const std::string name = names::hints_at(unknown_.front(), names::Field::process) ? unknown_.front() : "";
       log_.error(unknown_line_,
-                 "found no " + field_text("process") + ", and a member that is not known, " + shown(field_text(unknown_.front())) + ". " +
+                 "found no " + field_text("process") + ", and a field that is not known, " + shown(field_text(unknown_.front())) + ". " +
                      table::offer(options_, {{"it names the client", {{"process", name}}}, {"it does not", {{"ignore", name}}}}));
     }
     Result<Log, std::vector<InputError>> log = std::move(log_).finish();
@@ -536,7 +536,7 @@ std::string MapReader::about_unknown() const {
   for (std::size_t i = 0; i < unknown_.size(); ++i)
     names += (i == 0 ? "" : i + 1 == unknown_.size() ? " and " : ", ") + shown(field_text(unknown_[i]));
   const bool one = unknown_.size() == 1;
-  return "the " + std::string(one ? "member " : "members ") + names + (one ? " is" : " are") + " not known and left out (first in line " +
+  return "the " + std::string(one ? "field " : "fields ") + names + (one ? " is" : " are") + " not known and left out (first in line " +
          std::to_string(unknown_line_) + "); of an event, " + field_text("process") + ", " + field_text("type") + ", " + field_text("f") +
          ", " + field_text("value") + ", " + field_text("key") + ", " + field_text("time") + " and " + field_text("error") + " count";
 }

@@ -105,7 +105,7 @@ std::string Words::without_effect() const {
       });
     };
     if (field == names::Field::ignore || columns.empty() || std::any_of(columns.begin(), columns.end(), seen)) continue;
-    return "found no member " + table::shown(columns.front()) + "; expected it to hold the " + std::string(names::name_of(field)) +
+    return "found no field " + table::shown(columns.front()) + "; expected it to hold the " + std::string(names::name_of(field)) +
            ", as --columns says";
   }
   return {};

@@ -87,7 +87,7 @@ class LogReader {
       if (std::string wrong = jepsen::almost_an_event(line); !wrong.empty()) {
         log_.error(number, std::move(wrong));
       } else if (has_printed_event(line)) {
-        log_.error(number, "found what may be an event among other text; " + std::string(kExpected) + " (mend or remove this line)");
+        log_.error(number, "found what may be an event among other text; " + std::string(kExpected) + " (fix or remove this line)");
       } else if (without_value_ && line.find_first_of(" \t") == 0 && !is_ornament(line)) {
         log_.error(number, "found what may be the end of the event above; expected each event in one line (was it copied from a terminal or a mail?)");
       } else if (events_ && !console_ && !remark_ && !is_ornament(line)) {

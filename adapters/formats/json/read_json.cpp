@@ -184,19 +184,19 @@ class JsonSource : public table::Source {
     do {
       std::string_view name;
       if (cursor_.next() == '}') break;
-      if (cursor_.next() != '"') return wrong("the name of a member in double quotes");
+      if (cursor_.next() != '"') return wrong("the name of a field in double quotes");
       if (!read_string(name, row)) return false;
       const auto column = outside.empty() ? column_of(name, expected) : column_of(outside + std::string(name), expected);
       if (!column)
-        return refuse("found more than " + std::to_string(kColumnsMax) + " different members; expected operations with the same ones");
+        return refuse("found more than " + std::to_string(kColumnsMax) + " different fields; expected operations with the same ones");
       expected = *column + 1;
-      if (!cursor_.take(':')) return wrong("\":\" after the name of a member");
+      if (!cursor_.take(':')) return wrong("\":\" after the name of a field");
       if (row.cells.size() <= *column) row.cells.resize(*column + 1);
       if (row.cells[*column].type != Cell::Type::missing)
-        return refuse("found the member " + table::shown(name) + " more than once in one object; expected each once");
+        return refuse("found the field " + table::shown(name) + " more than once in one object; expected each once");
       if (!read_member(row, *column)) return false;
     } while (cursor_.take(','));
-    return cursor_.take('}') || wrong("\",\" or \"}\" after a member");
+    return cursor_.take('}') || wrong("\",\" or \"}\" after a field");
   }
 
   bool read_member(Row& row, std::size_t column) {
@@ -223,7 +223,7 @@ class JsonSource : public table::Source {
       const bool other = row.inner.has_value(), other_lists = other && names_a_list(names_[row.inner_column]),
                  lists = names_a_list(names_[column]);
       if (other && other_lists == lists) {
-        return refuse("found two members that hold objects, " + table::shown(names_[row.inner_column]) + " and " +
+        return refuse("found two fields that hold objects, " + table::shown(names_[row.inner_column]) + " and " +
                       table::shown(names_[column]) + "; expected one with the operations");
       }
       if (!other_lists) {
@@ -305,8 +305,8 @@ class JsonSource : public table::Source {
       transaction_ = std::to_string(++transactions_);
       transaction_column_ = called_transaction ? outer_.inner_column : column_of("txn", outer_.inner_column).value_or(outer_.inner_column);
     } else if (outer_.operation && !names_a_list(name)) {
-      return refuse("found objects in the member " + table::shown(name) +
-                    ", which may be a transaction or operations one after the other; in that case call the member operations. " +
+      return refuse("found objects in the field " + table::shown(name) +
+                    ", which may be a transaction or operations one after the other; in that case call the field operations. " +
                     table::offer(options_, {{"it is a transaction", {{"txn", name}}}}));
     }
     description_.clear();
@@ -326,7 +326,7 @@ class JsonSource : public table::Source {
     if (cursor_.next() == ']') return next(cells);
     if (!read_object(row_)) return false;
     if (row_.inner)
-      return refuse("found objects in the member " + table::shown(names_[row_.inner_column]) + " of objects in " +
+      return refuse("found objects in the field " + table::shown(names_[row_.inner_column]) + " of objects in " +
                     table::shown(names_[outer_.inner_column]) + "; expected operations at most one level deep");
     cells = row_.cells;
     if (outer_.operation) {
@@ -467,7 +467,7 @@ HistoryOrErrors read_json(std::string_view text, const ReadOptions& options) {
       })) {
     return Unexpected(std::vector<InputError>{
         {source.line(),
-         "found one object with a member for each column; expected an object for each row (pandas: to_json(orient='records'))"}});
+         "found one object with a field for each column; expected an object for each row (pandas: to_json(orient='records'))"}});
   }
   if (!source.names().empty() && source.names().front() == "clio_recording") {
     return Unexpected(std::vector<InputError>{{source.line(),

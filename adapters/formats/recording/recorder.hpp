@@ -373,7 +373,7 @@ inline void Recorder::ok(Operation& operation, const Replica& replica) { end(ope
 inline void Recorder::ok(Operation& operation, const Value& answer) { end(operation, "ok", &answer, nullptr); }
 inline void Recorder::ok(Operation& operation, const Value& answer, const Replica& replica) { end(operation, "ok", &answer, &replica); }
 inline void Recorder::ok(Operation& operation, const Members& answer, const Replica* replica) {
-  if (operation.answer_ != Answer::result) throw std::invalid_argument("clio::Recorder: only an operation of call() is answered members");
+  if (operation.answer_ != Answer::result) throw std::invalid_argument("clio::Recorder: only an operation of call() is answered with fields");
   end(operation, "ok", text_of(answer), replica);
 }
 inline void Recorder::fail(Operation& operation) { end(operation, "fail", nullptr, nullptr); }

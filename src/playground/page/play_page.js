@@ -77,7 +77,7 @@ class PlayPage extends HistoryPage {
     }
     const verdicts = new Map(before.models.map((model) => [model.id, model.verdict])), differ = page.models.filter((model) => verdicts.has(model.id) && verdicts.get(model.id) !== model.verdict);
     for (const { id } of differ) this.verdict.querySelector(`[data-model="${id}"]`).classList.add("changed");
-    const told = [["violated", "your change breaks"], ["satisfied", "your change mends"], ["unknown", "now undecided"]].map(([verdict, said]) => [differ.filter((model) => model.verdict === verdict), verdict, said]).filter(([models]) => models.length);
+    const told = [["violated", "your change breaks"], ["satisfied", "your change fixes"], ["unknown", "now undecided"]].map(([verdict, said]) => [differ.filter((model) => model.verdict === verdict), verdict, said]).filter(([models]) => models.length);
     this.summary.firstChild.append(...told.map(([models, verdict, said]) => h("p", { class: "difference" }, h("span", { class: "term" }, said), chips(models, verdict))));
     this.news = told.map(([models, , said]) => `${said} ${listed(models.map((model) => model.id))}`).join("; ");
   }
