@@ -205,6 +205,8 @@ Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one,
     const std::string why_open = run.history ? decide_models(run, one, config) : "";
     if (!run.cut_short.empty() || std::ranges::any_of(run.findings, &run::Finding::ends_run)) keep_only_violations(run);
     const std::string known = set_known_aside(run, record, one, config, origin);
+    const bool is_known_not_to_recover = record.find(Grade::not_available) != nullptr && first_of(run.findings, Grade::not_available) == nullptr;
+    if (is_known_not_to_recover) std::erase(run.undecided, &kEventual);  // such a run lacks final reads
     conclude(run, record, one, why_open);
     if (!known.empty() && (run.grade == Grade::passed || (run.grade == Grade::nothing_done && run.ended_early))) run.grade = Grade::known, run.what = known;
     name_bug(run, one, config);

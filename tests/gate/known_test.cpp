@@ -62,6 +62,9 @@ TEST_F(KnownFailures, AnyLineCountsForARunThatDidNotRecover) {
   config_["faults"]["f"] = "crash,crash_every=1s,crash_for=100ms";
   subject()["known"] = {{{"name", "checksum"}, {"log", "bad checksum"}}};
   EXPECT_EQ(gate(), 0) << said();
+  subject()["keeps"] = {"eventual"};
+  (void)gate();  // it may have tested too little
+  EXPECT_FALSE(says("could not be decided")) << said();
   subject()["known"][0]["as"] = {"exit"};
   EXPECT_EQ(gate(), 1) << said();
 }
