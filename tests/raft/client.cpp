@@ -110,7 +110,7 @@ class Client {
   }
 
   [[nodiscard]] std::string outcome_of(const Entry& request, Reader& answer) const {
-    const std::string ok = R"("status":"ok")";
+    std::string ok = R"("status":"ok")";
     if (request.operation == kCas) return ok + (answer.next() != 0 ? R"(,"success":true)" : R"(,"success":false)");
     if (request.operation != kRead) return ok;
     std::string values;
