@@ -295,6 +295,10 @@ class Zookeeper final : public System {
   std::vector<std::string> objects() const override { return {"register", "list"}; }
   UrlForm url_form() const override { return {.plain_schemes = {"zookeeper", "zk"}, .default_port = 2181, .path_means = "chroot"}; }
 
+  void add_options(CLI::App& program) override {
+    program.add_flag("--snapshot-sync", snapshot_sync_, "Servers that Clio starts always bring a follower up to date with a snapshot");
+  }
+
   Launch servers(const Settings& settings) const override {
     // In an election a server sends its own address to the others, and they call back there.
     Launch launch{.ports = {"election"}, .translated_ports = {"election"}, .leader = "LEADING - LEADER ELECTION TOOK"};
@@ -333,16 +337,19 @@ class Zookeeper final : public System {
       "org.apache.zookeeper.server.quorum.QuorumPeerMain ./zoo.cfg";
 
   /// A server listens where its own line says, so only the others' lines lead through the network of the run.
-  static std::string configuration(const Settings& settings) {
+  std::string configuration(const Settings& settings) const {
     std::string text =
         "tickTime=200\ninitLimit=50\nsyncLimit=5\ndataDir=./data\n"
         "admin.enableServer=false\nclientPortAddress=127.0.0.1\nclientPort={port}\n";
+    if (snapshot_sync_) text += "forceSnapshotSync=true\n";
     for (std::size_t node = 0; settings.nodes > 1 && node < settings.nodes; ++node) {
       const std::string number = std::to_string(node);
       text += "server." + std::to_string(node + 1) + "={peer_addresses[" + number + "]}:{election_ports[" + number + "]}\n";
     }
     return text;
   }
+
+  bool snapshot_sync_ = false;
 };
 
 }  // namespace
