@@ -242,7 +242,7 @@ class WritingTest(PlaygroundTest):
         self.open("#/lecture/causal_positive_1")
         self.assertEqual(self.browser.run("return document.querySelectorAll('.difference').length"), 0)
         self.write(self.written().replace("R(x)b R(x)c", "R(x)c R(x)b"))
-        self.assertIn("your change mends", self.text(".difference"))
+        self.assertIn("your change fixes", self.text(".difference"))
         self.assertIn("sequential", self.text(".difference"))
         self.assertEqual(self.browser.run("return document.querySelector('.lattice .changed[data-model=sequential]') !== null"), True)
 
