@@ -25,7 +25,7 @@ case ${1:-} in
     targets=(clio clio_c)  # for a folder whose tests are scripts
     ! compgen -G "tests/$folder/*_test.c*" >/dev/null || targets=("clio_${folder}_tests")
     if [[ ! -f build-dev/build.ninja ]]; then
-      echo "With $cores processors, the first build takes about $(((20 + cores - 1) / cores)) minutes."
+      echo "With $cores processors, the first build takes about $(((21 + cores - 1) / cores)) minutes."
       scripts/install-dependencies.sh
     fi
     edited=$(git status --porcelain --no-renames --untracked-files=all -- '*.cpp' 2>/dev/null | cut -c4- | sort | paste -sd';') || edited=""
