@@ -49,7 +49,7 @@ require_version() {
   fi
   [[ -n $found && $(printf '%s\n' "$found" "$3" | sort -V | head -n 1) != "$3" ]] || return 0
   echo "clio: this system has $1 $found, and Clio needs $3 or later. Build it on Debian 12, Ubuntu 24.04 or a later release." >&2
-  echo "A wheel or tarball from there runs on older systems too (docs/install.md)." >&2
+  echo "A wheel or tarball that was made on Debian 12 runs on older systems too (docs/install.md)." >&2
   exit 1
 }
 require_versions() {
