@@ -1,5 +1,5 @@
 find_package(Python3 3.9 COMPONENTS Interpreter)
 if(Python3_Interpreter_FOUND)
-  add_test(NAME Help.ExamplesRunAsTheyAreTyped COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/help_examples_test.py $<TARGET_FILE:clio>)
-  set_tests_properties(Help.ExamplesRunAsTheyAreTyped PROPERTIES LABELS cli TIMEOUT 1200 SKIP_REGULAR_EXPRESSION "may not be traced")
+  add_test(NAME Help.ExamplesWork COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/help_examples_test.py $<TARGET_FILE:clio>)
+  set_tests_properties(Help.ExamplesWork PROPERTIES LABELS cli TIMEOUT 1200 SKIP_REGULAR_EXPRESSION "may not be traced")
 endif()

@@ -1,4 +1,4 @@
-"""Runs the examples in the help of every command, in a folder that has the files which they name. The argument is the program."""
+"""Runs the examples in every help, but for NOT_RUN, in a folder that has the files which they name. The argument is the program."""
 import os
 import pathlib
 import re
