@@ -63,7 +63,8 @@ struct PageExtras {
 [[nodiscard]] std::vector<Figure> figures_of(const Judgement& judgement, const std::optional<Trace>& trace = std::nullopt);
 inline constexpr std::size_t kFiguresFrom = 30;
 
-/// All that the page shows of a history, as one JSON object: columns instead of rows, names once, times as differences. What docs/formats/report.md describes.
+/// All that the page shows of a history, as one JSON object: columns instead of rows, names once, times as differences.
+/// The page has it in a JSON `script` element of class `history`, and the element `index` lists those.
 /// Cost: linear, at most about 150 bytes an operation. Precondition: judgement.judged().
 [[nodiscard]] std::string page_document(const Judgement& judgement, const PageExtras& extras = {});
 
