@@ -139,6 +139,7 @@ void Coverage::add(const Coverage& other) {
   rejoined.add(other.rejoined);
   member_changes.add(other.member_changes);
   mixed_versions.add(other.mixed_versions);
+  whole_upgrades.add(other.whole_upgrades);
   simulated_runs += other.simulated_runs;
   overlaps.add(other.overlaps);
   for (const auto& [setting, theirs] : other.values) {

@@ -60,6 +60,7 @@ struct Coverage {
   Share rejoined = {};                        ///< the runs in which each node was needed at the end, and those in which updates went on
   Share member_changes = {};                  ///< those that the faults had, and those that were done; the others left doubt
   Share mixed_versions = {};                  ///< the runs with versions, and those in which nodes had different ones
+  Share whole_upgrades = {};                  ///< the runs with versions, and those in which all nodes reached the newest
   std::uint64_t simulated_runs = 0;           ///< of servers
   Share overlaps = {};                        ///< the runs with transactions and times, and those in which two of them overlapped
   ByName<ByName<std::uint64_t>> values = {};  ///< by setting or choice: each value that the test asks for, and how many runs had it

@@ -63,7 +63,11 @@ void Versions::finalized(std::size_t version) { finalized_ = std::max(finalized_
 bool Versions::started(Node node) {
   if (!rules_.nodes.contains(node)) return false;
   for (const Node other : rules_.nodes) have_been_mixed_ = have_been_mixed_ || of(other) != of(node);
-  return std::exchange(last_started_[index(node)], of(node)) != of(node);
+  const bool has_moved = std::exchange(last_started_[index(node)], of(node)) != of(node);
+  bool all_are_newest = true;
+  for (const Node other : rules_.nodes) all_are_newest = all_are_newest && last_started_[index(other)] + 1 == rules_.count;
+  have_been_newest_ = have_been_newest_ || all_are_newest;
+  return has_moved;
 }
 
 }  // namespace clio::run

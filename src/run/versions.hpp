@@ -31,6 +31,8 @@ class Versions {
   /// The version of its next start.
   [[nodiscard]] std::size_t of(Node node) const { return next_[index(node)]; }
   [[nodiscard]] bool have_been_mixed() const { return have_been_mixed_; }
+  /// Whether all nodes ran the newest version at some moment.
+  [[nodiscard]] bool have_been_newest() const { return have_been_newest_; }
 
   /// Empty if the upgrade, rollback or finalize may begin now. The last one has no node.
   [[nodiscard]] std::string_view why_not(Fault::Kind kind, Node node = kNobody) const;
@@ -52,6 +54,7 @@ class Versions {
   std::size_t lowest_ = 0;  ///< no node goes back from here, because its finalize was tried
   std::size_t finalized_ = 0;
   bool have_been_mixed_ = false;
+  bool have_been_newest_ = false;
 };
 
 }  // namespace clio::run

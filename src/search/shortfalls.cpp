@@ -141,6 +141,11 @@ void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& fo
     found.push_back({"no-traffic", "no message was hit by " + listed(of_links, "or") +
                                        "; nodes must reach each other at {ports} or {peer_ports}, and runs must be long enough"});
   }
+  if (coverage.mixed_versions.answered > 0 && coverage.whole_upgrades.asked > 0 && coverage.whole_upgrades.answered == 0) {
+    found.push_back({"upgrade-unfinished",
+                     "not all nodes reached the newest version, so an old one may have hidden what the upgrade loses; give more seeds, or "
+                     "make the runs longer"});
+  }
 }
 
 void add_shortfalls_of_values(const Coverage& coverage, std::vector<Warning>& found) {
@@ -245,6 +250,10 @@ std::vector<Warning> shortfalls(const Coverage& coverage, std::span<const Model*
   const auto needs_majority = [](const Model* model) { return implies(*model, kSequential) || implies(*model, kSnapshotIsolation); };
   const bool all_took_part = coverage.rejoined.answered > 0 && (keeps.empty() || std::any_of(keeps.begin(), keeps.end(), needs_majority));
   add_shortfalls_of_nodes(coverage, is_kept(kEventual) && !is_kept(kLinearizable), all_took_part, found);
+  if (const Coverage::Share& keys = coverage.written_keys; is_kept(kEventual) && keys.answered > 0 && keys.answered < keys.asked) {
+    found.push_back({"few-final-reads", with_commas(keys.asked - keys.answered) + " of " + many(keys.asked, "written key") +
+                                            " had no final read, so eventual says nothing of them"});
+  }
   const auto is_isolation = [](const Model* model) { return model->unit == Unit::transaction; };
   if (coverage.overlaps.asked > 0 && coverage.overlaps.answered == 0 && std::any_of(keeps.begin(), keeps.end(), is_isolation))
     found.push_back({"no-overlap", "no two transactions ever overlapped, so nothing shows that they are isolated; give more clients"});
@@ -301,6 +310,8 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
                     " in doubt");
   if (const Coverage::Share& mixed = coverage.mixed_versions; mixed.asked > 0)
     lines.push_back("mixed versions in " + with_commas(mixed.answered) + " of " + many(mixed.asked, "run"));
+  if (const Coverage::Share& whole = coverage.whole_upgrades; whole.asked > 0)
+    lines.push_back("all nodes on the newest version in " + with_commas(whole.answered) + " of " + many(whole.asked, "run"));
   if (const std::vector<std::string> kinds = untried_faults_of_disks(coverage); !kinds.empty())
     lines.push_back("not tried: " + listed(kinds) + "; a store that is made for " + (kinds.size() == 1 ? "it" : "them") +
                     " can ask, as in swarm," + kinds.back());

@@ -110,7 +110,9 @@ void ChangeCommands::insist(run::Node node, bool adds) {
 void ChangeCommands::add_to(run::Coverage& coverage) const {
   for (const auto& [name, effect] : effects_) coverage.faults[name] = effect;
   coverage.member_changes = of_members_;
-  if (!changes_.versions.nodes().empty()) coverage.mixed_versions = {1, changes_.versions.have_been_mixed() ? 1U : 0U};
+  if (changes_.versions.nodes().empty()) return;
+  coverage.mixed_versions = {1, changes_.versions.have_been_mixed() ? 1U : 0U};
+  coverage.whole_upgrades = {1, changes_.versions.have_been_newest() ? 1U : 0U};
 }
 
 }  // namespace clio

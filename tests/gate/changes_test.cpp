@@ -125,6 +125,16 @@ TEST_F(ChangingServers, StallInOneSync) {
   EXPECT_NE(history.find(R"("call":3000000,"return":300)"), std::string::npos) << history;
 }
 
+TEST_F(ChangingServers, AreWarnedOfAnUnfinishedUpgrade) {
+  file_["versions"] = {{"order", {"a", "b"}}};
+  add_helper("echo runs {version}; exec sleep 1000");
+  const std::string two = entry("upgrade", 1, 100, 200) + "," + entry("upgrade", 2, 300, 400);
+  ASSERT_EQ(record(two), 0) << said();
+  expect_said("not all nodes reached the newest version");
+  ASSERT_EQ(record(two + "," + entry("upgrade", 0, 500, 600)), 0) << said();
+  EXPECT_EQ(said().find("not all nodes reached"), std::string::npos) << said();
+}
+
 TEST_F(ChangingServers, AreCountedByAGreenGateAndNamedByARedOne) {
   file_["versions"] = {{"order", {"a", "b"}}};
   file_["members"] = {{"add", "true"}, {"remove", "true"}};
