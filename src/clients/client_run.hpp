@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <functional>
@@ -38,6 +39,7 @@ struct ServerExit {
   std::string line = {};        ///< as in run::Finding
   bool of_child = false;        ///< the process itself went on
   bool for_good = false;        ///< the process kept ending
+  std::vector<ServerExit> repeats = {};  ///< as in run::Finding
 
   /// "server of n1 exited with status 1 at 1250 ms".
   [[nodiscard]] std::string headline() const {
@@ -64,11 +66,20 @@ struct FailedAssertion {
   std::string broken = "an assertion";
   std::string line = {};  ///< as in run::Finding
   std::vector<LogQuote> quotes = {};
+  std::vector<FailedAssertion> repeats = {};  ///< as in run::Finding
 
   [[nodiscard]] std::string headline() const {
     return title + " broke " + broken + (at ? " at " + milliseconds_text(*at) : " before the first operation") + ": " + text;
   }
 };
+
+/// Keeps a later exit or assertion among the `repeats` of the first, unless they have its line, or are too many.
+template <class Failure>
+void add_repeat(Failure& first, Failure later) {
+  constexpr std::size_t kRepeatsMax = 100;
+  const bool is_new = later.line != first.line && std::ranges::count(first.repeats, later.line, &Failure::line) == 0;
+  if (is_new && first.repeats.size() < kRepeatsMax) first.repeats.push_back(std::move(later));
+}
 
 /// What a run with clients came to; the operations are in the recording.
 struct ClientRunResult {

@@ -4,27 +4,39 @@
 #include <algorithm>
 
 namespace clio {
+namespace {
 
-std::vector<run::Finding> findings_of(const ClientRunResult& made, bool judges_servers,
-                                      const std::function<std::string(const std::string&)>& shown) {
+using Shown = std::function<std::string(const std::string&)>;
+
+run::Finding finding_of(const FailedAssertion& failed, const Shown& shown) {
+  run::Finding finding{.grade = run::Grade::assertion_failed,
+                       .code = shown(failed.code),
+                       .what = "the " + shown(failed.headline()),
+                       .at = failed.at.value_or(0),
+                       .line = shown(failed.line)};
+  for (const FailedAssertion& repeat : failed.repeats) finding.repeats.push_back(finding_of(repeat, shown));
+  return finding;
+}
+
+run::Finding finding_of(const ServerExit& exit, const Shown& shown) {
+  run::Finding finding{.grade = run::Grade::server_exited,
+                       .code = exit.name + " " + exit.ending.text() + (exit.reason.empty() ? "" : ": " + shown(exit.reason_code)),
+                       .what = "the " + shown(exit.headline()),
+                       .output = exit.last_lines.empty() ? "" : shown(exit.last_lines.substr(1)) + "\n",
+                       .ending = exit.ending,
+                       .at = exit.at.value_or(0),
+                       .line = shown(exit.line),
+                       .ends_run = exit.for_good};
+  for (const ServerExit& repeat : exit.repeats) finding.repeats.push_back(finding_of(repeat, shown));
+  return finding;
+}
+
+}  // namespace
+
+std::vector<run::Finding> findings_of(const ClientRunResult& made, bool judges_servers, const Shown& shown) {
   std::vector<run::Finding> findings;
-  for (const FailedAssertion& failed : made.assertions) {
-    findings.push_back({.grade = run::Grade::assertion_failed,
-                        .code = shown(failed.code),
-                        .what = "the " + shown(failed.headline()),
-                        .at = failed.at.value_or(0),
-                        .line = shown(failed.line)});
-  }
-  for (const ServerExit& exit : judges_servers ? made.exits : std::vector<ServerExit>()) {
-    findings.push_back({.grade = run::Grade::server_exited,
-                        .code = exit.name + " " + exit.ending.text() + (exit.reason.empty() ? "" : ": " + shown(exit.reason_code)),
-                        .what = "the " + shown(exit.headline()),
-                        .output = exit.last_lines.empty() ? "" : shown(exit.last_lines.substr(1)) + "\n",
-                        .ending = exit.ending,
-                        .at = exit.at.value_or(0),
-                        .line = shown(exit.line),
-                        .ends_run = exit.for_good});
-  }
+  for (const FailedAssertion& failed : made.assertions) findings.push_back(finding_of(failed, shown));
+  for (const ServerExit& exit : judges_servers ? made.exits : std::vector<ServerExit>()) findings.push_back(finding_of(exit, shown));
   std::ranges::stable_sort(findings, {}, &run::Finding::at);
   if (made.unavailable.empty() || std::ranges::any_of(findings, &run::Finding::ends_run)) return findings;
 

@@ -107,9 +107,13 @@ std::string needed_kinds_text(const Failure& failure) {
 
 std::string entry_lines(const Failure& failure) {
   std::string text;
-  for (const KnownFailure& entry : failure.entries)
+  for (const KnownFailure& entry : failure.entries) {
     text += kIndent + std::string(text.empty() ? "to go on past it" : "for another finding of this run") +
             ", add to \"known\": " + printable(entry_text(entry)) + "\n";
+    if (!entry.log.empty() || !entry.by.empty()) continue;
+    text += kIndent + std::string("that entry also excuses other bugs that show in the same way") +
+            (failure.shrinking.empty() ? "\n" : "; it gets \"by\" if shrinking finishes within limits.shrink\n");
+  }
   return text;
 }
 

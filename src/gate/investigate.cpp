@@ -184,6 +184,10 @@ class Investigation {
     const run::Finding* const own = record ? own_finding(run_, record->findings) : nullptr;
     if (record) take_rounds(*record, scenario.roles);
     if (!record || kept_.shrunk_under || (!of_model && (own == nullptr || own->grade == Grade::undecided))) return;
+    if (!of_model && !own->repeats.empty() && own->what != run_.what) {
+      failure_.shrinking = "a known failure of this run differs from it only in numbers, so a smaller run might show that instead";
+      return;
+    }
     if (!run_.shrunk && time_left().count() <= 0) {
       failure_.shrinking = "the limit for shrinking was reached";
       return;

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <fstream>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "src/gate/checks.hpp"
 #include "src/gate/investigate.hpp"
@@ -90,6 +91,21 @@ std::vector<std::string> matches_of(run::Finding finding, const Run& run, const 
   return {};
 }
 
+/// Makes a finding of its own of each repeat whose line other entries match than the lines before, as "errno 5" after "errno 28".
+void unfold_repeats(std::vector<run::Finding>& findings, const Case& one) {
+  const auto entries_of = [&](const run::Finding& finding) {
+    std::vector<bool> matching;
+    for (const KnownFailure& entry : one.expect.known) matching.push_back(!entry.log.empty() && logs(entry, finding, one, nullptr));
+    return matching;
+  };
+  for (std::size_t i = 0, count = findings.size(); i < count; ++i) {
+    std::set<std::vector<bool>> seen{entries_of(findings[i])};
+    for (run::Finding& repeat : std::exchange(findings[i].repeats, {})) {
+      if (seen.insert(entries_of(repeat)).second) findings.push_back(std::move(repeat));
+    }
+  }
+}
+
 /// The kept models that are violated, without those that imply another one of them.
 std::vector<const Model*> weakest_violated(const Run& run, const Case& one) {
   std::vector<const Model*> weakest;
@@ -151,6 +167,7 @@ std::string set_known_aside(Run& run, const run::RunRecord& record, const Case& 
     if (!names.empty()) told.push_back(finding.what), run.ended_early = run.ended_early || finding.ends_run;
     return !names.empty();
   };
+  unfold_repeats(run.findings, one);
   std::erase_if(run.findings, is_known);
   std::vector<const Model*> open = weakest_violated(run, one);
   if (std::erase_if(open, [&](const Model* model) { return is_known(run::violation_of(*model)); }) > 0) {

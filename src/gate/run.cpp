@@ -127,6 +127,7 @@ std::string decide_models(Run& run, const Case& one, const Config& config) {
   std::vector<Verdict> verdicts = check(history, models, check_options(one, config, false));
   for (const Verdict& verdict : verdicts) {
     if (!verdict.applies) {
+      run.lacks_final_reads = run.lacks_final_reads || verdict.model == &kEventual;
       if (!one.expect.asks_about(verdict.model)) continue;
       inapplicable = verdict.reason;
     }
@@ -206,7 +207,7 @@ Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one,
     if (!run.cut_short.empty() || std::ranges::any_of(run.findings, &run::Finding::ends_run)) keep_only_violations(run);
     const std::string known = set_known_aside(run, record, one, config, origin);
     const bool is_known_not_to_recover = record.find(Grade::not_available) != nullptr && first_of(run.findings, Grade::not_available) == nullptr;
-    if (is_known_not_to_recover) std::erase(run.undecided, &kEventual);  // such a run lacks final reads
+    if (is_known_not_to_recover && run.lacks_final_reads) std::erase(run.undecided, &kEventual);
     conclude(run, record, one, why_open);
     if (!known.empty() && (run.grade == Grade::passed || (run.grade == Grade::nothing_done && run.ended_early))) run.grade = Grade::known, run.what = known;
     name_bug(run, one, config);

@@ -33,6 +33,7 @@ struct Run : run::Figures {
   bool strength_known = false;                 ///< no model before `strongest` is undecided
   std::optional<LeastBound> staleness;         ///< nothing where bounded-staleness does not apply
   std::uint64_t lost_writes = 0;               ///< acknowledged writes that lost against an older one; counted only where eventual is kept and holds
+  bool lacks_final_reads = false;              ///< so that eventual does not apply
   bool broken = false;                         ///< an invariant or an assertion broke; of maelstrom: the run is invalid, and no node has crashed
   bool has_mechanism = false;                  ///< it catches a canary that names its mechanism
   std::vector<std::string> known;              ///< the names of the known failures that it has

@@ -55,6 +55,7 @@ struct Finding {
   std::vector<std::string> anomalies = {};  ///< of a violation: another run fails alike only as one of these, by their ids; empty: as any
   std::string line = {};                    ///< the line of a log that names it, printable; empty if none does
   bool ends_run = false;                    ///< the run was ended early because of it
+  std::vector<Finding> repeats = {};        ///< later ones with its code and another line, which a known failure must match too
 };
 
 /// The first finding of this grade, or null.

@@ -12,14 +12,26 @@
 namespace clio {
 namespace {
 
-constexpr std::size_t kAssertionBytesMax = 300, kGoalsMax = 10'000, kFailedMax = 20;
-constexpr run::Time kOneReport = 10 * run::kMillisecond;  // the lines of a process within this time are about one failure
+constexpr std::size_t kAssertionBytesMax = 300, kGoalsMax = 10'000, kFailedMax = 100;
+constexpr run::Time kOneReport = 10 * run::kMillisecond;  // a stack within this time belongs to the first line that matched
 constexpr int kLinesOfStackMax = 12;
 
 LinePatterns checked_patterns(const std::vector<std::string>& fail_on) {
   Result<LinePatterns, std::string> patterns = LinePatterns::of(fail_on);
   if (!patterns) throw std::runtime_error("--fail-on: " + patterns.error());
   return std::move(patterns).value();
+}
+
+/// Too many different ones become a failure of their own, because a known failure must not excuse those that are dropped.
+void keep_assertion(std::vector<FailedAssertion>& all, const FailedAssertion& failed) {
+  if (const auto first = std::ranges::find(all, failed.code, &FailedAssertion::code); first != all.end()) {
+    add_repeat(*first, failed);
+  } else if (all.size() < kFailedMax) {
+    all.push_back(failed);
+  } else if (all.size() == kFailedMax) {
+    const std::string text = "the run has more than " + std::to_string(kFailedMax) + " different ones, so the rest is not kept";
+    all.push_back({.title = failed.title, .text = text, .code = text, .at = failed.at, .line = text});
+  }
 }
 
 }  // namespace
@@ -50,17 +62,19 @@ void Assertions::logged(const std::string& title, const std::string& written, co
   if (searches_logs_ && !title.starts_with(kSetupName)) heard_.logs_heard.answered = 1;
   if (!has_patterns_) return;
   CrashFinder& finder = finders_[title];
-  const bool has_failed_last = failed_ && failed_->title == title;
-  has_failed_last&& lines_to_search_ > 0 ? add_later_line(finder, shown) : finder.take(shown);
-  const bool continues_report = has_failed_last && now_().value_or(0) - failed_->at.value_or(0) < kOneReport;
-  if (continues_report || !patterns_.match(written)) return;
+  const bool is_searched = lines_to_search_ > 0 && report_.front().title == title;
+  const bool is_message = is_searched && finder.awaits_message();
+  is_searched ? add_later_line(finder, shown) : finder.take(shown);
+  if (is_message || !patterns_.match(written)) return;
   const std::string text =
       shortened(shown.size() > kAssertionBytesMax ? patterns_.match(shown).value_or(shown) : shown, kAssertionBytesMax);
   std::string code = with_places(CrashReason{.line = text, .lines = {}}.code(), shown);
   // Python and Rust name the place on an earlier line.
   if (const std::optional<CrashReason> reason = finder.reason(); reason && reason->line.ends_with(shown))
     code = with_places(code, reason->place);
-  fail({.title = title, .text = text, .code = code, .at = now_(), .line = shown, .quotes = {{now_(), shown}}});
+  FailedAssertion failed{.title = title, .text = text, .code = code, .at = now_(), .line = shown, .quotes = {{now_(), shown}}};
+  if (is_searched && now_().value_or(0) - report_.front().at.value_or(0) < kOneReport) return report_.push_back(std::move(failed));
+  fail(std::move(failed));
   lines_to_search_ = finder.awaits_message() || with_places("", code).empty() ? kLinesOfStackMax : 0;
 }
 
@@ -83,14 +97,14 @@ void Assertions::hold_to_rules(const std::string& node, const std::string& title
 }
 
 void Assertions::fail(FailedAssertion assertion) {
-  earlier_ = failed();
-  failed_ = std::move(assertion);
+  for (const FailedAssertion& failed : report_) keep_assertion(earlier_, failed);
+  report_ = {std::move(assertion)};
   lines_to_search_ = 0;
 }
 
 std::vector<FailedAssertion> Assertions::failed() const {
   std::vector<FailedAssertion> all = earlier_;
-  if (failed_ && all.size() < kFailedMax && std::ranges::count(all, failed_->code, &FailedAssertion::code) == 0) all.push_back(*failed_);
+  for (const FailedAssertion& failed : report_) keep_assertion(all, failed);
   return all;
 }
 
@@ -102,8 +116,9 @@ void Assertions::add_later_line(CrashFinder& finder, const std::string& line) {
   const std::optional<CrashReason> reason = finder.reason();
   if (!reason || reason->place.empty()) return;
   lines_to_search_ = 0;
-  if (is_message) failed_->text = shortened(reason->text(), kAssertionBytesMax), failed_->line += " " + line;
-  failed_->code = is_message ? shortened(reason->code(), kAssertionBytesMax) : with_places(failed_->code, reason->place);
+  FailedAssertion& failed = report_.front();
+  if (is_message) failed.text = shortened(reason->text(), kAssertionBytesMax), failed.line += " " + line;
+  failed.code = is_message ? shortened(reason->code(), kAssertionBytesMax) : with_places(failed.code, reason->place);
 }
 
 void Assertions::look() {

@@ -40,7 +40,7 @@ class Assertions {
   /// Whether the lines of logs are judged.
   [[nodiscard]] bool searches_logs() const { return searches_logs_; }
 
-  [[nodiscard]] bool has_failed() const { return failed_.has_value(); }
+  [[nodiscard]] bool has_failed() const { return !report_.empty(); }
   /// The first of each code, the earliest first.
   [[nodiscard]] std::vector<FailedAssertion> failed() const;
   [[nodiscard]] const RuleWatch& rules() const { return rules_; }
@@ -60,9 +60,9 @@ class Assertions {
   std::map<std::string, SdkOutput> outputs_;    ///< by title
   std::map<std::string, CrashFinder> finders_;  ///< likewise
   std::vector<FailedAssertion> earlier_;
-  std::optional<FailedAssertion> failed_;  ///< the latest
-  int lines_to_search_ = 0;                ///< after that one, for its place
-  run::Coverage heard_;                    ///< only its goals, and what it says of logs and the SDK
+  std::vector<FailedAssertion> report_;  ///< the latest, and the matching lines that came at once after it
+  int lines_to_search_ = 0;              ///< for the place of the report's first line
+  run::Coverage heard_;                  ///< only its goals, and what it says of logs and the SDK
 };
 
 }  // namespace clio

@@ -86,8 +86,11 @@ std::vector<ServerExit>::iterator ServerExits::alike(const ServerExit& exit) {
 
 ServerExit& ServerExits::add(ServerExit exit) {
   const auto found = alike(exit);
-  if (found != all_.end()) return ++found->times, *found;
-  return all_.size() < kExitsMax ? all_.emplace_back(std::move(exit)) : all_.back();
+  if (found == all_.end() && all_.size() < kExitsMax) return all_.emplace_back(std::move(exit));
+  if (found != all_.end()) ++found->times;
+  ServerExit& first = found != all_.end() ? *found : all_.back();
+  add_repeat(first, std::move(exit));
+  return first;
 }
 
 std::size_t ServerExits::ended(const ServerProcess& process, const run::Ending& how) {

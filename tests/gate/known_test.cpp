@@ -31,6 +31,8 @@ TEST_F(KnownFailures, ACrashDoesNotExcuseALostWrite) {
   EXPECT_TRUE(says("tiny / w: 1 new bug in 1 run, and 1 known (#412, in 1 run)")) << said();
   EXPECT_TRUE(says("the known failure \"#9\" matched no run")) << "another line of the log does not count";
 
+  EXPECT_EQ(says("also excuses other bugs"), failure().entries.at(0).by.empty()) << said();
+
   paste();
   ASSERT_EQ(gate(), 0) << said();
   const CaseResult one = result().cases.at(0);
@@ -56,6 +58,32 @@ TEST_F(KnownFailures, ALaterAssertionIsAFindingOfItsOwn) {
   EXPECT_EQ(gate(), 0) << said();
 }
 
+TEST_F(KnownFailures, HideNoOtherLine) {
+  set_flaws("");
+  const std::string store = subject()["server"].get<std::string>();
+  const auto many_words = [](int count) { return "seq " + std::to_string(count) + " | tr 0-9 a-j | sed 's/^/FATAL: errno 28 in /'; "; };
+  const std::pair<std::string, std::string> scripts[] = {{"echo FATAL: errno 28; echo FATAL: at once", "FATAL: at once"},
+                                                         {"echo FATAL: errno 28; sleep 1; echo FATAL: errno 5", "FATAL: errno 5"},
+                                                         {many_words(30) + "echo FATAL: late", "FATAL: late"},
+                                                         {many_words(130), "the rest is not kept"}};
+  subject().update({{"fail_on", {"FATAL"}}, {"known", {{{"name", "full"}, {"log", "errno 28"}}}}});
+  for (const auto& [script, hidden] : scripts) {
+    subject()["server"] = std::string("(").append(script).append(") & ").append(store);
+    ASSERT_EQ(gate(), 1) << script << "\n" << said();
+    EXPECT_TRUE(failure().what.ends_with(hidden)) << said();
+  }
+}
+
+TEST_F(KnownFailures, HideNoExitWithAnotherNumber) {
+  set_flaws("");
+  subject()["server"] = "for n in 28 5; do mkdir {folder}/$n 2>/dev/null && { timeout 1 " +
+                        subject()["server"].get<std::string>().substr(5) + "; echo errno $n; exit 1; }; done; " +
+                        subject()["server"].get<std::string>();
+  subject()["known"] = {{{"name", "full"}, {"log", "errno 28"}}};
+  ASSERT_EQ(gate(), 1) << said();
+  EXPECT_TRUE(failure().what.ends_with("errno 5")) << said();
+}
+
 TEST_F(KnownFailures, AnyLineCountsForARunThatDidNotRecover) {
   set_flaws("damaged");
   config_["workloads"]["w"].update({{"keys", 3}, {"ops", 40}, {"read-ratio", 0}, {"liveness", "2s"}});
@@ -74,7 +102,7 @@ TEST_F(KnownFailures, NeedTheirFaults) {
   config_.update({{"faults", {{"f", "crash,disk,kills=0,torn=0,crash_every=1s,crash_for=100ms"}}}, {"limits", {{"shrink", 60}}}});
   subject()["known"] = {{{"name", "other"}, {"by", {"pause"}}}};
   ASSERT_EQ(gate(), 1) << said();
-  EXPECT_TRUE(says("it needs power failures")) << said();
+  EXPECT_TRUE(says("it needs power failures") && !says("also excuses other bugs")) << said();
   EXPECT_EQ(failure().entries.at(0).by, (std::vector<std::string>{"crash", "power failure"}));
   const std::string smallest = shell_quoted((latest() / failure().folder / "smallest.json").string());
   paste();
