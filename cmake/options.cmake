@@ -36,6 +36,9 @@ endfunction()
 # GCC 12 needs about five parts of time at -O3 or -O2, three at -O1 and two at -Og.
 # Code then runs a fifth more instructions at -O1, and half more at -Og. So only sources that are hot in a benchmark get -O3.
 set(clio_cold_code $<$<CONFIG:Release>:-O1> $<$<CONFIG:Release>:-fstrict-aliasing>)
+if(EMSCRIPTEN)
+  set(clio_cold_code $<$<CONFIG:Release>:-Os>)  # the playground is downloaded whole
+endif()
 # clio_optimise_little(LIBRARY [ONCE]): compiles a cold library in one piece. ONCE: its code runs once for a command or a run.
 function(clio_optimise_little library)
   if(ARGV1 STREQUAL "ONCE" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
