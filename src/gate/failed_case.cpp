@@ -110,9 +110,8 @@ std::string entry_lines(const Failure& failure) {
   for (const KnownFailure& entry : failure.entries) {
     text += kIndent + std::string(text.empty() ? "to go on past it" : "for another finding of this run") +
             ", add to \"known\": " + printable(entry_text(entry)) + "\n";
-    if (!entry.log.empty() || !entry.by.empty()) continue;
-    text += kIndent + std::string("that entry also excuses other bugs that show in the same way") +
-            (failure.shrinking.empty() ? "\n" : "; it gets \"by\" if shrinking finishes within limits.shrink\n");
+    if (entry.log.empty() && entry.by.empty())
+      text += kIndent + std::string("that entry also excuses other bugs that show in the same way; see \"by\" in docs/known.md\n");
   }
   return text;
 }

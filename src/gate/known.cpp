@@ -91,7 +91,7 @@ std::vector<std::string> matches_of(run::Finding finding, const Run& run, const 
   return {};
 }
 
-/// Makes a finding of its own of each repeat whose line other entries match than the lines before, as "errno 5" after "errno 28".
+/// An entry for "errno 28" must not excuse a later "errno 5". So a repeat becomes a finding if it matches a new set of entries.
 void unfold_repeats(std::vector<run::Finding>& findings, const Case& one) {
   const auto entries_of = [&](const run::Finding& finding) {
     std::vector<bool> matching;
