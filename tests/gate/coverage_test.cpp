@@ -52,6 +52,16 @@ TEST(Shortfalls, NameTransactionsThatNeverOverlapped) {
   EXPECT_EQ(warns(1), 0);
 }
 
+TEST(Shortfalls, NameWrittenKeysWithoutAFinalRead) {
+  const auto warns = [](const Model* kept, std::uint64_t read) {
+    const run::Coverage coverage{.runs = 1, .written_keys = {2, read}};
+    return std::ranges::count(shortfalls(coverage, {&kept, 1}), "few-final-reads", &Warning::code);
+  };
+  EXPECT_EQ(warns(&kEventual, 1), 1);
+  EXPECT_EQ(warns(&kEventual, 2), 0);
+  EXPECT_EQ(warns(&kLinearizable, 1), 0);
+}
+
 TEST_F(GateOfServers, WarnsThatNothingShowsRecoveryWithoutFinalReads) {
   set_flaws("");
   config_["faults"]["f"] = "crash,crash_every=1000000,crash_for=100000";

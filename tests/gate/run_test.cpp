@@ -107,6 +107,24 @@ TEST(GateRun, IsNotAvailableOrBreaksAnInvariantWhereTheStoreSaysSo) {
   EXPECT_EQ(found("", "").first, Grade::passed);
 }
 
+TEST(GateRun, AKnownFailureToRecoverExcusesOnlyMissingFinalReads) {
+  Case one = case_of("quorum");
+  one.expect = {.keeps = {&kEventual}, .available = true, .known = {{.name = "#9", .as = {"no-recovery"}}}};
+  one.limits.timeout = {};
+  for (const bool has_final_read : {false, true}) {
+    HistoryBuilder builder;
+    builder.header().object = Object::counter;
+    const KeyId key = builder.key("c");
+    for (int p = 0; p < 8; ++p) builder.add({.kind = Kind::add, .process = builder.process(p), .key = key, .value = builder.value(1 << p)});
+    if (has_final_read)
+      builder.add({.kind = Kind::read, .process = builder.process(9), .key = key, .value = builder.value(255), .final = true});
+    run::RunRecord record = run::record_of(std::move(builder).build().value());
+    record.findings.push_back({.grade = Grade::not_available, .what = "session 1 waits"});
+    const gate::Run run = judge_run(record, 1, one, {});
+    EXPECT_EQ(run.grade, has_final_read ? Grade::undecided : Grade::known) << run.what;
+  }
+}
+
 TEST(GateRun, FailsIfAServerExits) {
   run::RunRecord record = run::record_of(clio::test::history_of("P1: W(x)1\nP2:        R(x)1"));
   record.findings.push_back({.grade = Grade::server_exited, .what = "n0 exited"});
