@@ -73,12 +73,16 @@ struct FailedAssertion {
   }
 };
 
-/// Keeps a later exit or assertion among the `repeats` of the first, unless they have its line, or are too many.
+/// Keeps a later exit or assertion among the `repeats` of the first, unless they have its line. Too many become a failure of their own,
+/// which says so in its `sentence`, because a known failure must not excuse those that are dropped.
 template <class Failure>
-void add_repeat(Failure& first, Failure later) {
-  constexpr std::size_t kRepeatsMax = 100;
-  const bool is_new = later.line != first.line && std::ranges::count(first.repeats, later.line, &Failure::line) == 0;
-  if (is_new && first.repeats.size() < kRepeatsMax) first.repeats.push_back(std::move(later));
+void add_repeat(Failure& first, Failure later, std::string Failure::*sentence) {
+  constexpr std::size_t kRepeatsMax = 1000;
+  if (first.repeats.size() > kRepeatsMax) return;
+  if (later.line == first.line || std::ranges::count(first.repeats, later.line, &Failure::line) > 0) return;
+  if (first.repeats.size() == kRepeatsMax)
+    later.*sentence = later.line = "the run has more than " + std::to_string(kRepeatsMax) + " similar ones, so the rest is not kept";
+  first.repeats.push_back(std::move(later));
 }
 
 /// What a run with clients came to; the operations are in the recording.

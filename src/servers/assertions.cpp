@@ -25,7 +25,7 @@ LinePatterns checked_patterns(const std::vector<std::string>& fail_on) {
 /// Too many different ones become a failure of their own, because a known failure must not excuse those that are dropped.
 void keep_assertion(std::vector<FailedAssertion>& all, const FailedAssertion& failed) {
   if (const auto first = std::ranges::find(all, failed.code, &FailedAssertion::code); first != all.end()) {
-    add_repeat(*first, failed);
+    add_repeat(*first, failed, &FailedAssertion::text);
   } else if (all.size() < kFailedMax) {
     all.push_back(failed);
   } else if (all.size() == kFailedMax) {

@@ -89,7 +89,7 @@ ServerExit& ServerExits::add(ServerExit exit) {
   if (found == all_.end() && all_.size() < kExitsMax) return all_.emplace_back(std::move(exit));
   if (found != all_.end()) ++found->times;
   ServerExit& first = found != all_.end() ? *found : all_.back();
-  add_repeat(first, std::move(exit));
+  add_repeat(first, std::move(exit), &ServerExit::reason);
   return first;
 }
 

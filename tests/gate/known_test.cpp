@@ -62,10 +62,13 @@ TEST_F(KnownFailures, HideNoOtherLine) {
   set_flaws("");
   const std::string store = subject()["server"].get<std::string>();
   const auto many_words = [](int count) { return "seq " + std::to_string(count) + " | tr 0-9 a-j | sed 's/^/FATAL: errno 28 in /'; "; };
+  const auto many_numbers = [](int count) { return "seq -f 'FATAL: errno 28 at %g' " + std::to_string(count) + "; "; };
   const std::pair<std::string, std::string> scripts[] = {{"echo FATAL: errno 28; echo FATAL: at once", "FATAL: at once"},
                                                          {"echo FATAL: errno 28; sleep 1; echo FATAL: errno 5", "FATAL: errno 5"},
                                                          {many_words(30) + "echo FATAL: late", "FATAL: late"},
-                                                         {many_words(130), "the rest is not kept"}};
+                                                         {many_words(130), "the rest is not kept"},
+                                                         {many_numbers(300) + "echo FATAL: errno 5 at 1", "FATAL: errno 5 at 1"},
+                                                         {many_numbers(1100) + "echo FATAL: errno 5 at 1", "the rest is not kept"}};
   subject().update({{"fail_on", {"FATAL"}}, {"known", {{{"name", "full"}, {"log", "errno 28"}}}}});
   for (const auto& [script, hidden] : scripts) {
     subject()["server"] = std::string("(").append(script).append(") & ").append(store);
