@@ -418,7 +418,7 @@ std::vector<std::vector<std::vector<std::uint32_t>>> Removal::families() const {
   const auto add = [&](const auto& of) {
     std::vector<Family> level;
     for (const auto& [name, family] : of) level.push_back(family);
-    if (level.size() > 1) levels.push_back(std::move(level));
+    if (!level.empty() && level.front().size() < ops_.size()) levels.push_back(std::move(level));
   };
   add(keys);
   add(processes);

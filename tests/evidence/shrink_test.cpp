@@ -10,6 +10,7 @@
 
 #include "tests/evidence/brute.hpp"
 #include "tests/evidence/made_transactions.hpp"
+#include "tests/support/histories.hpp"
 
 namespace clio::test {
 namespace {
@@ -156,6 +157,11 @@ TEST(Shrinking, TriesAgainToLeaveOutAWriteThatIsOverwrittenOnceTheOverwrittenOne
   const Shrunk shrunk = shrink(history, kSerializable, participants_of(history), decide_transactions, budget);
   EXPECT_TRUE(shrunk.minimal) << shrunk.degraded;
   EXPECT_EQ(shrunk.operations, (std::vector<OpId>{OpId{0}, OpId{1}, OpId{2}, OpId{5}}));
+}
+
+TEST(Shrinking, LeavesOutAllRemovalsOfTheOnlyElementTogether) {
+  const History history = history_of("# object: set\nP1: X(x)2\nP2: X(x)2\nP3:       R(x)[1]");
+  EXPECT_EQ(explained(history, kCausalConvergent).operations, std::vector{OpId{2}});
 }
 
 TEST(Shrinking, SurvivesAnEngineThatThrows) {
