@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <map>
 
 #include "checker/validate/closed.hpp"
@@ -12,6 +13,17 @@
 namespace clio::test {
 namespace {
 
+/// A reading without a possible source keeps one write of its value. For the validator that may be a cas itself; the explanation shows another.
+bool has_cas_as_its_only_source(const History& history, const std::vector<OpId>& part) {
+  return std::ranges::any_of(part, [&](OpId cas) {
+    const auto writes_its_value = [&](OpId op) {
+      return validate::writes_register(history, op) && history.key(op) == history.key(cas) && history.value(op) == history.value(cas);
+    };
+    return history.kind(cas) == Kind::cas && history.expected(cas) == history.value(cas) &&
+           history.value(cas) != history.initial(history.key(cas)) && std::ranges::count_if(part, writes_its_value) == 1;
+  });
+}
+
 /// Every smaller closed set satisfies the model: the operations are minimal.
 void expect_minimal(const History& history, const Model& model, const std::vector<OpId>& operations, const oracle::Plan& plan) {
   for (std::size_t chosen = 1; chosen + 1 < (std::size_t{1} << operations.size()); ++chosen) {
@@ -19,9 +31,7 @@ void expect_minimal(const History& history, const Model& model, const std::vecto
     for (std::size_t b = 0; b < operations.size(); ++b) {
       if ((chosen >> b & 1) != 0) part.push_back(operations[b]);
     }
-    // A reading without a possible source keeps one write of its value. For the validator that may be a cas itself; the explanation shows another.
-    const auto writes_what_it_reads = [&](OpId op) { return history.kind(op) == Kind::cas && history.expected(op) == history.value(op); };
-    if (part.size() == 1 && operations.size() == 2 && writes_what_it_reads(part.front())) continue;
+    if (has_cas_as_its_only_source(history, part)) continue;
     ASSERT_EQ(validate_counterexample(history, model, part), Confirmation::refuted)
         << model.id << " of " << ids_text(operations) << " needs no more than " << ids_text(part) << "\n" << show(plan);
   }

@@ -49,7 +49,9 @@ class StagesOfAnObject : public testing::TestWithParam<Object> {};
 
 TEST_P(StagesOfAnObject, AnswerAsEachModelsOwnSearchDoes) {
   oracle::Dice dice(random_seed(35 + static_cast<std::uint64_t>(GetParam())));
-  for (std::size_t i = 0, count = random_count(GetParam() == Object::register_ ? 150 : 30); i < count && !HasFailure(); ++i) {
+  constexpr std::size_t kCountMax = 2000;  // each is decided twice for every model
+  const std::size_t count = std::min(random_count(GetParam() == Object::register_ ? 150 : 30), kCountMax);
+  for (std::size_t i = 0; i < count && !HasFailure(); ++i) {
     SCOPED_TRACE(i);
     const bool transactions = GetParam() != Object::text && dice.chance(25);
     const History history = transactions ? random_transactions(dice, {.object = GetParam()})
