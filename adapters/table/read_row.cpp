@@ -87,8 +87,8 @@ bool TableReader::says_nothing() const {
 std::string TableReader::see_names() {
   using Group = Spellings::Group;
   const auto see = [&](Group group, std::size_t column, Spellings::Use use) {
-    return column < cells_.size() && !cells_[column].text.empty() ? spellings_.see(group, column, cells_[column], source_.line(), use)
-                                                                  : std::string();
+    const bool is_empty = column >= cells_.size() || (cells_[column].text.empty() && cells_[column].verbatim.empty());
+    return is_empty ? std::string() : spellings_.see(group, column, cells_[column], source_.line(), use);
   };
   std::string wrong = see(Group::processes, columns_.of(Field::process), Spellings::Use::answered);
   if (wrong.empty())

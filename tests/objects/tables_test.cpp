@@ -43,6 +43,15 @@ TEST(ArgumentsOfScripts, MayBeCalledNodeOrHaveAHyphen) {
             asked);
 }
 
+TEST(ArgumentsOfScripts, AreAskedAboutIfTheyMayBeBlankStrings) {
+  const auto object = lua_object("x.lua", "function put(state, op) state.value = op.value end").value();
+  for (const auto& [cell, value] : {std::pair{" ", R"(" ")"}, {R"("")", R"("")"}}) {
+    const std::string text = std::string("process,op,value,key\n0,put,") + cell + ",x\n";
+    EXPECT_NE(told(read("csv", text, object), 0).find("may be a string or null"), std::string::npos) << text;
+    EXPECT_NE(told(read("csv", text, object, {{"exact", "value"}}), 0).find(std::string(R"("value":)") + value), std::string::npos) << text;
+  }
+}
+
 const std::string kLease =
     "Client;Operation;Key;Result;Start;End\n"
     "a;Acquire;backup;1;0;5\n"
