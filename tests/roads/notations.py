@@ -3,6 +3,7 @@ import csv
 import io
 import json
 import re
+import unicodedata
 
 from servers import NO_ANSWER
 
@@ -116,7 +117,7 @@ def bare_cells_say_all(history):
 
 def spells_json(text):
     try:
-        json.loads(text)
+        json.loads(unicodedata.normalize("NFKC", text))  # a cell's full-width digits count as ASCII
     except ValueError:
         return False
     return True
@@ -151,9 +152,19 @@ def logfmt(history):
 
 
 def shows_its_object(history):
-    """False for a counter or a text whose operations are those of a register. Only a header or --object can tell them apart."""
-    needed = {"counter": "add", "text": "append"}.get(history.object.name)
+    """False if its operations are those of a register. Only a header or --object can tell them apart."""
+    needed = {"counter": "add", "set": "add", "list": "append", "text": "append"}.get(history.object.name)
     return needed is None or any(op.name == needed for op in history.operations)
+
+
+def keeps_its_processes(history):
+    """False if a renumbered process begins with a release, because Jepsen's reader then takes it for the one that had crashed."""
+    first = {op.process: op.name for op in reversed(history.operations) if op.status != "fail"}
+    return not any(process > 2 and name == "release" for process, name in first.items())
+
+
+def in_jepsen(write):
+    return one_clock(lambda history: write(history) if keeps_its_processes(history) else None)
 
 
 def one_clock(write):
@@ -167,9 +178,9 @@ NOTATIONS = {
     "native.jsonl": native,
     "recording.rec": recording,
     "document.json": json_document,
-    "jepsen.edn": one_clock(jepsen_edn),
-    "jepsen-tuples.edn": one_clock(lambda history: jepsen_edn(history, tuples=True)),
-    "jepsen.json": one_clock(jepsen_json),
+    "jepsen.edn": in_jepsen(jepsen_edn),
+    "jepsen-tuples.edn": in_jepsen(lambda history: jepsen_edn(history, tuples=True)),
+    "jepsen.json": in_jepsen(jepsen_json),
     "rows.csv": one_clock(table(rows, exact_cell)),
     "events.csv": one_clock(table(event_rows, exact_cell)),
     "bare-rows.csv": one_clock(table(rows, bare_cell)),
