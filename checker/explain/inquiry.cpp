@@ -110,7 +110,7 @@ class Inquiry {
   /// A link about a place: of the reading, if there is one, and of what the transactions wrote.
   [[nodiscard]] Link between(Relation relation, int from, int to, Place place, const Case::Read* read = nullptr) const {
     const auto op = [&](int transaction) {
-      return read != nullptr && transaction == read->by ? read->op : *case_.write(transaction, place);
+      return read != nullptr && transaction == read->by ? read->op : case_.write(transaction, place).value();
     };
     Link link{.from = from, .to = to, .relation = relation, .place = place, .op_from = op(from), .op_to = op(to)};
     if (read != nullptr) link.read = read->number;

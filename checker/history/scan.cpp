@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "checker/history/scan_rows.hpp"
+#include "checker/support/assert.hpp"
 
 namespace clio {
 namespace {
@@ -29,7 +30,7 @@ std::optional<long double> number_in(const Value& value) {
 std::partial_ordering compare_numbers(const Value& a, const Value& b) {
   if (a.as_int() != nullptr && b.as_int() != nullptr) return *a.as_int() <=> *b.as_int();
   if (is_integer(a) && is_integer(b)) return a <=> b;
-  return *number_in(a) <=> *number_in(b);
+  return number_in(a).value() <=> number_in(b).value();
 }
 
 std::string cut_text(const Value& value) {
@@ -141,7 +142,10 @@ bool is_member_of_scan(std::string_view name) {
 
 const Value::Array& rows_of(const History& history, OpId scan) {
   static const Value::Array kNone;
-  return history.status(scan) == Status::ok ? *history.values().entry(history.value(scan)).as_array() : kNone;
+  if (history.status(scan) != Status::ok) return kNone;
+  const Value::Array* const rows = history.values().entry(history.value(scan)).as_array();
+  CLIO_ASSERT(rows != nullptr);
+  return *rows;
 }
 
 const Value* cut_at(const History& history, OpId scan) {

@@ -33,7 +33,7 @@ struct Replay {
 };
 
 /// The protocol that is run, and how it is tuned.
-struct Setup {
+struct Setup {  // NOLINT(clang-analyzer-core.uninitialized.Assign): the analyzer loses it in a std::variant
   const Entry* protocol = nullptr;
   Tuning options;
   Reads reads = Reads::primary;

@@ -14,7 +14,9 @@ RealFile::RealFile(std::string path) : path_(std::move(path)), descriptor_(::ope
   FileStatus status{};
   if (descriptor_ < 0 && errno == EACCES && ::stat(path_.c_str(), &status) == 0 && ::chmod(path_.c_str(), S_IRUSR | S_IWUSR) == 0) {
     descriptor_ = ::open(path_.c_str(), O_RDWR | O_CLOEXEC);
+    const int error = errno;
     ::chmod(path_.c_str(), status.st_mode);
+    errno = error;
   }
   if (descriptor_ < 0 && errno == ETXTBSY) descriptor_ = ::open(path_.c_str(), O_RDONLY | O_CLOEXEC);  // nobody writes a running program
   require(descriptor_ >= 0);
