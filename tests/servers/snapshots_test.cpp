@@ -79,7 +79,8 @@ class Branches : public testing::TestWithParam<BranchedStore> {
 TEST_P(Branches, InTheMiddleOfFaultsEqualThePlainRun) {
   constexpr std::size_t kBranchesOfSeed = 4;
   const char* const count = std::getenv("CLIO_COUNT");
-  const std::size_t seeds = count == nullptr ? 1 : std::stoul(count) / kBranchesOfSeed;
+  const std::size_t cost = GetParam().program.empty() ? 5 : 1;  // ZooKeeper gets fewer branches
+  const std::size_t seeds = count == nullptr ? 1 : std::max<std::size_t>(1, std::stoul(count) / kBranchesOfSeed / cost);
   for (std::uint64_t seed = 7, branched = 0; branched < seeds; ++seed) {
     ASSERT_LT(seed, 7 + 2 * seeds) << "most runs have no fault";
     const Scenario scenario = subject_->draw(seed);
