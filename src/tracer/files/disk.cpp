@@ -62,9 +62,11 @@ void Disk::before_resize(const FoundFile& file, off_t size) {
   // Before XFS logs a size, it writes back the appends below that, and the block in which it cuts.
   log.undo.write_back(DiskFormat::xfs, {log.undo.first_append(DiskFormat::xfs), size}, serial_, serial_);
   if (size <= old_size) log.undo.write_back(DiskFormat::xfs, {size, size + 1}, serial_, serial_);
-  // When a file grows, ext4 clears the rest of its last block, and writes that block before it commits.
-  if (size > old_size && old_size % kBlockBytes != 0 && log.undo.is_placed(start_of_block(old_size)))
-    log.undo.write_back(DiskFormat::ext4, {old_size, old_size + 1}, serial_, serial_);
+  // When a file grows, both clear the rest of its last block, and write that block before they commit.
+  if (size > old_size && old_size % kBlockBytes != 0) {
+    log.undo.write_back(DiskFormat::xfs, {old_size, old_size + 1}, serial_, serial_);
+    if (log.undo.is_placed(start_of_block(old_size))) log.undo.write_back(DiskFormat::ext4, {old_size, old_size + 1}, serial_, serial_);
+  }
   log.writes_back_at_close.ext4 |= size == 0;
   log.writes_back_at_close.xfs |= size <= old_size && old_size > 0;
   discard(file, FileChange::Kind::resize, {std::min(size, old_size), old_size});

@@ -87,6 +87,7 @@ Outcome allocate_range(Call& call) {
   const off_t size = file.status.st_size;
   if (offset < 0 || end <= offset || end > ByteRange().end - kBlockBytes) return pass();  // the kernel refuses it
   if ((mode & FALLOC_FL_PUNCH_HOLE) == 0) written->disk->before_allocation(file, end);
+  if ((mode & FALLOC_FL_PUNCH_HOLE) != 0 && offset >= size) written->disk->change_attribute(key_of(file.status));  // only its times
   if ((mode & zeroes) != 0 && offset < size) written->disk->before_hole(file, {offset, std::min(end, size)});
   if ((mode & FALLOC_FL_KEEP_SIZE) == 0 && end > size) written->disk->before_resize(file, end);
   return allocate_as_hole(call);
