@@ -10,6 +10,7 @@
 #include "adapters/rereading.hpp"
 #include "adapters/table/table.hpp"
 #include "adapters/text/plain_text.hpp"
+#include "adapters/text/shell_word.hpp"
 #include "checker/history/scan.hpp"
 
 namespace clio::table {
@@ -103,6 +104,11 @@ Mapping with_earlier_answers(const ReadOptions& options, const Mapping& more) {
     if (std::find(all.begin(), all.end(), pair) == all.end()) all.push_back(pair);
   }
   return all;
+}
+
+std::string only_reads_message(const std::string& initial) {
+  return "found only reads, so the object may be a register, which begins as null, or one that begins as " + initial +
+         ". Say which: --initial null, or --initial " + shell_quoted(initial);
 }
 
 std::string offer_for_operation(const ReadOptions& options, const std::string& word) {

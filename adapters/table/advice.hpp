@@ -30,6 +30,9 @@ struct Reading {
 /// What the user has mapped already, and `more`.
 [[nodiscard]] Mapping with_earlier_answers(const ReadOptions& options, const Mapping& more);
 
+/// What to type if a file only reads, and finds `initial`, with which a counter or a collection begins.
+[[nodiscard]] std::string only_reads_message(const std::string& initial);
+
 /// What to type if the word is an operation that Clio does not know.
 [[nodiscard]] std::string offer_for_operation(const ReadOptions& options, const std::string& word);
 

@@ -17,7 +17,6 @@
 #include "adapters/table/advice.hpp"
 #include "adapters/table/cells.hpp"
 #include "adapters/table/table_reader.hpp"
-#include "adapters/text/shell_word.hpp"
 
 namespace clio::table {
 
@@ -432,10 +431,8 @@ void TableReader::look_at_answers() {
 void TableReader::look_at_object() {
   if (object_known_) return;
   const bool has_initial = options_.initial || !builder_.header().initial.is_null() || !builder_.header().initial_of.empty();
-  if (kinds_ == 1u << static_cast<unsigned>(Kind::read) && !fresh_.empty() && !has_initial) {
-    errors_.push_back({0, "found only reads, so the object may be a register, which begins as null, or one that begins as " + fresh_ +
-                              ". Say which: --initial null, or --initial " + shell_quoted(fresh_)});
-  }
+  if (kinds_ == 1u << static_cast<unsigned>(Kind::read) && !fresh_.empty() && !has_initial)
+    errors_.push_back({0, only_reads_message(fresh_)});
   const std::vector<std::string>& words = columns_[Field::op].words;
   const auto mapped = [&](const std::string& word) { return names_.maps_operation(word); };
   if (builder_.header().object != Object::stack || !columns_.has(Field::key) || std::any_of(words.begin(), words.end(), mapped) ||

@@ -32,6 +32,19 @@ TEST(JepsenAdvice, AsksWhetherWritesAddWhereReadsAnswerVectors) {
   EXPECT_EQ(read_advised(advised_operation("write", "[1]", "[1]") + events)->object(), Object::register_);
 }
 
+TEST(JepsenAdvice, AsksHowAnObjectBeginsThatIsOnlyRead) {
+  for (const auto& [answer, option] : {std::pair{"[]", "--initial '[]'"}, {"0", "--initial 0"}}) {
+    const std::string read = advised_operation("read", "nil", answer);
+    const HistoryOrErrors history = read_advised(read);
+    ASSERT_FALSE(history);
+    EXPECT_TRUE(history.error().front().message.ends_with(option)) << history.error().front().message;
+    EXPECT_TRUE(read_advised(read, {.initial = Value()}));
+    EXPECT_TRUE(read_advised(advised_operation("write", answer, answer) + read));
+  }
+  EXPECT_TRUE(read_advised(advised_operation("read", "nil", "#{}") + advised_operation("read", "nil", "[]")));
+  EXPECT_TRUE(read_advised(advised_operation("read", "nil", "1")));
+}
+
 TEST(JepsenAdvice, MentionsKnossosWhereNilIsReadAfterAWrite) {
   const auto mentions = [](const std::string& events, const ReadOptions& options = {}) {
     const HistoryOrErrors history = read_advised(events, options);

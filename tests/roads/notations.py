@@ -152,9 +152,8 @@ def logfmt(history):
 
 
 def shows_its_object(history):
-    """False if its operations are those of a register. Only a header or --object can tell them apart."""
-    needed = {"counter": "add", "set": "add", "list": "append", "text": "append"}.get(history.object.name)
-    return needed is None or any(op.name == needed for op in history.operations)
+    """False for a text that is only read and written, like a register. Only a header or --object can tell them apart."""
+    return history.object.name != "text" or any(op.name == "append" for op in history.operations)
 
 
 def keeps_its_processes(history):

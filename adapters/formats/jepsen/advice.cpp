@@ -59,6 +59,20 @@ std::optional<InputError> writes_that_may_add(const Log& log, const Form& form, 
                                                                      {"it replaces the value of a register", {{"write", word}}}})};
 }
 
+std::optional<InputError> reads_that_may_be_initial(const Log& log, const Form& form, std::string_view text, edn::Lexer& lexer,
+                                                    const ReadOptions& options) {
+  if (form.object != Object::register_ || form.transactional || form.versioned || options.initial) return std::nullopt;
+  std::string initial;
+  for (const Recorded& recorded : log.operations) {
+    if (recorded.function != Function::read) return std::nullopt;
+    if (recorded.outcome != Outcome::ok || !seek_value(lexer, recorded.answered, text, form.keys == Form::Keys::tuples)) continue;
+    if (lexer.token() == edn::Token::number && lexer.integer() == Value(std::int64_t{0})) initial = "0";
+    if (opens_list(lexer) && lexer.next() == edn::Token::close) initial = "[]";
+  }
+  if (initial.empty()) return std::nullopt;
+  return InputError{0, table::only_reads_message(initial)};
+}
+
 void NilReads::look(const Operation& row) {
   const bool reads = row.kind == Kind::read;
   if (row.status == Status::fail || (reads && (row.value != kNull || row.status != Status::ok))) return;

@@ -19,6 +19,10 @@ namespace clio::jepsen {
 [[nodiscard]] std::optional<InputError> writes_that_may_add(const Log& log, const Form& form, std::string_view text, edn::Lexer& lexer,
                                                             const ReadOptions& options);
 
+/// An error if nothing is updated and the reads answer 0 or []. That violates a register, but is how a counter or a collection begins.
+[[nodiscard]] std::optional<InputError> reads_that_may_be_initial(const Log& log, const Form& form, std::string_view text,
+                                                                  edn::Lexer& lexer, const ReadOptions& options);
+
 /// Finds a read of nil after a write of its key, which is a violation for Clio and none for Knossos.
 class NilReads {
  public:

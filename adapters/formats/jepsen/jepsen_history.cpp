@@ -169,9 +169,11 @@ bool HistoryReader::prepare() {
     return false;
   }
   form_ = *form;
-  if (std::optional<InputError> set = jepsen::writes_that_may_add(log_, form_, text_, lexer_, options_)) {
-    errors_.push_back(*std::move(set));
-    return false;
+  for (const auto find_doubt : {jepsen::writes_that_may_add, jepsen::reads_that_may_be_initial}) {
+    if (std::optional<InputError> doubt = find_doubt(log_, form_, text_, lexer_, options_)) {
+      errors_.push_back(*std::move(doubt));
+      return false;
+    }
   }
   if (form_.transactional) {
     if (tuples()) {  // of independent keys: each has a database of its own

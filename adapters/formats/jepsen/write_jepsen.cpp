@@ -238,6 +238,15 @@ class Objections {
     if (syntax_ == Syntax::json && any(like_transaction)) add("values that would be read as transactions");
   }
 
+  /// The reader asks whether that is how the object begins.
+  [[nodiscard]] bool only_reads_an_empty_object() const {
+    const auto finds_empty = [&](OpId op) {
+      const Value value = history_.value_at(history_.value(op));
+      return history_.status(op) == Status::ok && (value == Value(std::int64_t{0}) || value == Value(Value::Array()));
+    };
+    return !any([&](OpId op) { return history_.kind(op) != Kind::read; }) && any(finds_empty);
+  }
+
   /// Whether the reader finds the object from the operations.
   [[nodiscard]] bool tells_object() const {
     if (history_.transactional()) {
@@ -246,7 +255,7 @@ class Objections {
       return arrays == (history_.object() == Object::list);
     }
     switch (history_.object()) {
-      case Object::register_: return true;
+      case Object::register_: return !only_reads_an_empty_object();
       case Object::counter: return has(Kind::add) && has_ok_read();
       case Object::set: return has(Kind::add) || has(Kind::remove);
       case Object::list: return has(Kind::append);
