@@ -84,13 +84,19 @@ std::vector<ServerExit>::iterator ServerExits::alike(const ServerExit& exit) {
   });
 }
 
+/// Too many different ones become a failure of their own, because a known failure must not excuse those that are dropped.
 ServerExit& ServerExits::add(ServerExit exit) {
-  const auto found = alike(exit);
-  if (found == all_.end() && all_.size() < kExitsMax) return all_.emplace_back(std::move(exit));
-  if (found != all_.end()) ++found->times;
-  ServerExit& first = found != all_.end() ? *found : all_.back();
-  add_repeat(first, std::move(exit), &ServerExit::reason);
-  return first;
+  if (const auto first = alike(exit); first != all_.end()) {
+    ++first->times;
+    add_repeat(*first, std::move(exit), &ServerExit::reason);
+    return *first;
+  }
+  if (all_.size() > kExitsMax) return all_.back();
+  if (all_.size() == kExitsMax) {
+    exit.line = "the run has more than " + std::to_string(kExitsMax) + " different ones, so the rest is not kept";
+    exit.reason = exit.reason_code = exit.line;
+  }
+  return all_.emplace_back(std::move(exit));
 }
 
 std::size_t ServerExits::ended(const ServerProcess& process, const run::Ending& how) {

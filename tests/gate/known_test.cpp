@@ -77,6 +77,20 @@ TEST_F(KnownFailures, HideNoOtherLine) {
   }
 }
 
+TEST_F(KnownFailures, HideNoExitBeyondThoseThatAreKept) {
+  set_flaws("");
+  const std::string store = subject()["server"].get<std::string>();
+  subject()["known"] = {{{"name", "full"}, {"log", "errno 28"}}};
+  const auto status_with_crashes = [&](int count) {
+    subject()["server"] = "(for word in $(seq " + std::to_string(count) +
+                          " | tr 0-9 a-j); do sh -c \"echo panic: errno 28 in $word; kill -SEGV \\$\\$\"; done) & " + store;
+    return gate();
+  };
+  EXPECT_EQ(status_with_crashes(100), 0) << said();
+  ASSERT_EQ(status_with_crashes(110), 1) << said();
+  EXPECT_TRUE(failure().what.ends_with("the rest is not kept")) << said();
+}
+
 TEST_F(KnownFailures, HideNoExitWithAnotherNumber) {
   set_flaws("");
   subject()["server"] = "for n in 28 5; do mkdir {folder}/$n 2>/dev/null && { timeout 1 " +
