@@ -63,7 +63,7 @@ class RandomHistories : public testing::TestWithParam<Kinds> {};
 
 TEST_P(RandomHistories, AreJudgedAsDefined) {
   Comparisons comparisons({.paths = 1, .evidence = 20});
-  Dice dice(0xC110);
+  Dice dice(seed_of_share(0xC110));
   for (std::uint64_t left = random_count(GetParam().usual, GetParam().full); left > 0; --left) comparisons.compare(random_plan(dice, GetParam().mixture));
   std::cout << comparisons.compared() << " random histories: " << GetParam() << '\n';
   EXPECT_EQ(comparisons.disagreements(), 0u) << "of " << comparisons.compared() << " histories";

@@ -259,7 +259,7 @@ TEST_P(RandomAsynchronousHistories, AreJudgedAsDefined) {
   const ReplicatedKind& kind = GetParam();
   const std::vector<const Model*> rows{&kLinearizable, &kRegular, &kBoundedStaleness, &kEventual};
   AsynchronousComparisons comparisons;
-  Dice dice(0xA5C);
+  Dice dice(seed_of_share(0xA5C));
   for (std::uint64_t left = random_count(kind.usual, kind.usual * 30); left > 0; --left) {
     comparisons.compare(random_replicated_history(dice, kind.workload), rows, left % 3 == 0);
   }

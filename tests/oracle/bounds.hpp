@@ -17,6 +17,8 @@ struct Share {
   unsigned long long mine = 0, of = 1;
 };
 [[nodiscard]] Share share();
+/// A seed for random histories: the usual one for the first share, and another for each other share.
+[[nodiscard]] inline std::uint64_t seed_of_share(std::uint64_t usual) { return usual + (share().mine << 32); }
 
 /// The sets of register histories that are visited completely.
 [[nodiscard]] std::vector<Bound> register_bounds(Effort effort);

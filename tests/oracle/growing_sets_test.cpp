@@ -68,7 +68,7 @@ Plan gossiped_sets(Dice& dice, Gossip gossip) {
 
 TEST(GrowingSets, AreJudgedAsDefined) {
   Comparisons comparisons({.paths = 1, .evidence = 10});
-  Dice dice(0x5E7);
+  Dice dice(seed_of_share(0x5E7));
   for (std::uint64_t left = random_count(1'000, 30'000); left > 0; --left) {
     comparisons.compare(gossiped_sets(dice, {.steps = static_cast<int>(dice.between(4, 7)), .wrong_percent = 40}));
   }
@@ -76,7 +76,7 @@ TEST(GrowingSets, AreJudgedAsDefined) {
 }
 
 TEST(GrowingSets, HaveTheirCausalOrdersValidatedAsDefined) {
-  Dice dice(0x5EA);
+  Dice dice(seed_of_share(0x5EA));
   std::array<int, 2> proofs{};
   for (std::uint64_t left = random_count(3'000, 100'000); left > 0; --left) {
     const Plan plan = gossiped_sets(dice, {.steps = static_cast<int>(dice.between(4, 8)), .wrong_percent = 30});
@@ -93,7 +93,7 @@ TEST(GrowingSets, HaveTheirCausalOrdersValidatedAsDefined) {
 }
 
 TEST(GrowingSets, AreJudgedAsByTheGeneralEngine) {
-  Dice dice(0x5E8);
+  Dice dice(seed_of_share(0x5E8));
   std::map<std::string_view, std::array<int, 2>> answers;
   for (std::uint64_t left = random_count(1'000, 30'000); left > 0; --left) {
     const Plan plan = gossiped_sets(dice, {.steps = static_cast<int>(dice.between(8, 30)), .wrong_percent = 15});

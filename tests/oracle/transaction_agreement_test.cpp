@@ -64,7 +64,7 @@ class RandomTransactionHistories : public testing::TestWithParam<TransactionKind
 
 void compare_random(const TransactionKinds& kinds, Comparisons::Every every, std::uint64_t one_of) {
   Comparisons comparisons(every, transaction_disagreement);
-  Dice dice(0xC110 + one_of);
+  Dice dice(seed_of_share(0xC110 + one_of));
   for (std::uint64_t left = random_count(kinds.usual, kinds.full) / one_of; left > 0; --left) comparisons.compare(random_transactions(dice, kinds.mixture));
   std::cout << comparisons.compared() << " random histories: " << kinds << '\n';
   EXPECT_EQ(comparisons.disagreements(), 0u) << "of " << comparisons.compared() << " histories";
@@ -79,7 +79,7 @@ INSTANTIATE_TEST_SUITE_P(Oracle, RandomTransactionHistories, testing::ValuesIn(k
 /// A plain operation is a transaction of one.
 TEST(PlainHistories, AreJudgedByTheRowsOverTransactionsToo) {
   Comparisons comparisons({.paths = 1, .evidence = 0}, transaction_disagreement);
-  Dice dice(0xC111);
+  Dice dice(seed_of_share(0xC111));
   for (std::uint64_t left = random_count(1'000, 20'000); left > 0; --left) {
     comparisons.compare(random_plan(dice, {.steps_min = 3, .steps_max = 6}));
   }
@@ -88,7 +88,7 @@ TEST(PlainHistories, AreJudgedByTheRowsOverTransactionsToo) {
 
 TEST(PlainHistories, OfSetsAndListsHaveEvidenceOverTransactions) {
   Comparisons comparisons({.paths = 0, .evidence = 1}, transaction_disagreement);
-  Dice dice(0xC112);
+  Dice dice(seed_of_share(0xC112));
   for (std::uint64_t left = random_count(300, 10'000); left > 0; --left) {
     Plan plan = random_plan(dice, {.object = left % 2 == 0 ? Object::set : Object::list, .steps_min = 3, .steps_max = 6});
     plan.timed = false;  // strict-serializable takes its cores from linearizable, which closes them by real time
