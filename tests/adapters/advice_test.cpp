@@ -49,7 +49,7 @@ TEST(Advice, LeadsToAHistoryFromEveryRefusedSample) {
       followed += expect_no_dead_end(text.str());
     }
   }
-  EXPECT_GT(followed, 5U) << "the samples in the repository alone have more";
+  EXPECT_GT(followed, fs::exists(source / "../shared/inputs") ? 10U : 5U);
 }
 
 TEST(Advice, MayLeadThroughFurtherQuestions) {

@@ -144,6 +144,8 @@ TEST(JepsenWriter, SaysWhatTheFormatCannotHold) {
             "values that would be read as transactions\n");
   EXPECT_EQ(objections("{\"clio\":1,\"object\":\"counter\"}\n{\"process\":0,\"op\":\"add\",\"value\":1,\"call\":0,\"return\":1}\n"),
             "the counter, since no operation shows that it is one\n");
+  EXPECT_EQ(objections("{\"process\":0,\"op\":\"read\",\"value\":0,\"call\":0,\"return\":1}\n"),
+            "the register, since no operation shows that it is one\n");
   EXPECT_EQ(objections("{\"clio\":1,\"object\":\"set\"}\n{\"process\":0,\"op\":\"add\",\"value\":1,\"call\":0,\"return\":1}\n"
                        "{\"process\":0,\"op\":\"contains\",\"value\":1,\"success\":true,\"call\":2,\"return\":3}\n"),
             "the operation contains\n");
