@@ -275,7 +275,9 @@ class ElleCliCommand final : public Command {
     if (!input) return Unexpected(std::vector{input.error()});
     if (format == nullptr) format = recognise(file, input->text().substr(0, kBeginningBytes));
     if (const bool is_edn = format == format_named("jepsen-edn"); is_edn || format == format_named("jepsen-json")) {
-      auto readings = elle::read_both_ways(input->text(), is_edn ? edn::Syntax::edn : edn::Syntax::json, reading);
+      ReadOptions of_model = reading;
+      if (!checker.of_elle) of_model.initial = Value();  // Knossos's models begin as nil, so the reader need not ask
+      auto readings = elle::read_both_ways(input->text(), is_edn ? edn::Syntax::edn : edn::Syntax::json, of_model);
       if (readings || !format_.empty()) return readings;  // otherwise load_bytes() can say what else the file is
     }
     return one_reading(load_bytes(file, input->text(), reading));

@@ -142,6 +142,7 @@ const std::vector<ElleCliCase> kElleCliCases{
      done(0, ":write", "1", "1") + done(1, ":write", "2", "2") + done(0, ":read", "nil", "1"),
      "false",
      1},
+    {"CasRegisterBeginsAsNil", {"-m", "cas-register"}, done(0, ":read", "nil", "0"), "false", 1},
     {"CasRegisterUnknown",
      {"-m", "cas-register", "--timeout", "0.000001"},
      crowd(":cas", "[1 2]", 400) + done(1000, ":write", "1", "1") + crowd(":cas", "[2 1]", 400) + done(1001, ":read", "nil", "2"),

@@ -170,6 +170,11 @@ TEST(LinKvVerdict, TheErrors20And22AreObservations) {
   EXPECT_EQ(swapped_register().fail(0, "cas", "[0 [1 3]]", "key-does-not-exist").verdict(), "linearizable!");
 }
 
+TEST(LinKvVerdict, AKeyThatNobodyWroteHoldsNothing) {
+  for (const char* answer : {"[0 0]", "[0 []]"})
+    EXPECT_EQ(WrittenRun(Workload::lin_kv).ok(0, "read", "[0 nil]", answer).verdict(), "linearizable") << answer;
+}
+
 TEST(LinKvVerdict, AnAnswerOfAnotherTypeIsAWrongAnswer) {
   for (const char* answer : {R"([0 "1"])", "[0 [1]]", "[0 {:value 1}]"}) {
     const WrittenRun odd = WrittenRun(Workload::lin_kv).ok(0, "write", "[0 1]").ok(1, "read", "[0 nil]", answer);

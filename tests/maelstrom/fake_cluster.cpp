@@ -4,7 +4,6 @@
 #include <sstream>
 #include <utility>
 
-#include "adapters/format.hpp"
 #include "adapters/json/strict_json.hpp"
 #include "src/maelstrom/fields.hpp"
 
@@ -155,8 +154,8 @@ std::vector<Event> Cluster::events(const std::string& type) const {
   return found;
 }
 
-std::string Cluster::reader_error() const {
-  const auto loaded = load_bytes("history.edn", workers->history());
+std::string Cluster::reader_error(const ReadOptions& options) const {
+  const auto loaded = load_bytes("history.edn", workers->history(), options);
   return loaded ? "" : loaded.error().front().message;
 }
 

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "adapters/format.hpp"
 #include "src/maelstrom/workers.hpp"
 #include "tests/maelstrom/fake_runtime.hpp"
 
@@ -51,7 +52,7 @@ class Cluster {
   /// Of one type, or all.
   [[nodiscard]] std::vector<Event> events(const std::string& type = "") const;
   /// Why Clio's reader refuses the history; empty if it reads it.
-  [[nodiscard]] std::string reader_error() const;
+  [[nodiscard]] std::string reader_error(const ReadOptions& options = {}) const;
 
   Test test;
   FakeRuntime runtime;

@@ -29,7 +29,9 @@ Answered answered_with(Workload workload, const std::string& f, const Value& val
   };
   EXPECT_TRUE(cluster.run());
   const Event completion = cluster.events().at(1);
-  Answered result{completion.type + " " + completion.rest, "", cluster.reader_error()};
+  ReadOptions options;
+  options.initial = Value();  // the reader asks for it if the only operation is a read
+  Answered result{completion.type + " " + completion.rest, "", cluster.reader_error(options)};
   for (const Mistake& mistake : cluster.mistakes.all()) {
     EXPECT_EQ(mistake.weight, Mistake::Weight::warning);
     result.mistakes += mistake.kind + ": " + mistake.text.substr(0, mistake.text.find('\n'));

@@ -184,7 +184,7 @@ WorkloadResults judge_unique_ids(const Evidence& evidence) {
 
 WorkloadResults judge_lin_kv(const Evidence& evidence) {
   ReadOptions options;
-  options.columns = {{"write", "write"}};  // these are registers, even if a node answers lists
+  options.initial = Value();  // these are registers, even if a node answers only lists or 0
   Judgement judgement = evidence.judged(evidence.read(options), {&kLinearizable});
   std::optional<Finding> finding = evidence.finding_of(judgement, kLinearizable);
   if (std::optional<History> exact = finding ? std::nullopt : with_missing_keys_read(evidence, judgement.history())) {
