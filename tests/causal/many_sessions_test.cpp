@@ -80,5 +80,16 @@ TEST(Seen, IsNumberedAnew) {
   EXPECT_EQ(part.op(part.source(part.begin(1) + 1)), id_at<OpId>(0));
 }
 
+TEST(Seen, HoldsTheSessionOfAnUnknownWriteThatNothingPrecedes) {
+  const LaidOut laid(history_of("P1: R(x)1\nP2: W(x)1? W(z)2"));
+  Seen seen(laid.events);
+  ASSERT_TRUE(seen.add(laid.event(0), Seen::kWhole, 100));
+  std::uint32_t session = 0;
+  const causal::Events part = seen.events(session);
+  ASSERT_TRUE(part.is_side(part.source(0)));
+  EXPECT_EQ(part.session_of(part.source(0)), 1u);
+  EXPECT_EQ(part.session_count(), 2u);
+}
+
 }  // namespace
 }  // namespace clio::test

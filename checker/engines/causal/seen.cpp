@@ -22,6 +22,11 @@ void Seen::forget() {
 
 void Seen::enter(Event e, std::uint32_t depth) {
   const Events& ev = *events_;
+  const std::uint32_t session = ev.session_of(e);
+  if (end_[session] == kNothing) {  // a side event needs its session too, even if nothing of that is seen
+    end_[session] = ev.begin(session);
+    sessions_.push_back(session);
+  }
   if (ev.is_side(e)) {
     std::uint32_t& number = side_number_[e - ev.first_side()];
     if (number != kNothing) return;
@@ -31,11 +36,6 @@ void Seen::enter(Event e, std::uint32_t depth) {
     ++size_;
     if (ev.before_side(e) == kNoEvent) return;
     e = ev.before_side(e);
-  }
-  const std::uint32_t session = ev.session_of(e);
-  if (end_[session] == kNothing) {
-    end_[session] = ev.begin(session);
-    sessions_.push_back(session);
   }
   if (e < end_[session]) return;
   stretches_.push_back({end_[session], e + 1, depth});
