@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -91,11 +92,18 @@ History many_appends(int count, const auto& change) {
   return history_of(text + " [R(x)" + list(changed) + " R(y)" + list(all) + "]");
 }
 
+/// Without a time limit, a slow machine finds the same as a fast one.
+Counterexample unhurried_counterexample(const History& history, const Model& model) {
+  CheckOptions options;
+  options.limits.explain_time = std::nullopt;
+  return check(history, model, options).counterexample.value();
+}
+
 TEST(Pictures, TellALostAppendAmongManyTransactions) {
   for (const int count : {40, 300}) {
     const History history = many_appends(count, [](std::vector<int>& x) { std::erase(x, 20); });
     for (const Model* model : {&kStrictSerializable, &kSerializable, &kSnapshotIsolation}) {
-      const Counterexample told = check(history, *model).counterexample.value();
+      const Counterexample told = unhurried_counterexample(history, *model);
       EXPECT_NE(told.explanation.find("append of 20 to x is lost"), std::string::npos) << model->id << ": " << told.explanation;
       EXPECT_EQ(history.value_at(history.value(told.blamed)), Value(20));
     }
@@ -105,7 +113,7 @@ TEST(Pictures, TellALostAppendAmongManyTransactions) {
 TEST(Pictures, ShowOnlyTheSwappedAppendsAmongManyTransactions) {
   const History history = many_appends(150, [](std::vector<int>& x) { std::swap(x[69], x[70]); });
   for (const Model* model : {&kSerializable, &kAdyaReadCommitted}) {
-    const Counterexample told = check(history, *model).counterexample.value();
+    const Counterexample told = unhurried_counterexample(history, *model);
     std::set<Value> appended;
     for (const OpId shown : told.shown) {
       if (history.kind(shown) == Kind::append) appended.insert(history.value_at(history.value(shown)));
