@@ -32,8 +32,7 @@ MIB = 1 << 20
 Lines = list[dict[str, Any]]
 
 GENERATED = {  # arguments of clio-generate
-    "registers": "--shape linearizable --gap 0 --ops 20000 --processes 60 --keys 10 --values 10 --unknown 0.2 --cas 0.5 --seed 2",
-    "one-register": "--shape linearizable --gap 0 --ops 2000 --processes 16 --keys 1 --values 10 --unknown 0.2 --cas 0.5 --plant stale",
+    "registers": "--shape linearizable --gap 0 --ops 20000 --processes 60 --keys 1 --values 30 --unknown 0.02 --cas 0.5 --seed 2",
     "lagging": "--shape causal --ops 20000 --processes 30 --keys 3 --values 10",
     "convergent": "--shape causal-convergent --ops 20000",
     "transactions": "--transactions prefix --ops 100000 --sessions 50 --keys 1000 --reads 0.7 --delay 4000",
@@ -96,7 +95,7 @@ CASES = [
     Case("registers", "check -m causal --json {}"),
     Case("registers", "check -m weak-causal --report out.html {}"),
     Case("registers", "check -m cache --no-explain {}"),
-    Case("one-register", "check -m linearizable --certificate out.cert {}"),
+    Case("registers", "check -m linearizable --certificate out.cert {}"),
     Case("lagging", "check -m sequential {}", ceiling=True),
     Case("lagging", "check -m causal-convergent --certificate out.cert {}"),
     Case("lagging", "check -m monotonic-writes --certificate out.cert {}"),
@@ -117,7 +116,7 @@ CASES = [
     Case("text", "check -m linearizable --certificate out.cert {}"),
     Case("log", "check -m linearizable {}"),
     Case("large-states", "check -m linearizable --object large-states.lua {}", ceiling=True),
-    Case("registers", "stats {}"),
+    Case("registers", "stats {}", models=2),  # k-atomicity and the least bound each get the timeout
     Case("lagging", "draw -m sequential -o out.svg {}"),
     Case("queue", "litmus {}"),
     Case("registers", "elle-cli --model cas-register {}"),
