@@ -23,7 +23,7 @@ void Seen::forget() {
 void Seen::enter(Event e, std::uint32_t depth) {
   const Events& ev = *events_;
   const std::uint32_t session = ev.session_of(e);
-  if (end_[session] == kNothing) {  // a side event needs its session too, even if nothing of that is seen
+  if (end_[session] == kNothing) {  // events() numbers the session of every event, also of a side event with nothing before it
     end_[session] = ev.begin(session);
     sessions_.push_back(session);
   }
