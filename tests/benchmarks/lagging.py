@@ -2,8 +2,8 @@
 """Prints how often and how fast `clio check -m MODEL` decides histories of stores with lagging replicas.
 
 Registers have Jepsen's workload: reads, writes and compare-and-sets of five values. The seeds take turns with 5, 10 and 20 clients,
-with 1, 3 and 10 keys, and with 2 % and 5 % timeouts. A seed counts as decided if the whole process gives the expected verdict, with
-evidence that it has validated, within a second of processor time. Times are only printed; the script fails on a wrong verdict.
+with 1, 3 and 10 keys, and with 2 % and 5 % timeouts. A seed counts as decided if the whole process gives the expected verdict
+within a second of processor time. Times are only printed; the script fails on a wrong verdict.
 
 Any generator will do that takes the options of clio-lagging and writes a history to its standard output.
 """
@@ -34,8 +34,8 @@ SHAPES = [f"--clients {clients} --keys {keys} --timeouts {timeouts}" for timeout
 SECONDS = 1
 
 
-def seconds_to_decide(clio, model, history, expected):
-    """Infinite if there is no verdict with validated evidence."""
+def decide(clio, model, history, expected):
+    """The seconds, which are infinite without a verdict, and whether the verdict's evidence was validated."""
     command = [clio, "check", "--json", "--jobs", "1", "--timeout", str(3 * SECONDS), "-m", model, history]
     with subprocess.Popen(command, stdout=subprocess.PIPE) as process:
         output = process.stdout.read()
@@ -43,14 +43,15 @@ def seconds_to_decide(clio, model, history, expected):
     result = json.loads(output)["results"][0]
     if result["verdict"] not in (expected, "unknown"):
         raise ValueError(f"{model} is {result['verdict']}, expected {expected}")
-    validated = "unchecked" not in result and "degraded" not in result.get("violation", {})
-    return usage.ru_utime + usage.ru_stime if result["verdict"] == expected and validated else math.inf
+    if result["verdict"] == "unknown":
+        return math.inf, False
+    return usage.ru_utime + usage.ru_stime, "unchecked" not in result and "degraded" not in result.get("violation", {})
 
 
 def measure(options, row, models, history):
-    """The seconds of each seed, by model."""
+    """What decide() returns for each seed, by model."""
     store, kind, operations, values, planted, _ = row
-    times = {model: [] for model in models}
+    outcomes = {model: [] for model in models}
     for seed in range(options.first_seed, options.first_seed + options.seeds):
         arguments = f"--store {store} --object {kind} --ops {operations} --values {values} {SHAPES[seed % len(SHAPES)]} --seed {seed}"
         arguments += " --plant" if planted else ""
@@ -60,12 +61,13 @@ def measure(options, row, models, history):
                 continue
         for model in models:
             try:
-                times[model].append(seconds_to_decide(options.clio, model, history, "violated" if planted else "satisfied"))
+                seconds, validated = decide(options.clio, model, history, "violated" if planted else "satisfied")
             except ValueError as wrong:
                 sys.exit(f"{arguments}: {wrong}")
-            if times[model][-1] > SECONDS:
-                print(f"{arguments}: {model} took {times[model][-1]:.2f} s", file=sys.stderr)
-    return times
+            outcomes[model].append((seconds, validated))
+            if seconds > SECONDS:
+                print(f"{arguments}: {model} took {seconds:.2f} s", file=sys.stderr)
+    return outcomes
 
 
 def main():
@@ -76,15 +78,16 @@ def main():
     parser.add_argument("--first-seed", type=int, default=0)
     parser.add_argument("--only", default="", metavar="TEXT", help="only the rows that contain the text")
     options = parser.parse_args()
-    print(f"| store | object | operations | model | decided in {SECONDS} s | median, ms |\n| --- | --- | --- | --- | --- | --- |")
+    print(f"| store | object | operations | model | decided in {SECONDS} s | median, ms | validated |\n| --- | --- | --- | --- | --- | --- | --- |")
     with tempfile.TemporaryDirectory() as folder:
         for row in ROWS:
             store, kind, operations, _, planted, models = row
             title = f"| {store}{', planted' if planted else ''} | {kind} | {operations:,} |"
             models = [model for model in models if options.only in f"{title} {model} |"]
-            for model, times in measure(options, row, models, pathlib.Path(folder) / "history.jsonl").items() if models else ():
+            for model, outcomes in measure(options, row, models, pathlib.Path(folder) / "history.jsonl").items() if models else ():
+                times, validated = zip(*outcomes)
                 decided = sum(seconds <= SECONDS for seconds in times)
-                print(f"{title} {model} | {decided} of {len(times)} | {1000 * statistics.median(times):.0f} |", flush=True)
+                print(f"{title} {model} | {decided} of {len(times)} | {1000 * statistics.median(times):.0f} | {sum(validated)} |", flush=True)
 
 
 if __name__ == "__main__":
