@@ -5,4 +5,8 @@ gate:
   script:
     - clio/install.sh https://example.org/clio.git  # or a release's tarball, see clio/install.sh
     - clio/with-server.sh clio gate clio/gate.json
-  artifacts: {when: always, paths: [clio-gate/, server-*.log], reports: {junit: clio-gate/latest/junit.xml}}
+  artifacts:
+    when: always
+    paths: [clio-gate/, server-*.log]
+    exclude: ['clio-gate/**/*.pcapng']  # captures hold secrets
+    reports: {junit: clio-gate/latest/junit.xml}

@@ -1,5 +1,6 @@
 #!/bin/sh
 # Gates one side of a change: gate.sh CLIO OUT [BASE_RESULT]. Exit status as `clio gate`. The evidence is in OUT/latest, for the job to keep.
+# Do not publish its *.pcapng, because captures hold secrets.
 set -u
 clio=$1
 out=$2

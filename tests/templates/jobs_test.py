@@ -96,6 +96,26 @@ class SlurmShardsTest(ShardedGate, InFolder):
         self.assertEqual((services.slurm(project, TEMPLATES / self.template), project.count("starts")), (0, 0), project.output)
 
 
+@needs_yaml
+class CapturesTest(InFolder):
+    def test_no_template_publishes_one(self):
+        job = Project(self.folder).new_job()
+        for folder in "clio-gate", "shard", "shards/1":
+            for name in "smallest.pcapng", "repro.sh":
+                write_script(job.checkout / folder / "latest/runs/kv/1" / name, "")
+        for template in ".github/workflows/gate.yml", "shards/github.yml", "upgrade/github.yml":
+            for description in yaml.safe_load((TEMPLATES / template).read_text())["jobs"].values():
+                for step in description["steps"]:
+                    if "upload-artifact" in step.get("uses", ""):
+                        services.github_step(job, step, self.folder / "published" / template)
+        for template in ".gitlab-ci.yml", "shards/gitlab.yml", "upgrade/gitlab.yml":
+            for name, description in yaml.safe_load((TEMPLATES / template).read_text()).items():
+                if "artifacts" in description:
+                    kept, target = description["artifacts"], self.folder / "published" / template / name
+                    services.copy_files(kept["paths"], job.checkout, target, follow_links=False, excluded=kept.get("exclude", ()))
+        self.assertEqual([path.name for path in (self.folder / "published").rglob("*") if path.is_file()], ["repro.sh"] * 8)
+
+
 class BuildVersionsTest(InFolder):
     def test_it_builds_the_base_and_the_head_of_a_shallow_clone(self):
         result = run("sh", "-ec", f"""cd "$1"; git init -q origin; cd origin

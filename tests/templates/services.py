@@ -29,13 +29,15 @@ def free_port():
     raise OSError("no port is free")
 
 
-def copy_files(patterns, source, target, follow_links):
+def copy_files(patterns, source, target, follow_links, excluded=()):
     target.mkdir(parents=True, exist_ok=True)
     for path in (path for pattern in patterns for path in source.glob(pattern.rstrip("/"))):
         if path.is_dir():
             shutil.copytree(path, target / path.relative_to(source), symlinks=not follow_links, dirs_exist_ok=True)
         else:
             shutil.copy(path, target / path.relative_to(source))
+    for path in [path for pattern in excluded for path in target.glob(pattern)]:
+        path.unlink()
 
 
 class Project:
@@ -117,7 +119,8 @@ def github_step(job, step, store):
     elif action == "actions/cache/save":
         copy_files(paths, job.checkout, store / "cache", follow_links=False)
     elif action == "actions/upload-artifact":
-        copy_files(paths, job.checkout, artifacts / inputs["name"], follow_links=True)
+        copy_files([path for path in paths if path[0] != "!"], job.checkout, artifacts / inputs["name"], follow_links=True,
+                   excluded=[path[1:] for path in paths if path[0] == "!"])
     elif action == "actions/download-artifact":
         target = job.checkout / inputs.get("path", "")
         if "name" in inputs:
@@ -175,7 +178,7 @@ def gitlab(project, path):
             copy_files(cached, job.checkout, cache, follow_links=False)
             if job.status == 0 or kept.get("when") == "always":
                 artifacts.append(project.folder / "artifacts" / (f"{name}-{index}" if "parallel" in description else name))
-                copy_files(kept["paths"], job.checkout, artifacts[-1], follow_links=False)
+                copy_files(kept["paths"], job.checkout, artifacts[-1], follow_links=False, excluded=kept.get("exclude", ()))
             statuses[name] = statuses[name] or job.status
     return statuses["gate"]
 

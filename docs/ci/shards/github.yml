@@ -26,7 +26,7 @@ jobs:
       - uses: actions/upload-artifact@v7
         if: always()
         # Not all of shard/: the upload follows the link `latest`, so the shard would be there twice.
-        with: {name: 'shard-${{ matrix.shard }}', path: "shard/latest/\nserver-*.log", overwrite: true}
+        with: {name: 'shard-${{ matrix.shard }}', path: "shard/latest/\nserver-*.log\n!**/*.pcapng", overwrite: true}  # captures hold secrets
   gate:
     needs: shard
     if: always()  # the merge fails if a shard is missing or unfinished, and names it
@@ -41,4 +41,4 @@ jobs:
         if: always()
       - uses: actions/upload-artifact@v7
         if: always()
-        with: {name: gate, path: clio-gate/, overwrite: true}
+        with: {name: gate, path: "clio-gate/\n!**/*.pcapng", overwrite: true}  # captures hold secrets

@@ -13,9 +13,16 @@ shard:
   stage: shards
   parallel: 8
   script: clio/with-server.sh clio gate clio/gate.json --shard $CI_NODE_INDEX/$CI_NODE_TOTAL --out shards/$CI_NODE_INDEX
-  artifacts: {when: always, paths: [shards/, server-*.log]}
+  artifacts:
+    when: always
+    paths: [shards/, server-*.log]
+    exclude: ['shards/**/*.pcapng']  # captures hold secrets
 gate:
   stage: gate
   when: always  # the merge fails if a shard is missing or unfinished, and names it
   script: clio gate --merge shards
-  artifacts: {when: always, paths: [clio-gate/], reports: {junit: clio-gate/latest/junit.xml}}
+  artifacts:
+    when: always
+    paths: [clio-gate/]
+    exclude: ['clio-gate/**/*.pcapng']  # captures hold secrets
+    reports: {junit: clio-gate/latest/junit.xml}

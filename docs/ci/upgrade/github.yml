@@ -14,4 +14,4 @@ jobs:
         if: always()
       - uses: actions/upload-artifact@v7
         if: always()
-        with: {name: upgrade, path: clio-gate/, overwrite: true}
+        with: {name: upgrade, path: "clio-gate/\n!**/*.pcapng", overwrite: true}  # captures hold secrets

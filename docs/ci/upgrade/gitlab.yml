@@ -7,4 +7,8 @@ upgrade:
     - apt-get update && apt-get install --yes git make  # and what else your build needs
     - clio/build-versions.sh "$CI_MERGE_REQUEST_DIFF_BASE_SHA" make  # the command that builds your server
     - clio gate clio/upgrade.json
-  artifacts: {when: always, paths: [clio-gate/], reports: {junit: clio-gate/latest/junit.xml}}
+  artifacts:
+    when: always
+    paths: [clio-gate/]
+    exclude: ['clio-gate/**/*.pcapng']  # captures hold secrets
+    reports: {junit: clio-gate/latest/junit.xml}

@@ -24,4 +24,4 @@ jobs:
         with: {sarif_file: clio-gate/latest/results.sarif}
       - uses: actions/upload-artifact@v7
         if: always()
-        with: {name: gate, path: "clio-gate/\nserver-*.log", overwrite: true}
+        with: {name: gate, path: "clio-gate/\nserver-*.log\n!**/*.pcapng", overwrite: true}  # captures hold secrets
