@@ -13,7 +13,7 @@
 
 namespace clio {
 
-/// Only lines that speak of a password or the like are searched. A log's "token: 17" is a fencing token, which the reader needs.
+/// Hides passwords and tokens (docs/deployments.md), but not a lock's "token: 17". A line in which it hides one loses its colours.
 [[nodiscard]] std::string log_line_without_passwords(const std::string& line);
 
 /// The output of a process over all its restarts, line by line.

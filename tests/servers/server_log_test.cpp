@@ -42,6 +42,32 @@ TEST(ServerLogs, HidePasswordsButNoFencingTokens) {
   EXPECT_EQ(log.last_lines(), "\n  no line end after password=***");
 }
 
+TEST(ServerLogs, HideTokensAndKeepTheRestOfTheLine) {
+  for (const std::string hidden :
+       {"token=***", "joining with auth_token=*** as n1", R"({"access_token":"***","n":1})", R"(body="{\"idToken\": \"***\"}")",
+        "X-Auth-Token: ***\r", "X-Auth-Token: Bearer ***", "map[X-Vault-Token:[***]]", "{Token:*** Term:3}", "GET /?token=***&k=1",
+        "can't run kv --join-token *** -v", "got token: ***", "token=17,TOKEN = '***'", R"(token: Some("***"))", "DB_PASS=***"}) {
+    for (const char* value : {"madeUpValue", "a1.b-2_c/3+token==", "123456789012345678901"})
+      EXPECT_EQ(log_line_without_passwords(std::string(hidden).replace(hidden.find("***"), 3, value)), hidden) << value;
+  }
+  EXPECT_EQ(log_line_without_passwords("api_token=123456 token=sesame password=abc"), "api_token=*** token=*** password=***");
+}
+
+TEST(ServerLogs, KeepTheTokensOfLocksAndParsers) {
+  for (const char* line : {"fencing token: 17", "fencing_token=n1-17", R"({"token":17,"next_token":null})", "stale lock_token=3.17, not 4",
+                           "unexpected token: ]", "unexpected token: '['", "unexpected token: EOF", "bad auth token: signature is wrong",
+                           "in kv::Token::parse_v2", "Assertion `token == last' failed", "tokens=a1 token.go:12 token a1",
+                           "token=", "token", "token=\x1b[1m17\x1b[0m"})
+    EXPECT_EQ(log_line_without_passwords(line), line);
+}
+
+TEST(ServerLogs, HideColouredSecretsInTheirFileToo) {
+  const test::TemporaryFolder folder;
+  ServerLog log(folder / "log");
+  log.take("\x1b[3mtoken\x1b[0m\x1b[2m=\x1b[0mmadeUp\n\x1b[2mpassword\x1b[0m=hunter2\n\x1b[32mready\x1b[0m\n");
+  EXPECT_EQ(*configuration_text(folder / "log"), "token=***\npassword=***\n\x1b[32mready\x1b[0m\n");
+}
+
 TEST(ServerLogs, KeepTheBeginningAndTheEndOfAFlood) {
   const test::TemporaryFolder folder;
   ServerLog log(folder / "log");
