@@ -117,13 +117,42 @@ class CapturesTest(InFolder):
 
 
 class BuildVersionsTest(InFolder):
+    def shell(self, script):
+        """Runs in the repository `origin`, whose file `source` was "old" and is "new". Returns the status and the output."""
+        (self.folder / "config").write_text('[user]\nname=a\nemail=a@example.org\n[protocol "file"]\nallow=always\n')
+        result = run("sh", "-ec", f"""cd "$1"; export GIT_CONFIG_GLOBAL="$1/config" PATH='{TEMPLATES}/clio':$PATH
+            commit() {{ echo $1 >${{2:-source}}; git add .; git commit -qm $1; }}
+            clone() {{ git clone -q --depth $1 "file://$PWD" ../clone; cd ../clone; }}
+            git init -q -b main origin; cd origin; commit old; commit new
+            {script}""", "-", self.folder)
+        return result.returncode, result.stdout
+
     def test_it_builds_the_base_and_the_head_of_a_shallow_clone(self):
-        result = run("sh", "-ec", f"""cd "$1"; git init -q origin; cd origin
-            for text in old new; do echo $text >source; git add source; git -c user.name=a -c user.email=a@example.org commit -qm $text; done
-            base=$(git rev-parse HEAD~); git clone -q --depth 1 "file://$PWD" ../clone; cd ../clone
-            for again in 1 2; do '{TEMPLATES}/clio/build-versions.sh' $base cp source kv; done
-            cat versions/old/kv versions/new/kv""", "-", self.folder)
-        self.assertEqual((result.returncode, result.stdout), (0, "old\nnew\n"))
+        self.assertEqual(self.shell("""base=$(git rev-parse HEAD~); clone 1
+            for again in 1 2; do build-versions.sh $base cp source kv; done
+            cat versions/old/kv versions/new/kv"""), (0, "old\nnew\n"))
+
+    def test_it_deletes_nothing_of_the_user(self):
+        status, output = self.shell("""mkdir versions; echo mine >versions/list; build-versions.sh HEAD^1 true
+            rm -r versions/new; mkdir versions/new; echo mine >versions/new/list; build-versions.sh HEAD^1 true""")
+        self.assertEqual(status, 2, output)
+        self.assertIn("versions/new exists", output)
+        self.assertEqual([path.read_text() for path in self.folder.glob("origin/versions/**/list")], ["mine\n"] * 2)
+
+    def test_each_version_has_its_own_submodules(self):
+        self.assertEqual(self.shell("""git clone -q . ../library; git submodule -q add ../library
+            git -C library checkout -q HEAD~; commit a; git -C library checkout -q main; commit b; clone 2
+            for again in 1 2; do build-versions.sh HEAD^1 cp library/source kv; done
+            cat versions/old/kv versions/new/kv"""), (0, "old\nnew\n"))
+
+    @needs_yaml
+    def test_the_templates_take_the_parent_of_the_merge(self):
+        steps = yaml.safe_load((TEMPLATES / "upgrade/github.yml").read_text())["jobs"]["upgrade"]["steps"]
+        lines = [step.get("run", "") for step in steps] + yaml.safe_load((TEMPLATES / "upgrade/gitlab.yml").read_text())["upgrade"]["script"]
+        builds = [line.removeprefix("clio/").replace(" make", " cat source") for line in lines if "build-versions" in line]
+        self.assertEqual(self.shell(f"""CI_MERGE_REQUEST_DIFF_BASE_SHA=$(git rev-parse HEAD~) CI_MERGE_REQUEST_TARGET_BRANCH_SHA=$(git rev-parse HEAD)
+            git checkout -qb change HEAD~; commit change other; git checkout -q main; git merge -q --no-commit change 2>/dev/null; commit merged
+            clone {steps[0]["with"]["fetch-depth"]}; {"; ".join(builds)}"""), (0, "new\nmerged\n" * 2))
 
 
 class WithServerTest(InFolder):

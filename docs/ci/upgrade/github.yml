@@ -6,9 +6,9 @@ jobs:
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v7
+        with: {fetch-depth: 2}  # the merge of the pull request, and its parents
       - run: sudo clio/install.sh https://example.org/clio.git  # or a release's tarball, see clio/install.sh
-      - run: clio/build-versions.sh "$BASE" make  # the command that builds your server
-        env: {BASE: '${{ github.event.pull_request.base.sha }}'}
+      - run: clio/build-versions.sh HEAD^1 make  # the command that builds your server
       - run: clio gate clio/upgrade.json
       - run: cat clio-gate/latest/summary.md >>"$GITHUB_STEP_SUMMARY"
         if: always()

@@ -5,7 +5,8 @@ upgrade:
   script:
     - clio/install.sh https://example.org/clio.git  # or a release's tarball, see clio/install.sh
     - apt-get update && apt-get install --yes git make  # and what else your build needs
-    - clio/build-versions.sh "$CI_MERGE_REQUEST_DIFF_BASE_SHA" make  # the command that builds your server
+    # The first variable is the parent of a merged result. It is empty if the pipeline tests the branch itself.
+    - clio/build-versions.sh "${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}" make  # the command that builds your server
     - clio gate clio/upgrade.json
   artifacts:
     when: always
