@@ -62,7 +62,6 @@ const std::vector<Rule>& rules() {
     add(std::string(name_of(Grade::server_exited)), "A server ended by itself", "The run's folder has the logs of all servers.");
     add(std::string(name_of(Grade::assertion_failed)), "A server broke an assertion", "The run's folder has the logs of all servers.");
     add(std::string(name_of(Grade::invalid)), "A run is not valid", "clio maelstrom test rejects the run. Its folder has report.html.");
-    add(std::string(name_of(Grade::known)), "A known failure", "The gate's configuration lists it, so it does not fail the gate.");
     return all;
   }();
   return kRules;
@@ -121,7 +120,6 @@ class Report {
   Json document() {
     for (const CaseResult& one : gate_.cases) {
       for (const Failure* failure : failures_of(one)) add(one, *failure);
-      for (const KnownRuns& seen : one.known) add(one, seen);
       std::set<std::string> said;  // "there was no run" once is enough
       for (const Check& check : checks_of(one)) {
         if (check.standing != CheckStanding::met && check.failures.empty() && said.insert(check.message).second) add(one, check);
@@ -154,6 +152,9 @@ class Report {
              {"originalUriBaseIds", bases()},
              {"results", std::move(results_)}};
     for (const CaseResult& one : gate_.cases) {
+      // A known failure is no result, because GitHub ignores `suppressions` and would open an alert (codeql-action issue 1230).
+      for (const KnownRuns& seen : one.known)
+        run["properties"]["known"][one.name][seen.name] = {{"runs", seen.runs}, {"first_seed", seen.first_seed}};
       if (one.staleness) run["properties"]["staleness"][one.name] = least_bound_json(*one.staleness);
       if (one.losing > 0) run["properties"]["lost_writes"][one.name] = {{"runs", one.losing}, {"first_seed", one.first_losing}};
     }
@@ -201,14 +202,6 @@ class Report {
                             {"core", failure.core}, {"cause", failure.cause}, {"chain", failure.chain}};
     if (!failure.recorded_cause.empty()) result["properties"]["recorded_cause"] = failure.recorded_cause;
     if (!failure.meanwhile.empty()) result["properties"]["meanwhile"] = failure.meanwhile;
-  }
-
-  /// Services that ignore suppressions show a note.
-  void add(const CaseResult& one, const KnownRuns& seen) {
-    const std::string text = one.name + ": known failure " + known_text(gate_, one, seen) + ".";
-    Json& result = add(std::string(name_of(Grade::known)), text, one.line, one.name + ": known " + seen.name);
-    result["level"] = "note";
-    result["suppressions"] = Json::array({Json{{"kind", "external"}, {"status", "accepted"}, {"justification", seen.name}}});
   }
 
   static Json history(const Failure& failure) {

@@ -41,9 +41,9 @@ TEST_F(KnownFailures, ACrashDoesNotExcuseALostWrite) {
   EXPECT_FALSE(std::filesystem::exists(latest() / one.known[0].folder / "smallest.json"));
   EXPECT_EQ(shell(shell_quoted((latest() / one.known[0].folder / "repro.sh").string())), 1) << said();
   EXPECT_NE(text_of(latest() / "junit.xml").find("<skipped message=\"known failure #412, in 1 of 1 run"), std::string::npos);
-  const nlohmann::json sarif = nlohmann::json::parse(text_of(latest() / "results.sarif"))["runs"][0]["results"];
-  ASSERT_EQ(sarif.size(), 2U);
-  EXPECT_EQ(sarif[0]["suppressions"][0]["justification"], "#412");
+  const nlohmann::json sarif = nlohmann::json::parse(text_of(latest() / "results.sarif"))["runs"][0];
+  EXPECT_TRUE(sarif.at("results").empty());
+  EXPECT_EQ(sarif.at("properties").at("known").at("tiny / w").at("#412").at("runs"), 1);
   EXPECT_EQ(shell("\"$clio\" gate --recheck clio-gate/latest"), 0) << said();
 }
 

@@ -149,6 +149,14 @@ TEST(SarifReport, HasAResultForEverythingThatFailsTheGate) {
   EXPECT_EQ(rules(result), (std::multiset<std::string>{"weakened"}));
 }
 
+TEST(SarifReport, OpensNoAlertForAKnownFailure) {
+  GateResult result = test::made_result();
+  const SarifJson before = results_of(result);
+  result.cases[0].known.push_back({.name = "#412", .runs = 3, .first_seed = 7});
+  EXPECT_EQ(results_of(result), before);
+  EXPECT_EQ(report_of(result)["runs"][0]["properties"]["known"][result.cases[0].name]["#412"], (SarifJson{{"runs", 3}, {"first_seed", 7}}));
+}
+
 TEST(SarifReport, SaysHowTheGateEnded) {
   GateResult result = test::made_result();
   const SarifJson interrupted = report_of(result)["runs"][0]["invocations"][0];
