@@ -169,6 +169,17 @@ time.sleep(99))";
   EXPECT_EQ(shell_prints(2, "ln -s /tmp/clio-test link; ls link/"), "bin\n");
 }
 
+TEST_F(NamedHosts, FindTheirTmpHoweverItIsSpelt) {
+  EXPECT_EQ(shell_prints(0,
+                         "printf a >/tmp/clio-test; mkdir tmp; printf b >tmp/clio-test; cat tmp/clio-test; cd /; "
+                         "for t in //tmp /./tmp /usr/../tmp /tmp/../tmp tmp ./tmp usr/..//tmp; do cat $t/clio-test; done; "
+                         "for f in /usr /tmp; do cd $f; cat ../tmp/clio-test; done; cd /; cp /bin/echo tmp/clio-echo; tmp/clio-echo"),
+            "baaaaaaaaa\n");
+  EXPECT_EQ(printed(start_script(0, "print(os.stat('tmp/clio-test', dir_fd=os.open('/', os.O_RDONLY)).st_size)")), "1\n");
+  EXPECT_EQ(printed(start_script(1, "os.chdir('/'); s = listener('tmp/clio-test', AF_UNIX); print(os.listdir('/tmp'))")),
+            "['clio-test']\n");
+}
+
 TEST_F(NamedHosts, SeeWhatTheUserKeepsInTmp) {
   std::string folder = "/tmp/clio-test-XXXXXX";
   ASSERT_NE(mkdtemp(folder.data()), nullptr);

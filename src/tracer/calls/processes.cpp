@@ -44,7 +44,7 @@ std::vector<std::string> interpreter_of(const std::string& file) {
 void start_interpreter_instead(Call& call, const std::string& script, std::array<std::uint64_t, 6>& arguments) {
   constexpr std::size_t kArgumentsMax = 512;  // more would not fit into the scratch space
   Files& files = call.kernel().files();
-  const std::vector<std::string> interpreter = interpreter_of(files.real_path(call.host().id, script));
+  const std::vector<std::string> interpreter = interpreter_of(files.real_path(call, script));
   if (interpreter.empty() || arguments[1] == 0 || call.get<Address>(arguments[1]) == 0) return;
   std::vector<Address> words;
   for (const std::string& word : interpreter) words.push_back(call.scratch(word));

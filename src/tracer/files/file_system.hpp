@@ -45,6 +45,8 @@ struct FileSystem {
   [[nodiscard]] std::string in_shared_memory(HostId host, std::string_view seen);
   /// As in Files.
   [[nodiscard]] std::string real_path(HostId host, std::string_view seen);
+  /// Also translates a relative path that leads from the descriptor `folder` into the caller's own /tmp.
+  [[nodiscard]] std::string real_path(const Call& call, int folder, std::string_view seen);
 
   const Options options;
   Paths paths;

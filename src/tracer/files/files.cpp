@@ -24,12 +24,14 @@ bool is_private_temporary(std::string_view seen) {
   return ::stat(path.substr(0, path.find('/', name)).c_str(), &entry) != 0 || S_ISSOCK(entry.st_mode);
 }
 
-/// "/tmp/x" for "//tmp/x" and the like. Other paths stay as they are.
-std::string with_plain_temporary(std::string_view seen) {
-  const bool may_lead_there = seen.starts_with('/') && seen.find(kTemporaryFolder, 1) != std::string_view::npos;
-  if (!may_lead_there || is_within(seen, kTemporaryFolder)) return std::string(seen);
-  const std::string normal = std::filesystem::path(seen).lexically_normal().string();
-  return is_within(normal, kTemporaryFolder) ? normal : std::string(seen);
+/// "/tmp/x" for "//tmp/x", "../tmp/x" and the like, if what precedes the name "tmp" `is_root`. Other paths stay as they are.
+std::string with_plain_temporary(std::string_view seen, const auto& is_root) {
+  constexpr std::string_view kName = kTemporaryFolder.substr(1);
+  for (std::size_t at = seen.size(); at > 0 && (at = seen.rfind(kName, at - 1)) != std::string_view::npos;) {
+    if ((at == 0 || seen[at - 1] == '/') && is_within(seen.substr(at), kName) && is_root(std::string(seen.substr(0, at))))
+      return std::string("/").append(seen.substr(at));
+  }
+  return std::string(seen);
 }
 
 class SimulatedFiles final : public Files {
@@ -47,9 +49,10 @@ class SimulatedFiles final : public Files {
   }
 
   [[nodiscard]] std::string real_path(HostId host, std::string_view seen) override { return files_.real_path(host, seen); }
+  [[nodiscard]] std::string real_path(const Call& call, std::string_view seen) override { return files_.real_path(call, AT_FDCWD, seen); }
 
   [[nodiscard]] std::string path_to_execute(Call& call, std::string_view seen) override {
-    std::string real = files_.real_path(call.host().id, seen);
+    std::string real = files_.real_path(call, AT_FDCWD, seen);
     files_.inputs.reads(real.starts_with('/') ? real : call.path_of(AT_FDCWD) + "/" + real);
     if (real == seen) return real;
     // A relative path shows nothing real if it is the same between the seen paths as between the real ones.
@@ -135,9 +138,18 @@ std::string FileSystem::in_shared_memory(HostId host, std::string_view seen) {
 
 std::string FileSystem::real_path(HostId host, std::string_view seen) {
   if (options.host_names.empty()) return paths.real(seen);
-  const std::string plain = with_plain_temporary(seen);
+  const std::string plain = with_plain_temporary(seen, [](const std::filesystem::path& start) { return start.lexically_normal() == "/"; });
   if (!is_private_temporary(plain)) return paths.real(seen);
   return folder_in_memory(std::to_string(host) + "-tmp").append(plain.substr(kTemporaryFolder.size()));
+}
+
+std::string FileSystem::real_path(const Call& call, int folder, std::string_view seen) {
+  if (options.host_names.empty() || seen.starts_with('/')) return real_path(call.host().id, seen);
+  const std::string plain = with_plain_temporary(seen, [&](const std::string& start) {
+    const std::string real = resolved_path(call.path_of(folder) + "/" + start);
+    return real == "/" || real == paths.shared_memory();  // the parent of a host's own /tmp
+  });
+  return real_path(call.host().id, plain);
 }
 
 void FileSystem::created(const FileStatus& status, Nanos wall) {

@@ -22,6 +22,8 @@ class Files {
   virtual void add_calls(CallTable& table) = 0;
   /// The real path for one that a program of this host names. A relative path stays as it is.
   [[nodiscard]] virtual std::string real_path(HostId host, std::string_view seen) = 0;
+  /// Also translates a relative path that leads into the caller's own /tmp.
+  [[nodiscard]] virtual std::string real_path(const Call& call, std::string_view seen) = 0;
   /// What to give the kernel for a program that is executed. The new program sees this path, on its stack and as a script's name.
   [[nodiscard]] virtual std::string path_to_execute(Call& call, std::string_view seen) = 0;
   /// The value of a variable such as PATH, with the paths that programs see in place of real ones.

@@ -71,9 +71,9 @@ Place place_of_path(FileSystem& files, const Call& call, int folder, const std::
   if (is_system_path(seen)) {
     if (std::optional<Place> place = system_place(files, call, seen, links)) return std::move(*place);
   }
-  Place place{.kind = Paths::is_level(seen) ? Place::Kind::level : Place::Kind::real, .path = files.real_path(call.host().id, seen)};
+  Place place{.kind = Paths::is_level(seen) ? Place::Kind::level : Place::Kind::real, .path = files.real_path(call, folder, seen)};
   if (!seen.starts_with('/') && Paths::may_descend(seen)) {
-    place.path = files.paths.descend(link_target(call.path_of(folder)), seen).value_or(seen);
+    place.path = files.paths.descend(link_target(call.path_of(folder)), seen).value_or(place.path);
   }
   if (names_shared_memory(seen)) place.path = files.in_shared_memory(call.host().id, seen);
   place.rewritten = place.path != seen;

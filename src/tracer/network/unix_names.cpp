@@ -15,7 +15,7 @@ namespace {
 
 /// A path at which the tracer finds the file.
 std::string outside_path_of_socket(const Call& call, const std::string& name) {
-  const std::string real = call.kernel().files().real_path(call.host().id, name);
+  const std::string real = call.kernel().files().real_path(call, name);
   return real.starts_with('/') ? real : call.path_of(AT_FDCWD) + "/" + real;
 }
 
@@ -49,7 +49,7 @@ std::string UnixNames::bind(Call& call, std::string name, const std::shared_ptr<
 
 void UnixNames::bind_file(Call& call, const std::string& name, const std::shared_ptr<Description>& socket) {
   Files& files = call.kernel().files();
-  const long result = call.execute(SYS_mknod, {call.scratch(files.real_path(call.host().id, name)), S_IFSOCK | ACCESSPERMS});
+  const long result = call.execute(SYS_mknod, {call.scratch(files.real_path(call, name)), S_IFSOCK | ACCESSPERMS});
   if (result < 0) throw Failure{result == -EEXIST ? EADDRINUSE : static_cast<int>(-result)};
   const std::string path = resolved_path(outside_path_of_socket(call, name));
   const auto status = status_of_socket_file(path);
