@@ -42,7 +42,11 @@ std::string_view Membership::why_not(Node node, bool adds) const {
 Membership::Attempt Membership::begin(Node node, bool adds) {
   constexpr std::size_t kRecentSets = 5;
   State& state = states_[index(node)];
-  if (adds && empties(node)) ++state.returns;
+  if (adds && empties(node)) {
+    ++state.returns;  // a refusal does not undo this, so the addition must be repeated
+  } else if (adds ? is_out(node) : is_in(node)) {
+    state.was_out = adds;
+  }
   if (leaving_.contains(node) == adds) {
     ++state.turns;
     left_before_.push_back(leaving_);
@@ -57,9 +61,19 @@ Membership::Attempt Membership::begin(Node node, bool adds) {
 void Membership::end(const Attempt& attempt, bool succeeded) {
   State& state = states_[index(attempt.node)];
   --(attempt.adds ? state.adding : state.removing);
+  state.was_out.reset();
   // An emptied node has a new identity, which an old request cannot remove.
   if (!succeeded && !attempt.adds && !rules_of(attempt.node)->returns_empty) late_removals_.insert(attempt.node);
   if (succeeded && attempt.is_alone && attempt.turn == state.turns) doubtful_.erase(attempt.node);
+}
+
+void Membership::end_refused(const Attempt& attempt) {
+  State& state = states_[index(attempt.node)];
+  --(attempt.adds ? state.adding : state.removing);
+  if (!state.was_out || state.adding + state.removing > 0) return;
+  *state.was_out ? leaving_.insert(attempt.node) : leaving_.erase(attempt.node);
+  state.was_out.reset();
+  doubtful_.erase(attempt.node);
 }
 
 }  // namespace clio::run

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <optional>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -19,6 +20,7 @@ class Membership {
     NodeSet nodes;
     std::size_t least = 2;
     bool returns_empty = false;
+    int refused_status = 0;  ///< with which a command says that it has changed nothing; 0 if there is none
   };
   /// One run of a command.
   struct Attempt {
@@ -64,10 +66,13 @@ class Membership {
   Attempt begin(Node node, bool adds);
   /// Only a success settles a change, and only if no command for the other direction has run beside it.
   void end(const Attempt& attempt, bool succeeded);
+  /// In place of end(), if the command has changed nothing. The doubt that other commands have left stays.
+  void end_refused(const Attempt& attempt);
 
  private:
   struct State {
     std::size_t turns = 0, returns = 0, adding = 0, removing = 0;  ///< the last two count running commands
+    std::optional<bool> was_out;  ///< before the present doubt, as long as all commands since then were refused
   };
 
   std::vector<Rules> groups_;

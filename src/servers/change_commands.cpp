@@ -17,8 +17,8 @@ ChangeCommands::ChangeCommands(Runtime& runtime, const Launch& launch, const run
 void ChangeCommands::begin(const run::Fault& fault) {
   if (fault.kind != ChangeKind::finalize) return void(change_members(fault));
   UnderWay& one = under_way_.emplace_back(fault, runtime_);
-  one.settle = [this, version = changes_.versions.begin(fault.kind)](bool succeeded) {
-    if (succeeded) changes_.versions.finalized(version);
+  one.settle = [this, version = changes_.versions.begin(fault.kind)](End outcome) {
+    if (outcome == End::done) changes_.versions.finalized(version);
   };
   start(one);
 }
@@ -27,8 +27,8 @@ ChangeCommands::UnderWay& ChangeCommands::change_members(const run::Fault& fault
   const run::Node node = fault.node();
   const bool adds = fault.kind == ChangeKind::add, empties = adds && changes_.members.empties(node);
   UnderWay& one = under_way_.emplace_back(fault, runtime_);
-  one.settle = [this, node, attempt = changes_.members.begin(node, adds)](bool succeeded) {
-    changes_.members.end(attempt, succeeded);
+  one.settle = [this, node, attempt = changes_.members.begin(node, adds)](End outcome) {
+    outcome == End::refused ? changes_.members.end_refused(attempt) : changes_.members.end(attempt, outcome == End::done);
     if (changes_.members.is_in(node)) hooks_.returns(node, false);
     hooks_.ended(node);
   };
@@ -61,23 +61,26 @@ void ChangeCommands::ended(UnderWay& one, const run::Ending& how, const std::str
   constexpr int kNotExecutable = 126, kNoSuchCommand = 127;
   constexpr std::size_t kQuotedMax = 200;
   const run::Node node = one.fault.node();
-  const bool succeeded = how.has_status(0);
+  const bool succeeded = how.has_status(0), is_of_members = one.fault.kind != ChangeKind::finalize;
+  const bool refused = !succeeded && is_of_members && how.has_status(changes_.members.rules_of(node)->refused_status);
   if (succeeded) ++effects_[name_of(one.fault)].had_effect, ++effects_[name_of(one.fault)].amount;
-  if (one.is_scheduled && one.fault.kind != ChangeKind::finalize) of_members_.add({1, succeeded ? 1U : 0U});
+  if (one.is_scheduled && is_of_members && !refused) of_members_.add({1, succeeded ? 1U : 0U});
   const std::string end = how.text() + (last_line.empty() ? "" : " (" + shortened(last_line, kQuotedMax) + ")");
   if (how.has_status(kNotExecutable) || how.has_status(kNoSuchCommand))
     mistake_ = "the shell cannot run the command " + name_of(one.fault) + ": it " + end;
+  const std::string told = succeeded ? " is done" : (refused ? " was refused: its command " : " is in doubt: its command ") + end;
   const auto found = insisting_.find(node);
   if (succeeded || found == insisting_.end() || found->second.last_end.empty())
-    hooks_.tell(node, label_of(one.fault, launch_.roles) + (succeeded ? " is done" : " is in doubt: its command " + end));
+    hooks_.tell(node, label_of(one.fault, launch_.roles) + told);
   if (found != insisting_.end()) {
     found->second.next = runtime_.now() + FaultCommands::kRepeatAfter;
     found->second.last_end = end;
+    found->second.was_refused = refused;
     if (succeeded) insisting_.erase(found);
   }
-  const std::function<void(bool)> settle = std::move(one.settle);
+  const std::function<void(End)> settle = std::move(one.settle);
   under_way_.remove_if([&one](const UnderWay& other) { return &other == &one; });
-  settle(succeeded);
+  settle(succeeded ? End::done : refused ? End::refused : End::in_doubt);
 }
 
 bool ChangeCommands::make_whole() {
@@ -99,8 +102,15 @@ void ChangeCommands::insist(run::Node node, bool adds) {
   const run::Fault fault{.kind = adds ? ChangeKind::add : ChangeKind::remove, .nodes = {node}};
   const Insisting& tries = insisting_.try_emplace(node, Insisting{.since = runtime_.now()}).first->second;
   if (runtime_.now() >= tries.since + config_.liveness) {
+    if (!adds && tries.was_refused) {  // the command would succeed if an earlier try had removed the node
+      hooks_.tell(node, label_of(fault, launch_.roles) + " is given up, as it is still refused");
+      insisting_.erase(node);
+      return insist(node, true);
+    }
     failure_ = label_of(fault, launch_.roles) + " did not succeed for " + milliseconds_text(config_.liveness) +
                " after the faults had healed: its command last " + tries.last_end + "; see fault-" + name_of(fault) + ".log";
+    if (!adds && changes_.members.rules_of(node)->refused_status == 0)
+      failure_ += ". Exit with the status that members.refused names if the store refuses a change by design";
   } else if (runtime_.now() >= tries.next) {
     if (tries.last_end.empty()) hooks_.tell(node, label_of(fault, launch_.roles) + " is tried until it succeeds, as the faults are over");
     change_members(fault).is_scheduled = false;

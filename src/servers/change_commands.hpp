@@ -39,18 +39,20 @@ class ChangeCommands {
   void add_to(run::Coverage& coverage) const;
 
  private:
+  enum class End : std::uint8_t { done, refused, in_doubt };
   struct UnderWay {
     UnderWay(run::Fault its_fault, Runtime& runtime) : fault(std::move(its_fault)), alarm(runtime) {}
 
     run::Fault fault;
     Alarm alarm;
-    std::function<void(bool succeeded)> settle;
+    std::function<void(End)> settle;
     bool is_scheduled = true;
   };
   /// Of a node whose change must succeed.
   struct Insisting {
     run::Time since = 0, next = 0;
     std::string last_end = {};
+    bool was_refused = false;  ///< the last time
   };
 
   UnderWay& change_members(const run::Fault& fault);

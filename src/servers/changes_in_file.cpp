@@ -17,7 +17,10 @@ void add_member_commands(Launch& launch, const run::Cluster::Group& group, Membe
   const std::string returns = members.text("returns");
   if (!returns.empty() && returns != "empty" && returns != "with-data") expected(members.path("returns"), returns, "with-data or empty");
   const auto least = static_cast<std::size_t>(members.number("least", 1, run::kNodesMax, 2));
-  launch.members.push_back({{group.nodes(), least, returns == "empty"}, members.required_text("add"), members.required_text("remove")});
+  constexpr int kOwnStatusMax = 125;  // higher ones are the shell's
+  const auto refused = static_cast<int>(members.number("refused", 1, kOwnStatusMax, 0));
+  launch.members.push_back(
+      {{group.nodes(), least, returns == "empty", refused}, members.required_text("add"), members.required_text("remove")});
   members.nothing_else();
 }
 

@@ -53,6 +53,31 @@ TEST_F(ChangingServers, RepeatADoubtfulChangeAndBecomeWhole) {
   expect_said("no-such-tool: not found");
 }
 
+TEST_F(ChangingServers, MayRefuseARemovalIfTheirFileSaysHow) {
+  file_["members"] = {{"add", "printf +{id} >>asked"}, {"remove", "printf -- -{id} >>asked; [ {id} = 1 ] || exit 75"}};
+  EXPECT_EQ(record(entry("remove", 2, 100)), 1);
+  expect_said("members.refused");
+  file_["members"]["refused"] = 75;
+  ASSERT_EQ(record(entry("remove", 2, 100) + "," + entry("remove", 1, 200)), 0) << said();
+  EXPECT_EQ(asked(), "-2-1+1");
+  expect_said("removal of n2 was refused");
+  ASSERT_EQ(shell("\"$clio\" record --server-file servers.json --scenario scenario.json -o run.jsonl --tested tested.json"), 0) << said();
+  EXPECT_EQ(nlohmann::json::parse(text_of(project_ / "tested.json"))["member_changes"], (nlohmann::json{{"asked", 1}, {"answered", 1}}));
+}
+
+TEST_F(ChangingServers, GiveUpARefusedRemovalButNoAddition) {
+  file_["members"] = {
+      {"add", "printf {identity} >>asked"}, {"remove", "mkdir {folder}/once && exit 1; exit 75"}, {"returns", "empty"}, {"refused", 75}};
+  ASSERT_EQ(record(entry("remove", 2, 100)), 0) << said();
+  EXPECT_EQ(asked(), "2") << "it was not emptied";
+  expect_said("removal of n2 is given up");
+  expect_said("the command of remove never succeeded");
+  file_["members"].update({{"add", "printf {identity} >>asked; exit 75"}, {"remove", "true"}});
+  EXPECT_EQ(record(entry("remove", 2, 100)), 1);
+  EXPECT_TRUE(std::regex_match(asked(), std::regex("55+"))) << asked();
+  expect_said("addition of n2 did not succeed");
+}
+
 TEST_F(ChangingServers, MayExitButNotCrashWhileTheyAreOut) {
   file_["members"] = {{"add", "true"}, {"remove", "touch {folder}/removed"}};
   const std::string waits = "until rm {folder}/removed 2>/dev/null; do sleep 0.5; done; ";

@@ -43,6 +43,23 @@ TEST(Membership, IsNotSettledByACommandThatRanBesideItsOpposite) {
   EXPECT_TRUE(members.is_in(kNodeZero));
 }
 
+TEST(Membership, IsAsBeforeOnlyIfAllCommandsWereRefused) {
+  Membership members({{.nodes = NodeSet::first(3)}});
+  const Membership::Attempt slow = members.begin(kNodeZero, false);
+  members.end_refused(members.begin(kNodeZero, false));
+  EXPECT_FALSE(members.is_in(kNodeZero));
+  members.end_refused(slow);
+  EXPECT_FALSE(members.may_be_out(kNodeZero));
+  members.end(members.begin(kNodeZero, false), false);
+  members.end_refused(members.begin(kNodeZero, false));
+  EXPECT_TRUE(members.doubtful().contains(kNodeZero));
+  members.end(members.begin(kNodeZero, false), true);
+  members.end_refused(members.begin(kNodeZero, true));
+  EXPECT_TRUE(members.is_out(kNodeZero));
+  members.end_refused(members.begin(kNodeOne, true));
+  EXPECT_FALSE(members.is_in(kNodeOne)) << "a member's addition would have succeeded";
+}
+
 TEST(Membership, EmptiesOnlyANodeThatIsCertainlyOut) {
   Membership members({{.nodes = NodeSet::first(3), .returns_empty = true}});
   members.end(members.begin(kNodeZero, false), false);
