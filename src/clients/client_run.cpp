@@ -113,6 +113,7 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
     for (std::size_t place = 0; place < sessions_.size() && result.unavailable.empty(); ++place) {
       if (!closing_.is_silent(place)) continue;
       result.unavailable = not_recovered(config_, "session " + std::to_string(sessions_.name(place)) + " got no answer");
+      result.unavailable_code = "a client gets no answer";
     }
   }
   [[nodiscard]] bool awaits_recovery() const { return awaits_recovery_ && config_.workload.final_reads; }
@@ -273,7 +274,7 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
                       if (ok) take_answer(run::session_at(place), key, final, asked, answer);
                       const bool retries = runner_.reading_finally() ? !ok && (closing_.lacks_answer(key) || closing_.is_silent(place))
                                                                      : majority_ && service != Service::update;
-                      EndedCall ended{invoked.call, answer.status, value_of_request(asked), contacts_[id].heard};
+                      EndedCall ended{invoked.call, answer.status, value_of_request(asked), contacts_[id].heard, now_() - began};
                       if (ok && asked.kind == Kind::cas && !answer.success) ended.call.operation = run::Operation::read;
                       end_call(ended, invoked.place.has_value(), retries ? ClientSessions::kRetryAfter : 0);
                     });
@@ -319,6 +320,7 @@ void note_closing_writes(const ClosingWrites& writes, const run::Scenario& confi
   result.coverage.write_after_faults = {1, writes.succeeded() ? 1U : 0U};
   if (writes.succeeded() || writes.is_excused()) return;  // the coverage tells of an excuse that every run has
   result.unavailable = not_recovered(config, "no update succeeded") + " (the last one: " + writes.last_failure() + ")";
+  result.unavailable_code = "no update succeeds";
 }
 
 void note_majority(const MajorityCalls& calls, const run::Scenario& config, ClientRunResult& result) {
@@ -391,7 +393,7 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
     };
     if (waits_for([&] { return writes->finished(); })) note_closing_writes(*writes, config, result);
     if (goes_on && config.rejoin && hooks.pause && writes->succeeded() && always_takes_updates(config.workload.object))
-      need_each_node({runtime, *writes, config, hooks.pause, waits_for}, result);
+      need_each_node({runtime, *writes, config, hooks.pause, hooks.leader_of, waits_for}, result);
   }
   if (!config.workload.final_reads && hooks.recovered && config.faults != run::Faults())
     result.remarks.push_back({"recovery-untested", "final reads are off, so nothing shows that the servers recover from the faults"});

@@ -19,6 +19,7 @@
 #include "src/run/coverage.hpp"
 #include "src/run/ending.hpp"
 #include "checker/history/warning.hpp"
+#include "src/run/frame.hpp"
 #include "src/run/round_account.hpp"
 #include "src/run/scenario.hpp"
 #include "src/run/time_units.hpp"
@@ -40,6 +41,8 @@ struct ServerExit {
   bool of_child = false;        ///< the process itself went on
   bool for_good = false;        ///< the process kept ending
   std::vector<ServerExit> repeats = {};  ///< as in run::Finding
+  std::string fatal_line = {};  ///< likewise
+  std::vector<run::Frame> frames = {};  ///< likewise
 
   /// "server of n1 exited with status 1 at 1250 ms".
   [[nodiscard]] std::string headline() const {
@@ -67,6 +70,8 @@ struct FailedAssertion {
   std::string line = {};  ///< as in run::Finding
   std::vector<LogQuote> quotes = {};
   std::vector<FailedAssertion> repeats = {};  ///< as in run::Finding
+  std::string fatal_line = {};  ///< likewise
+  std::vector<run::Frame> frames = {};  ///< likewise
 
   [[nodiscard]] std::string headline() const {
     return title + " broke " + broken + (at ? " at " + milliseconds_text(*at) : " before the first operation") + ": " + text;
@@ -79,9 +84,10 @@ template <class Failure>
 void add_repeat(Failure& first, Failure later, std::string Failure::*sentence) {
   constexpr std::size_t kRepeatsMax = 1000;
   if (first.repeats.size() > kRepeatsMax) return;
-  if (later.line == first.line || std::ranges::count(first.repeats, later.line, &Failure::line) > 0) return;
+  const auto has_its_line = [&](const Failure& one) { return one.line == later.line && one.fatal_line == later.fatal_line; };
+  if (has_its_line(first) || std::ranges::any_of(first.repeats, has_its_line)) return;
   if (first.repeats.size() == kRepeatsMax)
-    later.*sentence = later.line = "the run has more than " + std::to_string(kRepeatsMax) + " similar ones, so the rest is not kept";
+    later.*sentence = later.fatal_line = later.line = "the run has more than " + std::to_string(kRepeatsMax) + " similar ones, so the rest is not kept";
   first.repeats.push_back(std::move(later));
 }
 
@@ -107,6 +113,7 @@ struct ClientRunResult {
   bool has_unreadable_keys = false;  ///< `unavailable` names them in its first line, and their errors in the others
   bool lacks_node = false;           ///< `unavailable` is about a time in which each running node was needed
   std::string unavailable;           ///< why the servers did not all take part again after the faults; empty: they did
+  std::string unavailable_code;      ///< the step that has failed, unless a flag above names it
   std::vector<Warning> remarks;  ///< of the runtime, and about faults that tested nothing
   std::vector<run::Invoked> invoked;  ///< if the hooks ask for them
   std::vector<run::TraceEvent> trace;  ///< if the configuration asks for it; times are those of the history
@@ -138,6 +145,7 @@ struct EndedCall {
   Status status = Status::fail;
   Value value = {};        ///< that its request has, if any
   run::NodeSet heard = {};  ///< the nodes that have answered it
+  run::Time took = 0;
 };
 
 /// What a run with clients needs of its caller.
@@ -167,6 +175,8 @@ struct ClientRunHooks {
   std::function<std::optional<run::NodeSet>()> cut_minority = {};
   /// With Scenario::rejoin it is called after the history: from now on exactly these nodes are paused.
   std::function<void(run::NodeSet)> pause = {};
+  /// Goes with `pause`: the node of these that most likely leads them now.
+  std::function<run::Node(run::NodeSet)> leader_of = {};
   /// The nodes without which a session may be unable to ask anybody.
   std::function<run::NodeSet(std::size_t session)> homes_of = {};
   /// Called right after `record`. The sessions are borrowed until the history ends. Null: they follow a plan.

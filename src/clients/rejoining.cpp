@@ -1,5 +1,6 @@
-// Two disjoint minorities make every node needed once. A run without faults tries every turn, because it shows what the calm cluster
-// survives whoever leads. The other turns also tell which node is missing: it is in each minority without which updates go on.
+// Two disjoint minorities make every node needed once. The followers are paused first, because an election cures a node that is deaf
+// only to the present leader. A run without faults tries every turn, because it shows what the calm cluster survives whoever leads. The
+// other turns also tell which node is missing: it is in each minority without which updates go on.
 //
 // Tested by tests/gate/rejoining_test.cpp.
 #include "src/clients/rejoining.hpp"
@@ -12,13 +13,25 @@
 namespace clio {
 namespace {
 
-/// The largest minority of each role. Each turn takes the next nodes.
-run::NodeSet minority_of_turn(const run::Cluster& cluster, std::size_t turn) {
-  run::NodeSet minority;
+struct PausedMinority {
+  run::NodeSet nodes;
+  bool has_leader = false;
+};
+
+/// The largest minority of each role. The first turn takes the nodes after the leader, and each further turn the next ones.
+std::vector<PausedMinority> minorities_in_turn(const RecoveredRun& run) {
+  const run::Cluster cluster = run.config.cluster();
+  std::vector<PausedMinority> turns(std::ranges::max(cluster.groups(), {}, &run::Cluster::Group::size).size);
   for (const run::Cluster::Group& group : cluster.groups()) {
-    for (std::size_t i = 0; group.takes_faults() && i < group.minority(); ++i) minority.insert(group.node(turn * group.minority() + i));
+    if (!group.takes_faults() || group.minority() == 0) continue;
+    const run::Node leader = run.leader_of(group.nodes());
+    std::size_t next = index(leader) - group.first;
+    for (PausedMinority& turn : turns) {
+      for (std::size_t i = 0; i < group.minority(); ++i) turn.nodes.insert(group.node(++next));
+      turn.has_leader = turn.has_leader || turn.nodes.contains(leader);
+    }
   }
-  return minority;
+  return turns;
 }
 
 std::string names_of(run::NodeSet nodes, const run::Roles& roles, const char* word) {
@@ -47,16 +60,15 @@ std::optional<bool> serves_without(const RecoveredRun& run, run::NodeSet minorit
 }
 
 /// Who is to blame, now that updates have stopped in this turn.
-std::string culprit_text(const RecoveredRun& run, std::size_t failed, std::size_t turns) {
-  const run::Cluster cluster = run.config.cluster();
-  const run::NodeSet away = minority_of_turn(cluster, failed);
-  run::NodeSet suspects = cluster.targets().without(away);
+std::string culprit_text(const RecoveredRun& run, std::size_t failed, const std::vector<PausedMinority>& turns) {
+  const run::NodeSet away = turns[failed].nodes;
+  run::NodeSet suspects = run.config.cluster().targets().without(away);
   bool some_served = false;
-  for (std::size_t turn = failed + 1; turn < failed + turns; ++turn) {
-    const run::NodeSet minority = minority_of_turn(cluster, turn);
-    if (serves_without(run, minority, run.config.settle) != true) continue;
+  for (std::size_t turn = 0; turn < turns.size() && (turn < failed || suspects.size() > 1); ++turn) {
+    if (turn == failed || turns[turn].has_leader) continue;
+    if (turn > failed && serves_without(run, turns[turn].nodes, run.config.settle) != true) continue;
     some_served = true;
-    suspects = suspects.intersected(minority);
+    suspects = suspects.intersected(turns[turn].nodes);
   }
   if (!some_served || suspects.empty()) return "the other nodes cannot do without " + names_of(away, run.config.roles, "and");
   return names_of(suspects, run.config.roles, "or") + " has not come back";
@@ -66,12 +78,11 @@ std::string culprit_text(const RecoveredRun& run, std::size_t failed, std::size_
 
 void need_each_node(const RecoveredRun& run, ClientRunResult& result) {
   const run::Scenario& config = run.config;
-  const run::Cluster cluster = config.cluster();
-  if (minority_of_turn(cluster, 0).empty()) return;
-  const std::size_t turns = std::ranges::max(cluster.groups(), {}, &run::Cluster::Group::size).size;
+  const std::vector<PausedMinority> turns = minorities_in_turn(run);
+  if (turns.front().nodes.empty()) return;
   const bool is_calm = config.schedule && config.schedule->empty();
-  for (std::size_t turn = 0; turn < (is_calm ? turns : 2); ++turn) {
-    const run::NodeSet minority = minority_of_turn(cluster, turn);
+  for (std::size_t turn = 0; turn < turns.size() && (is_calm || turn == 0 || !turns[turn - 1].has_leader); ++turn) {
+    const run::NodeSet minority = turns[turn].nodes;
     std::optional<bool> served = serves_without(run, minority, turn == 0 ? 0 : config.settle);
     // A node may only have been slow to catch up.
     if (served == false && !is_calm) served = serves_without(run, minority, config.liveness / 2);

@@ -12,7 +12,8 @@ struct RecoveredRun {
   Runtime& runtime;
   ClosingWrites& writes;
   const run::Scenario& config;
-  const std::function<void(run::NodeSet)>& pause;  ///< as in ClientRunHooks
+  const std::function<void(run::NodeSet)>& pause;           ///< as in ClientRunHooks
+  const std::function<run::Node(run::NodeSet)>& leader_of;  ///< likewise
   /// Lets the run go on until its argument holds. False if the run cannot go on.
   std::function<bool(const std::function<bool()>&)> waits_for;
 };

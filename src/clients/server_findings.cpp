@@ -8,12 +8,19 @@ namespace {
 
 using Shown = std::function<std::string(const std::string&)>;
 
+std::vector<run::Frame> shown_frames(std::vector<run::Frame> frames, const Shown& shown) {
+  for (run::Frame& frame : frames) frame = {shown(frame.function), shown(frame.place)};
+  return frames;
+}
+
 run::Finding finding_of(const FailedAssertion& failed, const Shown& shown) {
   run::Finding finding{.grade = run::Grade::assertion_failed,
                        .code = shown(failed.code),
                        .what = "the " + shown(failed.headline()),
                        .at = failed.at.value_or(0),
-                       .line = shown(failed.line)};
+                       .line = shown(failed.line),
+                       .fatal_line = shown(failed.fatal_line),
+                       .frames = shown_frames(failed.frames, shown)};
   for (const FailedAssertion& repeat : failed.repeats) finding.repeats.push_back(finding_of(repeat, shown));
   return finding;
 }
@@ -26,7 +33,9 @@ run::Finding finding_of(const ServerExit& exit, const Shown& shown) {
                        .ending = exit.ending,
                        .at = exit.at.value_or(0),
                        .line = shown(exit.line),
-                       .ends_run = exit.for_good};
+                       .ends_run = exit.for_good,
+                       .fatal_line = shown(exit.fatal_line),
+                       .frames = shown_frames(exit.frames, shown)};
   for (const ServerExit& repeat : exit.repeats) finding.repeats.push_back(finding_of(repeat, shown));
   return finding;
 }
@@ -38,6 +47,7 @@ std::vector<run::Finding> findings_of(const ClientRunResult& made, bool judges_s
   for (const FailedAssertion& failed : made.assertions) findings.push_back(finding_of(failed, shown));
   for (const ServerExit& exit : judges_servers ? made.exits : std::vector<ServerExit>()) findings.push_back(finding_of(exit, shown));
   std::ranges::stable_sort(findings, {}, &run::Finding::at);
+  for (run::Finding& finding : findings) finding.follows_another = &finding != &findings.front();
   if (made.unavailable.empty() || std::ranges::any_of(findings, &run::Finding::ends_run)) return findings;
 
   const std::size_t end = made.unavailable.find('\n');
@@ -49,6 +59,10 @@ std::vector<run::Finding> findings_of(const ClientRunResult& made, bool judges_s
     lack.remark = "If your store need not survive this, set rejoin to no.";
   } else if (made.has_unreadable_keys) {
     lack.code = "keys stay unreadable", lack.output = shown(made.unavailable.substr(end + 1)) + "\n";
+  } else {
+    lack.code = made.unavailable_code;
+    lack.fatal_line = shown(made.unavailable.substr(0, end));
+    if (end != std::string::npos) lack.output = shown(made.unavailable.substr(end + 1)) + "\n";
   }
   if (judges_servers || made.majority_stalled) findings.push_back(std::move(lack));
   return findings;

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "adapters/text/utf8.hpp"
+#include "src/runtime/log_secrets.hpp"
 #include "src/runtime/server_log.hpp"
 #include "src/text/words.hpp"
 
@@ -16,7 +17,7 @@ namespace {
 std::set<const run::TraceEvent*> quoted_events(const ClientRunResult& made) {
   std::vector<LogQuote> quotes;
   for (const FailedAssertion& failed : made.assertions) quotes.insert(quotes.end(), failed.quotes.begin(), failed.quotes.end());
-  for (const ServerExit& exit : made.exits) quotes.push_back({exit.at, exit.line});
+  for (const ServerExit& exit : made.exits) quotes.push_back({exit.at, exit.fatal_line});
   std::set<const run::TraceEvent*> events;
   for (const LogQuote& quote : quotes) {
     std::string text = quote.text.substr(0, quote.text.find("..."));

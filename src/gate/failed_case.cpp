@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <set>
 
-#include "src/gate/known.hpp"
+#include "src/gate/known_entries.hpp"
 #include "src/gate/report_words.hpp"
 #include "src/run/fault_table.hpp"
 #include "src/search/scenario_edits.hpp"
@@ -38,7 +38,10 @@ std::string title_text(const CaseResult& one, const Failure& failure) {
     title = failure.title.substr(colon + 2) + " (" + std::string(failure.model->id) + ")";
   const auto bug = std::ranges::find(one.bugs, failure.bug, &Bug::reason);
   const std::uint64_t runs = bug != one.bugs.end() ? bug->runs : failure.bug.empty() ? one.grades.at(failure.grade) : 1;
-  return title + (runs == 1 ? ", under seed " : ", in " + counted(runs, "run") + ", first under seed ") + std::to_string(failure.seed);
+  const bool is_first = bug == one.bugs.end() || bug->first_seed == failure.seed;
+  return title +
+         (runs == 1 ? ", under seed " : ", in " + counted(runs, "run") + (is_first ? ", first under seed " : ", such as that of seed ")) +
+         std::to_string(failure.seed);
 }
 
 /// "crashes" for "crash". A fault of the user's keeps its name.
@@ -91,7 +94,7 @@ std::string bug_text(const GateResult& result, const CaseResult& one, Failure fa
   const std::string folder = folder_of(result, failure), page = folder + "/report.html";
   std::error_code missing;
   text += (std::filesystem::exists(page, missing) ? line("report: ", page) : line("folder: ", folder)) + line("replay: ", failure.command);
-  return text + entry_lines(failure);
+  return text + entry_lines(failure, width);
 }
 
 }  // namespace
@@ -105,13 +108,13 @@ std::string needed_kinds_text(const Failure& failure) {
   return listed(kinds);
 }
 
-std::string entry_lines(const Failure& failure) {
+std::string entry_lines(const Failure& failure, std::size_t width) {
   std::string text;
-  for (const KnownFailure& entry : failure.entries) {
-    text += kIndent + std::string(text.empty() ? "to go on past it" : "for another finding of this run") +
-            ", add to \"known\": " + printable(entry_text(entry)) + "\n";
-    if (entry.log.empty() && entry.by.empty())
-      text += kIndent + std::string("that entry also excuses other bugs that show in the same way; see \"by\" in docs/known.md\n");
+  for (std::size_t i = 0; i < failure.entries.size(); ++i) {
+    text += kIndent + std::string(i == 0 ? "to go on past it," : "and") +
+            " add to \"known\": " + printable(entry_text(failure.entries[i])) + "\n";
+    if (i < failure.entry_notes.size() && !failure.entry_notes[i].empty())
+      text += wrapped(printable(failure.entry_notes[i]), width, "      ") + "\n";
   }
   return text;
 }

@@ -22,6 +22,9 @@
 #include "src/gate/checks.hpp"
 #include "src/gate/evidence.hpp"
 #include "src/gate/investigate.hpp"
+#include "src/gate/known.hpp"
+#include "src/gate/known_advice.hpp"
+#include "src/gate/known_match.hpp"
 #include "src/gate/mechanism.hpp"
 #include "src/judgement/leniency.hpp"
 #include "src/search/output_end.hpp"
@@ -60,7 +63,7 @@ class Gate {
     if (evidence_.folder().is_absolute()) result_.project = std::filesystem::current_path().string();
     result_.seeds = config.seeds;
     result_.warnings = config.warnings;
-    tell(std::nullopt);
+    tell();
     in_order<CaseResult>(
         config.cases.size(), options.jobs, [&](std::size_t i) { return prepared(config.cases[i], first_seed); },
         [&](CaseResult blank) { result_.cases.push_back(std::move(blank)); });
@@ -109,6 +112,7 @@ class Gate {
       origin.site.folder = folder;
       return signal() != 0 ? "" : failure_in_survey(record, one, config_, &origin);
     };
+    site.is_known = [&](const run::Finding& finding) { return !matches_of(symptom_of(finding, {}, one, config_), {}, one, config_, nullptr).empty(); };
     site.surveyed = [&](const run::RunRecord& record) {
       std::vector<std::uint64_t> patterns = record.log_patterns;
       if (!patterns.empty() && !one.canary) usual_.add(patterns, true);
@@ -223,7 +227,7 @@ class Gate {
     } catch (const std::runtime_error& error) {
       record = run::RunRecord::unfinished(Grade::not_run, std::string("its files cannot be written: ") + error.what());
     }
-    const Origin origin{scenario, site_for(one, seed, made.folder)};
+    const Origin origin{scenario, site_for(one, seed, made.folder), std::bind_front(&Gate::tell_shrinking, this)};
     Run& run = made.run = judge_run(record, seed, one, config_, &origin);
     const bool is_candidate = run.has_mechanism && !one.expect.caught_by.empty();
     if (is_candidate) find_needed_faults(made, record);
@@ -263,6 +267,7 @@ class Gate {
     evidence_.ran(one, run);
     ++result_.runs;
     count_run(known, run);
+    advice_.add(one, run);
     if (made.twice) ++known.run_twice;
     const std::vector<Warning> leniency = note_leniency(made);
     if (known.is().has_remarks) note_servers(made);
@@ -283,12 +288,14 @@ class Gate {
     else made.run.log_patterns.clear();
     made.warnings.insert(made.warnings.end(), leniency.begin(), leniency.end());  // the merge of shards notes them again
     if (shard_ != nullptr) *shard_ << line_of(made, config_) << '\n';
-    const bool is_new_bug = std::any_of(known.bugs.begin(), known.bugs.end(), [&](const Bug& bug) { return bug.first_seed == run.seed; });
+    const std::string new_bug = bug_to_show(made.which, run);
+    const bool is_new_bug = !new_bug.empty();
     const bool is_new_known = std::ranges::count(known.known, run.seed, &KnownRuns::first_seed) > 0;
-    const std::optional<Sighting> sighting = is_new_bug ? std::optional(Sighting{known.name, run.seed, run.grade == Grade::violated ? run.bug : run.what}) : std::nullopt;
+    const std::optional<Sighting> sighting = is_new_bug ? std::optional(Sighting{known.name, run.seed, run.grade == Grade::violated || new_bug != run.bug ? new_bug : run.what}) : std::nullopt;
     if (catches || is_new_bug || (shard_ != nullptr && one.canary && catches_more(known, run)) || (failing && kept_[made.which][run.grade] < config_.keep_failing)) {
       if (failing && !catches) ++kept_[made.which][run.grade];
       keep(catches ? "caught" : "failing", made, true);
+      if (is_new_bug && shard_ == nullptr) turn_to(open_.back().second, new_bug);
     } else if (is_new_known) {
       keep("known", made, false);
     } else if (run.grade == Grade::passed && !one.canary && sampled_[made.which] < config_.keep_sampled) {
@@ -298,14 +305,32 @@ class Gate {
       evidence_.remove(made.folder);
     }
     bugs_ += is_new_bug ? 1 : 0;
-    tell(std::nullopt, sighting);
+    tell(sighting);
   }
 
-  void tell(std::optional<run::ShrinkStanding> shrinking, std::optional<Sighting> sighting = {}) {
+  /// The identity for which the run is kept: that of its bug, or of a further symptom, if no earlier run was kept for it. Else empty.
+  std::string bug_to_show(std::size_t which, const Run& run) {
+    std::map<std::string, std::uint64_t>& shown = shown_[which];
+    if (run.bug.empty() || shown.size() == kBugsMax) return "";
+    if (shown.emplace(run.bug, run.seed).second) return run.bug;
+    const std::vector<Bug>& bugs = result_.cases[which].bugs;
+    const auto further = std::ranges::find(bugs, run.seed, &Bug::first_seed);
+    if (further == bugs.end()) return "";
+    if (shard_ == nullptr) shown.emplace(further->reason, run.seed);  // the merge may need a shard's later run for it
+    return further->reason;
+  }
+
+  void tell(std::optional<Sighting> sighting = {}) {
     if (!options_.watch) return;
     const std::lock_guard lock(telling_);
     const std::chrono::duration<double> budget = config_.seeds.budget.value_or(std::chrono::milliseconds(0));
-    options_.watch({result_.runs, runs_max(), failing_, bugs_, budget.count(), shrinking, std::move(sighting)});
+    options_.watch(standing_ = {result_.runs, runs_max(), failing_, bugs_, budget.count(), std::nullopt, std::move(sighting)});
+  }
+  /// Any thread may call it.
+  void tell_shrinking(const run::ShrinkStanding& shrinking) {
+    const std::lock_guard lock(telling_);
+    standing_.shrinking = shrinking, standing_.sighting.reset();
+    if (options_.watch) options_.watch(standing_);
   }
 
   /// Takes the warnings about leniency out of the run's, and returns them. The case gets each kind once, as a remark.
@@ -386,10 +411,8 @@ class Gate {
     KeptRun kept{.one = one, .config = config_, .evidence = evidence_, .run = std::move(made.run), .folder = made.folder};
     if (kept.folder.empty()) kept.folder = evidence_.run_folder(kind, one, kept.run.seed);
     kept.site = site_for(one, kept.run.seed, kept.folder);
-    kept.watch = [this](const run::ShrinkStanding& standing) { tell(standing); };
-    for (const Bug& bug : result_.cases[made.which].bugs) {
-      if (bug.reason == kept.run.bug && bug.first_seed != kept.run.seed) kept.shrunk_under = bug.first_seed;
-    }
+    kept.watch = std::bind_front(&Gate::tell_shrinking, this);
+    if (const auto first = shown_[made.which].find(kept.run.bug); first != shown_[made.which].end() && first->second != kept.run.seed) kept.shrunk_under = first->second;
     kept.usual = &usual_;
     kept.may_run_again = !unusable_[made.which].load();
     for (KnownRuns& seen : result_.cases[made.which].known) {
@@ -419,7 +442,16 @@ class Gate {
   void look_into() {
     std::vector<KeptRun*> open;
     for (auto& [which, kept] : open_) open.push_back(&kept);
+    for (const KeptRun* kept : open) {
+      const run::Subject::Traits& traits = kept->one.runs->traits();
+      if (traits.repeats && !traits.in_memory && !kept->run.symptoms.empty() && !kept->shrunk_under && kept->may_run_again && kept->run.cut_short.empty() && signal() == 0)
+        tell(Sighting{kept->one.name(), kept->run.seed, "shrinking; Ctrl-C keeps the smallest run so far"});
+    }
+    const std::vector<std::vector<ProposedEntry>> entries = advice_.entries_for(open, options_.jobs);  // first, because shrinking may never finish
     std::vector<Failure> failures = investigate(open, options_.jobs);
+    for (std::size_t i = 0; i < failures.size(); ++i) {
+      for (const ProposedEntry& proposed : entries[i]) failures[i].entries.push_back(proposed.entry), failures[i].entry_notes.push_back(proposed.note);
+    }
     std::size_t done = 0;
     for (const auto& [which, kept] : open_) result_.cases[which].failures.push_back(std::move(failures[done++]));
     if (!open.empty() && signal() != 0 && !result_.interrupted) interrupt_by_signal();
@@ -439,7 +471,10 @@ class Gate {
   std::vector<std::map<std::string, std::vector<std::uint64_t>, std::less<>>> strengths_ = decltype(strengths_)(config_.cases.size());
   std::list<std::pair<std::size_t, KeptRun>> open_;  ///< the runs to look into, with their cases
   std::vector<std::unique_ptr<run::KeptSnapshots>> starts_;  ///< by case, while the runs are made
+  std::vector<std::map<std::string, std::uint64_t>> shown_ = decltype(shown_)(config_.cases.size());  ///< by identity: the seed that is kept for it
+  KnownAdvice advice_;
   UsualLines usual_;
+  Standing standing_;  ///< as it was last told; `telling_` guards it
   std::mutex telling_;
   std::size_t bugs_ = 0;
   std::uint64_t failing_ = 0, elapsed_elsewhere_ = 0;

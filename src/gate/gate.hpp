@@ -14,7 +14,7 @@
 
 namespace clio::gate {
 
-/// The first run of a bug.
+/// News of the first run of a bug.
 struct Sighting {
   std::string name;  ///< of its case
   std::uint64_t seed = 0;
@@ -28,7 +28,7 @@ struct Standing {
   std::uint64_t failing = 0;
   std::size_t bugs = 0;            ///< distinct ones among these
   double seconds_max = 0;          ///< the budget; 0: there is none
-  std::optional<run::ShrinkStanding> shrinking = {};  ///< once all runs are made
+  std::optional<run::ShrinkStanding> shrinking = {};  ///< once all runs are made, or to match a known failure
   std::optional<Sighting> sighting = {};              ///< if the latest run is one
 };
 

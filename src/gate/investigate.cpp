@@ -23,6 +23,7 @@
 #include "checker/support/ordered_work.hpp"
 #include "src/draw/sketch.hpp"
 #include "src/gate/check_line.hpp"
+#include "src/gate/known_match.hpp"
 #include "src/search/replay_script.hpp"
 #include "src/gate/run_page.hpp"
 #include "src/judgement/annotations.hpp"
@@ -51,7 +52,8 @@ const Model* subject_of(const Case& one, const Run& run) {
 /// A run that has a canary's mechanism must keep its anomaly. So must one that could otherwise shrink to a known failure.
 run::Finding violation_to_keep(const Case& one, const Run& run, const Model& model) {
   run::Finding violation = run::violation_of(model);
-  if (!one.expect.known.empty() && run.grade == Grade::violated && !run.entries.empty()) violation.anomalies = run.entries.front().as;
+  const auto symptom = std::ranges::find(run.symptoms, run.bug, &Symptom::identity);
+  if (!one.expect.known.empty() && run.grade == Grade::violated && symptom != run.symptoms.end()) violation.anomalies = wanted_for(*symptom).anomalies;
   if (run.has_mechanism) violation.anomalies = one.expect.caught_as;
   return violation;
 }
@@ -123,7 +125,7 @@ class Investigation {
     if (subject_.traits().repeats && run_.hash != 0 && run_.cut_short.empty()) repeat_and_shrink(of_model);
     failure_.model = about_;
     if (about_ != nullptr) find_core();
-    if (run_.grade == Grade::violated && !failure_.entries.empty()) narrow_entry();
+    tell_other_symptoms();
     if (!case_.expect.names_mechanism() || run_.has_mechanism) failure_.advice = case_.advice;
     write();
     return std::move(failure_);
@@ -139,11 +141,16 @@ class Investigation {
     if (run_.grade != Grade::not_the_same) failure_.what = run::violation_of(*about_).what;
   }
 
-  /// Another shrinking takes the same way only if this one was finished.
-  void narrow_entry() {
-    KnownFailure& entry = failure_.entries.front();
-    if (!failure_.anomaly.empty() && failure_.anomaly != entry.as.front()) entry.as.push_back(failure_.anomaly);
-    if (failure_.shrinking.empty()) entry.by = failure_.needed_kinds;
+  void tell_other_symptoms() {
+    std::set<std::string> told{run_.bug};
+    for (const auto& [finding, kind, identity] : run_.symptoms) {
+      const bool is_violation = finding.grade == Grade::violated;
+      if (is_violation && identity == run_.bug && small_history_ && !kind.empty() && !failure_.anomaly.empty() && kind != failure_.anomaly)
+        failure_.remarks.push_back("The anomaly is \"" + anomaly_in_words(kind) + "\" in the whole run, and \"" + anomaly_in_words(failure_.anomaly) + "\" in the smallest.");
+      if (told.insert(identity).second && !run_.what.ends_with(finding.what)) failure_.also.push_back(is_violation ? identity : finding.what);
+    }
+    const run::Finding* const hang = first_of(run_.findings, Grade::not_available);
+    if (hang != nullptr && run_.grade == Grade::nothing_done && case_.expect.available) failure_.also.push_back(hang->what);
   }
 
   [[nodiscard]] std::chrono::milliseconds time_left() const {
@@ -211,6 +218,10 @@ class Investigation {
     if (shrunk.repeats && !smallest) failure_.shrinking = site.stopped() ? "it was interrupted" : "the shrunk run did not fail again";
     if (smallest && !subject_.traits().validates) quote_smallest(findings, *smallest);
     if (smallest) take_smallest(shrunk, *smallest);
+    if (const std::string& file = subject_.traits().smallest.scenario; !smallest && std::filesystem::exists(site.folder / file)) {
+      failure_.shrinking += "; " + file + " has the smallest run so far, with " + counted(shrunk.smallest.plan->size(), "operation") + " and " +
+                            counted(shrunk.smallest.schedule->size(), "fault");
+    }
   }
 
   /// A finding of the whole run names its own nodes, times and lines. Everything else in the report is about the smallest run.
@@ -336,6 +347,15 @@ void explain_failure(const History& history, const Counterexample& counterexampl
   failure.remarks.insert(failure.remarks.end(), counterexample.remarks.begin(), counterexample.remarks.end());
   failure.key = joined(keys, ", ");
   failure.core = draw_lecture(sub_history(history, counterexample.operations).history);
+}
+
+void turn_to(KeptRun& kept, const std::string& identity) {
+  Run& run = kept.run;
+  if (identity == run.bug) return;
+  const run::Finding& finding = std::ranges::find(run.symptoms, identity, &Symptom::identity)->finding;
+  run.bug = identity, run.grade = finding.grade, run.what = finding.what, run.output = finding.output, run.ending = finding.ending;
+  std::erase_if(run.violated, [&](const Model* model) { return model->id != finding.model; });
+  kept.shrunk_under.reset();
 }
 
 std::optional<run::Finding> finding_of(const Case& one, const Run& run) {

@@ -27,6 +27,9 @@ struct KeptRun {
   const UsualLines* usual = nullptr;
 };
 
+/// Makes the symptom with this identity the one that the run is shrunk for and reported by.
+void turn_to(KeptRun& kept, const std::string& identity);
+
 /// What a run fails by, or nothing.
 [[nodiscard]] std::optional<run::Finding> finding_of(const Case& one, const Run& run);
 

@@ -72,7 +72,7 @@ KeptFailure::KeptFailure(const fs::path& folder, bool whole, run::Site site) try
   site_.limit = case_.limits.run;
 
   const run::Subject::Traits& traits = subject().traits();
-  is_smallest_ = !whole && fs::exists(folder_ / traits.smallest.scenario);
+  is_smallest_ = !whole && fs::exists(folder_ / traits.smallest.scenario) && fs::exists(folder_ / traits.smallest.history);
   if (is_smallest_) scenario_file_ = folder_ / traits.smallest.scenario;
   if (!is_smallest_ && traits.validates && fs::exists(folder_ / traits.files.scenario)) scenario_file_ = folder_ / traits.files.scenario;
   if (!is_smallest_ && fs::exists(folder_ / run::kSurveyFile)) scenario_file_ = folder_ / run::kSurveyFile;

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "src/gate/known.hpp"
+#include "src/gate/known_entries.hpp"
 #include "src/gate/report_words.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
@@ -125,7 +125,11 @@ std::string failure_section(const GateResult& result, const CaseResult& one, con
   for (const std::string& round : failure.rounds) text += "- " + item(round) + "\n";
   for (std::size_t i = 0; i < failure.chain.size(); ++i) text += std::to_string(i + 1) + ". " + item(failure.chain[i]) + "\n";
   if (!failure.command.empty()) text += "\n" + fenced(failure.command, "sh");
-  if (!failure.entries.empty()) text += "\nTo go on past it, add to `known`:\n\n" + fenced(joined(failure.entries, ",\n", entry_text), "json");
+  if (!failure.entries.empty()) text += "\nTo go on past it, add to `known`:\n";
+  for (std::size_t i = 0; i < failure.entries.size(); ++i) {
+    text += "\n" + fenced(entry_text(failure.entries[i]), "json");
+    if (i < failure.entry_notes.size() && !failure.entry_notes[i].empty()) text += paragraph("Note: " + escaped(failure.entry_notes[i]));
+  }
   if (can_be_debugged(one, failure)) text += "\nTo look inside:\n\n" + fenced(joined(debug_commands(folder_of(result, failure)), "\n"), "sh");
   return text;
 }
@@ -150,7 +154,7 @@ std::string markdown_report(const GateResult& result) {
     for (const Warning& warning : one.warnings) warnings.push_back("in " + one.name + ": " + warning.text);
     for (const std::string& complaint : complaints_of(one)) complaints.push_back("in " + one.name + ": " + complaint);
   }
-  text += markdown_list("Tested", tested_lines(result)) + markdown_list("Warnings", warnings_of(result)) + markdown_list("Weaker than the base", result.weakenings) + markdown_list("Why the gate fails", complaints) + markdown_list("Bugs", bug_lines(result)) + markdown_list("Known failures", known_lines(result)) + markdown_list("When histories were read", warnings) + cases_markdown(result) +
+  text += markdown_list("Tested", tested_lines(result)) + markdown_list("Warnings", warnings_of(result)) + markdown_list("Weaker than the base", result.weakenings) + markdown_list("Why the gate fails", complaints) + markdown_list("Bugs", bug_lines(result)) + markdown_list("Known failures", known_lines(result)) + markdown_list("Known failures that excused different things", excused_lines(result)) + markdown_list("When histories were read", warnings) + cases_markdown(result) +
           canaries_markdown(result) + markdown_list("Stable latencies, as means over the runs", stable_latencies(result)) + markdown_list("Least staleness bound, and the read that needs it", stalest_reads(result));
   for (const CaseResult& one : result.cases) {
     for (const Failure* failure : distinct_failures_of(one)) text += failure_section(result, one, *failure);

@@ -111,7 +111,7 @@ Run judged_again(const Kept& kept, const Case& one, const Config& config) {
   if (live && (exit_status_of(run.grade) == ExitStatus::holds || run.grade > *kept.grade || run.hash == 0)) run.grade = *kept.grade, run.what = kept.what;
   if (kept.grade == Grade::known && run.grade != Grade::not_run) {  // only logs and replays could match it again
     run.grade = Grade::known, run.what = kept.what;
-    run.violated.clear(), run.undecided.clear(), run.bug.clear();
+    run.violated.clear(), run.undecided.clear(), run.bug.clear(), run.symptoms.clear();
   }
   run.known = kept.known;
   if (run.grade == kept.grade) run.output = kept.output, run.ending = kept.ending;

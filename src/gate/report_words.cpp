@@ -9,7 +9,7 @@
 
 #include "adapters/text/shell_word.hpp"
 #include "adapters/text/utf8.hpp"
-#include "src/gate/known.hpp"
+#include "src/gate/known_entries.hpp"
 #include "src/run/time_units.hpp"
 #include "src/search/shortfalls.hpp"
 #include "src/text/joined.hpp"
@@ -232,6 +232,22 @@ std::vector<std::string> known_lines(const GateResult& result) {
   return lines;
 }
 
+std::vector<std::string> excused_lines(const GateResult& result) {
+  std::map<std::string, std::map<std::string, std::uint64_t>> by_entry;
+  for (const CaseResult& one : result.cases) {
+    for (const KnownRuns& seen : one.known) {
+      for (const auto& [identity, runs] : seen.excused) by_entry[one.subject + ": " + seen.name][identity] += runs;
+    }
+  }
+  std::vector<std::string> lines;
+  for (const auto& [entry, excused] : by_entry) {
+    for (const auto& [identity, runs] : excused) {
+      if (excused.size() > 1) lines.push_back(entry + ", in " + counted(runs, "run") + ": " + identity);
+    }
+  }
+  return lines;
+}
+
 std::string folder_of(const GateResult& result, const Failure& failure) {
   if (failure.folder.empty() || result.folder.empty()) return failure.folder;
   return result.folder + (result.folder.ends_with('/') ? "" : "/") + failure.folder;
@@ -284,6 +300,7 @@ std::vector<std::string> cause_paragraphs(const Failure& failure) {
   if (!failure.remarks.empty()) all.push_back("note: " + joined(failure.remarks, " "));
   if (!failure.difference.empty()) all.push_back("not repeatable: " + failure.difference);
   if (!failure.cause.empty()) all.push_back("simulator: " + failure.cause);
+  for (const std::string& other : failure.also) all.push_back("also: in the whole run, " + other);
   if (!failure.advice.empty()) all.push_back("advice: " + failure.advice);
   return all;
 }

@@ -50,6 +50,8 @@ namespace clio::gate {
 [[nodiscard]] std::vector<std::string> bug_lines(const GateResult& result);
 /// "CASE: #412, in 4 of 48 runs, first under seed 3 (FOLDER)" for each known failure that came.
 [[nodiscard]] std::vector<std::string> known_lines(const GateResult& result);
+/// For each known failure that has matched several identities in the cases of its subject, each of them with its runs.
+[[nodiscard]] std::vector<std::string> excused_lines(const GateResult& result);
 /// The same without the case.
 [[nodiscard]] std::string known_text(const GateResult& result, const CaseResult& one, const KnownRuns& seen);
 /// The path of a kept run's folder below the gate's; empty: it is not kept.

@@ -35,6 +35,29 @@ std::int64_t upper_end(std::size_t bucket) {
   return static_cast<std::int64_t>(((step + 1) << power) - 1);
 }
 
+void count_bug(CaseResult& known, const std::string& identity, std::uint64_t seed) {
+  const auto alike = std::ranges::find(known.bugs, identity, &Bug::reason);
+  if (alike != known.bugs.end()) {
+    ++alike->runs;
+    if (known.start_of(std::exchange(alike->last_seed, seed)) != known.start_of(seed)) ++alike->starts;
+  } else if (!identity.empty() && known.bugs.size() < kBugsMax) {
+    known.bugs.push_back({.reason = identity, .runs = 1, .first_seed = seed, .starts = 1, .last_seed = seed});
+  }
+}
+
+void count_known(CaseResult& known, const std::string& name, const Run& run) {
+  constexpr std::size_t kExcusedMax = 100;
+  const auto found = std::ranges::find(known.known, name, &KnownRuns::name);
+  KnownRuns& seen = found != known.known.end() ? *found : known.known.emplace_back(KnownRuns{name, 0, run.seed});
+  ++seen.runs;
+  bool has_more = false;
+  for (const std::string& identity : run.excused.contains(name) ? run.excused.at(name) : std::set<std::string>()) {
+    if (seen.excused.size() < kExcusedMax || seen.excused.contains(identity)) ++seen.excused[identity];
+    else has_more = true;
+  }
+  if (has_more) ++seen.excused["further failures, which are not told apart"];
+}
+
 }  // namespace
 
 void Distribution::add(std::int64_t value, std::uint64_t times) {
@@ -117,17 +140,12 @@ void count_run(CaseResult& known, const Run& run) {
     if (!run.is_quiet()) ++known.undecided[std::string(model->id)];
   }
   known.coverage.add(run.coverage);
-  const auto alike = std::find_if(known.bugs.begin(), known.bugs.end(), [&](const Bug& one) { return one.reason == run.bug; });
-  if (alike != known.bugs.end()) {
-    ++alike->runs;
-    if (known.start_of(std::exchange(alike->last_seed, run.seed)) != known.start_of(run.seed)) ++alike->starts;
-  } else if (!run.bug.empty() && known.bugs.size() < kBugsMax) {
-    known.bugs.push_back({.reason = run.bug, .runs = 1, .first_seed = run.seed, .starts = 1, .last_seed = run.seed});
+  std::set<std::string> counted_once{run.bug};
+  count_bug(known, run.bug, run.seed);
+  for (const Symptom& symptom : run.symptoms) {
+    if (counted_once.insert(symptom.identity).second) count_bug(known, symptom.identity, run.seed);
   }
-  for (const std::string& name : run.known) {
-    const auto seen = std::ranges::find(known.known, name, &KnownRuns::name);
-    ++(seen != known.known.end() ? *seen : known.known.emplace_back(KnownRuns{name, 0, run.seed})).runs;
-  }
+  for (const std::string& name : run.known) count_known(known, name, run);
   known.ended_early += run.ended_early ? 1 : 0;
   known.stable.runs += run.stable.runs, known.stable.median_ms += run.stable.median_ms, known.stable.greatest_ms += run.stable.greatest_ms;
   if (run.staleness) add_run(known.staleness, *run.staleness);
@@ -136,7 +154,8 @@ void count_run(CaseResult& known, const Run& run) {
 
 bool excuse_quiet_runs(CaseResult& known) {
   const auto idle = known.grades.find(Grade::nothing_done);
-  if (idle == known.grades.end() || idle->second != known.coverage.quiet_runs || !known.grades.contains(Grade::passed)) return false;
+  const bool has_served = known.grades.contains(Grade::passed) || (known.grades.contains(Grade::known) && known.grades.at(Grade::known) > known.ended_early);
+  if (idle == known.grades.end() || idle->second != known.coverage.quiet_runs || !has_served) return false;
   known.grades[Grade::passed] += idle->second;
   known.grades.erase(idle);
   return true;

@@ -85,6 +85,8 @@ struct Failure {
   std::string advice = {};                  ///< as in Case
   std::vector<std::string> needed_kinds = {};  ///< as in Shrunk
   std::vector<KnownFailure> entries = {};   ///< the narrowest known failures that would match its findings
+  std::vector<std::string> entry_notes = {};  ///< for each of these: what else it would excuse, or miss; may be empty
+  std::vector<std::string> also = {};       ///< a sentence on each further symptom of the whole run
   bool operator==(const Failure&) const = default;
 };
 
@@ -104,6 +106,7 @@ struct KnownRuns {
   std::string name;
   std::uint64_t runs = 0, first_seed = 0;
   std::string folder = {};  ///< of the first, as in Failure
+  std::map<std::string, std::uint64_t> excused = {};  ///< by the identity of a symptom: in how many runs
   bool operator==(const KnownRuns&) const = default;
 };
 
@@ -162,7 +165,7 @@ struct CaseResult {
 [[nodiscard]] CaseResult blank_result(const Case& one);
 /// Counts a run: its finding, its verdicts and its figures, but not its latencies.
 void count_run(CaseResult& known, const Run& run);
-/// Counts the quiet runs as passed if some other run has passed, and says whether it has done so. Call it once, after the last run.
+/// Counts the quiet runs as passed if some other run has passed or had only known failures, and says whether it has done so. Call it once, after the last run.
 bool excuse_quiet_runs(CaseResult& known);
 /// The key in CaseResult::strongest that a run counts for.
 [[nodiscard]] std::string strength_of(const Run& run);

@@ -7,7 +7,7 @@
 
 #include "src/gate/checks.hpp"
 #include "src/gate/coded_texts.hpp"
-#include "src/gate/known.hpp"
+#include "src/gate/known_entries.hpp"
 #include "src/gate/result.hpp"
 #include "src/json/members.hpp"
 #include "src/report/json.hpp"
@@ -77,6 +77,8 @@ Json failure_json(const Failure& failure) {
   if (!failure.advice.empty()) json["advice"] = failure.advice;
   if (!failure.needed_kinds.empty()) json["needed_kinds"] = failure.needed_kinds;
   if (!failure.entries.empty()) json["entries"] = entries_json(failure.entries);
+  if (!failure.entry_notes.empty()) json["entry_notes"] = failure.entry_notes;
+  if (!failure.also.empty()) json["also"] = failure.also;
   run::add_ending(json, failure.ending);
   return json;
 }
@@ -146,7 +148,7 @@ Json case_json(const CaseResult& one) {
   if (!one.expect.caught_by.empty()) json["expect"]["caught_by"] = one.expect.caught_by;
   if (!one.expect.known.empty()) json["expect"]["known"] = entries_json(one.expect.known);
   for (const KnownRuns& seen : one.known)
-    json["known"].push_back({{"name", seen.name}, {"runs", seen.runs}, {"first_seed", seen.first_seed}, {"folder", seen.folder}});
+    json["known"].push_back({{"name", seen.name}, {"runs", seen.runs}, {"first_seed", seen.first_seed}, {"folder", seen.folder}, {"excused", seen.excused}});
   if (one.ended_early > 0) json["ended_early"] = one.ended_early;
   if (one.mechanism_seed) json["mechanism_seed"] = *one.mechanism_seed;
   for (const Bug& bug : one.bugs)
@@ -282,6 +284,8 @@ Failure read_failure(const Json& json, const std::string& where) {
   failure.advice = members.text("advice");
   failure.needed_kinds = members.texts("needed_kinds");
   failure.entries = entries_in(members.find("entries"), members.path("entries"));
+  failure.entry_notes = members.texts("entry_notes");
+  failure.also = members.texts("also");
   failure.ending = run::ending_in(json);
   return failure;
 }
@@ -382,6 +386,13 @@ CaseResult read_case(const Json& json, const std::string& where) {
     for (const Json& seen : members.array("known")) {
       Required runs(seen, members.path("known"));
       one.known.push_back({runs.words("name"), runs.count("runs"), runs.count("first_seed"), runs.words("folder")});
+      const Json* const excused = runs.find("excused");
+      if (excused == nullptr) continue;
+      Required counts(*excused, runs.path("excused"));
+      for (const auto& [identity, count] : excused->items()) {
+        if (!count.is_number_unsigned()) expected(counts.path(identity), count, "a number of runs");
+        one.known.back().excused[identity] = count;
+      }
     }
   }
   if (members.find("ended_early") != nullptr) one.ended_early = members.count("ended_early");

@@ -19,7 +19,6 @@
 #include "src/judgement/advice.hpp"
 #include "src/judgement/leniency.hpp"
 #include "src/judgement/violations.hpp"
-#include "src/runtime/crash_reason.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
@@ -54,7 +53,7 @@ void conclude(Run& run, const run::RunRecord& record, const Case& one, const std
   const auto find = [&](Grade grade, std::string what) { run.grade = grade, run.what = std::move(what); };
   const auto takes_own = [&](Grade grade) {
     const run::Finding* const own = first_of(run.findings, grade);
-    if (own != nullptr) find(grade, own->what), run.output = own->output, run.ending = own->ending, run.bug = own->code;
+    if (own != nullptr) find(grade, own->what), run.output = own->output, run.ending = own->ending;
     return own != nullptr;
   };
   const bool validates = one.runs->traits().validates;
@@ -78,20 +77,16 @@ void conclude(Run& run, const run::RunRecord& record, const Case& one, const std
   if (!open.empty()) return find(Grade::undecided, listed_ids(open) + why_open);
 }
 
-/// Says what tells the run's failure from others. `run.bug` holds the code of the subject's own finding, if it has one.
-void name_bug(Run& run, const Case& one, const Config& config) {
-  if (one.canary || exit_status_of(run.grade) != ExitStatus::violated) return run.bug.clear();
-  if (run.grade != Grade::violated) {
-    run.entries = entries_for(run, std::nullopt, one, config);
-    const std::size_t colon = run.what.find(": ");
-    if (run.grade == Grade::invariant_broken && colon != std::string::npos) run.bug = CrashReason{.line = run.what.substr(colon + 2), .lines = {}}.code();
-    if (run.bug.empty()) run.bug = meaning_of(run.grade);
-    return;
-  }
-  const Model* const weakest = *std::find_if(run.violated.rbegin(), run.violated.rend(), [&](const Model* model) { return contains(one.expect.keeps, model); });
-  const Verdict verdict = check(*run.history, *weakest, check_options(one, config, true));
-  run.bug = verdict.counterexample ? violation_title(*run.history, *weakest, *verdict.counterexample) : std::string(weakest->id) + " is violated";
-  if (verdict.counterexample) run.entries = entries_for(run, verdict.counterexample->anomaly, one, config);
+/// The run's bug is the symptom that has given it its grade.
+void name_bug(Run& run, const Case& one) {
+  if (one.canary || exit_status_of(run.grade) != ExitStatus::violated) return run.symptoms.clear();
+  // An invariant that must break is no failure.
+  std::erase_if(run.symptoms, [&](const Symptom& symptom) {
+    const Grade grade = symptom.finding.grade;
+    return grade != run.grade && one.expect.breaks_invariant && (grade == Grade::invariant_broken || grade == Grade::assertion_failed || grade == Grade::invalid);
+  });
+  const auto first = std::ranges::find_if(run.symptoms, [&](const Symptom& symptom) { return symptom.finding.grade == run.grade; });
+  run.bug = first != run.symptoms.end() ? first->identity : std::string(meaning_of(run.grade));
 }
 
 /// Only a run that violates linearizable needs measuring. The answer never changes the run's finding.
@@ -217,9 +212,12 @@ Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one,
     if (is_known_not_to_recover && run.lacks_final_reads) std::erase(run.undecided, &kEventual);
     conclude(run, record, one, why_open);
     if (!known.empty() && (run.grade == Grade::passed || (run.grade == Grade::nothing_done && run.ended_early))) run.grade = Grade::known, run.what = known;
-    name_bug(run, one, config);
+    name_bug(run, one);
     if (one.expect.names_mechanism()) match_anomaly(run, one, config);
     if (run.history) run.coverage.gaps = gaps_of(*run.history, one.expect.keeps);
+    if (run.ended_early) run.coverage.unchecked["the final reads and the recovery, because a known failure had ended the run"] = 1;
+    if (is_known_not_to_recover && run.coverage.write_after_faults.asked == 0)
+      run.coverage.unchecked["some final reads or the last update, because a known failure kept the servers from recovering"] = 1;
     const bool stays_broken = one.expect.available && first_of(run.findings, Grade::not_available) != nullptr;
     run.coverage.quiet_runs = run.grade == Grade::nothing_done && run.operations > 0 && !stays_broken ? 1 : 0;
   } catch (const std::exception& failure) {  // such as that of an object's script

@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -11,6 +12,7 @@
 #include "checker/history/history.hpp"
 #include "src/gate/config.hpp"
 #include "src/gate/staleness.hpp"
+#include "src/gate/symptom.hpp"
 #include "src/search/shrink.hpp"
 
 namespace clio::gate {
@@ -38,7 +40,9 @@ struct Run : run::Figures {
   bool has_mechanism = false;                  ///< it catches a canary that names its mechanism
   std::vector<std::string> known;              ///< the names of the known failures that it has
   bool ended_early = false;                    ///< by one of these
-  std::vector<KnownFailure> entries;           ///< would match its other findings; that of a violation comes first
+  std::map<std::string, std::set<std::string>> excused;  ///< by these names: the identities of the symptoms that they match
+  std::vector<Symptom> symptoms;               ///< of a failing run: those that are not known, the violations first; `bug` is the identity of one
+  std::vector<KnownFailure> entries;           ///< what a shard of an earlier version has proposed, which has no symptoms
   std::uint64_t hash = 0;                      ///< as in RunRecord
   run::Coverage coverage;
   std::vector<std::uint64_t> log_patterns;     ///< as in RunRecord; a shard passes on only the new ones of its passing runs
@@ -59,6 +63,7 @@ struct Run : run::Figures {
 struct Origin {
   const run::Scenario& scenario;
   run::Site site;  ///< also for further runs
+  std::function<void(const run::ShrinkStanding&)> watch = {};  ///< called before each of these
 };
 
 /// Decides on the run's history all models by which histories like it are classified, so that a run that becomes weaker is seen whatever the case expects, and those that the case speaks of;

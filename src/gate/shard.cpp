@@ -13,7 +13,7 @@
 #include "checker/models/catalogue.hpp"
 #include "src/gate/coded_texts.hpp"
 #include "src/gate/evidence.hpp"
-#include "src/gate/known.hpp"
+#include "src/gate/known_entries.hpp"
 #include "src/json/members.hpp"
 #include "src/report/json.hpp"
 #include "src/run/coverage_json.hpp"
@@ -50,6 +50,8 @@ Made made_of(const Json& json, const Config& config) {
   made.run.has_mechanism = json.value("has_mechanism", false);
   made.run.known = json.value("known", std::vector<std::string>());
   made.run.ended_early = json.value("ended_early", false);
+  if (json.contains("excused")) json["excused"].get_to(made.run.excused);
+  if (json.contains("symptoms")) made.run.symptoms = symptoms_in(json["symptoms"]);
   if (json.contains("entries")) made.run.entries = entries_in(&json["entries"], "entries");
   for (const Json& bucket : json.at("latency")) made.latency.add(bucket.at(0), bucket.at(1));
   Run& run = made.run;
@@ -148,8 +150,8 @@ std::string line_of(const Made& made, const Config& config) {
   if (!run.bug.empty()) json["bug"] = run.bug;
   if (!run.cut_short.empty()) json["cut_short"] = run.cut_short;
   if (run.has_mechanism) json["has_mechanism"] = true;
-  if (!run.known.empty()) json.update({{"known", run.known}, {"ended_early", run.ended_early}});
-  if (!run.entries.empty()) json["entries"] = entries_json(run.entries);
+  if (!run.known.empty()) json.update({{"known", run.known}, {"ended_early", run.ended_early}, {"excused", run.excused}});
+  if (!run.symptoms.empty()) json["symptoms"] = symptoms_json(run.symptoms);
   if (!run.log_patterns.empty()) json["log_patterns"] = run.log_patterns;
   json["warnings"] = Json::array();
   add_coded_texts(json, "warning", made.warnings);

@@ -12,7 +12,7 @@
 #include "adapters/objects/shipped.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "src/gate/expectation_reader.hpp"
-#include "src/gate/known.hpp"
+#include "src/gate/known_entries.hpp"
 #include "src/gate/maelstrom_options.hpp"
 #include "src/gate/mechanism.hpp"
 #include "src/gate/staleness.hpp"

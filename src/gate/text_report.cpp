@@ -120,7 +120,7 @@ std::string failure_text(const GateResult& result, const CaseResult& one, const 
     if (place < failure.rounds.size()) text += wrapped(printable(failure.rounds[place]), width, indent + "  ").substr(2) + "\n";
   }
   if (!failure.command.empty()) text += indent + "replay: " + printable(failure.command) + "\n";
-  text += entry_lines(failure);
+  text += entry_lines(failure, width);
   if (!can_be_debugged(one, failure)) return text;
   text += indent + "debug: " + printable(debug_commands(folder_of(result, failure)).front()) + "\n";
   text += indent + "       or --at violation with --node NODE and --run COMMAND or --gdb, or with --files DIR\n";
@@ -159,6 +159,7 @@ std::string text_report(const GateResult& result, std::size_t width, const Palet
   }
   text += list("warnings:", warnings_of(result), width) + list("when histories were read:", warnings, width);
   if (tells_all || exit_status_of(result) == ExitStatus::holds) text += list("known failures:", known_lines(result), width);
+  text += list("known failures that excused different things:", excused_lines(result), width);
   if (tells_all) text += list("bugs:", bug_lines(result), width) + list("why the gate fails:", complaints, width);
   text += list("weaker than the base:", result.weakenings, width) +
           list("changed against the base:", result.changes, width) + list("tested:", tested_lines(result), width);

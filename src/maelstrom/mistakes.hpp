@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "src/maelstrom/test.hpp"
+#include "src/run/frame.hpp"
 
 namespace clio::maelstrom {
 
@@ -29,7 +30,9 @@ struct Mistake {
   std::size_t count = 1;                   ///< how often the node made this kind of mistake
   std::optional<run::Ending> ending = {};  ///< of a node that exited
   std::string reason = {};                 ///< CrashReason::code() of such a node, or of an assertion; empty: it gave none
-  std::string last_words = {};             ///< the line of a node that exited which `reason` comes from; it is not stored
+  std::string last_words = {};             ///< as run::Finding::line; it is not stored
+  std::string fatal_line = {};             ///< as in run::Finding; it is not stored
+  std::vector<run::Frame> frames = {};     ///< likewise
 
   /// "n1, in line 3 of its output, wrote ...".
   [[nodiscard]] std::string sentence() const;

@@ -56,8 +56,9 @@ std::optional<std::string> Node::start(std::function<void()> initialized) {
                              .inherits_all = true,
                              .node = address_,
                              .output = [this](std::string_view bytes) { take_output(bytes); },
-                             .errors = [this](std::string_view bytes) { log_.take(bytes); },
-                             .ended = [this](const run::Ending& how) { ended(how); }});
+                             .errors = [this](std::string_view bytes) { log_.take(bytes, around_.runtime.now()); },
+                             .ended = [this](const run::Ending& how) { ended(how); },
+                             .signalled = [this](const tracer::DeadlySignal& signal) { log_.take(signal, around_.runtime.now()); }});
   if (!started) return started.error();
   program_ = std::move(started).value();
   if (paused_) around_.runtime.set_paused(address_, true);
@@ -139,6 +140,8 @@ void Node::release() {
 }
 
 void Node::take_output(std::string_view bytes) {
+  constexpr run::Time kDyingTakes = 100 * run::kMillisecond;  // other threads may still send meanwhile
+  log_.last_words().survived(around_.runtime.now() - kDyingTakes);
   for (std::size_t end = bytes.find('\n'); end != std::string_view::npos; end = bytes.find('\n')) {
     take_line(unfinished_.empty() ? bytes.substr(0, end) : std::string_view(unfinished_.append(bytes.substr(0, end))));
     unfinished_.clear();
@@ -211,10 +214,11 @@ void Node::ended(const run::Ending& ending) {
   if (probing_) return program_.reset();
   if (wrong_init_reply_ && init_ != Init::answered) note(*wrong_init_reply_);  // it may have choked on its own reply
   const std::string how = ending.text();
-  std::optional<CrashReason> reason = log_.crash_reason();
-  const std::string errors =
-      reason ? "\nIts standard error says why:" + around_.runtime.with_real_paths(log_.lines_of_end()) : last_errors();
-  if (!reason && ending.kind == run::Ending::Kind::exited && !log_.last_line().empty()) reason = {.line = log_.last_line(), .lines = {}};
+  const std::optional<CrashReason> reason = log_.last_words().reason(ending, around_.runtime.now());
+  const std::string errors = reason && !reason->lines.empty()
+                                 ? "\nIts standard error says why:" + around_.runtime.with_real_paths(log_.lines_of(reason))
+                                 : last_errors();
+  const std::optional<CrashReason> report = log_.last_words().report();
   note({.kind = "exited",
         .weight = Mistake::Weight::crash,
         .text = how + (lines_ == 0 ? " before it wrote a line" : " after line " + std::to_string(lines_) + " of its output") +
@@ -222,7 +226,11 @@ void Node::ended(const run::Ending& ending) {
                 (errors.empty() ? " It wrote nothing to standard error." : errors),
         .ending = ending,
         .reason = reason ? reason->code() : "",
-        .last_words = reason ? reason->text() : ""});
+        .last_words = report                                     ? report->text()
+                      : ending.kind == run::Ending::Kind::exited ? log_.last_line()
+                                                                 : "",
+        .fatal_line = reason ? reason->line : "",
+        .frames = reason ? reason->frames : std::vector<run::Frame>()});
   around_.journal.of_node(Journal::What::stopped, address_, how);
   log_.mark(how);
   forget_life();

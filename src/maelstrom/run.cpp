@@ -168,7 +168,8 @@ class Conductor final : private run::FaultRunner::Nodes {
                    .node = test_.nodes[node],
                    .at = runtime_.now(),
                    .text = "broke an assertion: " + excerpt(line),
-                   .reason = with_places(CrashReason{.line = excerpt(line), .lines = {}}.code(), line)});
+                   .reason = with_places(CrashReason{.line = excerpt(line), .lines = {}}.code(), line),
+                   .fatal_line = excerpt(line)});
   }
 
   void final_phase() {

@@ -79,6 +79,7 @@ run::Finding common_finding(const Test& test, const Run& run, const Finding& fin
   for (const Mistake& mistake : run.mistakes) {
     if (mistake.reason.empty() || headline_of(mistake.sentence()) != common.what) continue;
     common.code += ": " + printable(mistake.reason);
+    common.fatal_line = printable(mistake.fatal_line);
   }
   std::erase_if(common.calls, [&](std::size_t place) { return place >= run.invoked.size(); });
   if (finding.part == "stats" || finding.part == "availability") common.keeps = Keeps::all_calls;
@@ -107,7 +108,9 @@ run::RunRecord record_of(const Test& test, const Run& run, const std::vector<Fin
                                  .output = end == std::string::npos ? "" : printable_text(sentence.substr(end + 1)),
                                  .ending = mistake.ending,
                                  .at = time_in_main_phase(test, run, mistake.at),
-                                 .line = printable(mistake.last_words)});
+                                 .line = printable(mistake.last_words),
+                                 .fatal_line = printable(mistake.fatal_line),
+                                 .frames = mistake.frames});
     }
   }
   if (record.findings.empty() && !run.abandoned.empty() && !run.reached_limit)

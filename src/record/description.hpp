@@ -41,9 +41,13 @@ struct GivenSettings {
 /// A failure that does not fail a gate. A finding matches if it meets each member that is not empty.
 struct KnownFailure {
   std::string name = {};
-  std::string log = {};              ///< as LinePatterns takes it
-  std::vector<std::string> as = {};  ///< the ids of anomalies, or of other kinds of finding; it must be one of them
-  std::vector<std::string> by = {};  ///< its smallest run must need each of these kinds of fault
+  std::string log = {};                 ///< as LinePatterns takes it
+  std::vector<std::string> as = {};     ///< the ids of anomalies, or of other kinds of finding; it must be one of them
+  std::vector<std::string> by = {};     ///< its smallest run must need each of these kinds of fault
+  bool only = false;                    ///< instead, the run must need exactly the kinds in `by`, which may be none
+  std::vector<std::string> stack = {};  ///< its first frames, each by its function, file or place
+
+  [[nodiscard]] bool needs_replays() const { return only || !by.empty(); }
   bool operator==(const KnownFailure&) const = default;
 };
 

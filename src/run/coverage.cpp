@@ -146,6 +146,7 @@ void Coverage::add(const Coverage& other) {
     for (const auto& [value, times] : theirs) values[setting][value] += times;
   }
   for (const auto& [kind, times] : other.left_out) left_out[kind] += times;
+  for (const auto& [check, times] : other.unchecked) unchecked[check] += times;
   logs_heard.add(other.logs_heard);
   sdk_heard.add(other.sdk_heard);
   sdk_cut_off += other.sdk_cut_off;

@@ -69,6 +69,7 @@ struct Coverage {
   Share sdk_heard = {};                 ///< the runs in which the Antithesis SDK opened its file, and those in which it wrote a line
   std::uint64_t sdk_cut_off = 0;        ///< how often a process ended in the middle of such a line
   ByName<std::uint64_t> sdk_unreadable = {};  ///< its whole lines that could not be read
+  ByName<std::uint64_t> unchecked = {};       ///< the closing checks that did not run, each with its reason, and in how many runs
 
   /// Counts an operation of a single run. `answering` are those of `asked` that replied.
   void count(std::string_view kind, Outcome outcome, const Names& asked, const Names& answering, bool final = false);

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "src/run/ending.hpp"
+#include "src/run/frame.hpp"
 #include "src/run/ids.hpp"
 
 namespace clio::run {
@@ -32,7 +33,8 @@ enum class Grade : std::uint8_t {
 /// The inverse; nothing where no finding is called so.
 [[nodiscard]] std::optional<Grade> grade_named(std::string_view name);
 
-/// One thing that is wrong with a run. Two runs fail alike if they have findings with the same grade and code.
+/// One thing that is wrong with a run. Its identity is its grade, `ending`, `frames`, and `fatal_line` with numbers and ids masked.
+/// `code` spells the last three, so two runs fail alike if they have findings with the same grade and code.
 struct Finding {
   /// What a smaller run must keep. Some findings are easy to get for a trivial reason: a lone cas never succeeds, and neither does a write
   /// before the first election.
@@ -53,9 +55,12 @@ struct Finding {
   std::optional<Time> at = {};          ///< when it showed; nothing if that is not known, or after the faults had healed
   Keeps keeps = Keeps::nothing;
   std::vector<std::string> anomalies = {};  ///< of a violation: another run fails alike only as one of these, by their ids; empty: as any
-  std::string line = {};                    ///< the line of a log that names it, printable; empty if none does
+  std::string line = {};                    ///< what the log alone says of it, with its place; printable. Known failures match it
   bool ends_run = false;                    ///< the run was ended early because of it
   std::vector<Finding> repeats = {};        ///< later ones with its code and another line, which a known failure must match too
+  std::string fatal_line = {};              ///< the program's own words, printable; empty if it gave none
+  std::vector<Frame> frames = {};           ///< the innermost first
+  bool follows_another = false;             ///< a run that stops at its first finding would miss it
 };
 
 /// The first finding of this grade, or null.

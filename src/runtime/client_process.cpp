@@ -22,6 +22,8 @@
 
 #include "checker/platform/platform.hpp"
 #include "src/runtime/process_tree.hpp"
+#include "src/tracer/crash_stack.hpp"
+#include "src/tracer/stop_targets.hpp"
 
 extern char** environ;
 
@@ -29,6 +31,21 @@ namespace clio {
 namespace {
 
 constexpr int kSignalBase = 128;  // an exit status above it names a signal, as shells do
+constexpr int kStopBegins = SIGURG;  // stays pending at the guard from a clean stop on
+
+/// Waits for the processes that outlive the command's first one in a clean stop, unless one crashes. Returns the first unusual status.
+int await_all(const sigset_t& watched, pid_t parent) {
+  int outcome = 0;
+  for (;;) {
+    int status = 0;
+    const pid_t ended = waitpid(-1, &status, WNOHANG);
+    if (ended < 0 || (ended == 0 && platform::wait_until_told_to_end(watched, parent))) return outcome;
+    const int signal = WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status) - kSignalBase;
+    if (tracer::is_signal_of_crash(signal)) return status;
+    // A worker may die of SIGPIPE or SIGKILL with its server.
+    if (ended > 0 && (WIFEXITED(status) || signal == SIGTERM) && tracer::is_usual_after_sigterm(outcome)) outcome = status;
+  }
+}
 
 /// Runs the command and watches over it; does not return.
 [[noreturn]] void guard(pid_t parent, int input, int output, int errors, char* const* words, char* const* environment) {
@@ -39,7 +56,9 @@ constexpr int kSignalBase = 128;  // an exit status above it names a signal, as 
   sigemptyset(&watched);
   sigaddset(&watched, SIGTERM);
   sigaddset(&watched, SIGCHLD);
-  sigprocmask(SIG_SETMASK, &watched, nullptr);
+  sigset_t blocked = watched;
+  sigaddset(&blocked, kStopBegins);
+  sigprocmask(SIG_SETMASK, &blocked, nullptr);
   platform::adopt_orphans();
   platform::signal_when_parent_dies(SIGTERM);
   if (getppid() != parent) _exit(0);
@@ -72,9 +91,14 @@ constexpr int kSignalBase = 128;  // an exit status above it names a signal, as 
     if (waitid(P_PID, static_cast<id_t>(client), &ended, WEXITED | WNOHANG | WNOWAIT) == 0 && ended.si_pid == client) break;
     if (platform::wait_until_told_to_end(watched, parent)) break;
   }
-  kill(-client, SIGKILL);
   int status = 0;
-  while (waitpid(client, &status, 0) < 0 && errno == EINTR) {
+  sigset_t pending;
+  if (platform::is_linux() && ended.si_pid == client && sigpending(&pending) == 0 && sigismember(&pending, kStopBegins) == 1) {
+    status = await_all(watched, parent);
+  } else {
+    kill(-client, SIGKILL);
+    while (waitpid(client, &status, 0) < 0 && errno == EINTR) {
+    }
   }
   platform::kill_children();
   _exit(WIFEXITED(status) ? WEXITSTATUS(status) : kSignalBase + WTERMSIG(status));
@@ -148,6 +172,12 @@ Result<ClientProcess, std::string> ClientProcess::start(const std::string& comma
 
 void ClientProcess::signal(int number) const {
   if (guard_ > 0) signal_descendants(guard_, number);
+}
+
+void ClientProcess::ask_to_end() const {
+  if (guard_ <= 0) return;
+  kill(guard_, kStopBegins);
+  for (const pid_t target : stop_targets_below(guard_)) kill(target, SIGTERM);
 }
 
 std::vector<std::uint64_t> ClientProcess::sockets() const { return guard_ > 0 ? sockets_of_descendants(guard_) : std::vector<std::uint64_t>(); }

@@ -39,7 +39,9 @@ class ClientProcess {
   void close_input();
   /// Sends a signal to all that the command has started, and itself.
   void signal(int number) const;
-  /// The sockets that these hold (src/runtime/process_tree.hpp).
+  /// As Runtime::Program::ask_to_end().
+  void ask_to_end() const;
+  /// The sockets that its processes hold (src/runtime/process_tree.hpp).
   [[nodiscard]] std::vector<std::uint64_t> sockets() const;
   /// The CPU time that these have used.
   [[nodiscard]] std::chrono::milliseconds cpu_time() const;

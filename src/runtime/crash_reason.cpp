@@ -3,25 +3,47 @@
 
 #include <algorithm>
 #include <cctype>
+#include <charconv>
+#include <cstring>
 #include <string_view>
 #include <utility>
+
+#include "adapters/text/utf8.hpp"
+#include "src/runtime/logged_frames.hpp"
+#include "src/text/masked_line.hpp"
+#include "src/tracer/crash_stack.hpp"
 
 namespace clio {
 namespace {
 
 constexpr std::size_t kCrashLinesMax = 10;
-constexpr std::size_t kLinesOfOneReport = 1000;  // a further fatal line within these is a consequence of the first
-constexpr std::size_t kLinesAfterException = 4;  // after more, the program has survived it
+constexpr run::Time kConsequenceWithin = 10 * run::kMillisecond;  // a further fatal line within this time follows from the first
+constexpr std::size_t kLinesAfterException = 4;                   // after more, the program has survived it
+constexpr std::string_view kUncaughtInThread = "Exception in thread ";
 
-bool is_fatal_line(std::string_view line) {
+/// What the runtimes of Go, Python and C++ write when they give up.
+bool is_panic(std::string_view line) {
   constexpr std::string_view kBeginnings[] = {"panic: ", "fatal error: ", "Fatal Python error: ", "terminate called ", "SIGSEGV: "};
+  return std::ranges::any_of(kBeginnings, [&](std::string_view sign) { return line.starts_with(sign); });
+}
+
+bool is_failed_check(std::string_view line) {
   constexpr std::string_view kParts[] = {
-      ": Assertion `",   "Assertion failed", "Assertion failure",       "TRAP: ",       "Invariant failure", "Fatal assertion",
-      "PANIC: ",         "Check failed: ",   "ERROR: AddressSanitizer", " got signal ", "crashed by signal", "' is not true",
-      "Guru Meditation", "(signal "};
-  return std::any_of(std::begin(kBeginnings), std::end(kBeginnings), [&](std::string_view sign) { return line.starts_with(sign); }) ||
-         std::any_of(std::begin(kParts), std::end(kParts),
-                     [&](std::string_view sign) { return line.find(sign) != std::string_view::npos; });
+      ": Assertion `", "Assertion failed", "Assertion failure",       "TRAP: ",        "Invariant failure", "Fatal assertion",
+      "PANIC: ",       "Check failed: ",   "ERROR: AddressSanitizer", "' is not true", "Guru Meditation"};
+  return std::ranges::any_of(kParts, [&](std::string_view sign) { return line.find(sign) != std::string_view::npos; });
+}
+
+bool names_deadly_signal(std::string_view line) {
+  for (const std::string_view sign : {" got signal ", "crashed by signal", "(signal "}) {
+    const std::size_t at = line.find(sign);
+    if (at == std::string_view::npos) continue;
+    const std::string_view rest = line.substr(std::min(line.find_first_not_of(": ", at + sign.size()), line.size()));
+    int number = 0;
+    (void)std::from_chars(rest.data(), rest.data() + rest.size(), number);
+    return tracer::is_signal_of_crash(number) || rest.starts_with("SIGSEGV") || rest.starts_with("SIGABRT");
+  }
+  return false;
 }
 
 constexpr std::string_view kPanickedAt = " panicked at ";
@@ -34,31 +56,7 @@ bool speaks_of_assertion(std::string_view line) {
 }
 
 bool is_indented(std::string_view line) { return line.front() == ' ' || line.front() == '\t'; }
-bool is_decimal_digit(char letter) { return letter >= '0' && letter <= '9'; }
 bool is_in_word(char letter) { return std::isalnum(static_cast<unsigned char>(letter)) != 0; }
-
-bool is_of_python_library(std::string_view line) {
-  return line.starts_with("  File ") &&
-         (line.find("/lib/python") != std::string_view::npos || line.find("\"<frozen ") != std::string_view::npos);
-}
-
-/// The first "name.ext:123" of the line, or Python's form of that, without folders. In the simulator's stacks also "libx.so+0x1f".
-std::string place_in(std::string line) {
-  constexpr std::string_view kUnnamed = "    at an unnamed function (";
-  if (line.starts_with(kUnnamed) && line.find("+0x") != std::string::npos)
-    return line.substr(kUnnamed.size(), line.size() - kUnnamed.size() - 1);
-  constexpr std::string_view kPythonForm = "\", line ";
-  if (const std::size_t python = line.find(kPythonForm); python != std::string::npos) line.replace(python, kPythonForm.size(), ":");
-  if (line.find("/runtime/") != std::string::npos || line.find("node:internal") != std::string::npos || is_of_python_library(line))
-    return "";
-  for (std::size_t colon = line.find(':', 1); colon != std::string::npos; colon = line.find(':', colon + 1)) {
-    const std::size_t begin = line.find_last_of(" \t/(\"[", colon) + 1, dot = line.rfind('.', colon);
-    const std::size_t end = std::min(line.find_first_not_of("0123456789", colon + 1), line.size());
-    if (end > colon + 1 && dot != std::string::npos && dot > begin && dot + 1 < colon && !is_decimal_digit(line[dot + 1]))
-      return line.substr(begin, end - begin);
-  }
-  return "";
-}
 
 bool is_source_file(std::string_view name) {
   constexpr std::string_view kEndings[] = {".c",   ".cc",  ".cpp", ".cxx",  ".h",     ".hh", ".hpp", ".ic",  ".inl",
@@ -109,6 +107,13 @@ bool is_placed_assertion(std::string_view line) {
 
 }  // namespace
 
+bool is_name_of_signal(const std::string& line) {
+  for (int signal = 1; signal < NSIG; ++signal) {
+    if (tracer::is_signal_of_crash(signal) && line == strsignal(signal)) return true;
+  }
+  return false;
+}
+
 std::string with_places(std::string code, std::string_view line) {
   for (const std::string& place : source_places_in(line)) {
     const std::string more = " (" + place + ")";
@@ -119,22 +124,39 @@ std::string with_places(std::string code, std::string_view line) {
 
 std::string CrashReason::text() const { return line.find(place) == std::string::npos ? line + " (" + place + ")" : line; }
 
+std::string CrashReason::headline() const {
+  if (frames.empty() || frames.front().function.empty() || line.find(place) != std::string::npos) return text();
+  return line + " in " + frames.front().function + " (" + frames.front().place + ")";
+}
+
 std::string CrashReason::code() const {
-  std::string code;
-  for (auto word = line.begin(); word != line.end();) {
-    // With a place, the data that a message quotes is not needed to tell it from others.
-    const auto quote = !place.empty() && (*word == '\'' || *word == '"') ? std::find(word + 1, line.end(), *word) : line.end();
-    const auto end = quote != line.end() ? quote + 1 : is_in_word(*word) ? std::find_if_not(word, line.end(), is_in_word) : word + 1;
-    code += quote != line.end() || std::any_of(word, end, is_decimal_digit) ? "#" : std::string(word, end);
-    word = end;
-  }
-  return with_places(place.empty() ? code : code + " (" + place + ")", line);
+  constexpr std::size_t kLineBytesMax = 300;
+  // With a place, the data that a message quotes is not needed to tell it from others.
+  std::string code = shortened(place.empty() ? masked_line(line) : masked_quotes(masked_line(line)), kLineBytesMax);
+  for (const run::Frame& frame : frames)
+    code += (&frame != &frames.front() ? ", from"
+             : frame.function.empty()  ? ""
+                                       : " in") +
+            (frame.function.empty() ? "" : " " + frame.function) + " (" + frame.place + ")";
+  return with_places(code, line);
 }
 
 void CrashFinder::begin(Form form, const std::string& line) {
-  found_ = {.line = line, .place = place_in(line), .lines = {line}};
+  const bool is_cause = found_ && found_->is_uncaught && line.starts_with("Caused by: ") && now_ - found_->at <= kConsequenceWithin;
+  const bool is_of_thread = (form == Form::traceback ? before_previous_ : line).starts_with(kUncaughtInThread);
+  earlier_ = std::move(found_);
+  found_ = {.line = line,
+            .place = place_in(line),
+            .lines = {line},
+            .at = now_,
+            .is_uncaught = is_cause || is_of_thread || is_panic(line) || is_rust_panic(line),
+            .only_names_signal = form == Form::signal};
+  if (form == Form::stack && !heading_.empty() && heading_ != line) found_->heading = heading_ + " ... ", found_->is_uncaught = true;
+  if (earlier_ && before_previous_.starts_with("The above exception was the direct cause")) found_->detail = ", after " + earlier_->line;
+  heading_.clear();
   form_ = form;
-  lines_since_ = plain_lines_since_ = 0;
+  plain_lines_since_ = 0;
+  expects_stack_ = has_whole_stack_ = false;
 }
 
 /// Before Rust 1.73 the line ends with "'MESSAGE', PLACE". Since then it ends with "PLACE:", and the message follows.
@@ -149,16 +171,56 @@ void CrashFinder::begin_rust_panic(const std::string& line) {
   }
   const std::vector<std::string> places = source_places_in(place);
   found_->place = places.empty() ? "" : places.back();
+  if (!places.empty()) found_->frames = {{.place = places.back()}};
 }
 
-void CrashFinder::take(const std::string& line) {
-  const bool in_report =
-      found_ && (form_ == Form::fatal ? lines_since_ < kLinesOfOneReport : form_ == Form::traceback && plain_lines_since_ == 0);
+/// A poisoned lock, or a failed join, only passes on the panic of another thread.
+void CrashFinder::take_rust_message(const std::string& line) {
+  found_->line = "panic: " + line;
+  const bool passes_on = line.find("PoisonError") != std::string::npos || line.ends_with("Any { .. }");
+  if (!passes_on || !earlier_ || !earlier_->is_uncaught) return;
+  found_ = earlier_;
+  found_->at = now_;
+  has_whole_stack_ = true;
+}
+
+void CrashFinder::expect_stack(run::Time now) { expects_stack_ = found_ && now - found_->at <= kCrashWithin; }
+
+/// Whether the next line belongs to the report under way. What a language's runtime writes outranks a line that only sounds fatal.
+bool CrashFinder::is_in_report(bool is_of_runtime) const {
+  if (!found_ || form_ == Form::stack) return false;
+  if (form_ == Form::traceback) return plain_lines_since_ == 0;
+  if (is_of_runtime && !found_->is_uncaught) return false;
+  return expects_stack_ || (form_ == Form::fatal && now_ - found_->at <= kConsequenceWithin);
+}
+
+void CrashFinder::add_frame(const std::string& line, const std::string& previous) {
+  std::vector<run::Frame>& frames = found_->frames;
+  // The stacks of other threads may follow, and they are not part of the crash.
+  const bool names_thread = !is_indented(line) && (form_ != Form::fatal || !line.ends_with(')') || line.starts_with("created by "));
+  const bool awaits_backtrace = frames.empty() || frames.front().function.empty();
+  has_whole_stack_ = has_whole_stack_ || (names_thread && !awaits_backtrace) || now_ - found_->at > kCrashWithin;
+  const bool is_frame = form_ == Form::traceback ? line.starts_with("  File ") : is_indented(line);
+  const std::optional<run::Frame> frame = is_frame && !has_whole_stack_ ? frame_in(line, previous) : std::nullopt;
+  if (!frame) return;
+  if (frames.size() == 1 && awaits_backtrace && frames.front().place == frame->place) frames.clear();  // Rust names it twice
+  frames.insert(form_ == Form::traceback ? frames.begin() : frames.end(), *frame);
+  frames.resize(std::min(frames.size(), run::kFramesOfIdentity));
+}
+
+void CrashFinder::take(const std::string& line, run::Time now) {
+  constexpr std::string_view kTextOfException = "  what():  ";
+  if (now - std::exchange(now_, now) > kConsequenceWithin) heading_.clear();
+  if (line.starts_with(kUncaughtInThread)) heading_ = line;
   const std::string previous = std::exchange(previous_, line), before_that = std::exchange(before_previous_, previous);
-  if (!in_report && line == "Traceback (most recent call last):") return begin(Form::traceback, line);
-  if (std::exchange(awaits_message_, false)) found_->line = "panic: " + line;
+  const bool is_traceback = line == "Traceback (most recent call last):";
+  const bool in_report = is_in_report(is_traceback || is_panic(line) || is_rust_panic(line) || previous.starts_with(kUncaughtInThread));
+  if (!in_report && is_traceback) return begin(Form::traceback, line);
+  if (std::exchange(awaits_message_, false)) take_rust_message(line);
   if (!in_report && is_rust_panic(line)) return begin_rust_panic(line);
-  if (!in_report && is_fatal_line(line)) return begin(Form::fatal, line);
+  if (!in_report && (is_panic(line) || is_failed_check(line))) return begin(Form::fatal, line);
+  const bool has_better = found_ && form_ == Form::fatal && now - found_->at <= kCrashWithin;
+  if (!in_report && !has_better && names_deadly_signal(line)) return begin(Form::signal, line);
   const bool is_frame = is_indented(line) && line.compare(line.find_first_not_of(" \t"), 3, "at ") == 0;
   // An assertion says more than the stack of the abort() after it, which may be that of a shared helper.
   if (!in_report && is_frame && !previous.empty() && !is_indented(previous) && !is_placed_assertion(before_that)) {
@@ -169,7 +231,8 @@ void CrashFinder::take(const std::string& line) {
   if (!in_report && is_placed_assertion(line)) return begin(Form::stack, line);
   if (!found_) return;
 
-  ++lines_since_;
+  add_frame(line, previous);
+  if (line.starts_with(kTextOfException) && previous == found_->line) found_->detail = ": " + line.substr(kTextOfException.size());
   if (form_ == Form::traceback && plain_lines_since_ == 0) {
     found_->line = line;
     const bool begins_frame = line.starts_with("  File ");
@@ -185,7 +248,7 @@ void CrashFinder::take(const std::string& line) {
 }
 
 std::optional<CrashReason> CrashFinder::reason() const {
-  return form_ == Form::fatal || plain_lines_since_ <= kLinesAfterException ? found_ : std::nullopt;
+  return form_ == Form::fatal || form_ == Form::signal || plain_lines_since_ <= kLinesAfterException ? found_ : std::nullopt;
 }
 
 }  // namespace clio

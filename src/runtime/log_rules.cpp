@@ -42,7 +42,7 @@ RuleWatch::RuleWatch(const LogRules& rules) {
 
 const RuleWatch::Line* RuleWatch::contradicted_by(const Line& line, Rule& rule) {
   constexpr std::size_t kQuotedMax = 300;
-  const std::vector<std::string> groups = rule.groups.in(line.text);
+  const std::vector<std::string> groups = rule.groups.in(line.with_secrets.empty() ? line.text : line.with_secrets);
   if (groups.empty()) return nullptr;
   const std::optional<long double> number = rule.is_about_order ? number_in_group(groups.back()) : 0;
   if (!number) {
@@ -54,6 +54,7 @@ const RuleWatch::Line* RuleWatch::contradicted_by(const Line& line, Rule& rule) 
   if (rule.is_about_order) key += "\n" + line.process + "\n" + std::to_string(lives_[line.process]);
   Seen now{std::hash<std::string>()(groups.size() == 1 ? line.node : groups.back()), *number, line};
   now.line.text = shortened(line.text, kQuotedMax);
+  now.line.with_secrets = std::string();
 
   const auto [entry, is_new] = rule.seen.try_emplace(key, now);
   Seen& before = entry->second;

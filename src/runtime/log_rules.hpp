@@ -43,7 +43,8 @@ class RuleWatch {
   struct Line {
     std::string node, process;  ///< `process` is unique in the run: "server of n1"
     std::string text;
-    std::optional<run::Time> at;  ///< nothing: before the first operation
+    std::optional<run::Time> at;    ///< nothing: before the first operation
+    std::string with_secrets = {};  ///< what is compared instead, if `text` hides something
   };
   struct Breach {
     std::string rule;  ///< "agree /leads term ([0-9]+)/"

@@ -13,12 +13,38 @@
 #include <string>
 #include <system_error>
 
+#include "src/tracer/stop_targets.hpp"
+
 namespace clio {
 namespace {
 
 constexpr unsigned kListens = 0x0A;  // a state in /proc/net/tcp
 
+/// proc_pid_status(5) gives sets of signals in hexadecimal. `input_above` is the parent's standard input; empty at the top.
+tracer::ProcessTree real_tree_of(pid_t process, const std::string& input_above) {
+  const std::filesystem::path folder = "/proc/" + std::to_string(process);
+  std::error_code gone;
+  const std::string input = std::filesystem::read_symlink(folder / "fd/0", gone).string();
+  tracer::ProcessTree tree{.id = process,
+                           .is_shell = tracer::is_shell(std::filesystem::read_symlink(folder / "exe", gone).filename().string()),
+                           .is_filter = input.starts_with("pipe:") && !input_above.empty() && input != input_above};
+  std::ifstream status(folder / "status");
+  for (std::string word; status >> word;) {
+    std::uint64_t set = 0;
+    if ((word == "SigCgt:" || word == "SigBlk:") && status >> std::hex >> set && (set >> (SIGTERM - 1) & 1U) != 0)
+      tree.handles_sigterm = true;
+  }
+  for (const pid_t child : children_of(process)) tree.children.push_back(real_tree_of(child, input));
+  return tree;
+}
+
 }  // namespace
+
+std::vector<pid_t> stop_targets_below(pid_t process) {
+  std::vector<pid_t> targets;
+  for (const pid_t child : children_of(process)) add_stop_targets(real_tree_of(child, ""), targets);
+  return targets;
+}
 
 std::vector<pid_t> children_of(pid_t process) {
   std::vector<pid_t> children;

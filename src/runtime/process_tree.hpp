@@ -21,6 +21,9 @@ void signal_descendants(pid_t process, int number);
 /// What these have used, with their threads and the children that they have waited for. A process that ends meanwhile may be missed.
 [[nodiscard]] std::chrono::milliseconds cpu_time_of_descendants(pid_t process);
 
+/// The descendants that get the SIGTERM of a clean stop (src/tracer/stop_targets.hpp).
+[[nodiscard]] std::vector<pid_t> stop_targets_below(pid_t process);
+
 /// The connection between two ports of this machine, seen from the side of the first, as /proc calls it; 0 if there is none.
 [[nodiscard]] std::uint64_t connection_between(std::uint16_t from, std::uint16_t to);
 /// Whether a TCP socket listens on the port, or a UDP socket is bound to it.

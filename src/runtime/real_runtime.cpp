@@ -292,7 +292,7 @@ class RealRuntime final : public Runtime {
     bool send(std::string_view bytes) override { return running_->send(bytes); }
     void close_input() override { running_->close_input(); }
     void ask_to_end() override {
-      running_->process.signal(SIGTERM);
+      running_->process.ask_to_end();
       allow_time_to_end();
     }
     void allow_time_to_end() override { may_run_until_ = Clock::now() + std::chrono::seconds(2); }

@@ -16,6 +16,7 @@
 #include "src/run/scenario.hpp"
 #include "src/run/trace.hpp"
 #include "src/runtime/stop_on_signal.hpp"
+#include "src/tracer/deadly_signal.hpp"
 #include "src/tracer/machines.hpp"
 #include "src/tracer/snapshots.hpp"
 
@@ -45,6 +46,8 @@ class Runtime {
     bool by_lines = false;                                       ///< in the simulator, as in tracer::Command
     std::function<void(const run::Ending&)> ended;               ///< after its last output
     std::function<void(const run::Ending&)> child_crashed = {};  ///< in the simulator, as in tracer::Command
+    std::function<void(const tracer::DeadlySignal&)> signalled = {};  ///< likewise
+    std::function<void(const run::Ending&)> part_ended = {};          ///< likewise
   };
 
   /// A command that runs. It must go before its runtime, and may go inside its own callbacks.
@@ -55,7 +58,7 @@ class Runtime {
     /// Writes to its standard input without waiting, and without limit. False if it is known that nobody reads it.
     virtual bool send(std::string_view bytes) = 0;
     virtual void close_input() = 0;
-    /// SIGTERM to all its processes.
+    /// Sends SIGTERM as src/tracer/stop_targets.hpp says. From now on it lasts as long as any of its processes.
     virtual void ask_to_end() = 0;
     /// In real time after a signal, its destructor waits a moment for it to end, as after ask_to_end().
     virtual void allow_time_to_end() {}

@@ -9,12 +9,9 @@
 #include <string_view>
 #include <utility>
 
-#include "src/runtime/crash_reason.hpp"
+#include "src/runtime/last_words.hpp"
 
 namespace clio {
-
-/// Hides passwords and tokens (docs/deployments.md), but not a lock's "token: 17". A line in which it hides one loses its colours.
-[[nodiscard]] std::string log_line_without_passwords(const std::string& line);
 
 /// The output of a process over all its restarts, line by line.
 class ServerLog {
@@ -32,7 +29,9 @@ class ServerLog {
   using Watcher = std::function<void(const std::string& written, const std::string& shown, bool is_whole)>;
   void watch(Watcher watcher) { watcher_ = std::move(watcher); }
 
-  void take(std::string_view bytes);
+  /// `now` is the runtime's time.
+  void take(std::string_view bytes, run::Time now = 0);
+  void take(const tracer::DeadlySignal& signal, run::Time now);
   /// Writes a line of Clio's own, after whatever the process has left unfinished.
   void mark(const std::string& text);
   /// Writes what is still held back: an unfinished line, and the last lines of a full log.
@@ -44,12 +43,12 @@ class ServerLog {
   [[nodiscard]] std::string last_line() const { return last_.empty() ? "" : last_.back(); }
   /// The last line of this life that looks like an error, or nothing.
   [[nodiscard]] const std::string& last_error() const { return last_error_; }
-  /// What this life has said of a crash, if anything.
-  [[nodiscard]] std::optional<CrashReason> crash_reason() const { return crash_.reason(); }
-  /// The process has survived that crash, because it was a child's.
-  void forget_crash() { crash_ = {}; }
-  /// As last_lines(), but those of that reason if there is one.
-  [[nodiscard]] std::string lines_of_end(const std::string& indent = "  ") const;
+  /// Of this life.
+  [[nodiscard]] LastWords& last_words() { return last_words_; }
+  /// As last_lines(), but those of the reason if it has any.
+  [[nodiscard]] std::string lines_of(const std::optional<CrashReason>& reason, const std::string& indent = "  ") const;
+  /// The same for the latest report of a crash.
+  [[nodiscard]] std::string lines_of_end() const { return lines_of(last_words_.report()); }
 
  private:
   void end_line(bool is_finished);
@@ -59,7 +58,8 @@ class ServerLog {
   Watcher watcher_;
   std::string line_, piece_before_, last_error_;
   std::deque<std::string> last_;
-  CrashFinder crash_;
+  LastWords last_words_;
+  run::Time now_ = 0;
   std::size_t written_ = 0;
   std::size_t left_out_ = 0;  ///< lines since the last mark
 };

@@ -226,6 +226,11 @@ class SimulatedRuntime final : public Runtime {
       simulated.child_crashed = [state = state_](int signal) {
         call(state, &State::child_crashed, run::Ending{run::Ending::Kind::killed, signal});
       };
+      state_->part_ended = std::move(command.part_ended);
+      simulated.part_ended = [state = state_](int wait_status) { call(state, &State::part_ended, ending_of(wait_status)); };
+      state_->signalled = std::move(command.signalled);
+      if (state_->signalled)
+        simulated.signalled = [state = state_](const tracer::DeadlySignal& signal) { call(state, &State::signalled, signal); };
       id_ = runtime_.simulator_->start(std::move(simulated));
       if (host_ >= runtime_.nodes_) runtime_.client_hosts_[host_] = command.beside;
     }
@@ -242,7 +247,7 @@ class SimulatedRuntime final : public Runtime {
       if (state_->running) runtime_.simulator_->close_input(id_);
     }
     void ask_to_end() override {
-      if (state_->running) runtime_.guarded([this] { runtime_.simulator_->signal(id_, SIGTERM); });
+      if (state_->running) runtime_.guarded([this] { runtime_.simulator_->ask_to_end(id_); });
     }
     void kill() override {
       if (std::exchange(state_->running, false)) runtime_.guarded([this] { runtime_.simulator_->kill(id_); });
@@ -268,7 +273,8 @@ class SimulatedRuntime final : public Runtime {
     /// The simulator's callbacks share it, because a program may go inside one of them.
     struct State {
       std::function<void(std::string_view)> output, errors;
-      std::function<void(const run::Ending&)> ended, child_crashed;
+      std::function<void(const run::Ending&)> ended, child_crashed, part_ended;
+      std::function<void(const tracer::DeadlySignal&)> signalled;
       bool running = true, wanted = true;
     };
 

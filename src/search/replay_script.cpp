@@ -39,7 +39,7 @@ echo 'The replay has the same bytes.'
 class ReplayScriptWriter {
  public:
   ReplayScriptWriter(const Subject& subject, const ReplayScript& script)
-      : subject_(subject), script_(script), has_smallest_(fs::exists(script.folder / subject.traits().smallest.scenario)) {}
+      : subject_(subject), script_(script), has_smallest_(fs::exists(script.folder / subject.traits().smallest.history)) {}
 
   [[nodiscard]] std::string text() const {
     const std::string error = "exit " + std::to_string(script_.error_status);

@@ -293,9 +293,10 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
   const Coverage::Share all = coverage.all_operations();
   if (all.asked == 0) return {};
   const std::string faults = faults_line(coverage);
-  std::vector<std::string> lines{!faults.empty()           ? faults
-                                 : coverage.faults.empty() ? "no fault that Clio made"
-                                                           : "no fault had an effect",
+  std::vector<std::string> lines{!faults.empty()                        ? faults
+                                 : coverage.member_changes.answered > 0 ? "no fault but changes of members"
+                                 : coverage.faults.empty()              ? "no fault that Clio made"
+                                                                        : "no fault had an effect",
                                  percentage(all) + " of " + many(all.asked, "operation") + " answered"};
   const bool has_roles = !coverage.nodes.empty() && coverage.nodes.begin()->first.find('-') != std::string::npos;
   if (const std::size_t serving = names_where(coverage.nodes, serves).size(); coverage.nodes.size() > 1)
@@ -321,6 +322,7 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
     lines.push_back("mixed versions in " + with_commas(mixed.answered) + " of " + many(mixed.asked, "run"));
   if (const Coverage::Share& whole = coverage.whole_upgrades; whole.asked > 0)
     lines.push_back("all nodes on the newest version in " + with_commas(whole.answered) + " of " + many(whole.asked, "run"));
+  for (const auto& [check, runs] : coverage.unchecked) lines.push_back("not checked in " + many(runs, "run") + ": " + check);
   if (const std::vector<std::string> kinds = untried_faults_of_disks(coverage); !kinds.empty())
     lines.push_back("not tried: " + listed(kinds) + "; a store that is made for " + (kinds.size() == 1 ? "it" : "them") +
                     " can ask, as in swarm," + kinds.back());

@@ -20,6 +20,7 @@
 #include <set>
 
 #include "src/search/fewer_rounds.hpp"
+#include "src/search/file_text.hpp"
 #include "src/search/passes.hpp"
 #include "src/search/scenario_edits.hpp"
 #include "src/text/joined.hpp"
@@ -147,7 +148,7 @@ std::optional<RunRecord> keep_smallest(const Subject& subject, const Scenario& s
   site.keep = Site::Keep::everything;
   site.wanted = &wanted;
   site.captures = true;
-  // What was found before a signal is kept, if that takes only a moment.
+  // After a signal the run gets only a moment. Its scenario is written first, so that is kept in any case.
   site.stop = [&options, until = std::optional<std::chrono::steady_clock::time_point>()]() mutable {
     if (!until && options.site.stopped()) until = std::chrono::steady_clock::now() + kSmallestAfterSignal;
     return until && std::chrono::steady_clock::now() > *until;
@@ -162,7 +163,12 @@ std::optional<RunRecord> keep_smallest(const Subject& subject, const Scenario& s
   for (const auto file : {&RunFiles::history, &RunFiles::trace, &RunFiles::logs, &RunFiles::scenario, &RunFiles::capture}) {
     if (fails && !stays && fs::exists(site.folder / (made.*file))) fs::rename(site.folder / (made.*file), folder / (kept.*file));
   }
+  const std::string so_far = !fails && options.site.stopped() ? file_text(site.folder / made.scenario) : "";
   if (!stays) fs::remove_all(site.folder);
+  if (!so_far.empty()) {
+    fs::create_directories((folder / kept.scenario).parent_path());
+    write_file(folder / kept.scenario, so_far);
+  }
   return fails ? std::optional(std::move(trial.record)) : std::nullopt;
 }
 

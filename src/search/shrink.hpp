@@ -46,7 +46,7 @@ struct ShrinkOptions {
 [[nodiscard]] Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, const ShrinkOptions& options);
 
 /// Makes the smallest run once more, and leaves its files beside those of the whole run in `options.site.folder`. If it does not show
-/// `wanted`, it leaves and returns nothing.
+/// `wanted`, it returns nothing. It then leaves only the scenario, and only if it was interrupted.
 [[nodiscard]] std::optional<RunRecord> keep_smallest(const Subject& subject, const Scenario& smallest, const Finding& wanted,
                                                      const ShrinkOptions& options);
 

@@ -51,6 +51,7 @@ struct Site {
   std::function<std::string(const Scenario&, const RunRecord&, const std::filesystem::path&)> failure_in = {};
   std::uint64_t first_seed = 1;
   std::function<void(const RunRecord&)> surveyed = {};  ///< for prepare(): gets each run of the survey that has no finding
+  std::function<bool(const Finding&)> is_known = {};    ///< for prepare(): whether a known failure matches it
   bool captures = false;                                ///< simulated servers also leave their traffic
 
   [[nodiscard]] bool stopped() const { return stop && stop(); }

@@ -12,6 +12,7 @@ namespace clio::run {
 namespace {
 
 constexpr Time kTimeToStart = 3 * kSecond;  // a first election may still be under way
+constexpr const char* kDoubtfulSurvey = "calibration-failed";
 
 bool has_succeeded(const Invoked& one) { return one.outcome == "ok"; }
 
@@ -34,20 +35,14 @@ bool gives_times(const Swarm& swarm) {
 
 }  // namespace
 
-bool survives_each_pause(const Subject& subject, Site site, Scenario like) try {
-  const TemporaryFolder folder;
-  site.folder = folder.path(), site.keep = Site::Keep::nothing, site.snapshots = nullptr, site.wanted = nullptr;
+Scenario with_only_pauses(Scenario like) {
   like.faults = {};
   like.schedule.emplace();
   like.plan = {{.operation = Operation::write, .value = 1, .at = kTimeToStart}};
   like.workload.final_reads = like.rejoin = true;
   like.workload.on_demand = like.majority_serves = false;
   like.reseed.reset(), like.fewer_rounds.reset();
-  const RunRecord record = subject.run(like, site);
-  if (site.surveyed && record.findings.empty()) site.surveyed(record);
-  return record.findings.empty() && record.coverage.rejoined.answered > 0;
-} catch (const std::runtime_error&) {
-  return false;
+  return like;
 }
 
 Survey::Survey(const Subject& subject, const Site& site, const Swarm& swarm, std::size_t sessions_max)
@@ -58,11 +53,15 @@ RunRecord Survey::run(Scenario& scenario) try {
   Site site = site_;
   if (!subject_.traits().in_memory) site.folder = folder_.emplace().path();
   site.keep = Site::Keep::nothing;
-  scenario.workload.final_reads = false;
+  scenario.workload.final_reads = scenario.rejoin;
   if (!subject_.traits().in_memory) scenario.choices.emplace();
   RunRecord record = subject_.run(scenario, site);
   if (site.surveyed && record.findings.empty()) site.surveyed(record);
-  if (record.why_unfinished() != nullptr) record.invoked.clear();
+  if (const Finding* const why = record.why_unfinished()) {
+    record.invoked.clear();
+    if (!doubt_ && !site.stopped())
+      doubt_ = {kDoubtfulSurvey, "a calibration run did not come to its end, so the swarm may test less: " + why->what};
+  }
   has_run_ = has_run_ || record.why_unfinished() == nullptr;  // else the first seed's run says why
   has_answer_ = has_answer_ || std::ranges::any_of(record.invoked, has_succeeded);
   return record;
@@ -70,17 +69,37 @@ RunRecord Survey::run(Scenario& scenario) try {
   return RunRecord::unfinished(Grade::not_run, error.what());
 }
 
-void Survey::judge(const Scenario& scenario, const RunRecord& record) {
+std::vector<Finding> Survey::news_in(const RunRecord& record) const {
+  std::vector<Finding> findings = record.findings;
+  if (site_.is_known) std::erase_if(findings, site_.is_known);
+  return findings;
+}
+
+void Survey::judge(const Scenario& scenario, const RunRecord& record, bool is_allowed) {
   const bool has_faults = !scenario.schedule->empty() || scenario.faults.slow_sync > 0;
-  if (failure_ || !site_.failure_in || scenario.workload.sessions > sessions_max_ || (has_faults && has_given_times_)) return;
+  is_allowed = is_allowed && scenario.workload.sessions <= sessions_max_ && !(has_faults && has_given_times_);
+  if (failure_ || !site_.failure_in || (doubt_ && !is_allowed)) return;
   std::string what = site_.failure_in(scenario, record, folder_ ? folder_->path() : std::filesystem::path());
-  if (!what.empty()) failure_ = {scenario, std::move(what), site_.first_seed};
+  if (what.empty()) return;
+  if (is_allowed)
+    failure_ = {scenario, std::move(what), site_.first_seed};
+  else
+    doubt_ = {kDoubtfulSurvey, "a calibration run failed, but it had faults or clients that this gate does not allow: " + what};
+}
+
+bool Survey::needs_some_minority(const Scenario& calm) {
+  Scenario scenario = with_only_pauses(calm);
+  RunRecord record = run(scenario);
+  const bool stops = std::erase_if(record.findings, [](const Finding& finding) { return finding.code == kNotBack; }) > 0;
+  judge(scenario, record);
+  return stops;
 }
 
 /// Nobody has promised that a server survives an operation which it does not know.
 Survey::Ability Survey::ability(bool has_it, const Scenario& scenario, const RunRecord& record) {
   if (has_it) judge(scenario, record);
-  const Finding* const assertion = record.find(Grade::assertion_failed);
+  const std::vector<Finding> news = news_in(record);
+  const Finding* const assertion = first_of(news, Grade::assertion_failed);
   const Finding* const trouble = assertion != nullptr ? assertion : record.find(Grade::server_exited);
   return {has_it, has_it || trouble == nullptr ? "" : trouble->what};
 }
@@ -105,7 +124,7 @@ Survey::Success Survey::success_under(Scenario scenario, Time scale, Time slowes
   }
   const RunRecord record = run(scenario);
   const bool may_cut = scenario.nodes == 1 || allowed_.partition_every > 0;
-  if (may_cut && (slowest == 0 || (allowed_.forgets != 0 && allowed_.delay_mean != Faults().delay_mean))) judge(scenario, record);
+  judge(scenario, record, may_cut && (slowest == 0 || (allowed_.forgets != 0 && allowed_.delay_mean != Faults().delay_mean)));
   Success success;
   for (const Invoked& one : record.invoked) {
     const double share = has_succeeded(one) ? 2 / static_cast<double>(workload.operations) : 0;
@@ -143,7 +162,7 @@ Survey::Ability Survey::appends(Scenario calm, Time scale) {
                {.think = scale}};
   RunRecord record = run(calm);
   const auto has_lists = [&] { return !record.invoked.empty() && reads_an_element(*record.history); };
-  if (!has_lists() && !record.invoked.empty() && record.findings.empty()) {  // a store may refuse until an election is over
+  if (!has_lists() && !record.invoked.empty() && news_in(record).empty()) {  // a store may refuse until an election is over
     constexpr std::int64_t kTries = 10;
     calm.plan->clear();
     for (std::int64_t i = 1; i <= kTries; ++i) {
@@ -183,7 +202,7 @@ Time Survey::time_scale(Scenario calm, bool real_time) {
         Time at = 0;
         for (Call& call : *calm.plan) call.think = 0, call.at = at += outages.between_calls;
         RunRecord record = run(calm);
-        if (is_allowed) judge(calm, record);
+        judge(calm, record, is_allowed);
         return std::move(record.invoked);
       },
       calm.roles);

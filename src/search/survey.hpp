@@ -9,8 +9,8 @@
 
 namespace clio::run {
 
-/// Whether the cluster of `like`, without any fault, takes updates while each minority is paused in turn.
-[[nodiscard]] bool survives_each_pause(const Subject& subject, Site site, Scenario like);
+/// A run of the cluster of `like` without any fault, at whose end each minority is paused in turn.
+[[nodiscard]] Scenario with_only_pauses(Scenario like);
 
 /// Finds out what a swarm must know of a subject. `calm` gives the nodes and the workload, and has no faults that come by themselves.
 /// Its runs are judged as the site says, unless they need more than the test allows: other faults, or more clients.
@@ -35,6 +35,8 @@ class Survey {
   [[nodiscard]] Ability cas(Scenario calm);
   /// Whether all registers of the workload are empty at first.
   [[nodiscard]] bool starts_empty(Scenario calm);
+  /// Whether updates stop while some minority is paused, even without faults. No store has promised that they go on.
+  [[nodiscard]] bool needs_some_minority(const Scenario& calm);
 
   /// Whether one of its runs has come to its end.
   [[nodiscard]] bool has_run() const { return has_run_; }
@@ -42,6 +44,8 @@ class Survey {
   [[nodiscard]] bool is_unanswered() const { return has_run_ && !has_answer_; }
   /// The first run that has failed.
   [[nodiscard]] const std::optional<SurveyFailure>& failure() const { return failure_; }
+  /// About the first run that has failed, or not come to its end, without failing the test.
+  [[nodiscard]] const std::optional<Warning>& doubt() const { return doubt_; }
 
  private:
   /// The fractions of the updates that succeed in time, before and after a forced election.
@@ -51,7 +55,10 @@ class Survey {
 
   [[nodiscard]] Success success_under(Scenario scenario, Time scale, Time slowest);
   [[nodiscard]] RunRecord run(Scenario& scenario);
-  void judge(const Scenario& scenario, const RunRecord& record);
+  /// `is_allowed`: the test allows the run's kinds of fault.
+  void judge(const Scenario& scenario, const RunRecord& record, bool is_allowed = true);
+  /// The findings that are not known.
+  [[nodiscard]] std::vector<Finding> news_in(const RunRecord& record) const;
   [[nodiscard]] Ability ability(bool has_it, const Scenario& scenario, const RunRecord& record);
 
   const Subject& subject_;
@@ -60,6 +67,7 @@ class Survey {
   const bool has_given_times_;  ///< of faults, which those of the survey may exceed
   const std::size_t sessions_max_;
   std::optional<SurveyFailure> failure_;
+  std::optional<Warning> doubt_;
   std::optional<TemporaryFolder> folder_;  ///< of the latest run
   bool has_run_ = false, has_answer_ = false;
 };

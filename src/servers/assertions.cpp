@@ -5,6 +5,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "adapters/text/terminal_escapes.hpp"
 #include "adapters/text/utf8.hpp"
 #include "src/servers/launch.hpp"
 #include "src/text/words.hpp"
@@ -32,6 +33,11 @@ void keep_assertion(std::vector<FailedAssertion>& all, const FailedAssertion& fa
     const std::string text = "the run has more than " + std::to_string(kFailedMax) + " different ones, so the rest is not kept";
     all.push_back({.title = failed.title, .text = text, .code = text, .at = failed.at, .line = text});
   }
+}
+
+void add_place(FailedAssertion& failed, const CrashReason& reason) {
+  failed.code = with_places(failed.code, reason.place);
+  if (!reason.frames.empty()) failed.frames = {reason.frames.front()};
 }
 
 }  // namespace
@@ -64,22 +70,23 @@ void Assertions::logged(const std::string& title, const std::string& written, co
   CrashFinder& finder = finders_[title];
   const bool is_searched = lines_to_search_ > 0 && report_.front().title == title;
   const bool is_message = is_searched && finder.awaits_message();
-  is_searched ? add_later_line(finder, shown) : finder.take(shown);
+  is_searched ? add_later_line(finder, shown) : finder.take(shown, now_().value_or(0));
   if (is_message || !patterns_.match(written)) return;
   const std::string text =
       shortened(shown.size() > kAssertionBytesMax ? patterns_.match(shown).value_or(shown) : shown, kAssertionBytesMax);
-  std::string code = with_places(CrashReason{.line = text, .lines = {}}.code(), shown);
+  const std::string code = with_places(CrashReason{.line = text, .lines = {}}.code(), shown);
+  FailedAssertion failed{
+      .title = title, .text = text, .code = code, .at = now_(), .line = shown, .quotes = {{now_(), shown}}, .fatal_line = text};
   // Python and Rust name the place on an earlier line.
-  if (const std::optional<CrashReason> reason = finder.reason(); reason && reason->line.ends_with(shown))
-    code = with_places(code, reason->place);
-  FailedAssertion failed{.title = title, .text = text, .code = code, .at = now_(), .line = shown, .quotes = {{now_(), shown}}};
+  if (const std::optional<CrashReason> reason = finder.reason(); reason && reason->line.ends_with(shown)) add_place(failed, *reason);
   if (is_searched && now_().value_or(0) - report_.front().at.value_or(0) < kOneReport) return report_.push_back(std::move(failed));
   fail(std::move(failed));
-  lines_to_search_ = finder.awaits_message() || with_places("", code).empty() ? kLinesOfStackMax : 0;
+  lines_to_search_ = finder.awaits_message() || with_places("", report_.front().code).empty() ? kLinesOfStackMax : 0;
 }
 
-void Assertions::hold_to_rules(const std::string& node, const std::string& title, const std::string& shown) {
-  const std::optional<RuleWatch::Breach> breach = rules_.take({node, title, shown, now_()});
+void Assertions::hold_to_rules(const std::string& node, const std::string& title, const std::string& written, const std::string& shown) {
+  const bool hides = shown.find("***") != std::string::npos;
+  const std::optional<RuleWatch::Breach> breach = rules_.take({node, title, shown, now_(), hides ? without_escapes(written) : ""});
   if (!breach) return;
   const RuleWatch::Line& earlier = breach->earlier;
   const std::string who = earlier.process == title ? "it" : "the " + earlier.process;
@@ -111,14 +118,19 @@ std::vector<FailedAssertion> Assertions::failed() const {
 /// Rust names its message on the next line. Go, Java and Node name the place in the stack that follows.
 void Assertions::add_later_line(CrashFinder& finder, const std::string& line) {
   const bool is_message = finder.awaits_message();
-  finder.take(line);
+  finder.take(line, now_().value_or(0));
   --lines_to_search_;
   const std::optional<CrashReason> reason = finder.reason();
   if (!reason || reason->place.empty()) return;
   lines_to_search_ = 0;
   FailedAssertion& failed = report_.front();
-  if (is_message) failed.text = shortened(reason->text(), kAssertionBytesMax), failed.line += " " + line;
-  failed.code = is_message ? shortened(reason->code(), kAssertionBytesMax) : with_places(failed.code, reason->place);
+  if (is_message) {
+    failed.text = shortened(reason->text(), kAssertionBytesMax);
+    failed.line += " " + line;
+    failed.fatal_line = reason->line;
+    failed.code = reason->code();
+  }
+  add_place(failed, *reason);
 }
 
 void Assertions::look() {
@@ -135,7 +147,12 @@ void Assertions::take(const std::string& title, const SdkOutput::Said& said) {
   }
   if (said.broken) {
     const std::string code = message + said.place;
-    fail({.title = title, .text = message + shortened(said.more, kAssertionBytesMax), .code = code, .at = now_(), .line = code});
+    fail({.title = title,
+          .text = message + shortened(said.more, kAssertionBytesMax),
+          .code = code,
+          .at = now_(),
+          .line = code,
+          .fatal_line = code});
   }
   if (heard_.goals.size() < kGoalsMax || heard_.goals.contains(message)) heard_.goals[message] |= said.met ? 1U : 0U;
 }

@@ -30,7 +30,7 @@ class Assertions {
   /// As ServerLog::Watcher.
   void logged(const std::string& title, const std::string& written, const std::string& shown);
   /// Holds a whole line to the rules.
-  void hold_to_rules(const std::string& node, const std::string& title, const std::string& shown);
+  void hold_to_rules(const std::string& node, const std::string& title, const std::string& written, const std::string& shown);
   /// As RuleWatch::skip().
   void skip_in_rules(const std::string& shown) { rules_.skip(shown); }
   /// Reads what the SDK has written meanwhile.

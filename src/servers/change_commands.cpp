@@ -64,6 +64,7 @@ void ChangeCommands::ended(UnderWay& one, const run::Ending& how, const std::str
   const bool succeeded = how.has_status(0), is_of_members = one.fault.kind != ChangeKind::finalize;
   const bool refused = !succeeded && is_of_members && how.has_status(changes_.members.rules_of(node)->refused_status);
   if (succeeded) ++effects_[name_of(one.fault)].had_effect, ++effects_[name_of(one.fault)].amount;
+  if (refused) refused_.insert(name_of(one.fault));
   if (one.is_scheduled && is_of_members && !refused) of_members_.add({1, succeeded ? 1U : 0U});
   const std::string end = how.text() + (last_line.empty() ? "" : " (" + shortened(last_line, kQuotedMax) + ")");
   if (how.has_status(kNotExecutable) || how.has_status(kNoSuchCommand))
@@ -110,7 +111,7 @@ void ChangeCommands::insist(run::Node node, bool adds) {
     failure_ = label_of(fault, launch_.roles) + " did not succeed for " + milliseconds_text(config_.liveness) +
                " after the faults had healed: its command last " + tries.last_end + "; see fault-" + name_of(fault) + ".log";
     if (!adds && changes_.members.rules_of(node)->refused_status == 0)
-      failure_ += ". Exit with the status that members.refused names if the store refuses a change by design";
+      failure_ += "\nIf the store refuses this by design, let the command exit with status 75, and add \"refused\": 75 to members.";
   } else if (runtime_.now() >= tries.next) {
     if (tries.last_end.empty()) hooks_.tell(node, label_of(fault, launch_.roles) + " is tried until it succeeds, as the faults are over");
     change_members(fault).is_scheduled = false;
@@ -118,6 +119,8 @@ void ChangeCommands::insist(run::Node node, bool adds) {
 }
 
 void ChangeCommands::add_to(run::Coverage& coverage) const {
+  for (const std::string& command : refused_)
+    coverage.unchecked["some changes of members, because the command " + command + " refused them"] = 1;
   for (const auto& [name, effect] : effects_) coverage.faults[name] = effect;
   coverage.member_changes = of_members_;
   if (changes_.versions.nodes().empty()) return;

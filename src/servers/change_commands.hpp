@@ -4,6 +4,7 @@
 #include <list>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -70,6 +71,7 @@ class ChangeCommands {
   std::list<UnderWay> under_way_;
   std::optional<run::Time> calm_from_;
   std::map<run::Node, Insisting> insisting_;
+  std::set<std::string> refused_;  ///< the commands that have refused a change
   std::string failure_, mistake_;
   run::FaultEffects effects_;
   run::Coverage::Share of_members_;

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <deque>
 #include <functional>
 #include <map>
 #include <optional>
@@ -13,8 +12,7 @@
 
 namespace clio {
 
-/// How the processes of a run, or their children, have ended by themselves. Two ends are alike if they have the same status and, but for
-/// numbers, the same last words.
+/// How the processes of a run, or their children, have ended by themselves. Two ends are alike if they have one identity.
 class ServerExits {
  public:
   /// Gives the time in the history, or nothing before it has begun.
@@ -23,13 +21,9 @@ class ServerExits {
   /// It borrows the runtime.
   ServerExits(const Runtime& runtime, Clock now) : runtime_(runtime), now_(std::move(now)) {}
 
-  void begin_life(const ServerProcess& process);
-  void logged(const ServerProcess& process, const std::string& line);
-  /// Whether it has died of a fault in its program, such as a bad address, a panic or an uncaught exception.
-  /// What it has logged before `since` does not count.
-  [[nodiscard]] bool is_crash(const ServerProcess& process, const run::Ending& how, run::Time since);
+  void begin_life(const ServerProcess& process) { processes_[process.title].child.reset(); }
   /// Returns how often the process has ended in a row.
-  std::size_t ended(const ServerProcess& process, const run::Ending& how);
+  std::size_t ended(ServerProcess& process, const run::Ending& how);
   void child_crashed(ServerProcess& process, const run::Ending& how);
 
   [[nodiscard]] bool empty() const { return all_.empty(); }
@@ -40,16 +34,12 @@ class ServerExits {
 
  private:
   struct OfProcess {
-    std::deque<std::pair<run::Time, std::string>> last_lines;
-    run::Time reason_at = 0;  ///< of the latest line about a crash
-    bool reason_is_sigterm = false;
     run::Time last_end = 0;
     std::size_t ends_in_a_row = 0;
     std::optional<std::pair<run::Time, ServerExit>> child;  ///< the last one that has crashed in this life
   };
 
-  [[nodiscard]] ServerExit exit_of(const ServerProcess& process, const run::Ending& how);
-  [[nodiscard]] std::optional<CrashReason> reason_of(const ServerProcess& process, const run::Ending& how);
+  [[nodiscard]] ServerExit exit_of(ServerProcess& process, const run::Ending& how);
   [[nodiscard]] std::vector<ServerExit>::iterator alike(const ServerExit& exit);
   ServerExit& add(ServerExit exit);
 

@@ -45,6 +45,20 @@ void NodeProcesses::start_all() {
   for (Node& node : nodes_) run_node(node);
 }
 
+void NodeProcesses::set_started() {
+  started_ = true;
+  note_service(run::NodeSet::first(launch_.nodes), runtime_.now());
+}
+
+void NodeProcesses::note_service(run::NodeSet nodes, run::Time since) {
+  for (const run::Node which : nodes.intersected(run::NodeSet::first(launch_.nodes))) {
+    Node& node = nodes_[index(which)];
+    // Of several processes, another one may have answered.
+    if (!node.stopping && std::ranges::count(node.processes, false, &Process::is_setup) == 1)
+      node.processes.back().log.last_words().survived(since);
+  }
+}
+
 void NodeProcesses::end_all() {
   if (runtime_.kind() == RuntimeKind::tcp) {
     for (Node& node : nodes_) {
@@ -64,9 +78,8 @@ void NodeProcesses::end_all() {
 void NodeProcesses::watch_log(const Node& node, Process& process) {
   process.log.watch([this, &node, &process](const std::string& written, const std::string& shown, bool is_whole) {
     if (!events_.is_over()) assertions_.logged(process.title, written, shown);  // servers may well complain when they are ended
-    if (!events_.is_over() && is_whole) assertions_.hold_to_rules(node.name, process.title, shown);
+    if (!events_.is_over() && is_whole) assertions_.hold_to_rules(node.name, process.title, written, shown);
     if (!is_whole && written.size() >= ServerLog::kLineBytesMax) assertions_.skip_in_rules(shown);
-    exits_.logged(process, shown);
     line_claims_lead_ = !events_.is_over() && hooks_.claims_lead(run::node_at(node.number), written, shown);
   });
 }
@@ -96,15 +109,18 @@ void NodeProcesses::run_process(Node& node, Process& process) {
   const bool is_node = node.number < launch_.nodes;
   Runtime::Command start = node.next_start(process, is_node && changes_.members.returns_of(run::node_at(node.number)) > 0);
   start.environment.emplace_back(kSdkOutputVariable, assertions_.prepare(process.title));
-  auto program = runtime_.start({.name = process.title,
-                                 .line = std::move(start.line),
-                                 .environment = std::move(start.environment),
-                                 .node = is_node ? std::optional(node.number) : std::nullopt,
-                                 .output = [&process](std::string_view bytes) { process.log.take(bytes); },
-                                 .errors_with_output = true,
-                                 .by_lines = assertions_.searches_logs(),
-                                 .ended = [this, &node, &process](const run::Ending& how) { ended(node, process, how); },
-                                 .child_crashed = [this, &node, &process](const run::Ending& how) { child_crashed(node, process, how); }});
+  auto program =
+      runtime_.start({.name = process.title,
+                      .line = std::move(start.line),
+                      .environment = std::move(start.environment),
+                      .node = is_node ? std::optional(node.number) : std::nullopt,
+                      .output = [this, &process](std::string_view bytes) { process.log.take(bytes, runtime_.now()); },
+                      .errors_with_output = true,
+                      .by_lines = assertions_.searches_logs(),
+                      .ended = [this, &node, &process](const run::Ending& how) { ended(node, process, how); },
+                      .child_crashed = [this, &node, &process](const run::Ending& how) { child_crashed(node, process, how); },
+                      .signalled = [this, &process](const tracer::DeadlySignal& signal) { process.log.take(signal, runtime_.now()); },
+                      .part_ended = [this, &node, &process](const run::Ending& how) { end_if_crashed(node, process, how); }});
   if (!program) return ended(node, process, run::Ending::lost("could not be started (" + program.error() + ")"));
   process.program = std::move(program).value();
   process.program->close_input();
@@ -120,7 +136,7 @@ void NodeProcesses::ended(Node& node, Process& process, const run::Ending& how) 
   const run::Time since = node.stopping.value_or(0);
   if (!node.runs_any()) node.stopping.reset();
   const bool may_exit = was_asked || (!process.is_setup && changes_.members.may_be_out(run::node_at(node.number)));
-  if (may_exit && !exits_.is_crash(process, how, since))
+  if (may_exit && !process.log.last_words().is_crash(how, since, runtime_.now()))
     return ended_as_it_may(node, process.title + " " + (how.kind == run::Ending::Kind::killed ? "ended" : how.text()), was_asked);
   if (process.is_setup && how.has_status(0)) {
     program.reset();
@@ -128,7 +144,7 @@ void NodeProcesses::ended(Node& node, Process& process, const run::Ending& how) 
     node.set_up = true;
     return run_node(node);
   }
-  const std::string last_lines = runtime_.with_real_paths(process.log.lines_of_end());
+  const std::string last_lines = runtime_.with_real_paths(process.log.lines_of(process.log.last_words().reason(how, runtime_.now())));
   if (!started_) {
     if (program) program->remark_on_refusals();
     if (!start_failure_) start_failure_ = process.title + " " + how.text() + last_lines + advice_on_early_end(how, last_lines);
@@ -147,6 +163,13 @@ void NodeProcesses::ended(Node& node, Process& process, const run::Ending& how) 
   hooks_.failed();
   if (node.number < launch_.nodes) trace_stop(node, node.processes.size() > 1 ? process.name + " " + how.text() : how.text());
   events_.at(runtime_.now() + (in_a_row <= kQuickRestarts ? kRestartAfter : run::kSecond), [this, &node] { run_node(node); });
+}
+
+/// A crash during a shutdown counts even if workers or threads keep the command alive.
+void NodeProcesses::end_if_crashed(Node& node, Process& process, const run::Ending& how) {
+  if (!node.stopping || !process.program || !process.log.last_words().is_crash(how, *node.stopping, runtime_.now())) return;
+  process.program->kill();
+  ended(node, process, how);
 }
 
 /// After SIGTERM, or while the node is not certainly a member.
@@ -207,7 +230,10 @@ void NodeProcesses::stop(run::Node which, const run::Fault& fault) {
   }
   events_.at(runtime_.now() + kStoppingMax, [this, &node, since = node.stopping] {
     if (node.stopping != since) return;
+    for (Process& process : node.processes) end_if_crashed(node, process, {.kind = run::Ending::Kind::stopped});
+    if (!node.stopping) return;
     const std::string what = "had not ended " + milliseconds_text(kStoppingMax) + " after SIGTERM, and was killed";
+    had_slow_stop_ = true;
     node.kill(what);
     tell_end(node, node.name + " " + what);
     run_node(node);

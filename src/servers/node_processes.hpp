@@ -30,7 +30,9 @@ class NodeProcesses {
 
   void start_all();
   /// Until then, a process that ends is a failure of the start.
-  void set_started() { started_ = true; }
+  void set_started();
+  /// These nodes have served a request that was sent at this time of the runtime.
+  void note_service(run::NodeSet nodes, run::Time since);
   /// Real servers are asked first, so that they can clean up. Precondition: the events are over.
   void end_all();
 
@@ -50,6 +52,8 @@ class NodeProcesses {
   [[nodiscard]] const std::optional<std::string>& start_failure() const { return start_failure_; }
   /// Whether an exit was excused by a broken disk.
   [[nodiscard]] bool has_excused() const { return has_excused_; }
+  /// Whether a node had to be killed after SIGTERM.
+  [[nodiscard]] bool had_slow_stop() const { return had_slow_stop_; }
 
  private:
   using What = run::TraceEvent::What;
@@ -66,6 +70,7 @@ class NodeProcesses {
   void run_node(Node& node);
   void run_process(Node& node, Process& process);
   void ended(Node& node, Process& process, const run::Ending& how);
+  void end_if_crashed(Node& node, Process& process, const run::Ending& how);
   void ended_as_it_may(Node& node, const std::string& what, bool was_asked);
   void child_crashed(const Node& node, Process& process, const run::Ending& how);
   void strike(Node& node);
@@ -83,7 +88,7 @@ class NodeProcesses {
   ServerExits exits_{runtime_, [this] { return events_.time_in_history(); }};
   std::deque<Node> nodes_;
   std::optional<std::string> start_failure_;
-  bool started_ = false, has_excused_ = false;
+  bool started_ = false, has_excused_ = false, had_slow_stop_ = false;
   bool line_claims_lead_ = false;  ///< the line that was watched last, which is traced next
 };
 

@@ -69,13 +69,11 @@ bool ServerNode::runs_any() const {
 }
 
 Runtime::Command ServerNode::next_start(ServerProcess& process, bool has_returned) const {
-  // Without the trap, SIGTERM would end the shell at once, and that would kill a server which is still shutting down.
-  constexpr const char* kAwaitsServer = "trap 'exit $?' TERM; ";
   const std::string first_start = std::exchange(process.first_start, {});
   const std::string& line = has_returned && !process.join_command.empty() ? process.join_command
                             : first_start.empty()                         ? process.command
                                                                           : first_start;
-  Runtime::Command command{.name = process.title, .line = (line.starts_with("exec ") ? "" : kAwaitsServer) + fill(line)};
+  Runtime::Command command{.name = process.title, .line = fill(line)};
   for (const auto& [variable, value] : environment) command.environment.emplace_back(variable, fill(value));
   return command;
 }

@@ -118,7 +118,11 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     hooks.began = [this](CallsOnDemand* sessions) {
       rounds_.begin(faults_, changes_, std::bind_front(&StartedServers::due, this), sessions);
     };
-    hooks.call_ended = std::bind_front(&WatchedRounds::call_ended, &rounds_);
+    hooks.call_ended = [this](const EndedCall& ended) {
+      if (ended.status == Status::ok) processes_.note_service(ended.heard, runtime_.now() - ended.took);
+      rounds_.call_ended(ended);
+    };
+    hooks.leader_of = std::bind_front(&WatchedRounds::likely_leader, &rounds_);
     hooks.had_round = std::bind_front(&WatchedRounds::had_round, &rounds_);
   }
 
@@ -186,7 +190,11 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     events_.hand_over(result);
     if (!recovery_.empty() && !result.lacks_node) result.events.push_back(recovery_);
     if (result.has_unreadable_keys) result.unavailable += last_errors(nodes_, kReasonMax);
-    if (!unavailable_.empty()) result.unavailable = unavailable_, result.majority_stalled = false;
+    if (!unavailable_.empty()) {
+      result.unavailable = unavailable_;
+      result.unavailable_code = change_commands_.failure().empty() ? "the servers do not get ready" : "a change does not succeed";
+      result.majority_stalled = false;
+    }
     if (result.stopped.empty()) result.stopped = change_commands_.mistake();
     if (config_.schedule && left_out_ > 0)
       result.remarks.push_back(
@@ -201,6 +209,8 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     }
     if (processes_.has_excused())
       result.remarks.push_back({"stopped-by-disk", "a server exited because its disk was broken, which is no failure"});
+    if (processes_.had_slow_stop())
+      result.coverage.unchecked["a whole shutdown, because a node did not end in time after SIGTERM, and was killed"] = 1;
     result.exits = processes_.exits().all();
     result.coverage.slowest_us = config_.faults.slow_sync;
     result.coverage.exposed_us = std::min(healed_at_.value_or(now()), config_.duration);

@@ -58,6 +58,8 @@ bool WatchedRounds::logged(run::Node node, const std::string& written, const std
   const bool can_lead = index(node) < config_.nodes && leader_pattern_ != kNoLeader;
   if (!can_lead || !(leader_pattern_.empty() ? run::claims_lead(written) : leader_lines_.match(written).has_value())) return false;
   said_leader_ = node;
+  std::erase(claimants_, node);
+  claimants_.insert(claimants_.begin(), node);
   heard_.count_leader_line(shortened(masked_line(shown), kQuotedMax));
   account_for_leader(node);
   if (adversary_) adversary_->leads(now(), node, true);
@@ -70,7 +72,20 @@ void WatchedRounds::syncs(run::Node node, run::Time takes) {
   sync_ends_[index(node)].after(std::max<run::Time>(0, takes - kBeforeEnd), [this, node] { adversary_->stepped(now(), node, true); });
 }
 
+run::Node WatchedRounds::likely_leader(run::NodeSet nodes) const {
+  const auto said = std::ranges::find_if(claimants_, [&](run::Node node) { return nodes.contains(node); });
+  if (said != claimants_.end()) return *said;
+  run::Node busiest = *nodes.begin();
+  for (const run::Node node : nodes) {
+    if (std::ranges::count(talkers_, node) > std::ranges::count(talkers_, busiest)) busiest = node;
+  }
+  return busiest;
+}
+
 void WatchedRounds::taken(const run::Arrival& arrival) {
+  constexpr std::size_t kTalkersPerNode = 16;
+  talkers_.insert(talkers_.end(), {arrival.from, arrival.to});
+  while (talkers_.size() > kTalkersPerNode * config_.nodes) talkers_.pop_front();
   if (under_way_ == 0) return;
   const bool is_late = !accounts_.empty() && arrival.at < accounts_.back().at;
   if (is_late) {

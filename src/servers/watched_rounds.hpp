@@ -38,6 +38,8 @@ class WatchedRounds {
 
   /// The last node whose log has said that it leads.
   [[nodiscard]] run::Node said_leader() const { return said_leader_; }
+  /// The last of these nodes that has said so. If none has, the one with the most recent traffic, because a leader talks to all.
+  [[nodiscard]] run::Node likely_leader(run::NodeSet nodes) const;
   /// As ClientRunHooks::had_round.
   [[nodiscard]] bool had_round(run::Time since) const { return under_way_ > 0 || last_end_ > since; }
   /// Adds the accounts to the result, and corrects its count of rounds. The result has its faults.
@@ -61,7 +63,9 @@ class WatchedRounds {
   run::IdleTraffic traffic_;
   run::FollowedNode followed_;
   run::Node said_leader_ = run::kNobody;
-  run::Coverage heard_;  ///< only its leader_lines
+  std::vector<run::Node> claimants_;  ///< each node that has said so, the latest first
+  std::deque<run::Node> talkers_;     ///< both ends of the latest packets
+  run::Coverage heard_;               ///< only its leader_lines
   std::vector<run::RoundAccount> accounts_;
   std::size_t under_way_ = 0;
   run::Time last_end_ = 0;  ///< on the runtime's clock

@@ -35,7 +35,7 @@ ServersSubject::ServersSubject(const TestDescription& test) : Subject({.repeats 
 bool ServersSubject::may_stop_at_exit(const Site& site) const {
   const bool wants_exit =
       site.wanted != nullptr && (site.wanted->grade == Grade::server_exited || site.wanted->grade == Grade::assertion_failed);
-  return site.keep == Site::Keep::nothing && wants_exit && worlds_.test().expect.known.empty();
+  return site.keep == Site::Keep::nothing && wants_exit && !site.wanted->follows_another && worlds_.test().expect.known.empty();
 }
 
 /// The scenario of a smallest run expects the model that it violates, so it fails until the bug is fixed.
@@ -46,9 +46,24 @@ ScenarioStory ServersSubject::story_of(const Site& site) const {
 
 /// The survey has tried other choices and clients than this run's. Servers need only survive what they survive without faults.
 void ServersSubject::confirm_rejoining(const Scenario& scenario, const Site& site, RunRecord& record) const {
+  if (record.coverage.rejoined.asked == 0 && record.why_unfinished() == nullptr && worlds_.test().judges_servers() &&
+      (scenario.nodes > 1 || scenario.rejoin))
+    record.coverage.unchecked["that every node comes back, because " + worlds_.why_no_rejoining(scenario, record)] = 1;
   const auto lack = std::ranges::find(record.findings, kNotBack, &Finding::code);
-  if (lack == record.findings.end() || (scenario.schedule && scenario.schedule->empty())) return;
-  if (survives_each_pause(*this, site, as_run(scenario, record))) return;
+  if (lack == record.findings.end()) return;
+  if (is_of_survey(scenario)) record.findings.erase(lack);  // it is run again for another finding
+  if (is_of_survey(scenario) || (scenario.schedule && scenario.schedule->empty())) return;
+
+  const TemporaryFolder folder;
+  Site calm_site = site;
+  calm_site.folder = folder.path(), calm_site.keep = Site::Keep::nothing, calm_site.snapshots = nullptr, calm_site.wanted = nullptr;
+  const RunRecord calm = run(with_only_pauses(as_run(scenario, record)), calm_site);
+  if (calm.coverage.rejoined.answered > 0) return;
+  if (calm.coverage.rejoined.asked == 0 && !site.stopped()) {
+    lack->remark.insert(
+        0, "A run without faults could not confirm this" + (calm.findings.empty() ? "" : ": " + calm.findings.back().what) + ". ");
+    return;
+  }
   record.findings.erase(lack);
   record.coverage.rejoined = {};
   record.remarks.push_back({"rejoin-untested",

@@ -181,26 +181,40 @@ void Worlds::survey(const Subject& subject, const Site& site, bool real_time) co
     if (!has_scale) scale_ = survey.time_scale(calm, real_time);
     if (!test_.is(kProtocol) && !survey.is_unanswered()) survey_servers(survey, calm, real_time);
     if (has_scale && survey.is_unanswered()) (void)survey.time_scale(calm, real_time);  // only its runs are long enough to tell
-    survey_failure_ = survey.failure();
     if (survey.is_unanswered() && !test_.is(kProtocol))
       remarks_ = {{kSurveyUnanswered,
                    "no operation of the calibration runs succeeded. Does the client reach the servers, and do they form a cluster?"}};
     else if (test_.judges_servers() && !fixed_.contains("rejoin"))
-      survey_rejoining(subject, site, calm);
+      survey_rejoining(survey, calm);
+    survey_failure_ = survey.failure();
+    if (survey.doubt() && survey.has_run() && !survey_failure_) remarks_.push_back(*survey.doubt());
   });
 }
 
-void Worlds::survey_rejoining(const Subject& subject, const Site& site, Scenario calm) const {
+void Worlds::survey_rejoining(Survey& survey, Scenario calm) const {
   if (test_.scenario.faults.swarm->find("pause") == nullptr || !test_.scenario.workload.final_reads) return;
   const Scenario drawn = of_seed(1).scenario;
   calm.workload.object = drawn.workload.object;
   calm.settle = drawn.settle, calm.liveness = drawn.liveness;
-  calm.choices.emplace();
   for (const std::size_t nodes : calm.roles.empty() ? cluster_sizes().front() : std::vector{calm.nodes}) {
     calm.nodes = nodes;
     if (!fixed_.contains("clients")) calm.workload.sessions = std::max<std::size_t>(3, majority(nodes));  // the fewest of any world
-    if (nodes >= 3 && survives_each_pause(subject, site, calm)) rejoining_sizes_.insert(nodes);
+    if (nodes >= 3 && !survey.needs_some_minority(calm)) rejoining_sizes_.insert(nodes);
   }
+}
+
+std::string Worlds::why_no_rejoining(const Scenario& scenario, const RunRecord& record) const {
+  const std::optional<Swarm>& swarm = test_.scenario.faults.swarm;
+  const Cluster cluster = scenario.cluster();
+  if (std::ranges::none_of(cluster.groups(), [](const Cluster::Group& group) { return group.takes_faults() && group.minority() > 0; }))
+    return "that needs three nodes of one role";
+  if (!scenario.workload.final_reads) return "final reads are off";
+  if (!scenario.rejoin && (fixed_.contains("rejoin") || !swarm)) return "rejoin is not set to yes";
+  if (!scenario.rejoin && swarm->find("pause") == nullptr) return "the swarm has no pauses";
+  if (!scenario.rejoin) return "updates stop while a minority is paused, even without faults";
+  if (record.coverage.write_after_faults.answered > 0 && std::ranges::none_of(record.findings, &Finding::ends_run))
+    return "the object need not always take an update";
+  return record.findings.empty() ? "the run did not end with a successful update" : "the servers had failed before";
 }
 
 void Worlds::survey_servers(Survey& survey, Scenario calm, bool real_time) const {

@@ -29,6 +29,8 @@ class Worlds {
   [[nodiscard]] TestDescription of(const Scenario& scenario) const;
   /// Notes what the test asks for, and which part of that this run had. Faults and choices are counted where the run is made.
   void account_for(const Scenario& scenario, Coverage& coverage) const;
+  /// Why a run of servers has not checked that every node comes back.
+  [[nodiscard]] std::string why_no_rejoining(const Scenario& scenario, const RunRecord& record) const;
   /// Why some seed can make no run.
   [[nodiscard]] std::optional<std::string> objection(const Spelling& spelling) const;
   /// As Subject::cluster_sizes().
@@ -49,7 +51,7 @@ class Worlds {
   /// Which of a list's values the seed gets.
   [[nodiscard]] const std::string& value_of(const std::string& setting, const std::vector<std::string>& values, std::uint64_t seed) const;
   void survey_servers(Survey& survey, Scenario calm, bool real_time) const;
-  void survey_rejoining(const Subject& subject, const Site& site, Scenario calm) const;
+  void survey_rejoining(Survey& survey, Scenario calm) const;
 
   const TestDescription test_;
   mutable SettingNames fixed_;  ///< what is given, and what the subject cannot do
@@ -60,7 +62,7 @@ class Worlds {
   mutable std::vector<Warning> remarks_;
   mutable std::optional<SurveyFailure> survey_failure_;
   mutable bool starts_empty_ = false;  ///< its registers
-  /// The numbers of nodes with which updates go on while a minority is paused. With roles, the first counts stand for all.
+  /// The numbers of nodes with which a paused minority has not stopped the updates. With roles, the first counts stand for all.
   mutable std::set<std::size_t> rejoining_sizes_;
 };
 

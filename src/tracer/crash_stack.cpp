@@ -26,7 +26,7 @@
 namespace clio::tracer {
 namespace {
 
-constexpr std::size_t kFramesWalkedMax = 32, kFramesShownMax = 6;
+constexpr std::size_t kFramesWalkedMax = 64, kFramesShownMax = 6;
 
 void* libdw() {
   static void* const library = dlopen("libdw.so.1", RTLD_NOW | RTLD_LOCAL);
@@ -35,10 +35,17 @@ void* libdw() {
 
 struct StackFrame {
   std::string function, module, line;  ///< the last is "store.c:12", or empty without debug information
+  Dwarf_Addr address = 0;
 
   /// abort() and the like are no part of the reason.
   [[nodiscard]] bool is_of_runtime() const {
     return function == "_start" || module.starts_with("libc.so") || module.starts_with("libstdc++.so");
+  }
+  /// Whether it is a function by which a program ends itself. A static program has these in its own file.
+  [[nodiscard]] bool raises() const {
+    constexpr std::string_view kNames[] = {"abort",         "raise",       "gsignal",        "kill",
+                                           "__assert_fail", "__cxa_throw", "std::terminate", "malloc_printerr"};
+    return std::ranges::count(kNames, function) > 0;
   }
 };
 
@@ -78,7 +85,8 @@ int note_address(Dwfl_Frame* frame, void* list) {
   return addresses.size() < kFramesWalkedMax ? DWARF_CB_OK : DWARF_CB_ABORT;
 }
 
-std::vector<StackFrame> frames_of(pid_t thread) {
+/// A call through a null pointer cannot be unwound. If its `caller` is given, that stands for the rest of the stack.
+std::vector<StackFrame> frames_of(pid_t thread, Dwarf_Addr caller = 0) {
   // Only what the program's own files hold: the usual search for debug information may ask a server.
   const Dwfl_Callbacks callbacks{CLIO_LIBDW(dwfl_linux_proc_find_elf), [](auto...) { return -1; }, nullptr, nullptr};
   const std::unique_ptr<Dwfl, void (*)(Dwfl*)> session(CLIO_LIBDW(dwfl_begin)(&callbacks), CLIO_LIBDW(dwfl_end));
@@ -89,8 +97,33 @@ std::vector<StackFrame> frames_of(pid_t thread) {
     CLIO_LIBDW(dwfl_getthread_frames)(session.get(), thread, note_address, &addresses);
   std::vector<StackFrame> frames;
   frames.reserve(addresses.size());
-  for (const Dwarf_Addr address : addresses) frames.push_back(frame_at(session.get(), address));
+  for (const Dwarf_Addr address : addresses) frames.emplace_back(frame_at(session.get(), address)).address = address;
+  const auto null_call = std::ranges::find(frames, Dwarf_Addr{0}, &StackFrame::address);
+  if (caller != 0 && null_call != frames.end()) {
+    *null_call = frame_at(session.get(), caller - 1);
+    frames.erase(null_call + 1, frames.end());
+  }
   return frames;
+}
+
+/// Without what differs between builds: a template's arguments and result, a compiler's ".cold" or ".isra.0", and Rust's hash.
+std::string stable_name(const std::string& function) {
+  constexpr std::size_t kRustHash = 19;
+  if (function == name_of_function(nullptr)) return "";
+  std::string name;
+  int depth = 0;
+  for (const char letter : function) {
+    depth += letter == '<' ? 1 : 0;
+    if (depth == 0) name += letter;
+    depth -= letter == '>' && depth > 0 ? 1 : 0;
+  }
+  for (const char* suffix : {".cold", ".isra.", ".part.", ".constprop.", ".lto_priv.", ".llvm.", "@"})
+    name = name.substr(0, name.find(suffix));
+  const std::size_t hash = name.rfind("::h");
+  if (hash != std::string::npos && name.size() - hash == kRustHash &&
+      name.find_first_not_of("0123456789abcdef", hash + 3) == std::string::npos)
+    name.resize(hash);
+  return name.substr(name.rfind(' ') + 1);
 }
 
 }  // namespace
@@ -108,10 +141,35 @@ std::string crash_report(pid_t thread, int signal) {
   return report;
 }
 
+std::optional<std::vector<std::pair<std::string, std::string>>> frames_below(pid_t thread, std::uint64_t address, std::uint64_t caller) {
+  const CounterTrap lifted(false);
+  const std::vector<StackFrame> all = libdw() == nullptr ? std::vector<StackFrame>() : frames_of(thread, caller);
+  const auto interrupted = std::find_if(all.rbegin(), all.rend(), [&](const StackFrame& frame) { return frame.address == address; });
+  if (interrupted == all.rend()) return std::nullopt;
+  std::vector<std::pair<std::string, std::string>> frames;
+  for (auto frame = interrupted.base() - 1; frame != all.end(); ++frame) {
+    const std::string name = stable_name(frame->function);
+    // Of the C library, only the function that the program has called says something, such as fclose.
+    const bool was_called = frames.empty() && !name.empty() && frame + 1 != all.end() && !frame[1].is_of_runtime();
+    const bool is_standard = name.starts_with("std::") || name.starts_with("core::") || name.starts_with("__gnu_cxx::") ||
+                             name.starts_with("_ZN3std") || (name.starts_with("_R") && name.find("_3std") != std::string::npos);
+    const bool has_inlined_own = is_standard && frame->line.find(".c") != std::string::npos;  // such as a thread's lambda
+    if (has_inlined_own || (!is_standard && (was_called || !frame->is_of_runtime())))
+      frames.emplace_back(has_inlined_own ? "" : name, frame->line.empty() ? frame->module : frame->line);
+    if (frame->raises()) frames.clear();
+  }
+  return frames;
+}
+
 }  // namespace clio::tracer
 
 #else
 
 std::string clio::tracer::crash_report(pid_t /*thread*/, int /*signal*/) { return ""; }
+
+std::optional<std::vector<std::pair<std::string, std::string>>> clio::tracer::frames_below(pid_t /*thread*/, std::uint64_t /*address*/,
+                                                                                           std::uint64_t /*caller*/) {
+  return std::nullopt;
+}
 
 #endif

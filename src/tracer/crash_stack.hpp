@@ -3,7 +3,11 @@
 #include <sys/types.h>
 
 #include <csignal>
+#include <cstdint>
+#include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
 namespace clio::tracer {
 
@@ -14,5 +18,10 @@ namespace clio::tracer {
 /// What to write to the standard error of a program whose real `thread` has stopped at a signal that is about to end it: a line that
 /// names the signal, and one for each of its first frames. Empty if the signal is no crash, or if libdw is missing.
 [[nodiscard]] std::string crash_report(pid_t thread, int signal);
+
+/// As DeadlySignal::frames, from the instruction at `address` on, where a signal has interrupted the stopped thread. Nothing if the thread
+/// has since gone on from there, or if libdw is missing. `caller` is as in TakenSignal.
+[[nodiscard]] std::optional<std::vector<std::pair<std::string, std::string>>> frames_below(pid_t thread, std::uint64_t address,
+                                                                                           std::uint64_t caller);
 
 }  // namespace clio::tracer

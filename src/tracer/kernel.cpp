@@ -202,8 +202,8 @@ std::shared_ptr<Description> Kernel::output_of(Program& program, bool errors) {
 }
 
 void Kernel::add_output(Program& program, Program::Output output) {
-  if (output.bytes.empty()) return;
-  if (output_watcher_) {
+  if (output.bytes.empty() && !output.signal) return;
+  if (output_watcher_ && !output.signal) {
     const CounterTrap lifted(false);
     writer_ = &program;
     output_watcher_(program.command.host, output.bytes);
@@ -219,7 +219,8 @@ void Kernel::deliver_output(ProgramId id) {
     const Program::Output output = std::move(program->undelivered.front());
     program->undelivered.pop_front();
     const auto& take = output.errors ? program->command.errors : program->command.output;
-    if (take) take(output.bytes);
+    if (output.signal) program->command.signalled(*output.signal);
+    if (take && !output.signal) take(output.bytes);
   }
 }
 
@@ -238,12 +239,8 @@ void Kernel::close_input(ProgramId id) {
   if (const std::shared_ptr<Program> program = program_with(id)) program->input.reset();
 }
 
-void Kernel::signal(ProgramId id, int number) {
-  const std::shared_ptr<Program> program = program_with(id);
-  if (!program) return;
-  for (Process* process : processes_.of(host(program->command.host))) {
-    if (process->program == program) signals_.send(*process, signal_from(0, number, SI_USER));
-  }
+void Kernel::ask_to_end(ProgramId id) {
+  if (const std::shared_ptr<Program> program = program_with(id)) processes_.ask_to_end(*program);
 }
 
 void Kernel::kill(ProgramId id) {
@@ -255,13 +252,17 @@ void Kernel::kill(ProgramId id) {
   programs_.erase(id);
 }
 
-void Kernel::child_crashed(const Program& program, int signal) {
-  at(now(), [this, signal, id = program.id] {
+void Kernel::tell_caller(const Program& program, std::function<void(int)> Command::*callback, int number) {
+  at(now(), [this, callback, number, id = program.id] {
     deliver_output(id);
-    const std::shared_ptr<Program> parent = program_with(id);
-    if (parent && parent->command.child_crashed) parent->command.child_crashed(signal);
+    const std::shared_ptr<Program> running = program_with(id);
+    if (running && running->command.*callback) (running->command.*callback)(number);
   });
 }
+
+void Kernel::child_crashed(const Program& program, int signal) { tell_caller(program, &Command::child_crashed, signal); }
+
+void Kernel::part_ended(const Program& program, int status) { tell_caller(program, &Command::part_ended, status); }
 
 void Kernel::program_ended(const Program& program, int status) {
   processes_.kill_all(program);

@@ -32,7 +32,7 @@ class Kernel final : public Simulator {
   [[nodiscard]] ProgramId start(Command command) override;
   bool send(ProgramId program, std::string_view bytes) override;
   void close_input(ProgramId program) override;
-  void signal(ProgramId program, int number) override;
+  void ask_to_end(ProgramId program) override;
   void kill(ProgramId program) override;
 
   void set_paused(HostId id, bool paused) override;
@@ -91,10 +91,14 @@ class Kernel final : public Simulator {
   void add_output(Program& program, Program::Output output);
   /// A process other than its first one dies of this signal, by its own fault.
   void child_crashed(const Program& program, int signal);
-  /// Its first process has ended.
+  /// As Command::part_ended.
+  void part_ended(const Program& program, int status);
+  /// Its first process has ended, or after ask_to_end() its last one.
   void program_ended(const Program& program, int status);
 
  private:
+  /// Calls back after the program's output so far.
+  void tell_caller(const Program& program, std::function<void(int)> Command::*callback, int number);
   template <class Result, class... Parameters, class... Arguments>
   Result on_disk(HostId id, Result (Disk::*act)(Parameters...), Arguments... arguments) try {
     return (files_->disk_of(id).*act)(arguments...);

@@ -24,7 +24,8 @@ namespace clio::tracer {
 struct Program {
   struct Output {
     bool errors = false;
-    std::string bytes;
+    std::string bytes = {};
+    std::optional<DeadlySignal> signal = {};  ///< in place of bytes
   };
 
   ProgramId id = 0;
@@ -33,6 +34,9 @@ struct Program {
   std::unique_ptr<InputPipe> input;
   std::deque<Output> undelivered;
   Refusals refusals = {};
+  std::uint64_t deadly_signals = 0;
+  std::vector<int> asked_to_end = {};  ///< the processes that got the SIGTERM of a clean stop
+  int stop_status = 0;                 ///< of the last of them that has ended, or of the first that has failed
 };
 
 struct FutexWait {
@@ -85,6 +89,14 @@ struct SignalTimer {
   Nanos due = kNever, interval = 0;
 };
 
+/// A deadly signal that a thread has taken.
+struct TakenSignal {
+  DeadlySignal signal;
+  int thread = 0;
+  Address address = 0;  ///< of the instruction that it has interrupted
+  Address caller = 0;   ///< the return address, if the thread has called a null pointer
+};
+
 struct AioContext;
 
 struct Process : std::enable_shared_from_this<Process> {
@@ -109,6 +121,7 @@ struct Process : std::enable_shared_from_this<Process> {
 
   std::array<Action, kSignalMax + 1> actions{};
   std::vector<PendingSignal> pending;
+  std::vector<TakenSignal> deadly_signals;  ///< the last few, the oldest first
   std::map<int, SignalTimer> timers;
   int exit_signal = SIGCHLD, parent_death_signal = 0;
   WaitList signals, children;  ///< woken when a signal comes; when a child ends, or gives its memory back

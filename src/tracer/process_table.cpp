@@ -5,9 +5,11 @@
 #include <sys/wait.h>
 
 #include <algorithm>
+#include <filesystem>
 
 #include "src/tracer/calls/futex.hpp"
 #include "src/tracer/kernel.hpp"
+#include "src/tracer/stop_targets.hpp"
 
 namespace clio::tracer {
 namespace {
@@ -28,6 +30,27 @@ int end_really(const Process& process, const Thread* reaped) {
     if (thread.get() != reaped && thread->tracee.id() != process.real_id) reap(thread->tracee.id());
   }
   return reap(process.real_id);
+}
+
+const Description* input_of(const Process& process) {
+  const auto input = process.descriptors->find(0);
+  return input == process.descriptors->end() ? nullptr : input->second.description.get();
+}
+
+ProcessTree tree_of(const Process& process, const std::vector<Process*>& running) {
+  std::error_code gone;
+  const std::filesystem::path file = std::filesystem::read_symlink("/proc/" + std::to_string(process.real_id) + "/exe", gone);
+  const Description* const input = input_of(process);
+  const bool blocks = (process.threads.front()->tracee.signal_mask() & bit_of_signal(SIGTERM)) != 0;
+  ProcessTree tree{
+      .id = process.id,
+      .is_shell = is_shell(file.filename().string()),
+      .handles_sigterm = blocks || process.actions[SIGTERM].handler > Process::Action::kIgnore,
+      .is_filter = input != nullptr && input->type() == S_IFIFO && process.parent != nullptr && input != input_of(*process.parent)};
+  for (const Process* child : running) {
+    if (child->parent == &process) tree.children.push_back(tree_of(*child, running));
+  }
+  return tree;
 }
 
 }  // namespace
@@ -79,6 +102,7 @@ void ProcessTable::executed(Thread& thread) {
   ClockPage::prepare(thread.tracee, process.host);
   process.fresh = true, process.blocks_in_io = false;
   process.aio_contexts.clear();
+  process.deadly_signals.clear();
   process.descriptors = std::make_shared<Descriptors>(*process.descriptors);
   std::erase_if(*process.descriptors, [](const auto& entry) { return entry.second.close_on_exec; });
   std::erase_if(process.timers, [](const auto& entry) { return entry.first != Process::kAlarm; });
@@ -132,6 +156,16 @@ void ProcessTable::kill(Process& process) {
   tell_relatives(process);
 }
 
+void ProcessTable::ask_to_end(Program& program) {
+  const std::vector<Process*> all = running();
+  for (const Process* process : all) {
+    if (process->program.get() == &program && process->parent == nullptr) add_stop_targets(tree_of(*process, all), program.asked_to_end);
+  }
+  for (const int id : program.asked_to_end) {
+    if (Process* const process = with_id(id)) kernel_.signals().send(*process, signal_from(0, SIGTERM, SI_USER));
+  }
+}
+
 void ProcessTable::kill_all(const Program& program) {
   for (Process* process : of(kernel_.host(program.command.host))) {
     if (process->program.get() != &program) continue;
@@ -151,8 +185,20 @@ void ProcessTable::bury(Process& process, int status) {
   process.descriptors = std::make_shared<Descriptors>();
 }
 
+bool ProcessTable::ends_program(const Process& process) {
+  Program& program = *process.program;
+  const bool is_stopping = !program.asked_to_end.empty();
+  const bool was_asked = std::ranges::count(program.asked_to_end, process.id) > 0;
+  if (was_asked && is_usual_after_sigterm(program.stop_status)) program.stop_status = *process.status;
+  const bool is_over =
+      is_stopping ? std::ranges::count(running(), process.program, &Process::program) == 0 : process.real_id == program.group;
+  if (is_over) kernel_.program_ended(program, is_stopping ? program.stop_status : *process.status);
+  if (!is_over && was_asked) kernel_.part_ended(program, *process.status);
+  return is_over;
+}
+
 void ProcessTable::tell_relatives(Process& process) {
-  if (process.real_id == process.program->group) return kernel_.program_ended(*process.program, *process.status);
+  if (ends_program(process)) return;
   Process* adopter = process.parent;
   while (adopter != nullptr && !adopter->adopts_orphans) adopter = adopter->parent;
   for (Process* child : of(process.host)) {

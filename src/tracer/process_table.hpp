@@ -25,6 +25,8 @@ class ProcessTable {
   /// The thread has really ended, and its process with it.
   void died(Thread& thread, int status);
   void kill(Process& process);
+  /// As Simulator::ask_to_end().
+  void ask_to_end(Program& program);
   /// Ends all processes of a program without telling anybody.
   void kill_all(const Program& program);
   /// Its parent has waited for it.
@@ -44,6 +46,8 @@ class ProcessTable {
   Thread& add_thread(Process& process, const Tracee& tracee, int id);
   void retire(Thread& thread);
   void bury(Process& process, int status);
+  /// Tells the caller what the end of this process means for its program. True if that is over.
+  bool ends_program(const Process& process);
   void tell_relatives(Process& process);
   void tell_parent(Process& process);
 

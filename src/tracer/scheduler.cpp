@@ -11,6 +11,7 @@
 
 #include "src/tracer/calls/futex.hpp"
 #include "src/tracer/crash_stack.hpp"
+#include "src/tracer/crashes.hpp"
 #include "src/tracer/kernel.hpp"
 
 namespace clio::tracer {
@@ -171,8 +172,10 @@ Probed Scheduler::run_to_stop(Thread& thread) {
     const siginfo_t info = tracee.stopping_signal();
     if (info.si_signo == SIGSEGV && info.si_code == SI_KERNEL && counter_read_at(tracee) != 0) return {.status = status};
     signal = takes_signal(thread, info) ? info.si_signo : 0;
+    if (is_signal_of_crash(signal)) note_deadly_signal(kernel_, thread, signal);
     if (signal != 0 && thread.process.actions[signal].handler == Process::Action::kDefault) {
       release_robust_locks(kernel_, thread.process);
+      tell_cause_of_death(kernel_, thread.process, signal);
       kernel_.add_output(*thread.process.program, {.errors = true, .bytes = crash_report(tracee.id(), signal)});
       if (is_crash_of_child(thread.process, tracee.stopping_signal())) kernel_.child_crashed(*thread.process.program, signal);
     }

@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "src/tracer/deadly_signal.hpp"
 #include "src/tracer/machines.hpp"
 #include "src/tracer/snapshots.hpp"
 
@@ -111,6 +112,9 @@ struct Command {
   std::function<void(int wait_status)> ended;  ///< after its last output; never after kill()
   /// Another process than its first has died of a signal such as SIGSEGV or SIGABRT, which no other process has sent.
   std::function<void(int signal)> child_crashed = {};
+  std::function<void(const DeadlySignal&)> signalled = {};  ///< in order with its output
+  /// After ask_to_end(): a process that got the signal has ended, and others still run.
+  std::function<void(int wait_status)> part_ended = {};
 };
 
 /// A system call that has failed because the simulator lacks something.
@@ -153,8 +157,8 @@ class Simulator : public Machines, public Snapshots {
   /// Writes to its standard input, without limit. False if nobody can read it any more.
   virtual bool send(ProgramId program, std::string_view bytes) = 0;
   virtual void close_input(ProgramId program) = 0;
-  /// Sends a signal to all its processes.
-  virtual void signal(ProgramId program, int number) = 0;
+  /// Sends SIGTERM as stop_targets.hpp says. From now on the program lasts as long as any of its processes.
+  virtual void ask_to_end(ProgramId program) = 0;
   /// Ends all its processes at once. What it has written is delivered first; no callback comes after this returns.
   virtual void kill(ProgramId program) = 0;
 

@@ -56,7 +56,7 @@ TEST_F(ChangingServers, RepeatADoubtfulChangeAndBecomeWhole) {
 TEST_F(ChangingServers, MayRefuseARemovalIfTheirFileSaysHow) {
   file_["members"] = {{"add", "printf +{id} >>asked"}, {"remove", "printf -- -{id} >>asked; [ {id} = 1 ] || exit 75"}};
   EXPECT_EQ(record(entry("remove", 2, 100)), 1);
-  expect_said("members.refused");
+  expect_said("add \"refused\": 75 to members");
   file_["members"]["refused"] = 75;
   ASSERT_EQ(record(entry("remove", 2, 100) + "," + entry("remove", 1, 200)), 0) << said();
   EXPECT_EQ(asked(), "-2-1+1");

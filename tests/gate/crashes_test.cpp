@@ -30,14 +30,66 @@ TEST_F(GateOfServers, GroupsCrashesByTheirSignalsAndFrames) {
 
   const CaseResult one = result().cases.at(0);
   ASSERT_EQ(one.bugs.size(), 2U) << said();
-  EXPECT_EQ(one.bugs[0].runs + one.bugs[1].runs, 8U);
+  EXPECT_EQ(one.grades.at(Grade::server_exited), 8U);
+  EXPECT_GE(one.bugs[0].runs + one.bugs[1].runs, 8U) << "after its restart, a run may have the other crash too";
   ASSERT_EQ(one.failures.size(), 2U) << "one run is kept for each reason";
   const bool aborts_first = one.failures[0].ending->number == SIGABRT;
   const Failure &aborted = one.failures[aborts_first ? 0 : 1], &faulted = one.failures[aborts_first ? 1 : 0];
-  EXPECT_TRUE(aborted.what.ends_with(": Aborted in give_up (crash.c:6)")) << aborted.what;
+  EXPECT_TRUE(aborted.what.ends_with(": the log is damaged in give_up (crash.c:6)")) << aborted.what;
   EXPECT_NE(aborted.output.find("the log is damaged\n"), std::string::npos) << aborted.output;
   EXPECT_TRUE(faulted.what.ends_with(": Segmentation fault in read_entry (crash.c:5)")) << faulted.what;
   EXPECT_NE(faulted.output.find("at main (crash.c:11)"), std::string::npos) << faulted.output;
+}
+
+constexpr const char* kCatchingProgram = R"(#include <csetjmp>
+#include <csignal>
+#include <cstdio>
+#include <cstdlib>
+#include <stdexcept>
+#include <unistd.h>
+static sigjmp_buf back;
+static char way;
+static void survive(int) { siglongjmp(back, 1); }
+static void on_signal(int number) {
+  fprintf(stderr, "kv crashed by signal: %d\n", number);
+  if (way == 'x') _exit(3);
+  signal(number, SIG_DFL);
+  abort();
+}
+static void die(const char* why) { fprintf(stderr, "%s\n", why); abort(); }
+static int load(const int* entry) { return *entry; }
+static int apply(const int* entry) { return *entry; }
+int main(int, char** words) {
+  signal(SIGSEGV, survive);
+  if (sigsetjmp(back, 1) == 0) load(nullptr);
+  signal(SIGSEGV, on_signal), signal(SIGABRT, on_signal);
+  sleep(3);
+  way = words[1][0];
+  if (way == 'd') die(words[2]);
+  if (way == 't') throw std::runtime_error(words[2]);
+  return words[2][0] == 'l' ? load(nullptr) : apply(nullptr);
+}
+)";
+
+TEST_F(GateOfServers, ProposesEntriesThatExcuseOneCrashAndSurviveAComment) {
+  root_.write("a project/crash.cpp", kCatchingProgram);
+  ASSERT_EQ(shell("c++ -g -o before crash.cpp && sed -i '1i // a comment' crash.cpp && c++ -g -o after crash.cpp"), 0) << said();
+  config_["limits"] = {{"shrink", 1}};
+  const auto gate_with = [&](const std::string& program) { return set_flaws("& exec ./" + program), gate(); };
+  const std::pair<std::string, std::string> crashes[] = {{"segv", "Segmentation fault in load (crash.cpp:17)"},
+                                                         {"x", "Segmentation fault in load (crash.cpp:17)"},
+                                                         {"die", ": lost in die (crash.cpp:16)"},
+                                                         {"throw", "'std::runtime_error': lost in main (crash.cpp:26)"}};
+  for (const auto& [way, name] : crashes) {
+    ASSERT_EQ(gate_with("before " + way + " lost"), 1) << said();
+    EXPECT_TRUE(failure().what.ends_with(name)) << failure().what;
+    paste();
+    EXPECT_EQ(gate_with("after " + way + " lost"), 0) << said();
+    EXPECT_EQ(gate_with("before " + way + " another"), 1) << said();
+  }
+  // Version 0.5.0 named the crash by its handler.
+  subject()["known"] = {{{"name", "old"}, {"log", "/^was killed by signal 6: kv crashed by signal: [0-9]+ .crash.cpp:14.$/"}}};
+  EXPECT_EQ(gate_with("before segv lost"), 0) << said();
 }
 
 TEST_F(GateOfServers, ExcusesAnExitOnlyWhileTheDiskIsBroken) {

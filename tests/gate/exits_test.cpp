@@ -45,6 +45,15 @@ TEST_F(GateOfServers, FailsAServerWhoseChildCrashes) {
   EXPECT_EQ(status_with("sleep 9 & kill -SEGV $!; yes | head -n 1"), 0) << said();
 }
 
+TEST_F(GateOfServers, HoldsTokensToRulesWithoutShowingThem) {
+  set_flaws("");
+  subject()["server"] = "for id in aXq1 bYr2; do echo lock 1 has token=made$id; done; " + subject()["server"].get<std::string>();
+  subject()["agree"] = {"/lock ([0-9]+) has (.*)/"};
+  config_["limits"] = {{"shrink", 1}};
+  ASSERT_EQ(gate(), 1) << said();
+  EXPECT_TRUE(has_said("lock 1 has token=***") && !has_said("madeaXq1")) << said();
+}
+
 TEST_F(GateOfServers, RefusesAMistakeInAServerFileBeforeAnyRun) {
   subject()["server_file"] = "servers.json";
   for (const std::string members :

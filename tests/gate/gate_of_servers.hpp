@@ -5,6 +5,7 @@
 
 #include <cstdlib>
 #include <nlohmann/json.hpp>
+#include <sstream>
 
 #include "adapters/text/shell_word.hpp"
 #include "src/gate/result.hpp"
@@ -50,6 +51,22 @@ class GateOfServers : public testing::Test {
   [[nodiscard]] std::filesystem::path latest() const { return project_ / "clio-gate/latest"; }
   [[nodiscard]] GateResult result() const { return read_result(text_of(latest() / "result.json")).value(); }
   [[nodiscard]] Failure failure() const { return result().cases.at(0).failures.at(0); }
+
+  /// Adds the entries that the last gate has printed.
+  void paste() {
+    const std::string text = said(), label = "add to \"known\": ";
+    for (std::size_t at = text.find(label); at != std::string::npos; at = text.find(label, at)) {
+      at += label.size();
+      subject()["known"].push_back(nlohmann::json::parse(text.substr(at, text.find('\n', at) - at)));
+    }
+  }
+  /// Whether the last output has the text, wherever its lines are broken.
+  [[nodiscard]] bool has_said(const std::string& text) const {
+    std::istringstream words(said());
+    std::string flat;
+    for (std::string word; words >> word;) flat += " " + word;
+    return flat.find(text) != std::string::npos || said().find(text) != std::string::npos;
+  }
 
   /// The result without its times and places.
   [[nodiscard]] std::string findings() const {

@@ -10,16 +10,6 @@ namespace {
 class KnownFailures : public GateOfServers {
  protected:
   KnownFailures() { config_["limits"] = {{"shrink", 1}}; }
-
-  /// Adds the entries that the last gate has printed.
-  void paste() {
-    const std::string text = said(), label = "add to \"known\": ";
-    for (std::size_t at = text.find(label); at != std::string::npos; at = text.find(label, at)) {
-      at += label.size();
-      subject()["known"].push_back(nlohmann::json::parse(text.substr(at, text.find('\n', at) - at)));
-    }
-  }
-  [[nodiscard]] bool says(const std::string& text) const { return said().find(text) != std::string::npos; }
 };
 
 TEST_F(KnownFailures, ACrashDoesNotExcuseALostWrite) {
@@ -28,10 +18,10 @@ TEST_F(KnownFailures, ACrashDoesNotExcuseALostWrite) {
   subject()["known"] = {{{"name", "#412"}, {"log", "/cannot write k[0-9]/"}}, {{"name", "#9"}, {"log", "listening"}}};
   ASSERT_EQ(gate(), 1) << said();
   EXPECT_EQ(failure().grade, Grade::violated);
-  EXPECT_TRUE(says("tiny / w: 1 new bug in 1 run, and 1 known (#412, in 1 run)")) << said();
-  EXPECT_TRUE(says("the known failure \"#9\" matched no run")) << "another line of the log does not count";
+  EXPECT_TRUE(has_said("tiny / w: 1 new bug in 1 run, and 1 known (#412, in 1 run)")) << said();
+  EXPECT_TRUE(has_said("the known failure \"#9\" matched no run")) << "another line of the log does not count";
 
-  EXPECT_EQ(says("also excuses other bugs"), failure().entries.at(0).by.empty()) << said();
+  EXPECT_EQ(failure().entries.at(0).by, std::vector<std::string>()) << said();
 
   paste();
   ASSERT_EQ(gate(), 0) << said();
@@ -53,7 +43,7 @@ TEST_F(KnownFailures, ALaterAssertionIsAFindingOfItsOwn) {
   subject().update({{"fail_on", {"FATAL"}}, {"known", {{{"name", "old"}, {"log", "FATAL: old"}}}}});
   ASSERT_EQ(gate(), 1) << said();
   EXPECT_TRUE(failure().what.ends_with("FATAL: new at 2")) << said();
-  EXPECT_EQ(failure().entries.at(0).log, "/^FATAL: new at [0-9]+$/");
+  EXPECT_EQ(failure().entries.at(0).log, "/^FATAL: new at #$/");
   paste();
   EXPECT_EQ(gate(), 0) << said();
 }
@@ -105,13 +95,16 @@ TEST_F(KnownFailures, AnyLineCountsForARunThatDidNotRecover) {
   set_flaws("damaged");
   config_["workloads"]["w"].update({{"keys", 3}, {"ops", 40}, {"read-ratio", 0}, {"liveness", "2s"}});
   config_["faults"]["f"] = "crash,crash_every=1s,crash_for=100ms";
-  subject()["known"] = {{{"name", "checksum"}, {"log", "bad checksum"}}};
+  subject()["known"] = {{{"name", "checksum"}, {"log", "bad checksum in #"}}};
   EXPECT_EQ(gate(), 0) << said();
+  EXPECT_TRUE(has_said("because a known failure kept the servers from recovering")) << said();
   subject()["keeps"] = {"eventual"};
-  (void)gate();  // it may have tested too little
-  EXPECT_FALSE(says("could not be decided")) << said();
+  EXPECT_NE(gate(), 1) << said();  // it may have tested too little
+  EXPECT_EQ(result().cases.at(0).grades, (std::map<Grade, std::uint64_t>{{Grade::known, 1}}));
+  EXPECT_FALSE(has_said("could not be decided")) << said();
   subject()["known"][0]["as"] = {"exit"};
   EXPECT_EQ(gate(), 1) << said();
+  EXPECT_TRUE(has_said("also excuses every other hang")) << said();
 }
 
 TEST_F(KnownFailures, NeedTheirFaults) {
@@ -119,15 +112,71 @@ TEST_F(KnownFailures, NeedTheirFaults) {
   config_.update({{"faults", {{"f", "crash,disk,kills=0,torn=0,crash_every=1s,crash_for=100ms"}}}, {"limits", {{"shrink", 60}}}});
   subject()["known"] = {{{"name", "other"}, {"by", {"pause"}}}};
   ASSERT_EQ(gate(), 1) << said();
-  EXPECT_TRUE(says("it needs power failures") && !says("also excuses other bugs")) << said();
+  EXPECT_TRUE(has_said("it needs power failures") && !has_said("also excuses other bugs")) << said();
   EXPECT_EQ(failure().entries.at(0).by, (std::vector<std::string>{"crash", "power failure"}));
   const std::string smallest = shell_quoted((latest() / failure().folder / "smallest.json").string());
   paste();
   EXPECT_EQ(shell("\"$clio\" record --scenario " + smallest + " --server " + shell_quoted(subject()["server"].get<std::string>()) +
                   " --client " + shell_quoted(subject()["client"].get<std::string>())),
             1);
-  EXPECT_TRUE(says("violated   NOT as expected")) << said();
+  EXPECT_TRUE(has_said("violated   NOT as expected")) << said();
   EXPECT_EQ(gate(), 0) << said();
+  subject()["known"] = {{{"name", "among others"}, {"by", {"power failure"}}}};
+  EXPECT_EQ(gate(), 0) << said();
+}
+
+TEST_F(KnownFailures, TellOneAnomalyApartByItsFaults) {
+  config_["faults"]["f"] = "crash,disk,pause,kills=0,torn=0,crash_every=1s,crash_for=100ms,pause_every=1s,pause_for=50ms";
+  config_["seeds"]["count"] = 2;
+  for (const auto& [first, second] : {std::pair{"no-fsync", "forgets"}, {"forgets", "no-fsync"}}) {
+    subject().erase("known");
+    set_flaws(first);
+    ASSERT_EQ(gate(), 1) << said();
+    const std::string bug = failure().bug;
+    EXPECT_TRUE(has_said(": shrinking; ")) << said();
+    paste();
+    EXPECT_EQ(gate(), 0) << said();
+    set_flaws(second);
+    ASSERT_EQ(gate(), 1) << said();
+    EXPECT_EQ(failure().bug, bug);
+    EXPECT_TRUE(result().cases.at(0).known.empty());
+  }
+}
+
+TEST_F(KnownFailures, AreProposedForASecondExitAndListWhatTheyExcuse) {
+  const std::string store = "/usr/bin/python3 -S tiny_store.py server {port} {folder}";
+  const std::string command = "for cause in gap {second}; do mkdir {folder}/$cause 2>/dev/null && { timeout 1 " + store +
+                              "; echo fatal: $cause in {segment}; exit 1; }; done; exec " + store;
+  const nlohmann::json choices{{"second", {"gap", "overlap"}},
+                               {"segment", {"3f2a9c1e-4711-4b7d-a0c2-9e1f", "b81d22f4-face-49a1-8f5b-0d6e"}}};
+  root_.write("a project/servers.json", nlohmann::json{{"choices", choices}, {"processes", {{{"command", command}}}}}.dump());
+  subject()["server_file"] = "servers.json";
+  config_["seeds"]["count"] = 2;
+  for (const std::string shard : {"1/2", "2/2"}) (void)gate("gate.json --out shards --shard " + shard);
+  ASSERT_EQ(gate("--merge shards"), 1) << said();
+  EXPECT_TRUE(has_said("2 bugs in 2 runs") && has_said(" ms: fatal: overlap in ")) << said();
+  paste();
+  EXPECT_EQ(subject()["known"].size(), 2U);
+  ASSERT_EQ(gate(), 0) << said();
+  EXPECT_FALSE(has_said("different things")) << said();
+
+  subject()["known"] = {{{"name", "#1"}, {"log", "fatal"}}};
+  ASSERT_EQ(gate(), 0) << said();
+  EXPECT_TRUE(has_said("#1, in 2 runs: server exited with status 1: fatal: gap in #")) << said();
+  EXPECT_TRUE(has_said("#1, in 1 run: server exited with status 1: fatal: overlap in #")) << said();
+  EXPECT_EQ(result().cases.at(0).known.at(0).excused.size(), 2U);
+}
+
+TEST_F(KnownFailures, NameALineOnlyIfNothingElseTellsTwoApart) {
+  set_flaws("");
+  subject()["server"] = "echo log.c:10: FATAL; echo log.c:20: FATAL; echo net.c:30: FATAL; " + subject()["server"].get<std::string>();
+  subject()["fail_on"] = {"FATAL"};
+  ASSERT_EQ(gate(), 1) << said();
+  std::vector<std::string> logs;
+  for (const Failure kept = failure(); const KnownFailure& entry : kept.entries) logs.push_back(entry.log);
+  EXPECT_EQ(logs, (std::vector<std::string>{"/^log.c:10: FATAL$/", "/^log.c:20: FATAL$/", "/^net.c:#: FATAL$/"}));
+  EXPECT_TRUE(has_said("an edit of the server may move them") && has_said("from any other place in that file")) << said();
+  EXPECT_EQ(failure().also.size(), 2U);
 }
 
 TEST_F(KnownFailures, AreCountedAlikeInShards) {
@@ -150,7 +199,7 @@ TEST_F(KnownFailures, OfAnExitKeepItsStatusAndItsLatestCause) {
     return gate();
   };
   ASSERT_EQ(gate_with("echo fatal: sha256 mismatch in 0x1f; exit 3"), 1) << said();
-  EXPECT_EQ(failure().entries.at(0).log, "/^exited with status 3: fatal: sha[0-9]+ mismatch in [[:xdigit:]x]+$/");
+  EXPECT_EQ(failure().entries.at(0).log, "/^exited with status 3: fatal: # mismatch in #$/");
   paste();
   EXPECT_EQ(gate_with("echo fatal: sha256 mismatch in 0xa0; exit 3"), 0) << said();
   EXPECT_EQ(gate_with("echo fatal: sha256 mismatch in 0xa0; exit 4"), 1) << said();
@@ -168,6 +217,36 @@ TEST(KnownFailuresOfTheBase, MustNotBecomeClearlyMoreFrequent) {
   EXPECT_EQ(weakenings(gate_with(30, true), gate_with(8, true)),
             std::vector<std::string>{"quorum / mixed / all: the known failure \"#412\" came in 8 of 100 runs before, in 30 of 100 now"});
   EXPECT_EQ(weakenings(gate_with(30, true), gate_with(0, false)).size(), 1U);
+}
+
+TEST(KnownFailuresOfTheBase, MustNotBeWidened) {
+  KnownFailure before{.name = "#1", .log = "a gap", .as = {"exit"}, .by = {"crash"}, .only = true, .stack = {"die", "load"}};
+  const auto compared = [&](void (*edit)(KnownFailure&)) {
+    GateResult base{.cases = {test::made_case()}};
+    base.cases[0].expect.known = {before};
+    GateResult now = base;
+    edit(now.cases[0].expect.known[0]);
+    compare_to_base(now, base);
+    return std::string(!now.weakenings.empty() ? "wider" : !now.changes.empty() ? "changed" : "");
+  };
+  EXPECT_EQ(compared([](KnownFailure& entry) { entry.log.clear(); }), "wider");
+  EXPECT_EQ(compared([](KnownFailure& entry) { entry.log = "gap"; }), "wider");
+  EXPECT_EQ(compared([](KnownFailure& entry) { entry.as.emplace_back("no-recovery"); }), "wider");
+  EXPECT_EQ(compared([](KnownFailure& entry) { entry.only = false; }), "wider");
+  EXPECT_EQ(compared([](KnownFailure& entry) { entry.stack.pop_back(); }), "wider");
+  EXPECT_EQ(compared([](KnownFailure& entry) { entry.log = "/gap|hole/"; }), "changed");
+  EXPECT_EQ(compared([](KnownFailure& entry) { entry.log = "a gap in the log"; }), "");
+  before.log = "/^exited with status 1: gap #$/";
+  EXPECT_EQ(compared([](KnownFailure& entry) { entry.log = "/.*/"; }), "wider");
+}
+
+TEST(KnownFailuresInACase, MakeUpForAQuietRunUnlessTheyEndedTheirs) {
+  CaseResult one;
+  one.grades = {{Grade::known, 1}, {Grade::nothing_done, 1}};
+  one.coverage.quiet_runs = one.ended_early = 1;
+  EXPECT_FALSE(excuse_quiet_runs(one));
+  one.ended_early = 0;
+  EXPECT_TRUE(excuse_quiet_runs(one));
 }
 
 TEST(KnownFailuresInAConfiguration, AreRefusedIfTheyCannotBeMeant) {

@@ -18,7 +18,7 @@ mutant(NAME gate_passes_an_untested_promise TESTS clio_gate_tests FILE src/gate/
   FIND "why && !one_.canary" REPLACE "false"
   CAUGHT_BY "Coverage.ACaseThatMissesANeedIsNotJudged" FEW)
 mutant(NAME gate_excuses_a_case_of_quiet_runs TESTS clio_gate_tests FILE src/gate/result.cpp
-  FIND " || !known.grades.contains(Grade::passed)" REPLACE ""
+  FIND " || !has_served" REPLACE ""
   CAUGHT_BY "Coverage.QuietRunsPassOnlyBesideOneThatDidSomething")
 mutant(NAME gate_forgets_missing_answers TESTS clio_gate_tests FILE adapters/gaps.cpp
   FIND " && code != needs::kAllAnswers.code" REPLACE ""

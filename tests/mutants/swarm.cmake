@@ -12,7 +12,7 @@ mutant(NAME a_swarm_draws_what_is_given TESTS clio_search_tests FILE src/run/wor
   FIND "if (!fixed.contains(name)) setting = value;" REPLACE "setting = value;"
   CAUGHT_BY "Swarm.DrawsTheSettingsThatAreNotFixed")
 mutant(NAME seeds_of_one_start_count_as_independent TESTS clio_gate_tests FILE src/gate/result.cpp
-  FIND "!= known.start_of(run.seed)) ++alike->starts;" REPLACE "!= run.seed) ++alike->starts;"
+  FIND "!= known.start_of(seed)) ++alike->starts;" REPLACE "!= seed) ++alike->starts;"
   CAUGHT_BY "Bugs.CountStartsAndNotTheSeedsThatShareThem")
 mutant(NAME power_failures_have_no_account TESTS clio_gate_tests FILE src/run/world.cpp
   FIND "if (has_power_failures(all)) effects.try_emplace(kPowerFailures);" REPLACE ""

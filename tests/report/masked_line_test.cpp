@@ -8,6 +8,8 @@ namespace {
 TEST(MaskedLines, HideNumbersIdsDatesAndLists) {
   EXPECT_EQ(masked_line("2023/11/14 22:13:20.951844 8e9e05c5 became leader at term 2"), "# became leader at term #");
   EXPECT_EQ(masked_line("voters [1, 2, 3] of deadbeef, hint -1"), "voters [#] of #, hint #");
+  EXPECT_EQ(masked_line("Tue Nov 14 22:13:20 May not open b81d22f4-face-49a1-beef-0d6e"), "# May not open #");
+  EXPECT_EQ(masked_quotes("KeyError: 'term', not 'a > b' or 'std::bad_alloc'"), "KeyError: #, not 'a > b' or 'std::bad_alloc'");
   EXPECT_EQ(masked_line(""), "");
 }
 

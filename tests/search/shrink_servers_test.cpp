@@ -7,9 +7,12 @@
 #include "checker/check.hpp"
 #include "src/clients/client_run.hpp"
 #include "src/record/settings.hpp"
+#include "src/search/file_text.hpp"
+#include "src/search/kind_trials.hpp"
 #include "src/search/shrink.hpp"
 #include "src/servers/server_faults.hpp"
 #include "tests/search/made_up_subject.hpp"
+#include "tests/support/temporary_folder.hpp"
 
 namespace clio::run {
 namespace {
@@ -115,6 +118,31 @@ TEST(ShrinkingServers, NeedsFewTriesAndNamesTheFaults) {
     EXPECT_EQ(trial_of_model(shrunk.smallest).outcome, Trial::Outcome::fails);
   }
   EXPECT_GE(shrunk_runs, 3);
+}
+
+TEST(ShrinkingServers, SettlesTheKindsOfFaultInADozenReplays) {
+  Scenario config = failing_model(1);
+  while (trial_of_model(config).outcome != Trial::Outcome::fails) config = failing_model(config.seed + 1);
+  const Trial original = trial_of_model(config);
+  int replays = 0;
+  const ShrinkOptions options{.site = {}, .limit = {}, .watch = [&](const ShrinkStanding&) { ++replays; }};
+  KindTrials kinds(kModel, as_run(config, original.record), original.finding, options);
+  EXPECT_EQ(kinds.needed(), KindTrials::Kinds{"crash"});
+  EXPECT_LE(replays, 12);
+  EXPECT_TRUE(kinds.needs_exactly({"crash"}));
+  EXPECT_FALSE(kinds.needs_exactly({}) || kinds.needs_exactly({"crash", "pause"}));
+}
+
+TEST(ShrinkingServers, KeepsTheSmallestScenarioIfItsLastRunIsInterrupted) {
+  const test::MadeUpSubject slow([](const Scenario&, const Site& site) {
+    write_file(site.folder / "smallest.json", "so far");
+    return RunRecord::unfinished(Grade::not_run, "stopped");
+  });
+  for (const bool is_interrupted : {true, false}) {
+    const test::TemporaryFolder folder;
+    EXPECT_FALSE(keep_smallest(slow, {}, {}, {.site = {.folder = folder.path(), .stop = [=] { return is_interrupted; }}}));
+    EXPECT_EQ(file_text(folder.path() / "smallest.json"), is_interrupted ? "so far" : "");
+  }
 }
 
 TEST(ShrinkingServers, ClaimsNoFaultThatNoReplayHasLeftOut) {

@@ -2,6 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include <array>
+#include <csignal>
+
 #include "src/runtime/server_log.hpp"
 
 namespace clio {
@@ -10,7 +13,7 @@ namespace {
 std::optional<CrashReason> reason_in(const std::string& output) {
   ServerLog log;
   log.take("started\n" + output);
-  return log.crash_reason();
+  return log.last_words().report();
 }
 
 std::string go_panic(const std::string& index, const std::string& place) {
@@ -67,6 +70,66 @@ TEST(CrashReason, IsInTheUsersCodeWhereALibraryRaises) {
 TEST(CrashReason, IsNoExceptionThatTheProgramHasSurvived) {
   EXPECT_FALSE(reason_in("listening on 127.0.0.1:80\nout of memory\n"));
   EXPECT_FALSE(reason_in("java.io.IOException: reset\n\tat a.B.c(B.java:1)\none\ntwo\nthree\nfour\nfive\n"));
+}
+
+TEST(CrashReason, HasTheFirstFramesOfItsOwnThread) {
+  const std::pair<std::string, const char*> cases[] = {
+      {go_panic("3", "raft.go:212"), "panic: runtime error: index out of range [#] in main.apply (raft.go:212)"},
+      {"Traceback (most recent call last):\n  File \"a.py\", line 9, in load\n    check()\n  File \"a.py\", line 4, in check\n    assert "
+       "x\nAssertionError\n",
+       "AssertionError in check (a.py:4), from load (a.py:9)"},
+      {"java.lang.Error: late\n\tat a.B.run(B.java:1)\nCaused by: a.Gap: 7\n\tat java.base/java.util.List.of(List.java:9)\n\tat "
+       "a.Log.get(Log.java:3)\n\t... 1 more\n",
+       "Caused by: a.Gap: # in a.Log.get (Log.java:3)"},
+      {"thread 'main' panicked at a.rs:4:5:\ngap\nstack backtrace:\n   0: core::panic\n        at /rustc/1/p.rs:8:1\n   1: kv::load\n      "
+       "  at ./a.rs:4:5\n",
+       "panic: gap in kv::load (a.rs:4)"}};
+  for (const auto& [output, code] : cases) EXPECT_EQ(reason_in(output).value_or(CrashReason()).code(), code);
+}
+
+TEST(LastWords, AreNoLineThatTheProgramHasSurvived) {
+  for (const std::string harmless :
+       {"worker 17 ended (signal 11), starting another", "Health Check failed: retrying", "panic: recovered"}) {
+    for (const std::string fatal : {"panic: a gap", "kv: a.c:1: f: Assertion `x' failed.", "the log has a gap", ""}) {
+      ServerLog log;
+      log.take(harmless + "\n", 1);
+      if (fatal.find(':') == std::string::npos) log.last_words().survived(2);
+      log.take(fatal + "\n", 50 * run::kMillisecond);
+      EXPECT_EQ(log.last_words().reason({.number = 1}, 50 * run::kMillisecond).value_or(CrashReason()).line, fatal) << harmless;
+    }
+  }
+}
+
+TEST(LastWords, AreTheCauseAmongSeveralReports) {
+  const std::string caught = "Traceback (most recent call last):\n  File \"kv\", line 9, in send\nOSError: reset\n";
+  const std::string panic = "thread 'a' panicked at a.rs:4:5:\n";
+  const std::array<std::string, 3> cases[] = {{caught, "FATAL a gap\n", "FATAL a gap"},
+                                              {caught, "The above exception was the direct cause of the following exception:\n" + caught,
+                                               "OSError: reset, after OSError: reset in send (kv:9)"},
+                                              {panic + "a gap\n", panic + "called unwrap: PoisonError { .. }\n", "panic: a gap (a.rs:4)"},
+                                              {"", "Exception in thread main: a gap\nreport it\n\tat B.c(B.java:1)\n",
+                                               "Exception in thread main: a gap ... report it in B.c (B.java:1)"}};
+  for (const auto& [first, later, code] : cases) {
+    ServerLog log;
+    log.take(first, 1);
+    log.take(later, 50 * run::kMillisecond);
+    EXPECT_EQ(log.last_words().reason({.number = 1}, 50 * run::kMillisecond).value_or(CrashReason()).code(), code);
+  }
+}
+
+TEST(LastWords, TellACrashFromAnExitThatWasAskedFor) {
+  const auto is_crash = [](const std::string& output, int status) {
+    ServerLog log;
+    log.take(output, 2);
+    return log.last_words().is_crash({.number = status}, 1, 3);
+  };
+  const std::string caught = "java.lang.InterruptedException\n\tat a.B.c(B.java:1)\n";
+  EXPECT_FALSE(is_crash("main got signal terminated\n", 1));
+  EXPECT_FALSE(is_crash("a worker ended (signal 11)\n", 1));
+  EXPECT_FALSE(is_crash(caught, 128 + SIGTERM));
+  EXPECT_TRUE(is_crash("main got signal 15\n" + caught, 1));
+  EXPECT_TRUE(is_crash("Exception in thread \"hook\" " + caught + caught, 128 + SIGTERM));
+  EXPECT_TRUE(is_crash("panic: closed twice after SIGTERM\n", 2));
 }
 
 }  // namespace

@@ -90,7 +90,7 @@ TEST_F(RealTime, ServersReachEachOtherThroughProxiesThatTellTheTrace) {
   EXPECT_EQ(traced(What::invoked), 5);
   EXPECT_TRUE(
       std::is_sorted(result_.trace.begin(), result_.trace.end(), [](const auto& one, const auto& other) { return one.at < other.at; }));
-  EXPECT_EQ(kept("logs/n1-server.log"), "clio: started\nfound []\nTerminated\nclio: the run is over\n");
+  EXPECT_EQ(kept("logs/n1-server.log"), "clio: started\nfound []\nclio: the run is over\n");
 }
 
 TEST_F(RealTime, ANodeThatGoesRoundTheProxyIsNamed) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "adapters/json/configuration_text.hpp"
+#include "src/runtime/log_secrets.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio {
@@ -28,7 +29,7 @@ TEST(ServerLogs, QuoteLinesWithoutTheirColours) {
   ServerLog log;
   log.take("\x1b[1;31mpanic: \x1b[0mno leader\n\x1b[0m\n\x1b[2mpassword\x1b[0m=hunter2\n\x1b[33munfinished");
   EXPECT_EQ(log.last_lines(), "\n  panic: no leader\n  password=***\n  unfinished");
-  EXPECT_EQ(log.crash_reason().value().text(), "panic: no leader");
+  EXPECT_EQ(log.last_words().report().value().text(), "panic: no leader");
 }
 
 TEST(ServerLogs, HidePasswordsButNoFencingTokens) {

@@ -9,6 +9,7 @@
 
 #include "src/tracer/calls/families.hpp"
 #include "src/tracer/calls/futex.hpp"
+#include "src/tracer/crashes.hpp"
 #include "src/tracer/kernel.hpp"
 
 namespace clio::tracer {
@@ -110,7 +111,11 @@ void add_process_calls(CallTable& table) {
 
   table.handle({SYS_execve, SYS_execveat}, execute_program);
   table.handle({SYS_exit}, [](Call& call) { return call.kernel().processes().exit(call.thread(), call.integer(0)), answer(0); });
-  table.handle({SYS_exit_group}, [](Call& call) { return release_robust_locks(call.kernel(), call.process()), pass(); });
+  table.handle({SYS_exit_group}, [](Call& call) {
+    release_robust_locks(call.kernel(), call.process());
+    tell_cause_of_death(call.kernel(), call.process(), 0);
+    return pass();
+  });
   table.handle({SYS_prctl}, control_process);
   table.handle({SYS_arch_prctl}, [](Call&) { return pass(); });  // traced, so that a new program gets its clock before it can read it
 }
