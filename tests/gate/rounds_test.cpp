@@ -20,7 +20,6 @@ class GateOfRounds : public GateOfServers {
                       {"server", program + " server {id} {ports} " + flaws},
                       {"client", program + " client {ports} " + flaws}});
   }
-  [[nodiscard]] bool has_said(const std::string& words) const { return said().find(words) != std::string::npos; }
   [[nodiscard]] bool has_remark(const std::string& code) const {
     return std::ranges::count(result().cases.at(0).remarks, code, &Warning::code) == 1;
   }
