@@ -15,6 +15,7 @@ module.exports = {
   extends: "eslint:recommended",
   parserOptions: { ecmaVersion: 2022 },
   env: { es2020: true },
+  rules: { "require-atomic-updates": "off" },  // mostly false alarms; ESLint 7 no longer recommends it
   overrides: [
     {
       files: ["src/**/*.js"],
@@ -23,6 +24,6 @@ module.exports = {
       rules: { "no-unused-vars": ["error", { vars: "local" }], "no-redeclare": ["error", { builtinGlobals: false }] },
     },
     { files: ["*.mjs"], env: { node: true }, globals: { globalThis: "readonly" }, parserOptions: { sourceType: "module" } },
-    { files: [".eslintrc.js"], env: { node: true } },
+    { files: [".eslintrc.js", "tests/applications/**/*.js"], env: { node: true }, globals: { AbortSignal: "readonly", fetch: "readonly" } },
   ],
 };

@@ -2,17 +2,31 @@
 # Installs tools that some tests need and Debian lacks, from conda-forge into build-tools/NAME.
 # It needs micromamba on PATH. Without it, it installs nothing, and those tests are skipped.
 # usage: scripts/install-test-tools.sh NAME...
-#   schemas     check-jsonschema and actionlint, which check the CI templates and the release workflow
-#   glibc-2.28  an old C library, on which the tarball must run
-#   uv          an installer of wheels
+#   schemas       check-jsonschema and actionlint, which check the CI templates and the release workflow
+#   glibc-2.28    an old C library, on which the tarball must run
+#   uv            an installer of wheels
+#   applications  the packages of tests/applications. They come from npm, which must be on PATH
 set -euo pipefail
 cd "$(dirname "$0")/.."
+
+# tests/applications gets only a link, because some tests read every document below tests.
+install_applications() {
+  local folder=build-tools/applications
+  if ! cmp -s tests/applications/package-lock.json "$folder/installed"; then
+    mkdir -p "$folder"
+    cp tests/applications/package{,-lock}.json "$folder"
+    (cd "$folder" && npm ci --ignore-scripts --no-audit --no-fund >&2)
+    cp "$folder/package-lock.json" "$folder/installed"
+  fi
+  ln -sfT "../../$folder/node_modules" tests/applications/node_modules
+}
 
 for name in "$@"; do
   case $name in
     schemas) packages=(check-jsonschema actionlint) ;;
     glibc-2.28) packages=(sysroot_linux-64=2.28) ;;
     uv) packages=(uv) ;;
+    applications) install_applications; continue ;;
     *) echo "clio: $0 does not know '$name'; the script's first lines list the names" >&2; exit 2 ;;
   esac
   folder=$PWD/build-tools/$name

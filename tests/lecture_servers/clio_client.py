@@ -1,0 +1,1 @@
+../../recipes/clio_client.py
