@@ -24,6 +24,6 @@ module.exports = {
       rules: { "no-unused-vars": ["error", { vars: "local" }], "no-redeclare": ["error", { builtinGlobals: false }] },
     },
     { files: ["*.mjs"], env: { node: true }, globals: { globalThis: "readonly" }, parserOptions: { sourceType: "module" } },
-    { files: [".eslintrc.js", "tests/applications/**/*.js"], env: { node: true }, globals: { AbortSignal: "readonly", fetch: "readonly" } },
+    { files: [".eslintrc.js", "*.cjs", "tests/applications/**/*.js"], env: { node: true }, globals: { AbortController: "readonly", fetch: "readonly" } },
   ],
 };

@@ -65,4 +65,4 @@ foreach(page IN ITEMS README.md CHANGELOG.md GLOSSARY.md CONTRIBUTING.md ARCHITE
   install(FILES ${PROJECT_SOURCE_DIR}/${page} DESTINATION ${clio_pages}/${folder})
 endforeach()
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs ${PROJECT_SOURCE_DIR}/histories DESTINATION ${clio_pages} USE_SOURCE_PERMISSIONS)
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/adapters ${PROJECT_SOURCE_DIR}/recipes DESTINATION ${clio_pages} FILES_MATCHING PATTERN README.md PATTERN "*.lua" PATTERN clio_client.py)
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/adapters ${PROJECT_SOURCE_DIR}/recipes DESTINATION ${clio_pages} FILES_MATCHING PATTERN README.md PATTERN "*.lua" PATTERN clio_client.py PATTERN clio_client.cjs)

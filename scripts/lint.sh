@@ -16,7 +16,7 @@ while read -r file; do
     *.cpp) cpp+=("$file") tidy+=("$file") ;;
     tests/*.py) python+=("$file") ;;
     *.py) python+=("$file") typed+=("$file") ;;
-    *.js | *.mjs) javascript+=("$file") ;;
+    *.js | *.[cm]js) javascript+=("$file") ;;
     *.go) go+=("$file") ;;
     */go.mod) go_modules+=("$file") ;;
     *.sh) shell+=("$file") ;;

@@ -1,8 +1,8 @@
-"""recipes/clio_client.py, as a process that gets requests."""
+"""recipes/clio_client.py and clio_client.cjs, as processes that get requests."""
 
 import json
-import os
 import pathlib
+import shutil
 import subprocess
 import sys
 import unittest
@@ -52,21 +52,67 @@ class Client:
 serve(Client, DriverError, timeout=float(sys.argv[3]))
 """
 
+JAVASCRIPT_CLIENT = """
+import { once } from "node:events";
+import { createServer } from "node:net";
+import { Refused, Unknown, fetchText, serve, valueOf } from "./clio_client.cjs";
 
-def run(request, connect="", commit=""):
-    lines = [json.dumps({"id": 1, **request}), '{"id":2,"op":"read","key":"k"}']
-    return subprocess.run([sys.executable, "-B", "-c", CLIENT, connect, commit, "0.5" if request.get("key") == "slow" else "60"],
-                          input="\n".join(lines), capture_output=True, text=True, env={**os.environ, "PYTHONPATH": str(RECIPES)})
+const [, atConnect, atCommit, seconds] = process.argv;
+let connects = 0;
+setInterval(() => {}, 1000);  // like an open connection
+
+async function happen(key, signal) {
+  if (key === "slow") await new Promise(() => {});
+  if (key.startsWith("late")) await once(signal, "abort");
+  const error = { refused: Refused, unknown: Unknown, broken: Error, driver: RangeError, "late error": Error, mistake: TypeError }[key];
+  if (error) throw new error(key);
+}
+
+serve(async (signal) => {
+  connects += 1;
+  if (connects === 1 || atConnect === "broken") await happen(atConnect === "once" ? "broken" : atConnect, signal);
+  return {
+    read: async ({ key }) => (await happen(key)) ?? connects,
+    readList: () => [connects],
+    write: ({ key }, signal) => console.log("write") ?? happen(key, signal),
+    scan: async ({ start }) => (await happen(start)) ?? { [start]: 1 },
+    dequeue: async ({ key }) => (await happen(key)) ?? null,
+    cas: ({ expected }) => expected === null,
+    acquire: ({ seconds }) => seconds,
+    pop: ({ key }) => eval(key),
+    begin() {},
+    commit: () => console.log("commit") ?? happen(atCommit),
+    close: () => console.log("close") ?? happen("broken"),
+
+    // The server gives one reply, or none if that is null, and then refuses connections.
+    async post({ reply, times }) {
+      const server = createServer((socket) => socket.once("data", () => server.close() && socket.end(reply))).listen(0, "127.0.0.1");
+      await once(server, "listening");
+      const url = `http://127.0.0.1:${server.address().port}`;
+      if (reply === null) server.close();
+      if (times === 2) await fetchText(url, { method: "POST" });
+      const { status, text } = await fetchText(url, { method: "POST" });
+      return [status, text];
+    },
+  };
+}, { timeoutMs: 1000 * seconds });
+"""
 
 
 def write(key):
     return {"op": "write", "key": key, "value": 5}
 
 
-class Answers(unittest.TestCase):
+class SharedRules:
+    def ask(self, request, connect="", commit=""):
+        lines = [json.dumps({"id": 1, **request}), '{"id":2,"op":"read","key":"k"}']
+        times_out = "slow" in lines[0] or "late" in lines[0] + connect
+        return subprocess.run([*self.command, connect, commit, "0.5" if times_out else "60"], input="\n".join(lines),
+                              capture_output=True, text=True, cwd=RECIPES, timeout=120)
+
     def expect(self, request, answer, connects, **troubles):
         with self.subTest(request):
-            first, second = map(json.loads, run(request, **troubles).stdout.splitlines())
+            first, second = map(json.loads, self.ask(request, **troubles).stdout.splitlines())
             self.assertEqual({name: value for name, value in first.items() if name != "why"}, {"id": 1, **answer})
             self.assertEqual(second.get("value"), connects)
 
@@ -101,18 +147,54 @@ class Answers(unittest.TestCase):
         self.expect({"op": "ready"}, {"status": "fail"}, [2], connect="once")
 
     def test_a_missing_method_is_named(self):
-        answer = run({"op": "append", "key": "k", "value": 5}).stdout.splitlines()[0]
+        answer = self.ask({"op": "append", "key": "k", "value": 5}).stdout.splitlines()[0]
         self.assertEqual(json.loads(answer), {"id": 1, "status": "fail", "why": "the client has no method append"})
+
+    def test_a_mistake_ends_the_client(self):
+        ended = self.ask(write("mistake"))
+        self.assertEqual((ended.returncode, ended.stdout), (1, ""))
+        self.assertIn("Error: mistake", ended.stderr.replace("'", ""))
+
+
+class Answers(SharedRules, unittest.TestCase):
+    command = [sys.executable, "-B", "-c", CLIENT]
 
     def test_replies_of_redis_are_whole_or_unknown(self):
         self.expect({"op": "redis", "key": "*3\r\n$2\r\n42\r\n$-1\r\n$3\r\n07\n\r\n"}, {"status": "ok", "result": [42, None, "07\n"]}, 1)
         for reply in ("-ERR no\r\n", "$2\r\n4", ":4", ""):
             self.expect({"op": "redis", "key": reply}, {"status": "unknown"}, 2)
 
-    def test_a_mistake_ends_the_client(self):
-        ended = run(write("mistake"))
-        self.assertEqual((ended.returncode, ended.stdout), (1, ""))
-        self.assertIn("KeyError", ended.stderr)
+
+@unittest.skipUnless(shutil.which("node"), "there is no node")
+class JavaScriptAnswers(SharedRules, unittest.TestCase):
+    command = ["node", "--input-type=module", "-e", JAVASCRIPT_CLIENT, "--"]
+
+    def test_a_late_promise_leads_to_no_further_step(self):
+        for request, connect, calls in ((write("k"), "late", "close\n"), ({"op": "txn", "txn": [write("late")]}, "", "write\nclose\n")):
+            ended = self.ask(request, connect)
+            self.assertEqual([json.loads(line)["status"] for line in ended.stdout.splitlines()], ["fail", "ok"])
+            self.assertEqual(ended.stderr, calls)
+        self.expect(write("late error"), {"status": "unknown"}, 2)
+
+    def test_large_integers_stay_exact(self):
+        values = [2**53 + 1, -2**63, 0.12345678901234568, f'"{2**60}']
+        self.expect({"op": "acquire", "key": "k", "seconds": values}, {"status": "ok", "result": values}, 1)
+        self.expect({"op": "pop", "key": f"['{2**53 + 1}', '07', '', null].map(valueOf)"}, {"status": "ok", "value": [2**53 + 1, "07", "", None]}, 1)
+
+    def test_a_value_that_json_would_change_ends_the_client(self):
+        for value in ("undefined", "[NaN]", "2 ** 53", "[Promise.resolve(1)]"):
+            ended = self.ask({"op": "pop", "key": value})
+            self.assertEqual((ended.returncode, ended.stdout), (1, ""))
+            self.assertIn("cannot answer with", ended.stderr)
+
+    def test_a_fetch_fails_only_if_nothing_was_sent(self):
+        redirect = "HTTP/1.1 303 See Other\r\nLocation: /next\r\nConnection: close\r\nContent-Length: 2\r\n\r\n42"
+        self.expect({"op": "post", "reply": None}, {"status": "fail"}, 1)
+        self.expect({"op": "post", "reply": redirect}, {"status": "ok", "result": [303, "42"]}, 1)
+        self.expect({"op": "post", "reply": redirect, "times": 2}, {"status": "unknown"}, 2)
+        for rest in ("", "\r\n4", "Content-Length: 2\r\n\r\n4", "Connection: close\r\nContent-Length: 2\r\n\r\n4",
+                     "Connection: close\r\nTransfer-Encoding: chunked\r\n\r\n2\r\n4"):
+            self.expect({"op": "post", "reply": "HTTP/1.1 200 OK\r\n" + rest}, {"status": "unknown"}, 2)
 
 
 if __name__ == "__main__":

@@ -1,0 +1,200 @@
+// All that a client for Clio has to do, except its requests. It needs Node 18, and works with require and import.
+//
+//     serve(async () => {
+//       const store = await open(process.argv[2]);
+//       return {
+//         async write({ key, value }) { await store.set(key, value); },
+//         async read({ key }) { return valueOf(await store.get(key)); },
+//         close() { store.disconnect(); },
+//       };
+//     });
+//
+// Each operation is a method. It gets the request's fields, and an AbortSignal for the timeout: cas({ key, expected, value }, signal).
+// scan({ start, end }) returns the keys from start up to, not including, end, as an object, a Map or pairs of key and value.
+// A client of both registers and lists reads lists with readList({ key }).
+// Transactions also need begin() and commit(). If there is a close(), it is called after an error.
+"use strict";
+
+const readline = require("node:readline");
+
+const ANSWERS_IN = { read: "value", dequeue: "value", pop: "value", cas: "success", contains: "success" };
+
+// Standard output is for answers. So console.log goes to standard error once this module is loaded.
+const writeAnswer = process.stdout.write.bind(process.stdout);
+process.stdout.write = process.stderr.write.bind(process.stderr);
+
+let fetches = 0;  // calls of fetchText() since the current request came
+
+/** Throw it only if the request has certainly not taken effect, and never will. */
+class Refused extends Error {}
+
+/** The server has answered, but has not said whether the request took effect. */
+class Unknown extends Error {}
+
+/**
+ * The integer that a server has stored as text: a BigInt if a number might round it. Other text stays as it is, so that Clio reports it.
+ * @param {string | null} text
+ * @returns {number | bigint | string | null}
+ */
+function valueOf(text) {
+  if (typeof text !== "string" || !/^(0|-?[1-9][0-9]*)$/.test(text)) return text;
+  return Number.isSafeInteger(Number(text)) ? Number(text) : BigInt(text);
+}
+
+/**
+ * Like fetch, but reads the whole reply, and follows no redirect. If it is the operation's only call, a refused connection throws
+ * Refused. Catch that if the operation has changed something by other means. Reading `text` throws Unknown if it may be cut off.
+ * @param {string | URL} url
+ * @param {RequestInit} [options]
+ * @returns {Promise<{ok: boolean, status: number, headers: Headers, text: string}>}
+ */
+async function fetchText(url, options = {}) {
+  fetches += 1;
+  const reply = await fetch(url, { ...options, redirect: "manual" }).catch((error) => {
+    throw fetches === 1 && error.cause?.code === "ECONNREFUSED" ? new Refused("connection refused") : error;
+  });
+  const { ok, status, headers } = reply;
+  const text = await reply.text();
+  // fetch does not notice missing chunks if the server has announced that it will close the connection.
+  const whole = !reply.body || headers.has("content-length") || (headers.has("transfer-encoding") && !/close/i.test(headers.get("connection")));
+  return {
+    ok, status, headers,
+    get text() {
+      if (!whole) throw new Unknown(`the reply ${status} has no Content-Length, so it may be cut off`);
+      return text;
+    },
+  };
+}
+
+/** Like JSON.parse, but large integers become BigInts. */
+function decode(line) {
+  const stringOrNumber = /"(?:[^"\\]|\\.)*"|-?[0-9][0-9.eE+-]*/g;
+  const marked = line.replace(stringOrNumber, (token) => (typeof valueOf(token) === "bigint" ? `{"$bigint":"${token}"}` : token));
+  return JSON.parse(marked, (_, value) => (value?.$bigint ? BigInt(value.$bigint) : value));
+}
+
+/** JSON.stringify would write null for NaN or undefined, and a rounded integer as if it were exact. Clio would blame the server. */
+function encode(value) {
+  if (typeof value === "bigint") return String(value);
+  if (Array.isArray(value) || value instanceof Set) return `[${Array.from(value, encode)}]`;
+  if (Object.prototype.toString.call(value) === "[object Object]") {
+    return `{${Object.entries(value).map(([name, field]) => `${JSON.stringify(name)}:${encode(field)}`)}}`;
+  }
+  const exact = typeof value === "number" && Math.abs(value) <= Number.MAX_SAFE_INTEGER;
+  if (exact || value === null || typeof value === "string" || typeof value === "boolean") return JSON.stringify(value);
+  throw new TypeError(`cannot answer with ${value}: expected plain data, with null for nothing and a BigInt for a large integer`);
+}
+
+/** The scan of a Lua object has a key too, and is an operation like any other. */
+const isScan = (operation) => operation.op === "scan" && !("key" in operation);
+
+/** fetch reports the network's errors as TypeErrors too, but with a cause. */
+const isMistake = (error) => error instanceof ReferenceError || (error instanceof TypeError && !error.cause);
+
+/** Calls work(step). Each step(action) throws once the time is over, so a late promise cannot lead to the next step, such as a commit. */
+async function withTimeLimit(milliseconds, work) {
+  const controller = new AbortController();
+  let timer;
+  const expired = new Promise((_, reject) => {
+    timer = setTimeout(() => {
+      reject(new Unknown("no answer in time"));
+      controller.abort();
+    }, milliseconds);
+  });
+  try {
+    return await work((action) => Promise.race([expired, action(controller.signal)]));
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+class Session {
+  constructor(connect, timeoutMs) {
+    this.connect = connect;
+    this.timeoutMs = timeoutMs;
+    this.connection = null;  // a promise of the client
+    this.client = null;
+    this.atRisk = false;  // the request may have changed something
+    this.otherObjects = false;  // Clio begins with "ready", except in a run on plain registers
+  }
+
+  async answer(request) {
+    fetches = 0;
+    this.atRisk = false;
+    if (request.op === "ready") this.otherObjects = true;
+    try {
+      return { status: "ok", ...(await withTimeLimit(this.timeoutMs, (step) => this.ask(request, step))) };
+    } catch (error) {
+      if (isMistake(error)) throw error;
+      const refused = error instanceof Refused;
+      // That ends a transaction, and a late reply cannot be taken for the next one.
+      if (!refused || !this.client || request.op === "txn") await this.disconnect();
+      const why = String(error?.cause?.message || error?.message || error);
+      return { status: this.atRisk && !refused ? "unknown" : "fail", why: [...why].slice(0, 100).join("") };
+    }
+  }
+
+  async ask(request, step) {
+    if (!this.client) this.client = await step((signal) => (this.connection = this.connect(signal)));
+    if (request.op === "ready") return {};
+    if (request.op !== "txn") {
+      this.atRisk = request.op !== "read" && request.op !== "contains" && !isScan(request);
+      return this.apply(request, step);
+    }
+    await step((signal) => this.client.begin(signal));
+    const txn = [];
+    for (const operation of request.txn) txn.push({ ...operation, ...(await this.apply(operation, step)) });
+    this.atRisk = true;
+    await step((signal) => this.client.commit(signal));
+    return { txn };
+  }
+
+  async apply(operation, step) {
+    const { op, ...fields } = operation;
+    const method = op === "read" && this.otherObjects && this.client.readList ? "readList" : op;
+    if (typeof this.client[method] !== "function") throw new Refused(`the client has no method ${op}`);
+    if (isScan(operation)) {
+      const rows = await step((signal) => this.client.scan({ start: fields.from, end: fields.to }, signal));
+      return { value: Symbol.iterator in rows ? [...rows] : Object.entries(rows) };
+    }
+    const result = await step((signal) => this.client[method](fields, signal));
+    if (op in ANSWERS_IN) return { [ANSWERS_IN[op]]: result };
+    return result === undefined || result === null ? {} : { result };
+  }
+
+  /** A client that is still connecting is closed when it arrives. */
+  async disconnect() {
+    const connection = this.connection;
+    this.client = this.connection = null;
+    await withTimeLimit(this.timeoutMs / 4, (step) => step(async () => (await connection)?.close?.())).catch((error) => {
+      if (isMistake(error)) throw error;
+    });
+  }
+}
+
+/**
+ * Answers Clio's requests with the methods of what connect() returns, and then ends the process.
+ *
+ * An operation fails if it throws Refused. It is unknown after the timeout and after other errors; then the next one connects anew.
+ * But errors of connect(), of a read, and before commit() change nothing, so these fail. A ReferenceError, or a TypeError without
+ * a cause, is a mistake in the client, and ends it.
+ * @param {(signal: AbortSignal) => object | Promise<object>} connect
+ * @param {{timeoutMs?: number}} [options]
+ * @returns {Promise<never>}
+ */
+async function serve(connect, { timeoutMs = 1000 } = {}) {
+  const session = new Session(connect, timeoutMs);
+  try {
+    for await (const line of readline.createInterface({ input: process.stdin })) {
+      const { id, ...request } = decode(line);
+      const answer = encode({ id, ...(await session.answer(request)) });
+      await new Promise((written) => writeAnswer(`${answer}\n`, written));
+    }
+  } catch (error) {
+    console.error(error);
+    process.exit(1);
+  }
+  process.exit(0);  // an open connection would keep Node running
+}
+
+module.exports = { Refused, Unknown, fetchText, serve, valueOf };
