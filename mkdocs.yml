@@ -28,6 +28,7 @@ nav:
       - Replace elle-cli: docs/elle-cli.md
   - Test servers:
       - In ten minutes: docs/own-server.md
+      - Test an application: docs/application.md
       - If you know Jepsen: docs/jepsen.md
       - From a red gate to the fix: docs/red-gate.md
       - Read a failing run: docs/story.md

@@ -42,7 +42,7 @@ TEST(ShippedRecipes, HaveTwoGatesOfSwarmsThatTheirPagesDescribe) {
     const Result<Launch, std::string> launch = launch_of_file(folder / "servers.json", roles.empty() ? 3 : nodes_in(roles), roles);
     EXPECT_TRUE(launch) << launch.error();
   }
-  EXPECT_EQ(recipes, 21U);
+  EXPECT_EQ(recipes, 22U);
 }
 
 }  // namespace

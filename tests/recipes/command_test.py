@@ -131,5 +131,21 @@ class Starters(RecipeTest):
                 self.assertRegex((self.folder / "run.jsonl").read_text(), r'"value":\[\d+,\d+')
 
 
+@unittest.skipUnless(all(shutil.which(name, path="/usr/bin") for name in ("node", "redis-server")), "it needs node and redis-server")
+class Application(RecipeTest):
+    """The example of docs/application.md. .ci/nightly runs its swarms."""
+
+    def test_a_user_misses_their_update_until_the_fix(self):
+        self.clio(0, "recipe", "copy", "starter-app", ".")
+        (self.folder / "lag.json").write_text(json.dumps({
+            "settings": {"clients": 1, "keys": 1},
+            "plan": [{"session": 0, "op": "write", "at": 100000}, {"session": 0, "op": "read", "at": 500000}],
+            "schedule": [{"fault": "partition", "side": ["replica-0"], "against": ["primary-0"], "at": 0, "until": 1000000}]}))
+        for mode, status in (("buggy", 1), ("fixed", 0)):
+            said = self.clio(0, "record", "--server-file", "servers.json", "--choose", f"mode={mode}", "--scenario", "lag.json", "-o", "run.jsonl")
+            self.assertRegex(said, r"(\d+) operations: \1 ok")
+            self.clio(status, "check", "-m", "read-your-writes", "run.jsonl")
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -1,0 +1,1 @@
+../clio_client.cjs
