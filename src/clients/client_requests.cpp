@@ -2,6 +2,7 @@
 #include "src/clients/client_requests.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <utility>
 
 #include "adapters/gaps.hpp"
@@ -53,6 +54,21 @@ bool is_refusal(const UserObject& script, const Value& answered, const Value& pr
   }
 }
 
+/// The greatest number in a request's arguments. A text such as "7," or "v7" counts too.
+std::int64_t greatest_number_in(const Value& value) {
+  constexpr std::int64_t kNumberMax = 1'000'000'000;  // no run counts that far
+  std::int64_t greatest = value.as_int() != nullptr ? *value.as_int() : 0;
+  if (const std::string* const text = value.as_string())
+    std::from_chars(text->data() + std::min(text->find_first_of("0123456789"), text->size()), text->data() + text->size(), greatest);
+  if (const Value::Array* const items = value.as_array()) {
+    for (const Value& item : *items) greatest = std::max(greatest, greatest_number_in(item));
+  }
+  value.each_member([&](const std::string& name, const Value& member) {
+    if (name != "key") greatest = std::max(greatest, greatest_number_in(member));
+  });
+  return greatest < kNumberMax ? greatest : 0;
+}
+
 }  // namespace
 
 ClientRequests::ClientRequests(ClientSessions& sessions, const run::Scenario& config, const ClientRunHooks& hooks,
@@ -72,6 +88,7 @@ std::optional<ClientRequestLine> ClientRequests::planned(run::Call& call) {
     if (!reads) request.value = Value(values_after_ + call.value);
     return request;
   }
+  given_max_ = std::max(given_max_, greatest_number_in(call.request));
   if (call.request.is_null() && config_.workload.transaction_max > 1) {
     call.request = transaction(call.session);
   } else if (call.request.is_null()) {
@@ -103,7 +120,7 @@ std::optional<ClientRequestLine> ClientRequests::toward_update(std::size_t place
     return ClientRequestLine{
         .kind = kind, .key = sessions_.name_of_key(key), .value = values_after_ + value, .expected = sessions_.seen(place, key)};
   }
-  of_final_reads_.values = std::max(of_final_reads_.values, std::max(of_plan_.values, value));
+  of_final_reads_.values = std::max({of_final_reads_.values, of_plan_.values, given_max_, value});
   std::optional<ClientRequestLine> request = request_of(drawn(place, key, false, of_final_reads_), key);
   if (!request || updated_keys(*request, key).empty() || request->kind == Kind::dequeue || request->kind == Kind::pop) return std::nullopt;
   return config_.workload.transaction_max > 1 ? as_transaction(*request) : request;

@@ -61,6 +61,7 @@ class ClientRequests {
   bool is_lock_;
   /// Final reads draw apart, so that they stay the same when a scenario holds the other requests.
   Draws of_plan_, of_final_reads_;
+  std::int64_t given_max_ = 0;  ///< the greatest number in the requests that a scenario has spelled out
   bool seeks_update_ = false;
   std::map<std::size_t, Mismatch> mismatches_;  ///< by session, since then
   std::int64_t holders_ = 0;                    ///< of locks, at most
