@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <set>
+#include <sstream>
 
 #include "src/gate/known_entries.hpp"
 #include "src/gate/report_words.hpp"
@@ -63,16 +64,33 @@ std::string smallest_text(const Failure& failure) {
   return failure.shrinking.empty() ? text : text + "; " + failure.shrinking;
 }
 
+/// The last lines of each part of the output. A part is a heading, which says whose lines follow, and the indented lines below it.
+std::string ends_of_parts(const std::string& output, std::size_t lines_max) {
+  constexpr std::size_t kLinesOfPartMin = 3;
+  std::vector<std::pair<std::string, std::vector<std::string>>> parts(1);
+  std::istringstream in(output);
+  for (std::string line; std::getline(in, line);) {
+    const bool is_heading = lines_max >= kLinesOfPartMin && !line.starts_with(' ') && in.peek() == ' ';
+    if (is_heading) parts.emplace_back().first = line + "\n";
+    if (!is_heading) parts.back().second.push_back(line + "\n");
+  }
+  if (parts.size() > 1) lines_max = std::max(kLinesOfPartMin, lines_max / (parts.size() - 1));
+  std::string text;
+  for (const auto& [heading, lines] : parts) {
+    text += heading;
+    for (std::size_t i = lines.size() - std::min(lines.size(), lines_max); i < lines.size(); ++i) text += lines[i];
+  }
+  return text;
+}
+
 /// What a program has said, unless the failure's sentence has its last words. The folder has the rest of what a server said.
 std::string output_text(const Failure& failure) {
   constexpr std::size_t kLinesMax = 8;
-  std::string_view output = failure.output;
-  const auto lines = [&] { return static_cast<std::size_t>(std::ranges::count(output, '\n')); };
+  const std::string_view output = failure.output;
   const std::string_view text = output.substr(0, output.size() - 1);
   if (output.empty() || failure.what.ends_with(text.substr(text.rfind('\n') + 1))) return "";
   const std::size_t lines_max = failure.grade == Grade::not_available ? kLinesMax : failure.grade == Grade::nothing_done ? 1 : SIZE_MAX;
-  while (lines() > lines_max) output.remove_prefix(output.find('\n') + 1);
-  return "\n" + indented(printable_text(output), "      ") + "\n\n";
+  return "\n" + indented(printable_text(ends_of_parts(failure.output, lines_max)), "      ") + "\n\n";
 }
 
 std::string bug_text(const GateResult& result, const CaseResult& one, Failure failure, std::size_t width, const Palette& palette) {
