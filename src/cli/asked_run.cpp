@@ -82,6 +82,7 @@ void refuse_options_of_other_kinds(const RecordRequest& request, const TestDescr
                                                      {"trace", !request.outputs.trace.empty()},
                                                      {"pcap", !request.outputs.pcap.empty()},
                                                      {"fail_on", !request.fail_on.empty()},
+                                                     {"finally", !request.servers.finally.empty()},
                                                      {"agree", !request.rules.agree.empty()},
                                                      {"never_falls", !request.rules.never_falls.empty()},
                                                      {"leader", !request.servers.leader.empty()},

@@ -74,6 +74,7 @@ void add_words_of(const std::string& command, std::size_t nodes, std::vector<std
 /// The user's commands, and the text of the server file, which holds more of them.
 std::vector<std::string> commands_in(const ServersToRun& servers) {
   std::vector<std::string> commands{servers.client, servers.server, servers.system};
+  for (const auto& [name, command] : servers.finally) commands.push_back(command);
   std::error_code unknown;
   if (std::filesystem::is_regular_file(servers.server_file, unknown)) commands.push_back(usable(configuration_text(servers.server_file)));
   return commands;
@@ -146,10 +147,10 @@ class ClientRecording {
       warn({"unanswered", line});
     if (!files_.record.empty()) hand_over(run, coverage);
     if (hands_over_part) return ExitStatus::undecided;
-    const RunOutcome outcome{.intact = run.exits.empty() && run.assertions.empty(),
+    const RunOutcome outcome{.intact = run.is_intact(),
                              .available = run.unavailable.empty(),
                              .of_servers = true,
-                             .only_asserts = run.exits.empty() && !run.assertions.empty()};
+                             .only_asserts = run.exits.empty() && !run.is_intact()};
     const bool servers_failed = !findings_of(run, asked_.test.judges_servers(), std::identity()).empty();
     if (run.ok == 0 && !history.empty() && !servers_failed) {
       console_.err << "clio: no operation succeeded, so there is nothing to judge; was the store reached?\n";
@@ -212,6 +213,7 @@ class ClientRecording {
     for (const auto& [line, times] : std::exchange(beside.sdk_unreadable, {})) beside.sdk_unreadable[secrets_.hidden_in(line)] = times;
     for (const auto& [line, times] : std::exchange(beside.leader_lines, {}))
       beside.leader_lines[printable(secrets_.hidden_in(line))] = times;
+    for (const auto& [text, runs] : std::exchange(beside.fail_on, {})) beside.fail_on[printable(secrets_.hidden_in(text))] = runs;
     for (auto& [choice, values] : beside.values) {
       for (const auto& [value, runs] : std::exchange(values, {})) values[printable(secrets_.hidden_in(value))] += runs;
     }
@@ -272,6 +274,10 @@ class ClientRecording {
         .warned = [this](const Warning& warning) { warn(warning); },
         .lists_calls = !files_.record.empty(),
         .script = object_.script.get(),
+        .recorded = [this]() -> std::optional<History> {
+          auto loaded = load_journal();
+          return loaded ? std::optional(std::move(loaded->history)) : std::nullopt;
+        },
     };
     if (!servers_.at.empty()) name_keys(hooks);
     if (asked_.test.is(kClientAlone)) return usable(run_clients(config_, servers_.client, hooks));
@@ -279,6 +285,7 @@ class ClientRecording {
                     .runtime = asked_.test.runtime,
                     .folder = files_.folder,
                     .stops_at_exit = asked_.stops_at_exit,
+                    .skips_checks = asked_.skips_checks,
                     .fail_on = asked_.test.expect.fail_on,
                     .rules = asked_.test.expect.rules,
                     .capture = files_.pcap.empty() ? nullptr : &capture_};
@@ -310,16 +317,19 @@ class ClientRecording {
     throw UsageError(run.stopped + "; " + journal_->path() + " holds what was recorded until then");
   }
 
+  [[nodiscard]] Result<Loaded, std::vector<InputError>> load_journal() const {
+    return load(journal_->path(), format_named("recording"), {.object = object_.built_in ? nullptr : object_.script});
+  }
+
   [[nodiscard]] History recorded_history(const ClientRunResult& run) const {
-    Result<Loaded, std::vector<InputError>> loaded =
-        load(journal_->path(), format_named("recording"), {.object = object_.built_in ? nullptr : object_.script});
+    Result<Loaded, std::vector<InputError>> loaded = load_journal();
     if (!loaded && config_.plan)
       throw UsageError("a request of the scenario cannot be judged: " + journal_->path() + ": " + loaded.error().front().message);
     if (!loaded) {
       journal_->remove();  // nobody can read it
       throw UsageError("an answer of the client cannot be judged: " + loaded.error().front().message);
     }
-    History history = with_faults(std::move(loaded->history), run.faults, config_.roles);
+    History history = with_faults(with_final_marks(std::move(loaded->history), run.final_reads), run.faults, config_.roles);
     if (asked_.scenario_file.empty() && run.losses.empty()) return history;
     Header header = history.header();
     header.annotations.insert(header.annotations.end(), run.losses.begin(), run.losses.end());
@@ -339,6 +349,7 @@ class ClientRecording {
   void print_troubles(const ClientRunResult& run, std::ostream& out) const {
     for (const ServerExit& exit : run.exits) print_lines(exit.text(), out);
     for (const FailedAssertion& assertion : run.assertions) print_lines(assertion.headline(), out);
+    for (const FailedCheck& check : run.failed_checks) print_lines(check.headline() + check.last_lines, out);
     if (!run.unavailable.empty())
       print_lines((run.majority_stalled ? "the majority does not serve: " : "not available again: ") + run.unavailable, out);
     for (const Warning& remark : run.remarks) print_lines("note: " + remark.text, out);
@@ -364,6 +375,8 @@ class ClientRecording {
     for (const std::string& event : run.events) print_lines(event, out);
     for (const std::string& note : run.notes) print_lines(note, out);
     if (run.notes_left_out > 0) out << "  and " << counted(run.notes_left_out, "more such note") << '\n';
+    print_lines(run::catching_up_text(coverage), out);
+    print_lines(run::still_missing_text(coverage.late), out);
     print_troubles(run, out);
     for (const Warning& shortfall : run::shortfalls(coverage)) {
       if (shortfall.code == "no-fault-met" && config_.faults.swarm) continue;  // each world leaves some out
@@ -382,8 +395,7 @@ class ClientRecording {
     }
     if (!files_.folder.empty()) {
       print_lines("the servers' logs are in " + (std::filesystem::path(files_.folder) / "logs").string(), out);
-    } else if (asked_.test.judges_servers() && run.exits.empty() && run.assertions.empty() &&
-               run.unavailable.empty()) {  // else run_system() has kept them
+    } else if (asked_.test.judges_servers() && run.is_intact() && run.unavailable.empty()) {  // else run_system() has kept them
       out << "  --folder DIR keeps the servers' logs and data\n";
     }
     if (!asked_.test.judges_servers()) return;

@@ -75,8 +75,8 @@ bool claims_success(std::string_view line) {
 }
 
 Result<ClientAnswerLine, std::string> read_answer(std::string_view line, const ClientRequestLine& request) {
-  using Answer = Result<ClientAnswerLine, std::string>;
-  const auto wrong = [](std::string message) { return Answer(Unexpected(std::move(message))); };
+  using Read = Result<ClientAnswerLine, std::string>;
+  const auto wrong = [](std::string message) { return Read(Unexpected(std::move(message))); };
   if (first_invalid_utf8(line)) return wrong("found a line that is not UTF-8; expected JSON");
   const Result<Json, JsonFault> json = parse_json(line);
   if (!json) return wrong("found " + quoted(line) + "; expected a JSON object (column " + std::to_string(column_of(line, json.error().position)) + ": " + json.error().message + ")");

@@ -19,6 +19,7 @@
 
 #include "adapters/text/utf8.hpp"
 #include "checker/support/listed.hpp"
+#include "src/clients/catching_up.hpp"
 #include "src/clients/client_sessions.hpp"
 #include "src/clients/closing_reads.hpp"
 #include "src/clients/closing_writes.hpp"
@@ -106,6 +107,7 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
     runner_.replan(plan_);
   }
   [[nodiscard]] bool finished() const { return runner_.finished(); }
+  [[nodiscard]] const CatchingUp& catching_up() const { return catching_up_; }
   /// Servers may listen and yet serve nobody, or have lost some keys. Notes what they have not answered.
   void note_unanswered(ClientRunResult& result) const {
     result.has_unreadable_keys = !closing_.unreadable_keys().empty();
@@ -232,7 +234,16 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
     // If nothing was answered although nothing was broken, the client does not reach the servers.
     awaits_recovery_ = marks_final && hooks_.recovered && (has_answered_ || config_.faults != run::Faults() || faults_end > 0);
     if (awaits_recovery_) closing_.await_answers(now + config_.settle + config_.liveness);
+    catching_up_.begin(now);
     runner_.healed(now);
+  }
+
+  void all_ended(run::Time /*now*/) override {
+    std::optional<History> history = hooks_.recorded && !catching_up_.final_reads().empty() ? hooks_.recorded() : std::nullopt;
+    const std::optional<CatchingUp::Pass> pass = history ? catching_up_.next_pass(now_(), *std::move(history)) : std::nullopt;
+    if (!pass) return;
+    closing_.repeat(pass->at, pass->reads);
+    runner_.read_again(pass->at);
   }
 
   bool begin_final_read(run::Time now, run::Session session, run::Key key, int tries) override {
@@ -257,12 +268,13 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
       if (wraps) invoked.call.request = sent.call;
       const std::uint64_t id = invoked.id;
       if (hooks_.lists_calls) invoked_.push_back(invoked);
-      if (final) log_.mark_final(name);
+      if (final && !hooks_.recorded) log_.mark_final(name);
       sessions_.ask(place, sent,
                     [this, place, key, final, name, listed, id, wraps, began = now_(), invoked = std::move(invoked),
                      asked = std::move(request)](const ClientRequestLine&, const ClientAnswerLine& told) {
                       const ClientAnswerLine answer = wraps && told.status == Status::ok ? answer_of_its_read(told) : told;
                       log_.complete(name, asked, answer);
+                      if (final) catching_up_.read(place, key, id_at<OpId>(id), answer.status);
                       if (hooks_.lists_calls) invoked_[listed].ended = now_(), invoked_[listed].outcome = name_of(answer.status);
                       contacts_.resize(std::max<std::size_t>(contacts_.size(), id + 1));
                       contacts_[id] = sessions_.contacts(place);
@@ -272,8 +284,8 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
                       const Service service = requests_.answered(place, key, asked, answer);
                       if (majority_ && !invoked.place && !runner_.reading_finally()) majority_->take(service);
                       if (ok) take_answer(run::session_at(place), key, final, asked, answer);
-                      const bool retries = runner_.reading_finally() ? !ok && (closing_.lacks_answer(key) || closing_.is_silent(place))
-                                                                     : majority_ && service != Service::update;
+                      const bool retries =
+                          runner_.reading_finally() ? !ok && closing_.awaits_answer(place, key) : majority_ && service != Service::update;
                       EndedCall ended{invoked.call, answer.status, value_of_request(asked), contacts_[id].heard, now_() - began};
                       if (ok && asked.kind == Kind::cas && !answer.success) ended.call.operation = run::Operation::read;
                       end_call(ended, invoked.place.has_value(), retries ? ClientSessions::kRetryAfter : 0);
@@ -286,7 +298,7 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
     if (!runner_.reading_finally()) {
       for (const std::size_t updated : requests_.updated_keys(request, key)) closing_.updated(updated);
     } else if (final) {
-      closing_.read(now_(), key, answer.node);
+      closing_.read(now_(), index(session), key, answer.node);
     } else if (request.kind == Kind::dequeue) {
       const Value* const taken = sessions_.seen(index(session), key).member("result");
       if (closing_.dequeued(now_(), key, taken == nullptr ? Value() : *taken)) runner_.forget_tries(session);
@@ -308,6 +320,7 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
   OperationLog log_;
   ClientRequests requests_;
   ClosingReads closing_;
+  CatchingUp catching_up_{config_};
   std::optional<MajorityCalls> majority_;
   run::PlanRunner runner_;
   Alarm healing_;
@@ -383,14 +396,19 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
   } while (goes_on && is_due);
   result.ended = clients.close();
   const PlannedUpdates updates(clients.plan());
+  if (clients.finished()) {
+    result.final_reads = clients.catching_up().final_reads();
+    result.coverage.late = clients.catching_up().lateness();
+  }
   if (goes_on) clients.note_unanswered(result);
   if (goes_on && clients.majority()) note_majority(*clients.majority(), config, result);
+  const auto waits_for = [&](const std::function<bool()>& done) {
+    return goes_on = goes_on && reaches([&] { return done() || has_enough(); }) && !has_enough();
+  };
+  if (goes_on && hooks.checked && !hooks.checked()) waits_for(hooks.checked);
   std::optional<ClosingWrites> writes;
   if (goes_on && result.unavailable.empty() && clients.awaits_recovery() && updates.count > 0) {
     writes.emplace(sessions, clients.requests(), config, updates.value_max);
-    const auto waits_for = [&](const std::function<bool()>& done) {
-      return goes_on = goes_on && reaches([&] { return done() || has_enough(); }) && !has_enough();
-    };
     if (waits_for([&] { return writes->finished(); })) note_closing_writes(*writes, config, result);
     if (goes_on && config.rejoin && hooks.pause && writes->succeeded() && always_takes_updates(config.workload.object))
       need_each_node({runtime, *writes, config, hooks.pause, hooks.leader_of, waits_for}, result);

@@ -78,6 +78,18 @@ struct FailedAssertion {
   }
 };
 
+/// A command of `finally` that has never succeeded.
+struct FailedCheck {
+  std::string name;
+  std::string ending;      ///< of its last try: "exited with status 1"
+  std::string last_lines;  ///< of its output, each after a line break
+  run::Time waited = 0;
+
+  [[nodiscard]] std::string headline() const {
+    return "the check \"" + name + "\" did not succeed within " + milliseconds_text(waited) + ": its command " + ending;
+  }
+};
+
 /// Keeps a later exit or assertion among the `repeats` of the first, unless they have its line. Too many become a failure of their own,
 /// which says so in its `sentence`, because a known failure must not excuse those that are dropped.
 template <class Failure>
@@ -122,6 +134,11 @@ struct ClientRunResult {
   bool misanswered = false;             ///< `stopped` names an answer that cannot be judged
   run::Coverage coverage;               ///< what the history does not show: unusable answers, faults and the closing write
   std::vector<run::Contacts> contacts;  ///< by the id of an operation in the history; it may be shorter
+  std::vector<OpId> final_reads;        ///< of a run that came to its end; see ClientRunHooks::recorded
+  std::vector<FailedCheck> failed_checks;
+
+  /// Whether no server has exited, and no assertion or check has failed.
+  [[nodiscard]] bool is_intact() const { return exits.empty() && assertions.empty() && failed_checks.empty(); }
 
   static constexpr std::size_t kReasonsMax = 1000;
   static constexpr std::size_t kNotesMax = 20;
@@ -205,6 +222,11 @@ struct ClientRunHooks {
   /// Called right before the history, without a time, and then at the times that it returns. It may change the scenario, as far as
   /// src/run/same_past.hpp allows.
   std::function<std::optional<run::Time>(std::optional<run::Time> now)> at_moment = {};
+  /// Reads the recording as it is now; nothing if that fails. If it is set, the closing reads are repeated until they show everything. Only
+  /// the end tells which of them are final, so the recording then has no marks, and the result lists them.
+  std::function<std::optional<History>()> recorded = {};
+  /// Asked again and again after the history, and before the closing update: whether the user's own checks are over.
+  std::function<bool()> checked = {};
 };
 
 /// The plan that run_clients() follows: the given one, or else the one that the seed draws. It is empty if calls come on demand.

@@ -26,9 +26,12 @@ bool ClosingReads::is_incomplete(std::size_t key) const {
 
 std::optional<ClosingReads::Read> ClosingReads::next(run::Time now, std::size_t place, std::size_t key, int tries) {
   Key& one = keys_[key];
+  if (one.reads == 0) return std::nullopt;
   const bool is_last = key + 1 == keys_.size();
   const bool awaited = awaited_until_ && now < *awaited_until_ && ((one.updated && !one.heard) || (is_last && is_silent(place)));
-  const bool needed = awaited || (marks_final_ && now - last_answer_ < silence_max_ && tries < kClosingTriesMax && is_incomplete(key));
+  const bool confirms = tries > 0 && tries < one.reads && !one.drained;
+  const bool adds_evidence = confirms || (tries < kClosingTriesMax && (is_incomplete(key) || is_outdated(place, key)));
+  const bool needed = awaited || (marks_final_ && now - last_answer_ < silence_max_ && adds_evidence);
   if (tries > 0 && !needed) return std::nullopt;
   std::optional<ClientRequestLine> request = requests_.read(place, key);
   if (!request) return std::nullopt;
@@ -36,6 +39,19 @@ std::optional<ClosingReads::Read> ClosingReads::next(run::Time now, std::size_t 
   if (!drains && !requests_.updated_keys(*request, key).empty()) return std::nullopt;
   one.asked = sessions_[place].asked = true;
   return Read{.request = std::move(*request), .final = marks_final_ && (!drains || one.drained)};
+}
+
+void ClosingReads::repeat(run::Time when, const std::vector<int>& reads) {
+  last_answer_ = when;
+  for (std::size_t key = 0; key < keys_.size(); ++key) {
+    Key& one = keys_[key];
+    one.reads = reads[key];
+    if (one.reads == 0) continue;
+    one.answered = one.drained = false;
+    one.nodes.clear();
+    one.outdated.merge(one.readers);
+    dequeues_max_ += sessions_.size();
+  }
 }
 
 void ClosingReads::await_answers(run::Time until) {
@@ -67,9 +83,11 @@ std::optional<std::size_t> ClosingReads::too_few_nodes() const {
   return fewest < replicas_ ? std::optional(fewest) : std::nullopt;
 }
 
-void ClosingReads::read(run::Time now, std::size_t key, const std::optional<Value>& node) {
+void ClosingReads::read(run::Time now, std::size_t place, std::size_t key, const std::optional<Value>& node) {
   Key& one = keys_[key];
   one.answered = one.heard = true;
+  one.readers.insert(place);
+  one.outdated.erase(place);
   if (node && std::find(one.nodes.begin(), one.nodes.end(), *node) == one.nodes.end()) one.nodes.push_back(*node);
   last_answer_ = now;
 }

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -27,6 +28,8 @@ class ClosingReads {
   void updated(std::size_t key) { keys_[key].updated = true; }
   /// The first reads are due `when`. Unless they may be marked final, none is repeated.
   void begin(run::Time when, bool marks_final) { last_answer_ = when, marks_final_ = marks_final; }
+  /// Another pass is due `when`, in which each session reads each key so many times.
+  void repeat(run::Time when, const std::vector<int>& reads);
   /// Until then, the reads of an updated key are repeated as long as none is answered. If no key was updated, the first stands in.
   void await_answers(run::Time until);
   /// The keys for which answers were awaited in vain.
@@ -44,12 +47,17 @@ class ClosingReads {
   /// The next read of a session that has read the key `tries` times. Nothing if it is done with the key.
   [[nodiscard]] std::optional<Read> next(run::Time now, std::size_t place, std::size_t key, int tries);
   /// A final read was answered.
-  void read(run::Time now, std::size_t key, const std::optional<Value>& node);
+  void read(run::Time now, std::size_t place, std::size_t key, const std::optional<Value>& node);
   /// A dequeue of the drain was answered; null means that the queue was empty. True if the session's tries start anew.
   [[nodiscard]] bool dequeued(run::Time now, std::size_t key, const Value& value);
   /// The fewest different nodes that have answered the final reads of an updated key, if that is less than `replicas`.
   [[nodiscard]] std::optional<std::size_t> too_few_nodes() const;
   [[nodiscard]] bool lacks_answer(std::size_t key) const { return keys_[key].updated && !keys_[key].answered; }
+  /// Whether the session's last answer for the key is from an earlier pass.
+  [[nodiscard]] bool is_outdated(std::size_t place, std::size_t key) const { return keys_[key].outdated.contains(place); }
+  [[nodiscard]] bool awaits_answer(std::size_t place, std::size_t key) const {
+    return lacks_answer(key) || is_silent(place) || is_outdated(place, key);
+  }
 
  private:
   struct Key {
@@ -57,6 +65,8 @@ class ClosingReads {
     bool asked = false, heard = false;  ///< by any closing read or dequeue
     std::vector<Value> nodes;           ///< those that have answered a final read
     std::string last_error;
+    int reads = 1;                            ///< by each session in this pass, at least
+    std::set<std::size_t> readers, outdated;  ///< the sessions whose last answer is from this pass, and from an earlier one
   };
 
   struct Session {

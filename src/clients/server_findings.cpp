@@ -40,6 +40,16 @@ run::Finding finding_of(const ServerExit& exit, const Shown& shown) {
   return finding;
 }
 
+run::Finding finding_of(const FailedCheck& check, const Shown& shown) {
+  const std::string code = run::kFailedCheck + shown(check.name);
+  return {.grade = run::Grade::assertion_failed,
+          .code = code,
+          .what = shown(check.headline()),
+          .output = check.last_lines.empty() ? "" : shown(check.last_lines.substr(1)) + "\n",
+          .remark = "If it only needs more time, raise liveness.",
+          .line = code + ": " + shown(check.last_lines.substr(check.last_lines.rfind('\n') + 1))};
+}
+
 }  // namespace
 
 std::vector<run::Finding> findings_of(const ClientRunResult& made, bool judges_servers, const Shown& shown) {
@@ -47,6 +57,7 @@ std::vector<run::Finding> findings_of(const ClientRunResult& made, bool judges_s
   for (const FailedAssertion& failed : made.assertions) findings.push_back(finding_of(failed, shown));
   for (const ServerExit& exit : judges_servers ? made.exits : std::vector<ServerExit>()) findings.push_back(finding_of(exit, shown));
   std::ranges::stable_sort(findings, {}, &run::Finding::at);
+  for (const FailedCheck& check : made.failed_checks) findings.push_back(finding_of(check, shown));
   for (run::Finding& finding : findings) finding.follows_another = &finding != &findings.front();
   if (made.unavailable.empty() || std::ranges::any_of(findings, &run::Finding::ends_run)) return findings;
 

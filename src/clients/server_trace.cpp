@@ -45,7 +45,7 @@ std::vector<run::TraceEvent> events_of_findings(const std::vector<run::Finding>&
   for (const run::Finding& finding : findings) {
     events.push_back({.at = finding.at.value_or(end), .what = run::TraceEvent::What::found, .text = finding.what});
     events.back().kind = name_of(finding.grade);
-    if (finding.grade == run::Grade::not_available) events.back().bytes = finding.output;  // that of an exit is in the log
+    if (finding.grade != run::Grade::server_exited) events.back().bytes = finding.output;  // that of an exit is in the log
   }
   std::ranges::stable_sort(events, {}, &run::TraceEvent::at);
   return events;

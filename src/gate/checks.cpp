@@ -46,6 +46,7 @@ class Checks {
     if (one_.is().watches_exits || one_.simulated_servers || runs(Grade::assertion_failed) > 0) servers_run();
     survey();
     sdk();
+    own_checks();
     if (one_.expect.available || runs(Grade::not_available) > 0)
       of_finding("answers everything once healed", Grade::not_available, CheckStanding::failed,
                  one_.expect.majority ? "a majority did not serve by itself, or not everything was answered once the faults had healed"
@@ -163,7 +164,8 @@ class Checks {
   void servers_run() {
     of_finding("keeps its servers running", Grade::server_exited, CheckStanding::failed, std::string(one_.is().exit));
     if (runs(Grade::assertion_failed) > 0)
-      of_finding("keeps its assertions", Grade::assertion_failed, CheckStanding::failed, "a server broke an assertion");
+      of_finding("keeps its assertions", Grade::assertion_failed, CheckStanding::failed,
+                 one_.coverage.finally.empty() ? "a server broke an assertion" : "a check of finally or an assertion failed");
   }
 
   /// In real time, the run that is made in its place may well pass.
@@ -172,6 +174,25 @@ class Checks {
     Check& check = add("passes the survey");
     check.standing = CheckStanding::failed;
     check.message = "a calibration run of the swarm failed, and takes the place of the first seed: " + one_.survey_failure;
+  }
+
+  /// Their failures are among those of assertions. Without a model, a rule that no line has met leaves nothing that was tested.
+  void own_checks() {
+    const run::Coverage& tested = one_.coverage;
+    const auto untested = [&](std::string name, std::string why) {
+      Check& check = add(std::move(name));
+      check.standing = CheckStanding::not_judged;
+      check.message = std::move(why);
+    };
+    for (const auto& [name, share] : tested.finally) {
+      const std::string check = "the check \"" + name + "\"";
+      if (share.asked == 0) untested("passes " + check, check + " never ran, because each run ended before it");
+      if (share.asked > 0 && share.answered == share.asked) add("passes " + check);
+    }
+    const bool has_only_rules = one_.expect.keeps.empty() && one_.expect.caught.empty() && !one_.expect.breaks_invariant &&
+                                tested.finally.empty() && tested.fail_on.empty() && !tested.rules.empty();
+    if (has_only_rules && std::ranges::all_of(tested.rules, [](const auto& rule) { return rule.second == 0; }))
+      untested("tests its rules", "no line of a log matched a rule, so nothing was judged");
   }
 
   void sdk() {

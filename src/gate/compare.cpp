@@ -240,6 +240,8 @@ class Comparison {
       all.insert(are.begin(), are.end());
       for (const std::string& text : all) flag(std::ranges::count(were, text) > 0, std::ranges::count(are, text) > 0, false, what + " \"" + text + "\"");
     };
+    for (const auto& [check, runs] : before.coverage.finally)
+      flag(now.coverage.runs > 0 && !now.coverage.finally.contains(check), false, false, "pass the check \"" + check + "\"");
     flags(before.expect.fail_on, now.expect.fail_on, "fail on");
     for (const auto& [name, kind] : kLogRuleKinds) flags(before.expect.rules.*kind, now.expect.rules.*kind, "keep the rule " + std::string(name));
   }

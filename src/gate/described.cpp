@@ -33,7 +33,7 @@ void describe_server_file(const std::string& path, Described& parts) try {
 
 void describe_servers(const ServersToRun& servers, Described& parts) {
   // `reads` is a setting.
-  const auto& [system, at, login, reads, server, server_file, client, choose, leader, path, key_prefix] = servers;
+  const auto& [system, at, login, reads, server, server_file, client, choose, leader, path, key_prefix, finally] = servers;
   parts.insert({{"system", system},
                 {"at", at},
                 {"server", server},
@@ -43,6 +43,7 @@ void describe_servers(const ServersToRun& servers, Described& parts) {
                 {"leader", leader},
                 {"path", joined(path, ":")},
                 {"key_prefix", key_prefix.value_or("")}});
+  for (const auto& [name, command] : finally) parts["finally/" + name] = command;
   parts.insert(login.begin(), login.end());
   if (!server_file.empty()) describe_server_file(server_file, parts);
 }

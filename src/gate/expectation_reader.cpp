@@ -5,6 +5,7 @@
 #include "checker/support/nearest.hpp"
 #include "src/gate/staleness.hpp"
 #include "src/record/description_rules.hpp"
+#include "src/servers/server_file.hpp"
 #include "src/store/run/settling.hpp"
 #include "src/subjects/worlds.hpp"
 
@@ -84,6 +85,15 @@ void read_availability(Members& subject, Case& one) {
   expect.available = expect.majority || subject.truth("available", takes(one, "available"));
 }
 
+/// Whether commands or logs judge the servers. A server file that cannot be read is refused later, with the reason.
+bool has_own_checks(const Case& one) {
+  if (!one.is(kStartedServers)) return false;
+  if (!one.servers().finally.empty() || !one.expect.fail_on.empty() || one.expect.rules != LogRules()) return true;
+  if (one.servers().server_file.empty()) return false;
+  const Result<ServerFileOutline, std::string> outline = outline_of_file(one.servers().server_file);
+  return !outline || outline->has_checks;
+}
+
 }  // namespace
 
 void read_expectation(Members& subject, Case& one) {
@@ -105,7 +115,7 @@ void read_expectation(Members& subject, Case& one) {
                           std::string(model->id) + "\" keeps too"};
     }
   }
-  if (expect.keeps.empty() && expect.caught.empty() && !expect.breaks_invariant && !one.is(kMaelstrom))
+  if (expect.keeps.empty() && expect.caught.empty() && !expect.breaks_invariant && !one.is(kMaelstrom) && !has_own_checks(one))
     throw WrongMember{subject.path("keeps") + " and " + subject.path("caught") + " name no model: nothing would be judged"};
 }
 

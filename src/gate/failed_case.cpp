@@ -33,7 +33,8 @@ std::string summary_text(const CaseResult& one) {
 /// "lost write (linearizable), in 3 runs, first under seed 1".
 std::string title_text(const CaseResult& one, const Failure& failure) {
   const std::size_t colon = failure.title.find(": ");
-  std::string title(failure.grade == Grade::not_available && !failure.bug.empty() ? failure.bug : meaning_of(failure.grade));
+  const bool is_named = failure.grade == Grade::not_available || failure.bug.starts_with(run::kFailedCheck);
+  std::string title(is_named && !failure.bug.empty() ? failure.bug : meaning_of(failure.grade));
   if (failure.model != nullptr) title = std::string(failure.model->id) + " is violated";
   if (failure.model != nullptr && colon != std::string::npos)
     title = failure.title.substr(colon + 2) + " (" + std::string(failure.model->id) + ")";
@@ -88,7 +89,8 @@ std::string output_text(const Failure& failure) {
   constexpr std::size_t kLinesMax = 8;
   const std::string_view output = failure.output;
   const std::string_view text = output.substr(0, output.size() - 1);
-  if (output.empty() || failure.what.ends_with(text.substr(text.rfind('\n') + 1))) return "";
+  const bool is_told = !failure.bug.starts_with(run::kFailedCheck) && failure.what.ends_with(text.substr(text.rfind('\n') + 1));
+  if (output.empty() || is_told) return "";
   const std::size_t lines_max = failure.grade == Grade::not_available ? kLinesMax : failure.grade == Grade::nothing_done ? 1 : SIZE_MAX;
   return "\n" + indented(printable_text(ends_of_parts(failure.output, lines_max)), "      ") + "\n\n";
 }

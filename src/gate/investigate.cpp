@@ -31,6 +31,7 @@
 #include "src/judgement/violations.hpp"
 #include "src/report/json.hpp"
 #include "src/search/second_run.hpp"
+#include "src/search/shortfalls.hpp"
 #include "src/search/shrink.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
@@ -94,7 +95,7 @@ void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
     for (const Model* model : is_new ? kept.one.expect.keeps : std::vector<const Model*>()) {
       if (!contains(line.models, model)) line.models.push_back(model);
     }
-    return line.models.empty() && subject.traits().validates ? "" : check_arguments(kept.one, line);
+    return line.models.empty() && (subject.traits().validates || !kept.one.expect.breaks_invariant) ? "" : check_arguments(kept.one, line);
   };
   const bool seen_by_subject = run.grade == Grade::known || run.grade == Grade::invariant_broken || run.grade == Grade::assertion_failed || run.grade == Grade::server_exited || run.grade == Grade::not_available;
   if (seen_by_subject || (run.broken && (subject.traits().validates || one.expect.breaks_invariant)))
@@ -125,6 +126,8 @@ class Investigation {
     if (subject_.traits().repeats && run_.hash != 0 && run_.cut_short.empty()) repeat_and_shrink(of_model);
     failure_.model = about_;
     if (about_ != nullptr) find_core();
+    if (const std::string missing = still_missing_text(run_.coverage.late); about_ == &kEventual && !missing.empty())
+      failure_.remarks.push_back("In the whole run, " + missing + ".");
     tell_other_symptoms();
     if (!case_.expect.names_mechanism() || run_.has_mechanism) failure_.advice = case_.advice;
     write();

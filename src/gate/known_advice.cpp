@@ -46,6 +46,10 @@ std::vector<ProposedEntry> candidates_for(const Symptom& symptom) {
   const run::Finding& finding = symptom.finding;
   const auto whole = [&](const std::string& pattern) { return "/^" + after_ending(finding, pattern) + "$/"; };
   const std::string line = logged_line(finding), masked = masked_line(finding.fatal_line);
+  if (finding.code.starts_with(run::kFailedCheck)) {
+    return {{.entry = {.log = "/^" + plain_pattern(finding.code) + ": /", .as = {symptom.kind}},
+             .note = "that entry excuses every failure of this check; to narrow it, add the last line of the output to log"}};
+  }
   std::vector<std::string> logs, names, places;
   if (finding.ending || !masked.empty()) logs = {whole(plain_pattern(masked)), whole(plain_pattern(masked_quotes(masked)))};
   if (!finding.code.empty() && line != finding.code && line.find(finding.code) != std::string::npos)

@@ -16,6 +16,7 @@
 #include "src/gate/maelstrom_options.hpp"
 #include "src/gate/mechanism.hpp"
 #include "src/gate/staleness.hpp"
+#include "src/servers/server_file.hpp"
 #include "src/subjects/subject_of.hpp"
 #include "src/subjects/worlds.hpp"
 #include "src/text/secrets.hpp"
@@ -86,7 +87,8 @@ class SubjectReader {
                          .server_file = subject_.text("server_file"),
                          .client = subject_.text("client"),
                          .leader = subject_.text("leader"),
-                         .path = shared_.path};
+                         .path = shared_.path,
+                         .finally = final_checks_in(subject_)};
     for (std::string member : {"user", "password_file", "tls_ca", "tls_cert", "tls_key"}) {
       const std::string value = subject_.text(member);
       std::ranges::replace(member, '_', '-');

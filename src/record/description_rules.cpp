@@ -24,6 +24,7 @@ constexpr TestMember kTestMembers[] = {
     {"choose", kOwnServers, kOwnServers},
     {"seeds_per_start", kStartedServers, kStartedServers},
     {"fail_on", kStartedServers | kMaelstrom, kStartedServers | kMaelstrom},
+    {"finally", kStartedServers, kStartedServers},
     {"agree", kStartedServers, kStartedServers},
     {"never_falls", kStartedServers, kStartedServers},
     {"leader", kStartedServers, kStartedServers},

@@ -16,7 +16,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FewerRounds, world_seed, rounds)
 
 namespace clio {
 
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServersToRun, system, at, login, server, server_file, client, choose, leader, path)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServersToRun, system, at, login, server, server_file, client, choose, leader, path, finally)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(LogRules, agree, never_falls)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RecordOutputs, history, trace, tested, pcap, folder, record)
 
@@ -58,9 +58,10 @@ TestDescription test_in_json(const nlohmann::json& json) {
 }  // namespace
 
 void Order::write(const std::filesystem::path& file) const {
-  const nlohmann::json json{{"test", json_of_test(test)}, {"scenario_file", scenario_file},
-                            {"outputs", outputs},         {"stops_at_exit", stops_at_exit},
-                            {"goes_on", goes_on},         {"moments", moments}};
+  const nlohmann::json json{{"test", json_of_test(test)},  {"scenario_file", scenario_file},
+                            {"outputs", outputs},          {"stops_at_exit", stops_at_exit},
+                            {"goes_on", goes_on},          {"moments", moments},
+                            {"skips_checks", skips_checks}};
   std::ofstream out(file, std::ios::binary);
   nlohmann::json::to_cbor(json, out);
   if (!out.flush()) throw std::runtime_error(file.string() + " cannot be written");
@@ -72,6 +73,7 @@ Order Order::read(const std::filesystem::path& file) try {
           .scenario_file = json.at("scenario_file"),
           .outputs = json.at("outputs"),
           .stops_at_exit = json.at("stops_at_exit"),
+          .skips_checks = json.at("skips_checks"),
           .goes_on = json.at("goes_on"),
           .moments = json.at("moments")};
 } catch (const nlohmann::json::exception&) {

@@ -59,6 +59,8 @@ std::string options_of(const TestDescription& test, const run::Scenario& usual, 
   for (const std::string& pattern : test.expect.fail_on) add("fail-on", pattern);
   for (const std::string& pattern : test.expect.rules.agree) add("agree", pattern);
   for (const std::string& pattern : test.expect.rules.never_falls) add("never-falls", pattern);
+  for (const auto& [name, command] : servers.finally)
+    text.append(" --finally ").append(shell_quoted(name)).append(" ").append(shell_quoted(command));
   if (!servers.leader.empty()) add("leader", servers.leader);
   for (const std::string& choice : servers.choose) add("choose", choice);
   for (const std::string& folder : servers.path) add("path", folder);
@@ -80,6 +82,7 @@ std::string options_of(const TestDescription& test, const run::Scenario& usual, 
 TestDescription without_passwords(TestDescription test) {
   auto& servers = std::get<ServersToRun>(test.what);
   for (std::string* command : {&servers.system, &servers.server, &servers.client}) *command = Secrets(*command).command();
+  for (auto& [name, command] : servers.finally) command = Secrets(command).command();
   servers.at = urls_without_passwords(servers.at);
   return test;
 }

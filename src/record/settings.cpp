@@ -165,7 +165,7 @@ const Setting kSettings[] = {
     {"deadline", "US", kLength, kWithWorkload, "A client gives up on an operation after this time", CLIO_MICROSECONDS(c.deadline, 1)},
     {"duration", "US", kLength, kWithFaults, "Stop injecting faults after this time, or when all operations are done", CLIO_MICROSECONDS(c.duration, 0)},
     {"settle", "US", kLength, kWithWorkload, "Pause between the last operation and the final reads", CLIO_MICROSECONDS(c.settle, 0)},
-    {"liveness", "US", kLength, kWithWorkload, "Time allowed for all answers after faults have healed, and for a client's first answer", CLIO_MICROSECONDS(c.liveness, 1)},
+    {"liveness", "US", kLength, kWithWorkload, "Time allowed for all answers and late updates after faults have healed, and for a client's first answer", CLIO_MICROSECONDS(c.liveness, 1)},
 };
 
 #undef CLIO_READ

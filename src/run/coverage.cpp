@@ -128,6 +128,8 @@ void Coverage::add(const Coverage& other) {
     effect.came += theirs.came, effect.had_effect += theirs.had_effect, effect.amount += theirs.amount;
   }
   slowest_us = std::max(slowest_us, other.slowest_us);
+  late = {late.runs + other.late.runs, std::max(late.needed_us, other.late.needed_us), std::max(late.missing_us, other.late.missing_us),
+          std::max(late.changed_us, other.late.changed_us)};
   write_after_faults.add(other.write_after_faults);
   written_keys.add(other.written_keys);
   gaps.add(other.gaps);
@@ -147,6 +149,8 @@ void Coverage::add(const Coverage& other) {
   }
   for (const auto& [kind, times] : other.left_out) left_out[kind] += times;
   for (const auto& [check, times] : other.unchecked) unchecked[check] += times;
+  for (const auto& [check, share] : other.finally) finally[check].add(share);
+  for (const auto& [pattern, times] : other.fail_on) fail_on[pattern] += times;
   logs_heard.add(other.logs_heard);
   sdk_heard.add(other.sdk_heard);
   sdk_cut_off += other.sdk_cut_off;

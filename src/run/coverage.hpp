@@ -13,7 +13,7 @@
 
 namespace clio::run {
 
-// These two are not nested in Coverage, where clang would find them not default-constructible.
+// These are not nested in Coverage, where clang would find them not default-constructible.
 struct AnsweredShare {
   std::uint64_t asked = 0, answered = 0;
 
@@ -27,6 +27,16 @@ struct NodeCoverage {
   std::uint64_t final_reads = 0;  ///< that it answered
 
   friend bool operator==(const NodeCoverage&, const NodeCoverage&) = default;
+};
+
+/// What repeated final reads have shown. Times count from when the servers were ready after the faults, and are the longest of any run.
+struct Lateness {
+  std::uint64_t runs = 0;  ///< in which only repeated reads showed everything
+  Time needed_us = 0;      ///< until they did
+  Time missing_us = 0;     ///< until Clio gave up
+  Time changed_us = 0;     ///< in such a run, until the last repeated read that showed something new; 0: none did
+
+  friend bool operator==(const Lateness&, const Lateness&) = default;
 };
 
 /// What runs have tested (docs/tested.md). That of several runs is the sum of theirs.
@@ -70,6 +80,9 @@ struct Coverage {
   std::uint64_t sdk_cut_off = 0;        ///< how often a process ended in the middle of such a line
   ByName<std::uint64_t> sdk_unreadable = {};  ///< its whole lines that could not be read
   ByName<std::uint64_t> unchecked = {};       ///< the closing checks that did not run, each with its reason, and in how many runs
+  Lateness late = {};
+  ByName<Share> finally = {};          ///< by check: the runs in which it ran, and those in which it succeeded
+  ByName<std::uint64_t> fail_on = {};  ///< by pattern: the runs whose logs were searched for it
 
   /// Counts an operation of a single run. `answering` are those of `asked` that replied.
   void count(std::string_view kind, Outcome outcome, const Names& asked, const Names& answering, bool final = false);

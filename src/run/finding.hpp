@@ -71,6 +71,8 @@ struct Finding {
   return {.grade = Grade::cut_short, .what = "it reached a limit of Clio's: " + why};
 }
 
+/// Begins the code of a failed check of `finally`. Its name follows.
+inline constexpr const char* kFailedCheck = "finally: ";
 /// The code of a run that ended before its first call.
 inline constexpr const char* kNotBegun = "not-begun";
 /// The code of a run in which updates stopped when a minority was paused.

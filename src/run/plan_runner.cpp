@@ -87,6 +87,15 @@ void PlanRunner::healed(Time now) {
   for (std::size_t i = 0; i < positions_.size(); ++i) sessions_.call_next_at(session_at(i), now + scenario_.settle);
 }
 
+void PlanRunner::read_again(Time at) {
+  ended_ = 0;
+  for (std::size_t i = 0; i < positions_.size(); ++i) {
+    positions_[i].ended = false;
+    positions_[i].key = 0;
+    sessions_.call_next_at(session_at(i), at);
+  }
+}
+
 void PlanRunner::end(Time now, Session session) {
   positions_[index(session)].ended = true;
   if (++ended_ == scenario_.workload.sessions) sessions_.all_ended(now);

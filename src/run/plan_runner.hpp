@@ -48,6 +48,8 @@ class PlanRunner {
   /// Instead of healed(): all sessions go on with unplanned calls, and heal() is called again when these are over.
   void go_on(Time now);
   void healed(Time now);
+  /// All sessions go through the keys once more, from then on. Precondition: finished().
+  void read_again(Time at);
   /// Adds a session that only does final reads.
   void add_session(Time now);
   /// The session's reads of its present key do not count as tries.

@@ -289,6 +289,23 @@ std::string followed_lines(const Coverage& coverage) {
   return coverage.leader_lines.empty() ? "" : "rounds saw a new leader in " + joined(coverage.leader_lines, " and ", quoted);
 }
 
+std::string catching_up_text(const Coverage& coverage) {
+  if (coverage.late.runs == 0) return "";
+  return "updates arrived late" +
+         (coverage.runs == 1 ? "; the run"
+                             : " in " + with_commas(coverage.late.runs) + " of " + many(coverage.runs, "run") + "; the slowest") +
+         " needed " + milliseconds_text(coverage.late.needed_us) + " to show everything";
+}
+
+std::string still_missing_text(const Lateness& late) {
+  if (late.missing_us == 0) return "";
+  const std::string text = "a value stayed missing for " + milliseconds_text(late.missing_us) + " after the faults and updates had ended";
+  if (4 * late.changed_us > 3 * late.missing_us) return text + ", but others were still arriving; it may only be late, so raise liveness";
+  return text + ", and nothing else arrived " +
+         (late.changed_us == 0 ? "meanwhile" : "after the first " + milliseconds_text(late.changed_us)) +
+         "; if your system retries later than that, raise liveness";
+}
+
 std::vector<std::string> coverage_lines(const Coverage& coverage) {
   const Coverage::Share all = coverage.all_operations();
   if (all.asked == 0) return {};
@@ -311,6 +328,7 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
   if (const Coverage::Share& writes = coverage.write_after_faults; writes.asked > 0)
     at_end.push_back("a successful write in " + with_commas(writes.answered) + " of " + many(writes.asked, "run"));
   if (!at_end.empty()) lines.push_back("at the end, " + listed(at_end));
+  if (coverage.late.runs > 0) lines.push_back(catching_up_text(coverage));
   if (const Coverage::Share& served = coverage.majority_served; served.asked > 0)
     lines.push_back("with a minority cut off, a successful update in " + with_commas(served.answered) + " of " + many(served.asked, "run"));
   if (const Coverage::Share& back = coverage.rejoined; back.asked > 0)
@@ -322,6 +340,10 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
     lines.push_back("mixed versions in " + with_commas(mixed.answered) + " of " + many(mixed.asked, "run"));
   if (const Coverage::Share& whole = coverage.whole_upgrades; whole.asked > 0)
     lines.push_back("all nodes on the newest version in " + with_commas(whole.answered) + " of " + many(whole.asked, "run"));
+  for (const auto& [check, runs] : coverage.finally)
+    lines.push_back("\"" + check + "\" held in " + with_commas(runs.answered) + " of " + many(coverage.runs, "run"));
+  for (const auto& [pattern, runs] : coverage.fail_on)
+    lines.push_back("the logs of " + many(runs, "run") + " searched for \"" + pattern + "\"");
   for (const auto& [check, runs] : coverage.unchecked) lines.push_back("not checked in " + many(runs, "run") + ": " + check);
   if (const std::vector<std::string> kinds = untried_faults_of_disks(coverage); !kinds.empty())
     lines.push_back("not tried: " + listed(kinds) + "; a store that is made for " + (kinds.size() == 1 ? "it" : "them") +

@@ -27,4 +27,9 @@ namespace clio::run {
 /// Quotes the lines of the logs that rounds have followed, so that a wrong match shows. Empty if there are none.
 [[nodiscard]] std::string followed_lines(const Coverage& coverage);
 
+/// How long the final reads needed to show everything. Empty if none had to be repeated.
+[[nodiscard]] std::string catching_up_text(const Coverage& coverage);
+/// For how long the final reads of a run lacked something, and whether waiting longer may help. Empty if they lacked nothing.
+[[nodiscard]] std::string still_missing_text(const Lateness& late);
+
 }  // namespace clio::run

@@ -53,6 +53,7 @@ struct Site {
   std::function<void(const RunRecord&)> surveyed = {};  ///< for prepare(): gets each run of the survey that has no finding
   std::function<bool(const Finding&)> is_known = {};    ///< for prepare(): whether a known failure matches it
   bool captures = false;                                ///< simulated servers also leave their traffic
+  bool skips_checks = false;                            ///< the commands of `finally` do not run
 
   [[nodiscard]] bool stopped() const { return stop && stop(); }
 };

@@ -85,6 +85,7 @@ struct Launch {
   std::string leader = {};  ///< as in ServersToRun
   std::vector<MemberCommands> members = {};
   Versions versions = {};
+  Texts finally = {};  ///< commands that must succeed after the faults
 
   /// As they are at the start of a run.
   [[nodiscard]] run::Changes changes() const;

@@ -268,6 +268,7 @@ std::string filled_in(std::string_view text, const Launch& launch, Runtime& runt
 std::optional<std::string> wrong_placeholder(const Launch& launch) try {
   const auto check = [&](std::string_view text, const PointOfView& view) { (void)PlaceholderFiller(launch, nullptr, view).filled(text); };
   for (const std::string& command : {launch.client, launch.ready, launch.init}) check(command, view_of_client(launch, 0));
+  for (const auto& [name, command] : launch.finally) check(command, view_of_client(launch, 0));
   for (const Launch::Process& process : launch.processes) {
     const PointOfView view = view_of_node(launch, process.node);
     for (const std::string& command : {process.command, process.first_start, process.join_command}) check(command, view);

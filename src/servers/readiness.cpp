@@ -1,6 +1,7 @@
 // Tested by tests/servers/real_time_test.cpp.
 #include "src/servers/readiness.hpp"
 
+#include <algorithm>
 #include <set>
 #include <utility>
 
@@ -31,6 +32,7 @@ Readiness::Readiness(Runtime& runtime, const Launch& launch, const std::string& 
 void Readiness::await(std::function<bool()> all_run) {
   all_run_ = std::move(all_run);
   probing_ = true;
+  began_ = runtime_.now();
   ready_ = false;
   ending_.clear();
   output_ = ServerLog();
@@ -61,7 +63,8 @@ void Readiness::probe() {
     if (how.has_status(0) && all_run_()) return succeed();
     ending_ = how.text();
     program_.reset();
-    probe_after(kRunReadyEvery);
+    const run::Time waited = runtime_.now() - began_;
+    probe_after(std::max(kRunReadyEvery, backs_off_ ? std::min(waited, (timeout_ - waited) / 2) : 0));
   };
   auto program = runtime_.start({.name = title_, .line = command_, .output = take, .errors_with_output = true, .ended = ended});
   if (!program) return ended(run::Ending::lost("could not be started (" + program.error() + ")"));
@@ -103,7 +106,7 @@ std::string Readiness::missing() const {
   const std::optional<std::size_t> node = silent_node({.size = launch_.nodes});
   const std::string silence = node ? node_name(run::node_at(*node), launch_.roles) + " " + silence_of(*node).value_or("") : "";
   if (command_.empty()) return node ? silence : "not all nodes listened";
-  const std::string failure = "the " + title_ + " " + (ending_.empty() ? "has not ended" : ending_) + output_.last_lines();
+  const std::string failure = "the " + title_ + " " + ending() + output_.last_lines();
   return node && !launch_.roles.empty() ? failure + "\n" + silence : failure;
 }
 

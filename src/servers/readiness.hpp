@@ -20,6 +20,8 @@ class Readiness {
   /// It borrows the launch. `name` is the command's in a server file. Throws std::runtime_error for a wrong placeholder.
   Readiness(Runtime& runtime, const Launch& launch, const std::string& name, const std::string& command, run::Time timeout);
 
+  /// The pauses grow, and shrink again towards the timeout. That suits a command which may well fail for all that time.
+  void back_off() { backs_off_ = true; }
   /// Begins to probe. Nothing is ready while `all_run` is false.
   void await(std::function<bool()> all_run);
   /// Stops probing.
@@ -30,6 +32,9 @@ class Readiness {
   [[nodiscard]] bool ready() const { return ready_; }
   /// What the last probe missed. The command's last lines follow on further lines.
   [[nodiscard]] std::string missing() const;
+  /// Of the command's last run.
+  [[nodiscard]] std::string ending() const { return ending_.empty() ? "has not ended" : ending_; }
+  [[nodiscard]] const ServerLog& output() const { return output_; }
   /// What the user can do about that, after a line break.
   [[nodiscard]] std::string advice() const;
   /// The first node of the group that does not listen on its port.
@@ -52,7 +57,8 @@ class Readiness {
   std::unique_ptr<Runtime::Program> program_;
   ServerLog output_;
   std::string ending_;  ///< of the command's last run; empty: it has never ended
-  bool probing_ = false, ready_ = false;
+  run::Time began_ = 0;
+  bool backs_off_ = false, probing_ = false, ready_ = false;
 };
 
 }  // namespace clio

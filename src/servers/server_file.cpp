@@ -190,6 +190,9 @@ std::vector<std::size_t> counts_in(Members& role) {
 
 ServerFileOutline outline_in(Members& file, const std::vector<std::string>& choose) {
   ServerFileOutline outline;
+  for (const char* name : {"finally", "fail_on", "agree", "never_falls"}) {
+    if (const LaunchJson* const checks = file.find(name)) outline.has_checks = outline.has_checks || !checks->empty();
+  }
   std::size_t most = 0;
   const LaunchJson entries = named_entries(file, "roles");
   for (const auto& [name, value] : entries.items()) {
@@ -281,6 +284,16 @@ auto read_server_file(const std::string& path, const Read& read) -> Result<declt
 
 }  // namespace
 
+Launch::Texts final_checks_in(Members& members) {
+  Launch::Texts checks;
+  const LaunchJson entries = named_entries(members, "finally");
+  for (const auto& [name, command] : entries.items()) {
+    if (!command.is_string()) expected(members.path("finally") + "." + name, command, "a command");
+    checks.emplace_back(name, command.get<std::string>());
+  }
+  return checks;
+}
+
 Launch launch_in(Members& file, std::size_t nodes, const run::Roles& roles) {
   if (const LaunchJson* const version = file.find("clio_servers"); version != nullptr && *version != 1)
     expected("clio_servers", *version, "1, the only version that this Clio reads");
@@ -301,6 +314,7 @@ Launch launch_in(Members& file, std::size_t nodes, const run::Roles& roles) {
   if (const auto patterns = LinePatterns::of(launch.fail_on); !patterns) throw WrongMember{"fail_on: " + patterns.error()};
   for (const auto& [name, kind] : kLogRuleKinds) launch.rules.*kind = file.texts(std::string(name));
   if (const auto wrong = wrong_rule_in(launch.rules)) throw WrongMember{wrong->first + ": " + wrong->second};
+  launch.finally = final_checks_in(file);
   launch.leader = file.text("leader");
   if (const auto wrong = wrong_pattern(launch.leader)) throw WrongMember{"leader: " + *wrong};
   (void)file.text("$schema");

@@ -16,6 +16,7 @@ struct ServerFileOutline {
   std::vector<std::string> faults = {};               ///< the names of its own
   run::Roles roles = {};                              ///< each with its first count
   std::vector<std::vector<std::size_t>> counts = {};  ///< for each role, those of which a seed takes one
+  bool has_checks = false;                            ///< finally, fail_on or a rule over logs
 };
 /// `choose` may fix counts, as in "volume.nodes=4". The error names the file and the member.
 [[nodiscard]] Result<ServerFileOutline, std::string> outline_of_file(const std::string& path, const std::vector<std::string>& choose = {});
@@ -24,5 +25,7 @@ struct ServerFileOutline {
 [[nodiscard]] Result<Launch, std::string> launch_of_file(const std::string& path, std::size_t nodes, const run::Roles& roles = {});
 /// The same for the members of a file. Throws WrongMember.
 [[nodiscard]] Launch launch_in(Members& file, std::size_t nodes, const run::Roles& roles = {});
+/// The member `finally` of a server file or a subject. Throws WrongMember.
+[[nodiscard]] Launch::Texts final_checks_in(Members& members);
 
 }  // namespace clio

@@ -25,6 +25,7 @@ struct ServersToRun {
   std::string leader = {};             ///< the line by which a node says that it leads, as LinePatterns takes it
   std::vector<std::string> path = {};  ///< folders that come first on the PATH of all commands
   std::optional<std::string> key_prefix = {};
+  std::vector<std::pair<std::string, std::string>> finally = {};  ///< names and commands, beside those of the server file
 
   [[nodiscard]] bool are_own() const { return !server.empty() || !server_file.empty(); }
   [[nodiscard]] bool are_started() const { return system.empty() ? are_own() : at.empty(); }

@@ -13,6 +13,7 @@
 #include "src/run/finding.hpp"
 #include "src/runtime/capture.hpp"
 #include "src/runtime/visit.hpp"
+#include "src/servers/final_checks.hpp"
 #include "src/servers/placeholders.hpp"
 #include "src/servers/run_folder.hpp"
 #include "src/servers/server_faults.hpp"
@@ -20,6 +21,7 @@
 #include "src/servers/servers.hpp"
 #include "src/text/secrets.hpp"
 #include "src/text/server_urls.hpp"
+#include "src/text/words.hpp"
 
 namespace clio {
 namespace {
@@ -56,6 +58,19 @@ Result<ClientRunResult, std::string> run_at(const run::Scenario& config, const S
                   program->command + " takes the password only on its command line, where other users can see it (docs/deployments.md)"});
   }
   return run_clients(config, "eval " + shell_quoted(client) + " \"$CLIO_SETTINGS\"", hooks);
+}
+
+Result<Launch, std::string> with_checks_of(const ServersToRun& run, Result<Launch, std::string> launch) {
+  if (!launch) return launch;
+  Launch::Texts& checks = launch->finally;
+  checks.insert(checks.end(), run.finally.begin(), run.finally.end());
+  for (const auto& [name, command] : checks) {
+    const std::string check = "finally: the check \"" + printable(name) + "\" ";
+    if (name.empty() || name != printable(name)) return Unexpected(check + "needs a name of one line");
+    if (command.find_first_not_of(" \t\n") == std::string::npos) return Unexpected(check + "has no command");
+    if (std::ranges::count(checks, name, &Launch::Texts::value_type::first) > 1) return Unexpected(check + "is given twice");
+  }
+  return launch;
 }
 
 Result<Launch, std::string> launch_of_run(const ServersToRun& run, const run::Scenario& config) {
@@ -104,6 +119,8 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
     plan_asked_visit({runtime, runtime.now(), launch.cluster().names(), folder.path(), fill, launch.roles});
     return record(std::move(initial), std::move(clock));
   };
+  FinalChecks checks(runtime, launch, config.liveness);
+  if (!run.skips_checks) hooks.checked = [&checks] { return checks.are_over(); };
   hooks.healed = [&servers] { return servers->healed(); };
   servers->connect_rounds(hooks);
   hooks.recovered = [&servers] { return servers->recovered(); };
@@ -128,7 +145,9 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
 
   ClientRunResult result = ran ? std::move(*ran) : ClientRunResult();
   if (!ran && !failure) result.unavailable = ran.error();  // the servers have not answered the first reads
+  checks.finish(result);
   servers->finish(result);
+  for (const std::string& pattern : launch.fail_on) result.coverage.fail_on[pattern] = 1;
   for (Warning& remark : runtime.remarks()) result.remarks.push_back(std::move(remark));
   if (run.runtime != RuntimeKind::sim && !launch.roles.empty()) {
     result.remarks.push_back(
@@ -137,7 +156,7 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   }
   if (const std::string obstacle = run.at_moment ? runtime.snapshots()->obstacle() : ""; !obstacle.empty())
     result.remarks.push_back({run::kNoSnapshot, "runs are slower, because they cannot share a cluster start: " + obstacle});
-  if (ran && result.exits.empty() && result.assertions.empty() && result.unavailable.empty() && result.stopped.empty()) return result;
+  if (ran && result.is_intact() && result.unavailable.empty() && result.stopped.empty()) return result;
   const std::string logs = "the servers' logs are in " + folder.keep_logs();
   if (ran) {
     if (run.folder.empty()) result.events.push_back(logs);
@@ -173,7 +192,7 @@ Result<std::string, std::string> path_with(const std::vector<std::string>& folde
 
 std::optional<std::string> mistake_in(const ServersToRun& servers, const run::Scenario& config) {
   if (!servers.are_own()) return std::nullopt;
-  Result<Launch, std::string> launch = launch_of_run(servers, config);
+  Result<Launch, std::string> launch = with_checks_of(servers, launch_of_run(servers, config));
   if (!launch) return launch.error();
   for (const std::string& choice : servers.choose) {
     if (std::optional<std::string> wrong = launch->fix(choice)) return wrong;
@@ -194,7 +213,7 @@ Result<ClientRunResult, std::string> run_system(const run::Scenario& config, con
     if (!path) return Unexpected(path.error());
     setenv("PATH", path->c_str(), 1);
   }
-  Result<Launch, std::string> launch = launch_of_run(servers, config);
+  Result<Launch, std::string> launch = with_checks_of(servers, launch_of_run(servers, config));
   if (!launch) return Unexpected(launch.error());
   const auto is_path = [](const auto& variable) { return variable.first == "PATH"; };
   if (!servers.path.empty() && std::any_of(launch->environment.begin(), launch->environment.end(), is_path))

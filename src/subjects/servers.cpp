@@ -31,6 +31,13 @@ std::string replay_arguments(const TestDescription& test, const std::string& fil
 
 ServersSubject::ServersSubject(const TestDescription& test) : Subject({.repeats = test.simulated()}, test.reading), worlds_(test) {}
 
+/// The user's checks are made for the user's workload, which calibration runs do not have.
+void ServersSubject::prepare(const Site& site) const {
+  Site of_survey = site;
+  of_survey.skips_checks = true;
+  worlds_.survey(*this, of_survey, !traits().repeats);
+}
+
 /// A known failure may come before the one that is wanted.
 bool ServersSubject::may_stop_at_exit(const Site& site) const {
   const bool wants_exit =
@@ -79,6 +86,7 @@ Order ServersSubject::order_of(const Scenario& scenario, const Site& site, const
   if (!servers().are_started()) return order;
   order.outputs.folder = data;
   if (site.captures && traits().repeats) order.outputs.pcap = folder / files.capture;
+  order.skips_checks = site.skips_checks;
   order.stops_at_exit = may_stop_at_exit(site);
   if (site.keep == Site::Keep::everything || (site.keep == Site::Keep::history && !traits().repeats))
     order.outputs.trace = folder / files.trace;
@@ -97,6 +105,8 @@ RunRecord ServersSubject::run(const Scenario& scenario, const Site& site) const 
     const TemporaryFolder data;
     record = record_after(run_order(order_of(scenario, site, site.folder, data.path()), site, runs_of(*this)), data.path(), site);
   }
+  if (is_of_survey(scenario))  // it is run again for another finding
+    std::erase_if(record->findings, [](const Finding& finding) { return finding.code.starts_with(kFailedCheck); });
   worlds_.account_for(scenario, record->coverage);
   confirm_rejoining(scenario, site, *record);
   return *std::move(record);

@@ -17,7 +17,7 @@ class ServersSubject final : public Subject {
 
   [[nodiscard]] const Worlds& worlds() const { return worlds_; }
 
-  void prepare(const Site& site) const override { worlds_.survey(*this, site, !traits().repeats); }
+  void prepare(const Site& site) const override;
   [[nodiscard]] const SurveyFailure* survey_failure() const override { return worlds_.survey_failure(); }
   [[nodiscard]] Scenario draw(std::uint64_t seed) const override { return worlds_.draw(seed); }
   /// Its files hold no password. The servers' data is removed. If `clio record` gave up, the finding has its message as the remark.

@@ -206,7 +206,7 @@ TEST_F(Gates, RunCommandsThatWriteHistories) {
 
 TEST_F(Gates, AskOtherStoresThroughClients) {
   const auto subject = [&](const std::string& client, const std::string& rest) {
-    return R"({"name": ")" + client + R"(", "client": "python3 ')" + clio::test::source_dir() + "/docs/examples/" + client + R"(' ')" + folder_.string() + R"(/)" + client + R"(.json'", "settings": {"deadline": 60000000}, )" + rest + "}";
+    return R"({"name": ")" + client + R"(", "client": "python3 ')" + clio::test::source_dir() + "/docs/examples/" + client + R"(' ')" + folder_.string() + R"(/)" + client + R"(.json'", "settings": {"deadline": 60000000, "final-reads": false}, )" + rest + "}";
   };
   const std::string sound = subject("client.py", R"("keeps": ["linearizable"])"), stale = subject("stale_client.py", R"("keeps": [], "caught": ["linearizable"], "canary": true)");
   fs::create_directories(folder_);

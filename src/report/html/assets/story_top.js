@@ -15,7 +15,7 @@ function markFailures(story) {
   const ofViolation = ({ title, explanation, focus, blamed }) => ({ title, text: explanation, events: ofOperations(focus), open: ofOperations(blamed === undefined ? [] : [blamed]).at(-1) });
   const findings = story.trace.findings.map(({ at, kind, text, more, line }) => {
     const events = [...story.events.filter((event) => event.marked && event.kind === "log" && event.at <= story.at(at) && text.includes(event.raw.slice(-40))), row(story.at(at), line, capitalised(text))];
-    return { title: FINDING_TITLES[kind] ?? kind, text: capitalised(text), more, events, isFirst: failed.includes(text) };
+    return { title: text.startsWith("the check ") ? "A check failed" : FINDING_TITLES[kind] ?? kind, text: capitalised(text), more, events, isFirst: failed.includes(text) };
   }).sort((a, b) => b.isFirst - a.isFirst);
   const ofTest = findingsOf(history).filter(({ weight }) => weight !== "warning").map(({ violation, label, text, focus, at }) => {
     const [first, ...more] = text.split("\n");

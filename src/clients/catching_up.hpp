@@ -1,0 +1,56 @@
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "checker/history/history.hpp"
+#include "src/run/coverage.hpp"
+#include "src/run/scenario.hpp"
+
+namespace clio {
+
+/// Tells late updates from lost ones. The closing reads come in passes, until they show everything or `liveness` has passed.
+class CatchingUp {
+ public:
+  struct Pass {
+    run::Time at = 0;
+    std::vector<int> reads;  ///< by key: how often each session reads it
+  };
+
+  /// The scenario is borrowed.
+  explicit CatchingUp(const run::Scenario& config) : config_(config) {}
+
+  /// The servers are ready. The first pass begins after `settle`.
+  void begin(run::Time now) { ready_at_ = now, pass_at_ = now + config_.settle; }
+  /// A read has ended that is final, unless the session gets an answer for the key in a later pass.
+  void read(std::size_t session, std::size_t key, OpId op, Status status);
+  /// Call it when a pass is over, with the history so far. Nothing if that was the last pass.
+  [[nodiscard]] std::optional<Pass> next_pass(run::Time now, History history);
+
+  [[nodiscard]] std::vector<OpId> final_reads() const;
+  [[nodiscard]] run::Lateness lateness() const;
+
+ private:
+  struct Reads {
+    run::Time pass_at = 0;
+    std::vector<OpId> operations;
+  };
+
+  [[nodiscard]] std::set<std::size_t> keys_behind(const History& history) const;
+  void note_new_answers(const History& history);
+
+  const run::Scenario& config_;
+  std::map<std::pair<std::size_t, std::size_t>, Reads> finals_;  ///< by key and session
+  std::set<std::size_t> behind_, late_;                          ///< the keys that lack something now, and that ever did
+  std::set<std::pair<KeyId, Value>> answers_;
+  std::size_t noted_ = 0;  ///< how many operations `answers_` covers
+  run::Time ready_at_ = 0, pass_at_ = 0, changed_at_ = 0;
+  std::optional<run::Time> complete_at_;  ///< of the pass that has shown everything
+  std::size_t confirmations_ = 0;
+};
+
+}  // namespace clio

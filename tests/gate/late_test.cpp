@@ -1,0 +1,88 @@
+// Final reads wait for updates that are late.
+#include "tests/gate/gate_of_servers.hpp"
+
+namespace clio::gate {
+namespace {
+
+class LateUpdates : public GateOfServers {
+ protected:
+  /// The backlog lasts eight seconds.
+  void use(const std::string& object, const std::string& flaw = "") {
+    root_.write("a project/late_store.py", text_of(clio::test::source_dir() + "/tests/gate/late_store.py"));
+    set_flaws("");
+    subject()["client"] = "exec /usr/bin/python3 -S late_store.py " + object + " " + flaw;
+    subject()["keeps"] = {"eventual"};
+    config_["limits"]["shrink"] = 1;
+    workload() = {{"object", object}, {"ops", 8}, {"clients", 1}, {"keys", 2}, {"think", "1ms"}, {"read-ratio", 0}};
+  }
+  nlohmann::json& workload() { return config_["workloads"]["w"]; }
+  [[nodiscard]] run::Lateness late() const { return result().cases.at(0).coverage.late; }
+};
+
+TEST_F(LateUpdates, AreNotLost) {
+  for (const char* object : {"list", "set", "register", "counter", "text", "queue"}) {
+    SCOPED_TRACE(object);
+    use(object);
+    ASSERT_EQ(gate(), 0) << said();
+    EXPECT_GT(late().needed_us, 7 * run::kSecond);
+    EXPECT_LT(late().needed_us, 12 * run::kSecond);
+    EXPECT_TRUE(has_said("to show everything")) << said();
+  }
+}
+
+TEST_F(LateUpdates, NeedNoSecondReadAfterAGivenSettle) {
+  use("list");
+  workload()["settle"] = "10s";
+  ASSERT_EQ(gate(), 0) << said();
+  EXPECT_EQ(result().cases.at(0).coverage.all_operations().asked, 10U);
+}
+
+TEST_F(LateUpdates, StillViolateLinearizability) {
+  use("list");
+  subject()["keeps"] = {"linearizable"};
+  EXPECT_EQ(gate(), 1) << said();
+  EXPECT_FALSE(has_said("raise liveness")) << said();
+}
+
+TEST_F(LateUpdates, HideNoLoss) {
+  for (const char* object : {"list", "queue"}) {
+    use(object, "loses");
+    EXPECT_EQ(gate(), 1) << said();
+    EXPECT_TRUE(has_said("stayed missing for 31000 ms")) << said();
+    EXPECT_TRUE(has_said("nothing else arrived after")) << said();
+  }
+}
+
+TEST_F(LateUpdates, HideNoLateDuplicate) {
+  use("list", "doubles");
+  ASSERT_EQ(gate(), 1) << said();
+  EXPECT_EQ(failure().anomaly, "duplicate-elements");
+  EXPECT_EQ(late().missing_us, 0);
+}
+
+TEST_F(LateUpdates, HideNoReplicaThatOnlySomeReadsReach) {
+  use("list", "diverges");
+  workload()["keys"] = 1;
+  EXPECT_EQ(gate(), 1) << said();
+}
+
+TEST_F(LateUpdates, AreSaidToBeArrivingWhenLivenessIsOver) {
+  use("list");
+  workload()["liveness"] = "4s";
+  EXPECT_EQ(gate(), 1) << said();
+  EXPECT_TRUE(has_said("others were still arriving; it may only be late, so raise liveness")) << said();
+}
+
+TEST_F(LateUpdates, AreFollowedByAValueThatTheScenarioLacks) {
+  use("list");
+  root_.write("a project/plan.json", R"({"settings": {"object": "list", "nodes": "1", "clients": "1", "keys": "1"},
+    "plan": [{"session": 0, "key": 0, "request": {"key": "k0", "op": "append", "value": 70}}]})");
+  ASSERT_EQ(shell("\"$clio\" record --scenario plan.json -o h.jsonl --server " + shell_quoted(subject()["server"].get<std::string>()) +
+                  " --client 'tee asked | /usr/bin/python3 -S late_store.py list' && tail -n 1 asked"),
+            0)
+      << said();
+  EXPECT_TRUE(has_said(R"("value":71)")) << said();
+}
+
+}  // namespace
+}  // namespace clio::gate
