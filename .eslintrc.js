@@ -15,7 +15,6 @@ module.exports = {
   extends: "eslint:recommended",
   parserOptions: { ecmaVersion: 2022 },
   env: { es2020: true },
-  rules: { "require-atomic-updates": "off" },  // mostly false alarms; ESLint 7 no longer recommends it
   overrides: [
     {
       files: ["src/**/*.js"],
@@ -25,5 +24,6 @@ module.exports = {
     },
     { files: ["*.mjs"], env: { node: true }, globals: { globalThis: "readonly" }, parserOptions: { sourceType: "module" } },
     { files: [".eslintrc.js", "*.cjs", "tests/applications/**/*.js"], env: { node: true }, globals: { AbortController: "readonly", fetch: "readonly" } },
+    { files: ["tests/applications/**/*.js"], rules: { "require-atomic-updates": "off" } },  // each request has a response of its own
   ],
 };

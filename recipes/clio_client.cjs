@@ -159,7 +159,8 @@ class Session {
     }
     const result = await step((signal) => this.client[method](fields, signal));
     if (op in ANSWERS_IN) return { [ANSWERS_IN[op]]: result };
-    return result === undefined || result === null ? {} : { result };
+    // Many drivers answer a write with "OK".
+    return (op === "write" && !this.otherObjects) || result === undefined || result === null ? {} : { result };
   }
 
   /** A client that is still connecting is closed when it arrives. */

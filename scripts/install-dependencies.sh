@@ -2,7 +2,7 @@
 # Installs the Debian (or Ubuntu) packages that Clio needs, where they are missing. With --lint and --tidy also the linters, with --fuzz the compiler of the fuzz targets, with --valgrind what counts instructions, with
 # --browser the browser that the tests of reports drive (as Debian packages it; where there is none, those tests are skipped), with --systems the real stores that `clio record --system` starts,
 # their client libraries, and Go and Node for the small stores of the tests, with --playground the compiler for browsers, with --recipes what the recipes need from Debian beside --systems,
-# with --site what builds the manual's site.
+# with --site what builds the manual's site, with --npm what fetches the packages of tests/applications.
 # Needs root or sudo only if something is missing. Without apt it only says what to install.
 set -euo pipefail
 
@@ -19,11 +19,12 @@ for wanted in "$@"; do
     --systems) packages+=("${clients[@]}" redis-server postgresql etcd-server etcd-client zookeeper openssl golang-go nodejs gdb tshark) ;;
     --recipes) packages+=(nats-server mariadb-server galera-4 rsync iproute2 procps rabbitmq-server go-dqlite patroni python3-etcd python3-psycopg2 python3-pymysql python3-pika python3-pymongo python3-pysyncobj golang-go golang-github-hashicorp-raft-dev golang-github-hashicorp-raft-boltdb-dev libraft-dev libuv1-dev) ;;
     --templates) packages+=(curl python3-kubernetes python3-yaml shellcheck) ;;  # for the tests of the CI templates
+    --npm) command -v npm >/dev/null || packages+=(npm) ;;
     --disks) packages+=(e2fsprogs xfsprogs mount) ;;  # for the test on images of ext4 and XFS
     --site) packages+=(mkdocs mkdocs-material) ;;
     --playground) packages+=(emscripten) ;;
     --browser) browser=(chromium chromium-driver) ;;
-    *) echo "clio: $0 knows --lint, --tidy, --fuzz, --valgrind, --browser, --templates, --clients, --systems, --recipes, --disks, --site and --playground, not $wanted" >&2; exit 2 ;;
+    *) echo "clio: $0 knows --lint, --tidy, --fuzz, --valgrind, --browser, --templates, --clients, --systems, --recipes, --npm, --disks, --site and --playground, not $wanted" >&2; exit 2 ;;
   esac
 done
 

@@ -5,7 +5,7 @@
 #   schemas       check-jsonschema and actionlint, which check the CI templates and the release workflow
 #   glibc-2.28    an old C library, on which the tarball must run
 #   uv            an installer of wheels
-#   applications  the packages of tests/applications. They come from npm, which must be on PATH
+#   applications  the packages of tests/applications. They come from npm
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -13,6 +13,7 @@ cd "$(dirname "$0")/.."
 install_applications() {
   local folder=build-tools/applications
   if ! cmp -s tests/applications/package-lock.json "$folder/installed"; then
+    scripts/install-dependencies.sh --npm
     mkdir -p "$folder"
     cp tests/applications/package{,-lock}.json "$folder"
     (cd "$folder" && npm ci --ignore-scripts --no-audit --no-fund >&2)

@@ -49,12 +49,23 @@ std::string rounds_text(const run::Scenario& scenario) {
   return (scenario.calls_on_demand() ? counted(odds.rounds, "round") : "rounds") + (with.empty() ? "" : " with " + listed(with));
 }
 
+std::string focus_text(const run::Scenario& scenario) {
+  if (!scenario.faults.focus) return "";
+  switch (scenario.faults.focus->kind) {
+    case run::Focus::Kind::outage: return "one long outage";
+    case run::Focus::Kind::slow_links: return "slow links";
+    case run::Focus::Kind::cut_clients: return "clients are cut off";
+    case run::Focus::Kind::after_answers: return "faults just after answers";
+  }
+  return "";
+}
+
 }  // namespace
 
 std::string world_text(const run::Scenario& scenario, bool managed) {
   const run::Faults& faults = scenario.faults;
-  std::vector<std::string> parts{scenario.workload.opening_reads ? "" : "from boot", rounds_text(scenario), lasting_faults_text(faults),
-                                 recurring_faults_text(faults, managed)};
+  std::vector<std::string> parts{scenario.workload.opening_reads ? "" : "from boot", rounds_text(scenario), focus_text(scenario),
+                                 lasting_faults_text(faults), recurring_faults_text(faults, managed)};
   std::erase(parts, "");
   return "fault profile: " + (parts.empty() ? "no faults" : joined(parts, "; "));
 }

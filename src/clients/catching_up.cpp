@@ -45,15 +45,26 @@ bool is_beyond_cure(const History& history) {
 
 }  // namespace
 
-void CatchingUp::read(std::size_t session, std::size_t key, OpId op, Status status) {
-  Reads& reads = finals_[{key, session}];
-  if (reads.operations.empty() || (status == Status::ok && reads.pass_at != pass_at_)) reads = {pass_at_, {}};
-  if (reads.pass_at == pass_at_) reads.operations.push_back(op);
+void CatchingUp::read(std::size_t session, std::size_t key, const Value& node, OpId op, Status status) {
+  const bool is_answered = status == Status::ok;
+  reads_.push_back({op, key, session, is_answered ? node : Value(), pass_at_});
+  if (!is_answered) return;
+  last_of_sessions_[{key, session}] = pass_at_;
+  if (!node.is_null()) last_of_nodes_[{key, node}] = pass_at_;
+}
+
+/// A client may move on from a node that is behind. That does not show that the node has caught up.
+bool CatchingUp::is_final(const Read& read) const {
+  const auto last = last_of_sessions_.find({read.key, read.session});
+  return last == last_of_sessions_.end() || last->second <= read.pass_at ||
+         (!read.node.is_null() && last_of_nodes_.at({read.key, read.node}) == read.pass_at);
 }
 
 std::vector<OpId> CatchingUp::final_reads() const {
   std::vector<OpId> all;
-  for (const auto& [reader, reads] : finals_) all.insert(all.end(), reads.operations.begin(), reads.operations.end());
+  for (const Read& read : reads_) {
+    if (is_final(read)) all.push_back(read.op);
+  }
   return all;
 }
 
@@ -65,8 +76,8 @@ std::set<std::size_t> CatchingUp::keys_behind(const History& history) const {
   for (std::size_t key = 0; key < by_key.size(); ++key)  // a scan reads many keys of the history
     lacks[key] = history.has_scans() || lacks_something(bare_part(history, by_key[key]).history);
   std::set<std::size_t> keys;
-  for (const auto& [reader, reads] : finals_) {
-    if (lacks[index(history.key(reads.operations.front()))]) keys.insert(reader.first);
+  for (const Read& read : reads_) {
+    if (lacks[index(history.key(read.op))]) keys.insert(read.key);
   }
   return keys;
 }
@@ -77,10 +88,14 @@ void CatchingUp::note_new_answers(const History& history) {
   for (; noted_ < history.size(); ++noted_) {
     const OpId op = id_at<OpId>(noted_);
     if (history.status(op) != Status::ok) continue;
-    Value answer = history.value_at(history.value(op));
-    if (history.object() == Object::set && answer.as_array() != nullptr)  // its order means nothing
-      answer = static_cast<std::int64_t>(answer.as_array()->size());
-    if (answers_.emplace(history.key(op), std::move(answer)).second && !is_first_pass) changed_at_ = pass_at_;
+    const Value answer = history.value_at(history.value(op));
+    // A shorter list, or an empty register, comes from a replica that is further behind.
+    std::size_t& longest = longest_[history.key(op)];
+    const Value::Array* const elements = answer.as_array();
+    const bool is_new =
+        elements != nullptr ? elements->size() > longest : !answer.is_null() && answers_.emplace(history.key(op), answer).second;
+    if (elements != nullptr) longest = std::max(longest, elements->size());
+    if (is_new && !is_first_pass) changed_at_ = pass_at_;
   }
 }
 

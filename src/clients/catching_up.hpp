@@ -26,8 +26,8 @@ class CatchingUp {
 
   /// The servers are ready. The first pass begins after `settle`.
   void begin(run::Time now) { ready_at_ = now, pass_at_ = now + config_.settle; }
-  /// A read has ended that is final, unless the session gets an answer for the key in a later pass.
-  void read(std::size_t session, std::size_t key, OpId op, Status status);
+  /// A read has ended that is final, unless a later pass reads the key again, for the session and from the node. Null is an unknown node.
+  void read(std::size_t session, std::size_t key, const Value& node, OpId op, Status status);
   /// Call it when a pass is over, with the history so far. Nothing if that was the last pass.
   [[nodiscard]] std::optional<Pass> next_pass(run::Time now, History history);
 
@@ -35,19 +35,26 @@ class CatchingUp {
   [[nodiscard]] run::Lateness lateness() const;
 
  private:
-  struct Reads {
+  struct Read {
+    OpId op = kNoOp;
+    std::size_t key = 0, session = 0;
+    Value node;
     run::Time pass_at = 0;
-    std::vector<OpId> operations;
   };
 
+  [[nodiscard]] bool is_final(const Read& read) const;
   [[nodiscard]] std::set<std::size_t> keys_behind(const History& history) const;
   void note_new_answers(const History& history);
 
   const run::Scenario& config_;
-  std::map<std::pair<std::size_t, std::size_t>, Reads> finals_;  ///< by key and session
-  std::set<std::size_t> behind_, late_;                          ///< the keys that lack something now, and that ever did
+  std::vector<Read> reads_;
+  // The last pass with an answer, by key and by session or node.
+  std::map<std::pair<std::size_t, std::size_t>, run::Time> last_of_sessions_;
+  std::map<std::pair<std::size_t, Value>, run::Time> last_of_nodes_;
+  std::set<std::size_t> behind_, late_;  ///< the keys that lack something now, and that ever did
   std::set<std::pair<KeyId, Value>> answers_;
-  std::size_t noted_ = 0;  ///< how many operations `answers_` covers
+  std::map<KeyId, std::size_t> longest_;  ///< of the answers with elements
+  std::size_t noted_ = 0;                 ///< how many operations `answers_` covers
   run::Time ready_at_ = 0, pass_at_ = 0, changed_at_ = 0;
   std::optional<run::Time> complete_at_;  ///< of the pass that has shown everything
   std::size_t confirmations_ = 0;

@@ -64,6 +64,12 @@ Value value_of_request(const ClientRequestLine& request) {
   return value != nullptr ? *value : request.value;
 }
 
+/// Null if neither the client nor the traffic names a single one.
+Value answering_node(const ClientAnswerLine& answer, const run::Contacts& contacts) {
+  if (answer.node) return *answer.node;
+  return contacts.heard.size() == 1 ? Value(static_cast<std::int64_t>(index(contacts.heard.at(0)))) : Value();
+}
+
 std::string after_healing(const run::Scenario& config) {
   return " for " + milliseconds_text(config.liveness) + " after the faults had healed";
 }
@@ -274,10 +280,10 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
                      asked = std::move(request)](const ClientRequestLine&, const ClientAnswerLine& told) {
                       const ClientAnswerLine answer = wraps && told.status == Status::ok ? answer_of_its_read(told) : told;
                       log_.complete(name, asked, answer);
-                      if (final) catching_up_.read(place, key, id_at<OpId>(id), answer.status);
                       if (hooks_.lists_calls) invoked_[listed].ended = now_(), invoked_[listed].outcome = name_of(answer.status);
                       contacts_.resize(std::max<std::size_t>(contacts_.size(), id + 1));
                       contacts_[id] = sessions_.contacts(place);
+                      if (final) catching_up_.read(place, key, answering_node(answer, contacts_[id]), id_at<OpId>(id), answer.status);
                       const bool ok = answer.status == Status::ok;
                       if (runner_.reading_finally() && answer.status != Status::unknown) closing_.heard(place);
                       if (runner_.reading_finally() && !ok) closing_.failed(key, outcome_text(answer), now_() - began);

@@ -20,6 +20,7 @@
 #include "src/run/ending.hpp"
 #include "checker/history/warning.hpp"
 #include "src/run/frame.hpp"
+#include "src/run/observed.hpp"
 #include "src/run/round_account.hpp"
 #include "src/run/scenario.hpp"
 #include "src/run/time_units.hpp"
@@ -115,6 +116,7 @@ struct ClientRunResult {
   std::vector<std::string> events;   ///< what happened to servers that were started for the run, faults included
   std::vector<run::Fault> faults;  ///< those that the servers met, with the times at which they really began and ended
   std::vector<run::RoundAccount> rounds;
+  run::Observed observed;
   run::Time ended = 0;
   std::string stopped;               ///< what ended the run early, in words; empty: it came to its end
   bool reached_limit = false;        ///< `stopped` names a limit

@@ -92,6 +92,19 @@ std::vector<std::string> warnings_of(const GateResult& result) {
   return all;
 }
 
+std::vector<std::string> calibration_lines(const GateResult& result) {
+  std::map<std::string, std::vector<std::string>> subjects;
+  for (const CaseResult& one : result.cases) {
+    std::vector<std::string>& alike = subjects[calibration_text(one.coverage)];
+    if (std::find(alike.begin(), alike.end(), one.subject) == alike.end()) alike.push_back(one.subject);
+  }
+  std::vector<std::string> lines;
+  for (const auto& [text, names] : subjects) {
+    if (!text.empty()) lines.push_back(listed(names) + ": " + text);
+  }
+  return lines;
+}
+
 std::vector<std::string> tested_lines(const GateResult& result) {
   run::Coverage all;
   for (const CaseResult& one : result.cases) {

@@ -37,6 +37,8 @@ namespace clio::gate {
 /// The warnings about the configuration, then for each case the simulator's remarks, and whether runs lost acknowledged writes although
 /// eventual holds.
 [[nodiscard]] std::vector<std::string> warnings_of(const GateResult& result);
+/// What calibration has taken each subject for.
+[[nodiscard]] std::vector<std::string> calibration_lines(const GateResult& result);
 /// What a green gate has exercised. Empty for any other.
 [[nodiscard]] std::vector<std::string> tested_lines(const GateResult& result);
 

@@ -162,7 +162,8 @@ std::string text_report(const GateResult& result, std::size_t width, const Palet
   text += list("known failures that excused different things:", excused_lines(result), width);
   if (tells_all) text += list("bugs:", bug_lines(result), width) + list("why the gate fails:", complaints, width);
   text += list("weaker than the base:", result.weakenings, width) +
-          list("changed against the base:", result.changes, width) + list("tested:", tested_lines(result), width);
+          list("changed against the base:", result.changes, width) + list("calibration:", calibration_lines(result), width) +
+          list("tested:", tested_lines(result), width);
   const ExitStatus outcome = exit_status_of(result);
   const std::string end = hanging(printable(conclusion(result)), width, 2);
   return text + "\n" + mark(outcome, palette) + " " + (outcome == ExitStatus::holds ? palette.good(end) : palette.bad(end)) + "\n";

@@ -109,13 +109,15 @@ Micros time_scale_of(Test test) {
   test.topology = usual.topology, test.latency_distribution = usual.latency_distribution;
   if (!test.given.contains("--latency")) test.latency = 0;
   // Many nodes keep nothing on disk, so they are paused and not killed.
-  return run::time_scale_of(test.nodes.size(), Fault::Kind::pause, [&](const run::Outages& outages) {
+  const auto make = [&](const run::Outages& outages) -> run::OutageCalls {
     test.faults = outages.schedule;
     test.time_limit = outages.duration;
     test.rate = 2.0 * kSecond / static_cast<double>(outages.between_calls);  // half of the calls are reads
     Result<Run, std::string> made = run_test(test);
-    return made && made->abandoned.empty() ? std::move(made->invoked) : std::vector<run::Invoked>();
-  });
+    return {made && made->abandoned.empty() ? std::move(made->invoked) : std::vector<run::Invoked>()};
+  };
+  const run::Roles no_roles;
+  return run::measure_failover({test.nodes.size(), no_roles}, Fault::Kind::pause, /*repeats=*/true, make).scale;
 }
 
 }  // namespace clio::maelstrom

@@ -135,6 +135,7 @@ void Coverage::add(const Coverage& other) {
   gaps.add(other.gaps);
   for (const auto& [goal, times] : other.goals) goals[goal] += times;
   for (const auto& [rule, lines] : other.rules) rules[rule] += lines;
+  for (const auto& [code, times] : other.calibration) calibration[code] += times;
   leader_named.add(other.leader_named);
   for (const auto& [line, times] : other.leader_lines) count_leader_line(line, times);
   majority_served.add(other.majority_served);

@@ -39,6 +39,12 @@ struct Lateness {
   friend bool operator==(const Lateness&, const Lateness&) = default;
 };
 
+// What calibration takes a system for.
+inline constexpr const char *kWithLeader = "leader", *kWithoutLeader = "no-leader", *kNodesApart = "nodes-apart",
+                            *kOneServer = "one-server";
+/// No stop of a node has interrupted the updates.
+inline constexpr const char* kUninterrupted = "uninterrupted";
+
 /// What runs have tested (docs/tested.md). That of several runs is the sum of theirs.
 struct Coverage {
   template <class Value>
@@ -64,6 +70,7 @@ struct Coverage {
   Gaps gaps = {};
   ByName<std::uint64_t> goals = {};           ///< what the servers' assertions say must happen sometimes, and in how many runs it did
   ByName<std::uint64_t> rules = {};           ///< the rules over log lines, and how many lines each has judged
+  ByName<std::uint64_t> calibration = {};     ///< which of the codes above it has found, and for how many runs
   Share leader_named = {};                    ///< the runs in rounds, and those in which a log named a leader
   ByName<std::uint64_t> leader_lines = {};    ///< the lines that rounds took for that, with numbers masked, and how often each came
   Share majority_served = {};                 ///< the runs in which a minority stayed cut off, and those in which the rest took an update

@@ -8,6 +8,7 @@
 
 #include "src/run/changes.hpp"
 #include "src/run/fault.hpp"
+#include "src/run/focus.hpp"
 #include "src/run/random.hpp"
 #include "src/run/round_odds.hpp"
 #include "src/run/swarm.hpp"
@@ -68,6 +69,7 @@ struct Faults {
   // Only a swarm draws these.
   Time calm = 0;                          ///< no fault is drawn for the beginning of the run
   std::optional<RoundOdds> rounds = {};  ///< the run is played in rounds
+  std::optional<Focus> focus = {};
   bool upgrades_at_once = false;          ///< all nodes are stopped for an upgrade
 
   friend bool operator==(const Faults&, const Faults&) = default;

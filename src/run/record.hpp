@@ -14,6 +14,7 @@
 #include "checker/history/warning.hpp"
 #include "src/run/coverage.hpp"
 #include "src/run/finding.hpp"
+#include "src/run/observed.hpp"
 #include "src/run/round_account.hpp"
 #include "src/run/scenario.hpp"
 
@@ -48,6 +49,7 @@ struct RunRecord {
   std::vector<Finding> findings = {};  ///< what the subject itself sees wrong, the most telling first
   std::vector<Warning> remarks = {};
   std::vector<RoundAccount> rounds = {};
+  Observed observed = {};
   std::vector<std::uint64_t> log_patterns = {};  ///< of what servers have logged, as pattern_hash() gives them
 
   std::shared_ptr<const History> history = {};  ///< null if the run has none that the checkers read

@@ -17,7 +17,7 @@ class RoundFaults {
   /// Call FaultRunner::begin() or end() for this fault at that time, which is in the future.
   using Due = std::function<void(Time at, std::size_t number, bool begins)>;
 
-  /// It borrows the first three. Precondition: the scenario's faults have rounds.
+  /// It borrows the first three. let_talk() needs a scenario whose faults have rounds.
   RoundFaults(const Scenario& scenario, const Membership& members, FaultRunner& runner, Due due);
 
   /// Whether the run has ended all faults.

@@ -3,7 +3,7 @@
 //
 // A probability is uniform in its range, and then cut to [0, 1]. So a range that begins below 0 switches the feature off in some runs,
 // and one that ends above 1 makes it certain in some. The bounds are judgements, and their comments give the reasons. After changing one,
-// run tests/raft/find_bugs.py, which counts the runs that each bug of a small Raft needs.
+// run find_bugs.py in tests/raft and tests/search, which count the runs that planted bugs need.
 //
 // Tested by tests/search/swarm_test.cpp.
 #include "src/run/round_odds.hpp"
@@ -43,6 +43,11 @@ void draw_sides(RoundOdds& odds, Random& random) {
   odds.minority_probability = probability(random, -0.2, 0.4);
   // Most deep bugs need changes of leader, so every run forces some. Now and then a leader must stay, to finish its work.
   odds.exclude_leader_probability = probability(random, 0.2, 0.9);
+  Random own = random.fork(hash_of("other protocols"));
+  // In a protocol of two phases, those who accept a value need not be those who have promised. That costs a round for each election.
+  odds.new_followers_probability = probability(own, -0.4, 0.5);
+  // A manager may let a single replica serve. For a role that needs its majority, such a round is wasted.
+  odds.lone_node_probability = probability(own, -0.2, 0.5);
 }
 
 void draw_nodes(RoundOdds& odds, const RoundBounds& bounds, Random& random) {

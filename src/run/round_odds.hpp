@@ -22,6 +22,8 @@ struct RoundOdds {
   double all_nodes_probability = 0;
   double minority_probability = 0;  ///< the side has one node too few
   double exclude_leader_probability = 0;
+  double new_followers_probability = 0;  ///< for each election: the round ends at once, and the leader gets another majority
+  double lone_node_probability = 0;      ///< for each role beside others: only one of its nodes talks
 
   // Nodes.
   double crash_probability = 0;      ///< the round ends in a crash, mostly at the end of a sync

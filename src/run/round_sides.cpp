@@ -18,8 +18,10 @@ NodeSet RoundSides::draw(NodeSet previous, Node leader) {
   const bool is_of_any_set = changes_.chance(changes_.doubtful().empty() ? 0.1 : 0.6);
   const NodeSet no_members = is_of_any_set ? changes_.no_members() : changes_.leaving();
   if (lot < odds_.all_nodes_probability) return cluster_.targets();
-  return bare_majority(
-      {.too_few = lot < odds_.all_nodes_probability + odds_.minority_probability, .without = left_out, .no_members = no_members});
+  return bare_majority({.too_few = lot < odds_.all_nodes_probability + odds_.minority_probability,
+                        .without = left_out,
+                        .no_members = no_members,
+                        .may_be_lone = true});
 }
 
 NodeSet RoundSides::bare_majority(const Wish& wish) {
@@ -33,7 +35,8 @@ NodeSet RoundSides::bare_majority(const Wish& wish) {
         group.size < 3 ? wish.with == kNobody && random_.chance(kSmallRoleLacksOneProbability) : wish.too_few && members > 3;
     if (rest.contains(wish.without) && (members >= 3 || lacks_one)) rest.erase(wish.without);
     if (group.nodes().contains(wish.with)) side.insert(wish.with);  // a leader that removes itself must still commit that
-    const std::size_t wanted = majority(members) - (lacks_one ? 1 : 0);
+    const bool is_lone = cluster_.groups().size() > 1 && members >= 3 && wish.may_be_lone && random_.chance(odds_.lone_node_probability);
+    const std::size_t wanted = is_lone ? 1 : majority(members) - (lacks_one ? 1 : 0);
     CLIO_ASSERT(wanted <= rest.size());
     for (std::size_t taken = 0; taken < wanted; ++taken) {
       const NodeSet preferred = rest.without(wish.avoided);

@@ -11,11 +11,12 @@ class RoundSides {
  public:
   /// What a majority should be like.
   struct Wish {
-    bool too_few = false;     ///< one node is missing, if that leaves at least two
-    Node with = kNobody;      ///< it belongs to the side, even if it is no member
-    Node without = kNobody;   ///< it is left out, if the others are enough
-    NodeSet no_members = {};  ///< the majority is one of the other nodes
-    NodeSet avoided = {};     ///< as few of these as possible
+    bool too_few = false;      ///< one node is missing, if that leaves at least two
+    Node with = kNobody;       ///< it belongs to the side, even if it is no member
+    Node without = kNobody;    ///< it is left out, if the others are enough
+    NodeSet no_members = {};   ///< the majority is one of the other nodes
+    NodeSet avoided = {};      ///< as few of these as possible
+    bool may_be_lone = false;  ///< beside other roles, one node may stand for its role
   };
 
   /// It borrows its arguments, and shares `random` with the rounds.

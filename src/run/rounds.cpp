@@ -85,7 +85,8 @@ void Rounds::leads(Time now, Node node, bool is_logged) {
   const bool is_awaited = awaited_ == Awaited::election || (awaited_ == Awaited::steps && !round_.has_elected);
   if (!is_awaited || !side_.contains(node) || faults_.healed()) return;
   round_.has_elected = true;
-  if (round_.steps_after_election == 0) return end_round(now);
+  changes_followers_ = !round_.ends_in_crash && !must_side_serve_ && random_.chance(odds_.new_followers_probability);
+  if (round_.steps_after_election == 0 || changes_followers_) return end_round(now);
   if (round_.has_load && is_logged) clients_.keep_asking(now);
   awaited_ = Awaited::steps;
   await_steps(now, round_.steps_after_election);
@@ -177,6 +178,11 @@ void Rounds::crash_nodes(Time now) {
     if (faults_.crash(now, node, random_)) changes_.after_crash(now, node);
   };
   crash(hits_last_stepped ? last_stepped_ : some_node_of(targets, random_));
+  // A manager takes few steps, but must remember each of them.
+  constexpr double kManagerProbability = 0.5;
+  for (const Cluster::Group& group : cluster_.groups()) {
+    if (group.size == 1 && random_.chance(kManagerProbability)) crash(group.node(0));
+  }
   for (const Node node : random_.chance(odds_.crash_all_probability) ? targets : NodeSet()) crash(node);
   ask_while_cut(now);
 }
@@ -202,7 +208,9 @@ void Rounds::change_while_cut(Time now) {
 }
 
 void Rounds::choose_side(Time now) {
-  side_ = sides_.draw(side_, leaders_.present);
+  side_ = std::exchange(changes_followers_, false)
+              ? sides_.bare_majority({.with = leaders_.present, .no_members = changes_.leaving(), .avoided = side_})
+              : sides_.draw(side_, leaders_.present);
   const std::optional<NodeSet> aimed = side_that_must_serve(now);
   side_ = aimed.value_or(side_);
   must_side_serve_ = aimed.has_value();

@@ -143,8 +143,9 @@ class Rounds {
   // What the adversary has chosen.
   NodeSet side_;  ///< never empty; while all links are cut, that of the last round
   bool must_side_serve_ = false;
-  Node head_start_ = kNobody;  ///< the node that runs alone at first
-  Node changing_ = kNobody;    ///< the node of the change that is awaited
+  bool changes_followers_ = false;  ///< the next side has the new leader, and few of its voters
+  Node head_start_ = kNobody;       ///< the node that runs alone at first
+  Node changing_ = kNobody;         ///< the node of the change that is awaited
   Round round_;
   std::vector<Node> tour_;  ///< the next node last; a node stands there once for each try
 };

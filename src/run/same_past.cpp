@@ -82,8 +82,11 @@ Scenario what_the_start_uses(const Scenario& scenario) {
 }
 
 bool same_start(const Scenario& one, const Scenario& other) {
-  return one == other || (reads_anything(one) && reads_anything(other) && hits_disks(one) == hits_disks(other) &&
-                          what_the_start_uses(one) == what_the_start_uses(other));
+  const auto only_writes = [](const Scenario& scenario) {
+    return scenario.plan && !reads_anything(scenario) && !scenario.workload.opening_reads;
+  };
+  const bool open_alike = (reads_anything(one) && reads_anything(other)) || (only_writes(one) && only_writes(other));
+  return one == other || (open_alike && hits_disks(one) == hits_disks(other) && what_the_start_uses(one) == what_the_start_uses(other));
 }
 
 Time same_until(const Scenario& one, const Scenario& other) {

@@ -15,6 +15,8 @@ class ScheduleDraw {
 
   std::vector<Fault> schedule(bool managed) {
     for (const Kind kind : recurring_kinds(faults_, managed)) draw(type_of(kind));
+    if (faults_.focus && faults_.focus->kind == Focus::Kind::outage) draw_outage(*faults_.focus);
+    if (faults_.focus && faults_.focus->kind == Focus::Kind::slow_links) draw_slow_links(*faults_.focus);
     bool upgrades = false;
     for (const std::string& name : faults_.rounds ? std::vector<std::string>() : faults_.commands) {
       if (!changes_.are_named(name))
@@ -79,6 +81,32 @@ class ScheduleDraw {
       (fault.kind == Kind::crash || fault.kind == Kind::replace || fault.kind == Kind::restart ? down_ : schedule_).push_back(fault);
       if (fault.kind == Kind::crash && company.chance(faults_.together)) take_others_along(fault, company);
     });
+  }
+
+  /// It comes early, so that most of the run shows whether everybody has resumed.
+  void draw_outage(const Focus& focus) {
+    const Time length = 1 + std::min(focus.length, duration_ / 3);
+    Random random = random_.fork(kStreamOfOutages);
+    Fault fault{.kind = focus.by.front(), .at = random.between(length / 5, length / 2)};
+    fault.until = fault.at + length;
+    fault.kill = fault.kind == Kind::crash && random.chance(faults_.kills);
+    if (fault.kind == Kind::partition) {
+      fault.side = focus.nodes;
+      return schedule_.push_back(fault);
+    }
+    for (const Node node : focus.nodes) (fault.kind == Kind::crash ? down_ : schedule_).emplace_back(fault).nodes = {node};
+  }
+
+  /// If all links were slow, nobody would overtake anybody. So one node is slow at a time, and mostly one that has others of its role.
+  void draw_slow_links(const Focus& focus) {
+    constexpr Time kClogsMax = 100;
+    Random random = random_.fork(kStreamOfOutages);
+    const Time length = 1 + std::max(focus.run_length / 3, duration_ / kClogsMax);
+    for (Time at = 0; at < duration_; at += length) {
+      const Node first = some_node(random), node = cluster_.group_of(first).size > 1 ? first : some_node(random);
+      schedule_.push_back(
+          {.kind = Kind::clog, .at = at, .until = std::min(duration_, at + length), .nodes = {node}, .amount = focus.length});
+    }
   }
 
   /// Most are back sooner. If all came back together, the one that knows most would bring the others up to date.

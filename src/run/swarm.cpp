@@ -24,7 +24,9 @@ const Swarm::Kind* kind_named(const std::vector<Swarm::Kind>& kinds, std::string
 const Swarm::Kind* Swarm::find(std::string_view name) const { return kind_named(kinds, name); }
 
 std::string Swarm::text() const {
-  return list + (scale == 0 ? "" : ",scale=" + std::to_string(scale)) + (slowest == 0 ? "" : ",slowest=" + std::to_string(slowest));
+  const char* const rounds = !suits_rounds ? "" : *suits_rounds ? ",rounds=often" : ",rounds=rare";
+  return list + (scale == 0 ? "" : ",scale=" + std::to_string(scale)) + (slowest == 0 ? "" : ",slowest=" + std::to_string(slowest)) +
+         rounds;
 }
 
 bool names_swarm(std::string_view list, bool or_rounds) {
@@ -53,6 +55,12 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
     if (constexpr std::string_view kSlowest = "slowest="; item.starts_with(kSlowest)) {
       if (!read_number_text(item.substr(kSlowest.size()), swarm.slowest) || swarm.slowest < kSlowestMin || swarm.slowest > kScaleMax)
         return Unexpected("found \"" + item + "\"; expected slowest= and a time from 100us to 60s");
+      continue;
+    }
+    if (item.starts_with("rounds=")) {
+      if (item != "rounds=often" && item != "rounds=rare")
+        return Unexpected("found \"" + item + "\"; expected rounds=often or rounds=rare");
+      if (kind_named(offered, kRoundsName) != nullptr) swarm.suits_rounds = item == "rounds=often";
       continue;
     }
     said.push_back(item);
@@ -86,7 +94,7 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
   swarm.list = joined(said, ",");
   swarm.fixed = joined(fixed, ",");
   // Rounds cut the network, and at a pace of their own.
-  const bool suit = swarm.find("partition") != nullptr && swarm.fixed.find("_every=") == std::string::npos;
+  const bool suit = swarm.find("partition") != nullptr && !swarm.has_fixed_pace();
   if (!suit && !added.contains(kRoundsName))
     std::erase_if(swarm.kinds, [](const Swarm::Kind& kind) { return kind.name == kRoundsName && !kind.own; });
   return swarm;

@@ -24,14 +24,19 @@ struct Swarm {
     friend bool operator==(const Kind&, const Kind&) = default;
   };
 
-  std::string list;          ///< as it was given, without the two measures
-  std::vector<Kind> kinds;   ///< those that a world may have
-  std::string fixed = {};    ///< members with values, which every world has
-  Time scale = 0;            ///< about how long service stops after a crash; 0: it is not measured yet
-  Time slowest = 0;          ///< no world has longer syncs, and packets take half of it; 0: it is not measured
-  bool only_rounds = false;  ///< every world is played in rounds
+  std::string list;                       ///< as it was given, without what calibration finds out
+  std::vector<Kind> kinds;                ///< those that a world may have
+  std::string fixed = {};                 ///< members with values, which every world has
+  Time scale = 0;                         ///< about how long service stops after a crash; 0: it is not measured yet
+  Time slowest = 0;                       ///< no world has longer syncs, and packets take half of it; 0: it is not measured
+  bool only_rounds = false;               ///< every world is played in rounds
+  std::optional<bool> suits_rounds = {};  ///< false: they are rare, and most worlds have a focus; nothing: it is not found out
 
   [[nodiscard]] const Kind* find(std::string_view name) const;
+  /// Whether a world may have Clio's fault of this name.
+  [[nodiscard]] bool allows(std::string_view name) const { return find(name) != nullptr && !find(name)->own; }
+  [[nodiscard]] bool has_rare_rounds() const { return !suits_rounds.value_or(true) && !only_rounds; }
+  [[nodiscard]] bool has_fixed_pace() const { return fixed.find("_every=") != std::string::npos; }
   [[nodiscard]] Time slowest_sync() const { return slowest != 0 ? slowest : scale / 4; }
   [[nodiscard]] std::string text() const;
   friend bool operator==(const Swarm&, const Swarm&) = default;

@@ -24,16 +24,19 @@ namespace {
 
 // Of each 16 seeds, three have faults by the clock, and the others are played in rounds. The first two of these share all kinds out.
 constexpr std::uint64_t kCycle = 16, kFirstByClock = 2, kSecondByClock = 6, kThirdByClock = 12;
+// Where rounds are rare, only this one has them, and most others have a focus.
+constexpr std::uint64_t kRareRounds = 8;
 // With versions, two more have an upgrade and no fault.
 constexpr std::uint64_t kRollingUpgrade = 3, kUpgradeAtOnce = 7;
 constexpr std::size_t kWorldsOfDeal = 4;  // in a swarm without rounds
 constexpr double kShareOfAll = 0.1;       // of the worlds by the clock
 constexpr Fault::Kind kDeposingKinds[] = {Fault::Kind::crash, Fault::Kind::partition, Fault::Kind::pause, Fault::Kind::clog};
+// A queue repeats the job of a dead worker only after a lease, a periodic check and a pause before the next try.
+constexpr Time kLivenessOfApplication = 180 * kSecond;
 constexpr Time kLongestSetting = 3600 * kSecond;
 
 bool can_play_rounds(const Scenario& scenario) {
-  const Swarm::Kind* const rounds = scenario.faults.swarm->find(kRoundsName);
-  return rounds != nullptr && !rounds->own && scenario.nodes > 1 && !scenario.cluster().targets().empty();
+  return scenario.faults.swarm->allows(kRoundsName) && scenario.nodes > 1 && !scenario.cluster().targets().empty();
 }
 
 class WorldDraw {
@@ -45,15 +48,18 @@ class WorldDraw {
         nodes_(scenario.nodes),
         can_play_(can_play_rounds(scenario)),
         seed_(seed),
-        random_(Random(seed).fork(kWorld)) {}
+        random_(Random(seed).fork(kWorld)) {
+    if (!has_rounds() && !is_calm_upgrade()) focus_ = focus_of(swarm_, scenario.cluster(), seed);
+  }
 
   [[nodiscard]] bool has_rounds() const {
     const std::uint64_t place = seed_ % kCycle;
+    if (swarm_.has_rare_rounds()) return can_play_ && place == kRareRounds;
     return can_play_ && !is_calm_upgrade() &&
            (swarm_.only_rounds || (place != kFirstByClock && place != kSecondByClock && place != kThirdByClock));
   }
   /// Whether this is the world of `--faults all`.
-  [[nodiscard]] bool is_all() const { return !has_rounds() && !is_calm_upgrade() && stream("all").chance(kShareOfAll); }
+  [[nodiscard]] bool is_all() const { return !has_rounds() && !focus_ && !is_calm_upgrade() && stream("all").chance(kShareOfAll); }
 
   [[nodiscard]] Faults faults() {
     if (is_all()) {
@@ -64,6 +70,13 @@ class WorldDraw {
       faults_.command_every = faults_.command_for = stream("own commands").across(2 * scale_, 4 * scale_);
       faults_.upgrades_at_once = seed_ % kCycle == kUpgradeAtOnce;
       faults_.down_max = faults_.upgrades_at_once ? static_cast<std::uint32_t>(nodes_) : 1;
+    } else if (focus_) {
+      draw_disks_and_clocks();
+      draw_commands();
+      add_focus(faults_, *focus_);
+      // A killed process closes its connections, and its host refuses new ones. A power failure is as silent as a partition.
+      if (swarm_.allows("disk")) faults_.kills = 0.85;
+      faults_.down_max = static_cast<std::uint32_t>(nodes_);
     } else {
       draw_network();
       draw_disks_and_clocks();
@@ -104,19 +117,24 @@ class WorldDraw {
     // A third of the worlds have hot keys, and about as many have requests without a pause between them.
     draw("skew", workload.skew, std::max(0.0, random.hundredths_between(-4, 2)));
     draw("bursts", workload.bursts, std::max(0.0, random.hundredths_between(-1, 0.6)));
+    if (focus_) draw("bursts", workload.bursts, 0.0);
+    // Most locks and jobs belong to updates.
+    if (focus_ && focus_->kind == Focus::Kind::after_answers)
+      draw("read-ratio", workload.reads, stream("reads").hundredths_between(0.2, 0.4));
 
     // The operations are spread over the run's length. With fewer than a hundred, most faults would meet none.
     const auto length = static_cast<double>(fixed.contains("duration") || is_all() ? scenario.duration : calm_length());
     const double pausing = std::max(0.05, 1 - workload.bursts) / static_cast<double>(workload.sessions);
     const double to_fill_it = length / pausing / static_cast<double>(std::max(workload.think, kMillisecond));
-    const Time operations = random.across(100, operations_max);
+    const bool has_slow_links = focus_ && focus_->kind == Focus::Kind::slow_links;  // races need many tries
+    const Time operations = has_slow_links ? 3 * operations_max / 2 : random.across(100, operations_max);
     draw("ops", workload.operations,
          static_cast<std::size_t>(fixed.contains("think") ? std::clamp(to_fill_it, 20.0, fixed.contains("duration") ? 1e6 : 1e3)
                                                           : static_cast<double>(operations)));
     const double pauses = pausing * static_cast<double>(std::max<std::size_t>(1, workload.operations));
     draw("think", workload.think, std::min(kLongestSetting, static_cast<Time>(length / pauses)));
     // Operations that wait for faults make a run longer.
-    const double expected = std::max(length, pauses * static_cast<double>(workload.think));
+    const double expected = std::max(length * (has_slow_links ? 4 : 1), pauses * static_cast<double>(workload.think));
     draw("duration", scenario.duration, static_cast<Time>(std::min<double>(kLongestSetting, 3 * expected)));
     draw("on-demand", workload.on_demand, has_rounds() && !fixed.contains("ops") && !fixed.contains("think") && !fixed.contains("bursts"));
     if (workload.on_demand) {
@@ -126,9 +144,19 @@ class WorldDraw {
       draw("read-ratio", workload.reads, random.hundredths_between(0.05, 0.6));
       draw("duration", scenario.duration, std::min(kLongestSetting, 500 * scale_));
     }
+    const bool is_application = swarm_.has_rare_rounds() && scenario.roles.size() > 1;
     // A correct store must not fail for being slow to recover, so these are generous.
     draw("settle", scenario.settle, std::max(scenario.settle, 2 * scale_));
-    draw("liveness", scenario.liveness, std::max(scenario.liveness, 30 * scale_));
+    draw("liveness", scenario.liveness, std::max({scenario.liveness, 30 * scale_, is_application ? kLivenessOfApplication : 0}));
+  }
+
+  /// The number of keys belongs to the start, so one of them is made busy by its skew.
+  void draw_busy_key(Workload& workload, const SettingNames& fixed) const {
+    constexpr double kSkew = 6;
+    if (!focus_ || !focus_->has_busy_key || fixed.contains("skew") || (fixed.contains("rotate-keys") && workload.rotates)) return;
+    workload.rotates = false;
+    workload.skew = kSkew;
+    if (focus_->kind == Focus::Kind::slow_links && !fixed.contains("one-writer")) workload.one_writer = false;
   }
 
  private:
@@ -141,6 +169,7 @@ class WorldDraw {
 
   /// How long the operations take if no fault holds them up. That is enough for a few failovers, and an upgrade has time for each node.
   [[nodiscard]] Time calm_length() const {
+    if (focus_) return focus_->run_length;
     return is_calm_upgrade() ? static_cast<Time>(12 * nodes_) * scale_ : stream("length").across(8 * scale_, 48 * scale_);
   }
 
@@ -154,9 +183,10 @@ class WorldDraw {
   /// Nothing if this world takes no part in a deal.
   [[nodiscard]] std::optional<bool> is_dealt(std::string_view name, double share) const {
     const std::uint64_t place = seed_ % kCycle;
-    if (can_play_ && (swarm_.only_rounds || (place != kFirstByClock && place != kSecondByClock))) return std::nullopt;
-    const std::size_t worlds = can_play_ ? 2 : kWorldsOfDeal;
-    const std::uint64_t turn = can_play_ ? seed_ / kCycle * 2 + (place == kFirstByClock ? 0 : 1) : seed_ - 1;
+    const bool are_few = can_play_ || (swarm_.has_rare_rounds() && !swarm_.has_fixed_pace() && nodes_ > 1);  // the worlds with a mix
+    if (are_few && (swarm_.only_rounds || (place != kFirstByClock && place != kSecondByClock))) return std::nullopt;
+    const std::size_t worlds = are_few ? 2 : kWorldsOfDeal;
+    const std::uint64_t turn = are_few ? seed_ / kCycle * 2 + (place == kFirstByClock ? 0 : 1) : seed_ - 1;
     return static_cast<long>(dealt(name, turn, worlds)) < std::max(1L, std::lround(share * static_cast<double>(worlds)));
   }
 
@@ -240,7 +270,7 @@ class WorldDraw {
   }
 
   void draw_rounds() {
-    const auto allows = [&](std::string_view kind) { return swarm_.find(kind) != nullptr && !swarm_.find(kind)->own; };
+    const auto allows = [&](std::string_view kind) { return swarm_.allows(kind); };
     const auto has = [&](const char* name) { return std::count(faults_.commands.begin(), faults_.commands.end(), name) > 0; };
     const RoundBounds bounds{.time_scale = scale_,
                              .round_trip_min = faults_.delay_min + faults_.delay_mean,
@@ -264,6 +294,7 @@ class WorldDraw {
   const bool can_play_;  ///< in rounds
   const std::uint64_t seed_;
   const Random random_;
+  std::optional<Focus> focus_;
   Faults faults_;
 };
 
@@ -287,6 +318,7 @@ void draw_world(Scenario& scenario, const SettingNames& fixed, Shape shape, std:
   SettingNames settled = fixed;
   settled.insert({"clients", "keys", "rotate-keys"});
   own.draw_workload(scenario, settled, operations_max);
+  if (shape != Shape::many_keys) own.draw_busy_key(workload, fixed);
 
   const Faults first = of_start.faults(), all = all_faults_of(*scenario.faults.swarm);
   Faults& faults = scenario.faults = own.faults();
@@ -311,7 +343,7 @@ void add_asked(const Scenario& scenario, bool managed, FaultEffects& effects) {
   const Faults all = swarm ? all_faults_of(*swarm) : scenario.faults;
   const bool has_rounds = swarm && can_play_rounds(scenario);
   std::vector<Fault::Kind> kinds = recurring_kinds(all, managed);
-  if (has_rounds) kinds.push_back(Fault::Kind::round);
+  if (has_rounds && !swarm->has_rare_rounds()) kinds.push_back(Fault::Kind::round);
   if (has_rounds && swarm->only_rounds) {
     std::erase(kinds, Fault::Kind::partition);
     std::erase(kinds, Fault::Kind::clog);

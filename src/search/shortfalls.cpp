@@ -147,8 +147,13 @@ void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& fo
         {"no-data", "no file was hit by " + listed(of_files, "or") + "; servers must write to {folder}, and runs must be long enough"});
   }
   if (!of_links.empty()) {
-    found.push_back({"no-traffic", "no message was hit by " + listed(of_links, "or") +
-                                       "; nodes must reach each other at {ports} or {peer_ports}, and runs must be long enough"});
+    const bool misses_clients = coverage.simulated_runs > 0 && std::count(of_links.begin(), of_links.end(), "partition") > 0;
+    found.push_back(
+        {"no-traffic",
+         "no message was hit by " + listed(of_links, "or") +
+             "; nodes must reach each other at {ports} or {peer_ports}, and runs must be long enough" +
+             (misses_clients ? ". Clients are not cut off by default; if only they talk to the nodes, add with_clients=1 to the faults"
+                             : "")});
   }
   if (coverage.mixed_versions.answered > 0 && coverage.whole_upgrades.asked > 0 && coverage.whole_upgrades.answered == 0) {
     found.push_back({"upgrade-unfinished",
@@ -304,6 +309,20 @@ std::string still_missing_text(const Lateness& late) {
   return text + ", and nothing else arrived " +
          (late.changed_us == 0 ? "meanwhile" : "after the first " + milliseconds_text(late.changed_us)) +
          "; if your system retries later than that, raise liveness";
+}
+
+std::string calibration_text(const Coverage& coverage) {
+  constexpr std::pair<const char*, const char*> kWords[] = {
+      {kWithLeader, "taken for a cluster with a leader"},
+      {kWithoutLeader, "taken for an application or a store without a leader"},
+      {kNodesApart, "taken for an application, because nodes of one role never talk to each other"},
+      {kOneServer, "taken for a single server"},
+      {kUninterrupted, "no stop of a node interrupted the updates, so the time scale is a guess"}};
+  std::vector<std::string> parts;
+  for (const auto& [code, words] : kWords) {
+    if (coverage.calibration.contains(code)) parts.emplace_back(words);
+  }
+  return joined(parts, "; ");
 }
 
 std::vector<std::string> coverage_lines(const Coverage& coverage) {

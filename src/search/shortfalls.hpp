@@ -24,6 +24,8 @@ namespace clio::run {
 /// Whether so few succeeded that it is worth a warning. In rounds, clients often ask on purpose when nobody can answer.
 [[nodiscard]] bool is_mostly_unanswered(const Coverage::Share& operations, bool had_rounds);
 
+/// What a swarm has taken the system for. Empty if it has not looked.
+[[nodiscard]] std::string calibration_text(const Coverage& coverage);
 /// Quotes the lines of the logs that rounds have followed, so that a wrong match shows. Empty if there are none.
 [[nodiscard]] std::string followed_lines(const Coverage& coverage);
 

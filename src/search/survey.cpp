@@ -5,7 +5,6 @@
 #include <optional>
 
 #include "src/run/fault_table.hpp"
-#include "src/run/time_scale.hpp"
 #include "src/run/world.hpp"
 
 namespace clio::run {
@@ -23,6 +22,25 @@ bool reads_an_element(const History& history) {
       return true;
   }
   return false;
+}
+
+/// Such runs can share a start.
+void only_update(Workload& workload) {
+  workload.reads = 0;
+  workload.opening_reads = workload.cas > 0 || !workload.is_plain();
+}
+
+/// All sessions update twice before the first fault, and right after each. Then they take turns.
+Plan plan_of_outages(const Outages& outages, Workload workload, Random random) {
+  const Time first = outages.schedule.front().at;
+  std::vector<Time> times;
+  for (const Time at : {first / 2, 3 * first / 4}) times.insert(times.end(), workload.sessions, at);
+  for (Time at = first; at < outages.duration; at += outages.between_calls)
+    times.insert(times.end(), std::ranges::count(outages.schedule, at, &Fault::at) > 0 ? workload.sessions : 1, at + kMillisecond);
+  workload.operations = times.size();
+  Plan plan = draw_plan(workload, random);
+  for (std::size_t i = 0; i < plan.size(); ++i) plan[i].think = 0, plan[i].at = times[i];
+  return plan;
 }
 
 bool gives_times(const Swarm& swarm) {
@@ -53,6 +71,7 @@ RunRecord Survey::run(Scenario& scenario) try {
   Site site = site_;
   if (!subject_.traits().in_memory) site.folder = folder_.emplace().path();
   site.keep = Site::Keep::nothing;
+  site.snapshots = snapshots_.get();
   scenario.workload.final_reads = scenario.rejoin;
   if (!subject_.traits().in_memory) scenario.choices.emplace();
   RunRecord record = subject_.run(scenario, site);
@@ -63,6 +82,10 @@ RunRecord Survey::run(Scenario& scenario) try {
       doubt_ = {kDoubtfulSurvey, "a calibration run did not come to its end, so the swarm may test less: " + why->what};
   }
   has_run_ = has_run_ || record.why_unfinished() == nullptr;  // else the first seed's run says why
+  claimants_ = claimants_.with(record.observed.claimants);
+  with_peers_ = with_peers_.with(record.observed.with_peers);
+  const auto is_early_answer = [](const Invoked& one) { return has_succeeded(one) && one.call.session == 0 && one.ended < kTimeToStart; };
+  serves_early_ = serves_early_ || std::ranges::any_of(record.invoked, is_early_answer);
   has_answer_ = has_answer_ || std::ranges::any_of(record.invoked, has_succeeded);
   return record;
 } catch (const std::runtime_error& error) {  // the first seed's run will say the same
@@ -114,7 +137,7 @@ Survey::Success Survey::success_under(Scenario scenario, Time scale, Time slowes
   scenario.schedule.emplace();
   if (scenario.nodes > 1) scenario.schedule->push_back({.kind = Fault::Kind::round, .at = window, .until = window + kSilence * scale});
   Workload& workload = scenario.workload;
-  workload.reads = 0;
+  only_update(workload);
   workload.operations = 4 * kWindow * workload.sessions;
   scenario.plan = draw_plan(workload, Random(scenario.seed).fork(kPlan));
   for (std::size_t i = 0; i < scenario.plan->size(); ++i) {
@@ -136,14 +159,15 @@ Survey::Success Survey::success_under(Scenario scenario, Time scale, Time slowes
 
 Time Survey::slowest_sync(Scenario calm, Time scale) {
   constexpr Time kStep = 3, kSlowestMin = 100;
-  constexpr int kStepsMax = 5;
+  constexpr int kStepsMax = 4;
   calm.workload.sessions = std::max<std::size_t>(calm.workload.sessions, majority(calm.nodes));
   std::optional<Success> usual;  // measured only if it is needed
-  Time slowest = scale / 4;
+  Time slowest = scale / 12;     // an election needs several syncs and packets in a row
   for (int steps = 0; steps < kStepsMax && slowest / kStep >= kSlowestMin; ++steps, slowest /= kStep) {
     const Success success = success_under(calm, scale, slowest);
     const auto is_half_of = [&](const Success& other) { return 2 * success.before >= other.before && 2 * success.after >= other.after; };
     if (!usual && is_half_of({1, 1})) break;
+    if (steps == 0 && success.before * success.after == 0) continue;
     if (!usual) usual = success_under(calm, scale, 0);
     if (is_half_of(*usual)) break;
   }
@@ -162,7 +186,8 @@ Survey::Ability Survey::appends(Scenario calm, Time scale) {
                {.think = scale}};
   RunRecord record = run(calm);
   const auto has_lists = [&] { return !record.invoked.empty() && reads_an_element(*record.history); };
-  if (!has_lists() && !record.invoked.empty() && news_in(record).empty()) {  // a store may refuse until an election is over
+  if (!has_lists() && !record.invoked.empty() && !serves_early_ &&
+      news_in(record).empty()) {  // a store may refuse until an election is over
     constexpr std::int64_t kTries = 10;
     calm.plan->clear();
     for (std::int64_t i = 1; i <= kTries; ++i) {
@@ -185,27 +210,32 @@ bool Survey::starts_empty(Scenario calm) {
          record.history->size() == 1 && record.invoked.size() == 1 && has_succeeded(record.invoked.front());
 }
 
-Time Survey::time_scale(Scenario calm, bool real_time) {
+Failover Survey::failover(Scenario calm, bool real_time) {
   // The peers of a node that loses power, or stands still, must wait for their timeouts.
   const bool crashes = !real_time && (allowed_.crash_every > 0 || allowed_.pause_every == 0);
   const bool is_allowed = (crashes ? allowed_.crash_every : allowed_.pause_every) > 0;
   if (crashes && is_allowed && !has_power_failures(allowed_)) calm.faults.forgets = 0;
-  calm.workload.sessions = std::max<std::size_t>(3, calm.nodes);
-  calm.workload.reads = 0;
-  return time_scale_of(
-      calm.nodes, crashes ? Fault::Kind::crash : Fault::Kind::pause,
-      [&](const Outages& outages) {
-        calm.schedule = outages.schedule;
-        calm.duration = outages.duration;
-        calm.workload.operations = static_cast<std::size_t>(outages.duration / outages.between_calls);
-        calm.plan = draw_plan(calm.workload, Random(calm.seed).fork(kPlan));
-        Time at = 0;
-        for (Call& call : *calm.plan) call.think = 0, call.at = at += outages.between_calls;
-        RunRecord record = run(calm);
-        judge(calm, record, is_allowed);
-        return std::move(record.invoked);
-      },
-      calm.roles);
+  const Cluster cluster = calm.cluster();
+  const std::size_t largest_role = std::ranges::max(cluster.groups(), {}, &Cluster::Group::size).size;
+  calm.workload.sessions = std::max({std::size_t{3}, calm.workload.sessions, largest_role});
+  only_update(calm.workload);
+  return measure_failover(cluster, crashes ? Fault::Kind::crash : Fault::Kind::pause, !real_time, [&](const Outages& outages) {
+    calm.schedule = outages.schedule;
+    calm.duration = outages.duration;
+    calm.plan = plan_of_outages(outages, calm.workload, Random(calm.seed).fork(kPlan));
+    calm.workload.operations = calm.plan->size();
+    RunRecord record = run(calm);
+    judge(calm, record, is_allowed);
+    return OutageCalls{std::move(record.invoked), record.observed.first_leaders};
+  });
+}
+
+const char* Survey::design(const Cluster& cluster, const Failover& failover) const {
+  const auto is_apart = [&](const Cluster::Group& group) {
+    return group.takes_faults() && group.size > 1 && with_peers_.intersected(group.nodes()).empty();
+  };
+  if (std::ranges::any_of(cluster.groups(), is_apart)) return kNodesApart;
+  return !claimants_.empty() || (failover.takes_over && !with_peers_.empty()) ? kWithLeader : kWithoutLeader;
 }
 
 Survey::Ability Survey::cas(Scenario calm) {

@@ -1,10 +1,12 @@
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
 
 #include "adapters/input/temporary.hpp"
+#include "src/run/time_scale.hpp"
 #include "src/search/subject.hpp"
 
 namespace clio::run {
@@ -26,8 +28,10 @@ class Survey {
   Survey(const Subject& subject, const Site& site, const Swarm& swarm, std::size_t sessions_max);
 
   /// As in src/run/time_scale.hpp.
-  [[nodiscard]] Time time_scale(Scenario calm, bool real_time);
-  /// The longest syncs under which servers still commit and elect, if packets take half as long. It is at most a quarter of the scale.
+  [[nodiscard]] Failover failover(Scenario calm, bool real_time);
+  /// What that and the runs so far say of the system, as one of the codes in src/run/coverage.hpp.
+  [[nodiscard]] const char* design(const Cluster& cluster, const Failover& failover) const;
+  /// The longest syncs under which servers still commit and elect, if packets take half as long. It is at most a twelfth of the scale.
   [[nodiscard]] Time slowest_sync(Scenario calm, Time scale);
   /// Whether the subject appends to a list, and reads something of that back.
   [[nodiscard]] Ability appends(Scenario calm, Time scale);
@@ -69,7 +73,10 @@ class Survey {
   std::optional<SurveyFailure> failure_;
   std::optional<Warning> doubt_;
   std::optional<TemporaryFolder> folder_;  ///< of the latest run
+  const std::unique_ptr<KeptSnapshots> snapshots_ = subject_.snapshots(1);
+  NodeSet claimants_, with_peers_;  ///< as in Observed, of all runs
   bool has_run_ = false, has_answer_ = false;
+  bool serves_early_ = false;  ///< the first session need not wait for an election
 };
 
 }  // namespace clio::run

@@ -23,7 +23,9 @@ void FinalChecks::finish(ClientRunResult& result) {
   for (std::size_t i = 0; i < checks_.size(); ++i) {
     Readiness& check = checks_[i];
     const std::string& name = launch_.finally[i].first;
-    const bool has_run = have_begun_ && check.decided();
+    const bool has_run = have_begun_ && check.decided() && (check.ready() || !check.cannot_run());
+    if (!check.ready() && check.cannot_run() && result.stopped.empty())
+      result.stopped = "the shell cannot run the check \"" + name + "\": it " + check.ending() + check.output().last_lines();
     check.cancel();
     result.coverage.finally[name] = {has_run ? 1U : 0U, check.ready() ? 1U : 0U};
     if (has_run && !check.ready()) result.failed_checks.push_back({name, check.ending(), check.output().last_lines(""), timeout_});

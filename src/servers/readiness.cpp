@@ -34,8 +34,8 @@ void Readiness::await(std::function<bool()> all_run) {
   probing_ = true;
   began_ = runtime_.now();
   ready_ = false;
-  ending_.clear();
-  output_ = ServerLog();
+  ending_.reset();
+  running_output_ = ServerLog();
   probe_after(0);
   deadline_.after(timeout_, [this] { cancel(); });
 }
@@ -55,13 +55,12 @@ void Readiness::succeed() {
 void Readiness::probe() {
   if (!all_run_() || (command_.empty() && silent_node({.size = launch_.nodes}))) return probe_after(kProbePortsEvery);
   if (command_.empty()) return succeed();
-  const auto take = [this, first = true](std::string_view bytes) mutable {
-    if (std::exchange(first, false)) output_ = ServerLog();  // until then the last run's output is all that is known
-    output_.take(bytes);
-  };
+  running_output_ = ServerLog();
+  const auto take = [this](std::string_view bytes) { running_output_.take(bytes); };
   const auto ended = [this](const run::Ending& how) {
     if (how.has_status(0) && all_run_()) return succeed();
-    ending_ = how.text();
+    ending_ = how;
+    output_ = std::exchange(running_output_, ServerLog());
     program_.reset();
     const run::Time waited = runtime_.now() - began_;
     probe_after(std::max(kRunReadyEvery, backs_off_ ? std::min(waited, (timeout_ - waited) / 2) : 0));
@@ -106,7 +105,7 @@ std::string Readiness::missing() const {
   const std::optional<std::size_t> node = silent_node({.size = launch_.nodes});
   const std::string silence = node ? node_name(run::node_at(*node), launch_.roles) + " " + silence_of(*node).value_or("") : "";
   if (command_.empty()) return node ? silence : "not all nodes listened";
-  const std::string failure = "the " + title_ + " " + ending() + output_.last_lines();
+  const std::string failure = "the " + title_ + " " + ending() + output().last_lines();
   return node && !launch_.roles.empty() ? failure + "\n" + silence : failure;
 }
 

@@ -32,9 +32,10 @@ class Readiness {
   [[nodiscard]] bool ready() const { return ready_; }
   /// What the last probe missed. The command's last lines follow on further lines.
   [[nodiscard]] std::string missing() const;
-  /// Of the command's last run.
-  [[nodiscard]] std::string ending() const { return ending_.empty() ? "has not ended" : ending_; }
-  [[nodiscard]] const ServerLog& output() const { return output_; }
+  /// Of the command's last run that has ended, or else of its first.
+  [[nodiscard]] std::string ending() const { return ending_ ? ending_->text() : "has not ended"; }
+  [[nodiscard]] bool cannot_run() const { return ending_ && (ending_->has_status(126) || ending_->has_status(127)); }
+  [[nodiscard]] const ServerLog& output() const { return ending_ ? output_ : running_output_; }
   /// What the user can do about that, after a line break.
   [[nodiscard]] std::string advice() const;
   /// The first node of the group that does not listen on its port.
@@ -55,8 +56,8 @@ class Readiness {
   std::function<bool()> all_run_;
   Alarm next_probe_{runtime_}, deadline_{runtime_};
   std::unique_ptr<Runtime::Program> program_;
-  ServerLog output_;
-  std::string ending_;  ///< of the command's last run; empty: it has never ended
+  ServerLog output_, running_output_;
+  std::optional<run::Ending> ending_;
   run::Time began_ = 0;
   bool backs_off_ = false, probing_ = false, ready_ = false;
 };

@@ -12,6 +12,7 @@
 
 #include "adapters/text/utf8.hpp"
 #include "src/clients/client_run.hpp"
+#include "src/run/answer_faults.hpp"
 #include "src/run/fault_runner.hpp"
 #include "src/run/in_history.hpp"
 #include "src/run/time_units.hpp"
@@ -103,6 +104,8 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     }
     faults_.reschedule(schedule_of_servers(config_, changes_));
     plan_faults();
+    if (!config_.schedule && config_.faults.focus && config_.faults.focus->kind == run::Focus::Kind::after_answers)
+      answer_faults_.emplace(config_, changes_.members, faults_, std::bind_front(&StartedServers::due, this));
     look_for_assertions();
   }
 
@@ -250,12 +253,16 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       run::Network::Fate fate = usual(node, to_node, beside);
       // No client reaches the minority, so that every answer comes from the others.
       if (lasting_cut_ && lasting_cut_->side.contains(run::node_at(node))) fate.loss = run::Network::Loss::cut;
+      if (answer_faults_ && !to_node && beside) answer_faults_->sent_to_client(now(), run::node_at(node), run::node_at(*beside));
       return fate;
     };
     links.translated = launch_.translated_ports;
     if (config_.trace) links.trace = [this](run::TraceEvent event) { events_.trace(std::move(event)); };
     links.lets_in = [this](run::Arrival arrival) { return network_.lets_in(in_history(arrival), now()); };
-    links.taken = [this](run::Arrival arrival) { rounds_.taken(in_history(arrival)); };
+    links.taken = [this](run::Arrival arrival) {
+      rounds_.taken(in_history(arrival));
+      if (answer_faults_) answer_faults_->taken(now(), arrival);
+    };
     links.syncs = [this](run::Node node) {
       const bool is_slow = now() < slow_until_ && config_.cluster().targets().contains(node);
       run::Time takes = is_slow ? slow_sync_of(config_.faults, config_.seed, node) : config_.faults.sync;
@@ -477,6 +484,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   Readiness readiness_, init_;
   NodeDisks disks_;
   WatchedRounds rounds_;
+  std::optional<run::AnswerFaults> answer_faults_;
   FaultCommands commands_;
   OwnFaults own_faults_;
   ChangeCommands change_commands_;

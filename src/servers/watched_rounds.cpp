@@ -58,6 +58,8 @@ bool WatchedRounds::logged(run::Node node, const std::string& written, const std
   const bool can_lead = index(node) < config_.nodes && leader_pattern_ != kNoLeader;
   if (!can_lead || !(leader_pattern_.empty() ? run::claims_lead(written) : leader_lines_.match(written).has_value())) return false;
   said_leader_ = node;
+  observed_.claimants.insert(node);
+  if (!had_fault_) observed_.first_leaders = observed_.first_leaders.without(config_.cluster().group_of(node).nodes()).with(node);
   std::erase(claimants_, node);
   claimants_.insert(claimants_.begin(), node);
   heard_.count_leader_line(shortened(masked_line(shown), kQuotedMax));
@@ -86,6 +88,7 @@ void WatchedRounds::taken(const run::Arrival& arrival) {
   constexpr std::size_t kTalkersPerNode = 16;
   talkers_.insert(talkers_.end(), {arrival.from, arrival.to});
   while (talkers_.size() > kTalkersPerNode * config_.nodes) talkers_.pop_front();
+  if (config_.cluster().group_of(arrival.to).nodes().contains(arrival.from)) observed_.with_peers.insert(arrival.to);
   if (under_way_ == 0) return;
   const bool is_late = !accounts_.empty() && arrival.at < accounts_.back().at;
   if (is_late) {
@@ -115,6 +118,7 @@ void WatchedRounds::change_ended(run::Node node) {
 }
 
 std::size_t WatchedRounds::announce(const run::Fault& fault, bool begins) {
+  had_fault_ = true;
   if (fault.kind == run::Fault::Kind::crash && begins) sync_ends_[index(fault.node())].cancel();
   if (fault.kind == run::Fault::Kind::round || fault.kind == run::Fault::Kind::hold) runtime_.ask_again();
   if (fault.kind != run::Fault::Kind::round) return 0;
@@ -143,11 +147,13 @@ bool WatchedRounds::tells_of(const run::Fault& fault) const {
 void WatchedRounds::finish(ClientRunResult& result) {
   waking_.cancel();
   for (Alarm& alarm : sync_ends_) alarm.cancel();
-  // A link that opens late has often nothing to keep, and that is no sign of a wrong port.
+  // A link that a swarm holds has often nothing to keep, and that is no sign of a wrong port.
   const auto holds = result.coverage.faults.find(name_of(run::Fault::Kind::hold));
-  if (adversary_ && holds != result.coverage.faults.end() && holds->second.had_effect == 0) result.coverage.faults.erase(holds);
+  if (!config_.schedule && holds != result.coverage.faults.end() && holds->second.had_effect == 0) result.coverage.faults.erase(holds);
   adversary_.reset();
-  if (config_.plays_rounds() && leader_pattern_ != kNoLeader) result.coverage.leader_named = {1, said_leader_ != run::kNobody ? 1U : 0U};
+  const bool expects_leader =
+      leader_pattern_.empty() ? !config_.faults.swarm || !config_.faults.swarm->has_rare_rounds() : leader_pattern_ != kNoLeader;
+  if (config_.plays_rounds() && expects_leader) result.coverage.leader_named = {1, said_leader_ != run::kNobody ? 1U : 0U};
   if (!accounts_.empty()) {
     run::FaultEffect& effect = result.coverage.faults[std::string(name_of(run::Fault::Kind::round))];
     result.coverage.leader_lines = heard_.leader_lines;
@@ -156,6 +162,7 @@ void WatchedRounds::finish(ClientRunResult& result) {
   }
   if (have_overlapping_rounds(result.faults)) accounts_.clear();
   result.rounds = accounts_;
+  result.observed = observed_;
 }
 
 bool WatchedRounds::is_between_rounds(const run::Fault& round) const {

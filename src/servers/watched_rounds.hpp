@@ -66,6 +66,8 @@ class WatchedRounds {
   std::vector<run::Node> claimants_;  ///< each node that has said so, the latest first
   std::deque<run::Node> talkers_;     ///< both ends of the latest packets
   run::Coverage heard_;               ///< only its leader_lines
+  run::Observed observed_;
+  bool had_fault_ = false;
   std::vector<run::RoundAccount> accounts_;
   std::size_t under_way_ = 0;
   run::Time last_end_ = 0;  ///< on the runtime's clock

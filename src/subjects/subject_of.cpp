@@ -1,6 +1,7 @@
 // Tested by tests/search/subject_test.cpp.
 #include "src/subjects/subject_of.hpp"
 
+#include "src/search/shortfalls.hpp"
 #include "src/subjects/command.hpp"
 #include "src/subjects/included_store.hpp"
 #include "src/subjects/maelstrom_nodes.hpp"
@@ -21,6 +22,8 @@ TestDescription world_of(const TestDescription& test, const Site& site, std::vec
   const auto drawn = [&](const auto& subject) {
     subject.prepare(site);
     if (remarks != nullptr) *remarks = subject.worlds().remarks();
+    if (remarks != nullptr && subject.worlds().calibrated().calibration.contains(kUninterrupted))
+      remarks->push_back({kUninterrupted, "calibration: " + calibration_text(subject.worlds().calibrated())});
     return subject.worlds().of_seed(test.scenario.seed);
   };
   return test.is(kProtocol) ? drawn(IncludedStore(test)) : drawn(ServersSubject(test));

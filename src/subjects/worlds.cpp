@@ -52,6 +52,7 @@ Worlds::Worlds(TestDescription test) : test_(std::move(test)), fixed_(test_.give
   const bool has_cas =
       test_.is(kProtocol) ? test_.of_store().protocol->cas : test_.scenario.workload.transaction_max == 1 && !test_.scenario.workload.scans;
   if (test_.scenario.faults.swarm) slowest_ = test_.scenario.faults.swarm->slowest;
+  if (test_.scenario.faults.swarm) suits_rounds_ = test_.scenario.faults.swarm->suits_rounds;
   if (!has_cas) fixed_.insert("cas-ratio");
 }
 
@@ -83,6 +84,7 @@ TestDescription Worlds::of_seed(std::uint64_t seed) const {
   if (!config.faults.swarm) return test;
   config.faults.swarm->scale = scale_;
   config.faults.swarm->slowest = slowest_;
+  config.faults.swarm->suits_rounds = suits_rounds_;
   auto* const protocol = std::get_if<store::Setup>(&test.what);
   if (protocol == nullptr) {
     constexpr std::size_t kStartsPerBoot = 5;
@@ -131,6 +133,7 @@ void Worlds::account_for(const Scenario& scenario, Coverage& coverage) const {
   }
 
   if (!scenario.faults.swarm) return;
+  coverage.calibration = calibrated_.calibration;
   if (draws_lists_) coverage.count_value("object", {"list", "register"}, workload.object);
   const std::vector<std::string_view> its = lasting_kinds(scenario.faults);
   for (const std::string_view kind : lasting_kinds(all_faults_of(*scenario.faults.swarm))) {
@@ -177,10 +180,10 @@ void Worlds::survey(const Subject& subject, const Site& site, bool real_time) co
     calm.workload.opening_reads = true;
     calm.faults = {.forgets = !test_.is(kProtocol) && !real_time ? 1U : 0U};
     Survey survey(subject, site, *test_.scenario.faults.swarm, sessions_max_of(test_));
-    const bool has_scale = test_.scenario.faults.swarm->scale != 0;
-    if (!has_scale) scale_ = survey.time_scale(calm, real_time);
-    if (!test_.is(kProtocol) && !survey.is_unanswered()) survey_servers(survey, calm, real_time);
-    if (has_scale && survey.is_unanswered()) (void)survey.time_scale(calm, real_time);  // only its runs are long enough to tell
+    const bool has_stopped_nodes = survey_failover(survey, calm, real_time);
+    const bool has_scale = test_.scenario.faults.swarm->scale != 0;  // then a client of lists alone can still be served
+    if (!test_.is(kProtocol) && (has_scale || !survey.is_unanswered())) survey_servers(survey, calm, real_time);
+    if (!has_stopped_nodes && survey.is_unanswered()) (void)survey.failover(calm, real_time);  // only its runs are long enough to tell
     if (survey.is_unanswered() && !test_.is(kProtocol))
       remarks_ = {{kSurveyUnanswered,
                    "no operation of the calibration runs succeeded. Does the client reach the servers, and do they form a cluster?"}};
@@ -191,8 +194,31 @@ void Worlds::survey(const Subject& subject, const Site& site, bool real_time) co
   });
 }
 
+bool Worlds::survey_failover(Survey& survey, const Scenario& calm, bool real_time) const {
+  const Swarm& swarm = *test_.scenario.faults.swarm;
+  // Only the simulator sees the traffic of servers.
+  const bool adapts = !test_.is(kProtocol) && !real_time && !suits_rounds_ && !swarm.only_rounds && !swarm.has_fixed_pace();
+  // A list of sizes may begin with a single node, which shows no failover.
+  Scenario several = calm;
+  const std::vector<std::vector<std::size_t>> sizes = cluster_sizes();
+  if (several.roles.empty() && several.nodes == 1) several.nodes = sizes.front().back();
+  for (std::size_t i = 0; i < test_.role_counts.size(); ++i) {
+    if (several.roles[i].nodes == 1) several.roles[i].nodes = sizes[i].back();
+    several.nodes = nodes_in(several.roles);
+  }
+  const bool stops_nodes = swarm.scale == 0 || (adapts && several.nodes > 1);
+  const Failover failover = stops_nodes ? survey.failover(several, real_time) : Failover();
+  if (swarm.scale == 0) scale_ = failover.scale;
+  const char* const design = several.nodes == 1 ? kOneServer : survey.design(several.cluster(), failover);
+  if (adapts) suits_rounds_ = std::string_view(design) == kWithLeader || (several.nodes > 1 && !failover.is_measured);
+  if (adapts && (several.nodes == 1 || failover.is_measured)) calibrated_.calibration[design] = 1;
+  if (swarm.scale == 0 && failover.is_measured && !failover.interrupts) calibrated_.calibration[kUninterrupted] = 1;
+  return stops_nodes;
+}
+
 void Worlds::survey_rejoining(Survey& survey, Scenario calm) const {
   if (test_.scenario.faults.swarm->find("pause") == nullptr || !test_.scenario.workload.final_reads) return;
+  if (std::ranges::all_of(cluster_sizes(), [](const std::vector<std::size_t>& sizes) { return sizes.back() < 3; })) return;
   const Scenario drawn = of_seed(1).scenario;
   calm.workload.object = drawn.workload.object;
   calm.settle = drawn.settle, calm.liveness = drawn.liveness;

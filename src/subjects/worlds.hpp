@@ -43,6 +43,8 @@ class Worlds {
   [[nodiscard]] std::uint64_t seeds_per_start() const { return test_.given.seeds_per_start; }
   /// 0 without a swarm.
   [[nodiscard]] Time scale() const { return scale_; }
+  /// Only its member `calibration`.
+  [[nodiscard]] const Coverage& calibrated() const { return calibrated_; }
   /// As in Subject::Description.
   [[nodiscard]] const std::vector<Warning>& remarks() const { return remarks_; }
 
@@ -50,6 +52,8 @@ class Worlds {
   [[nodiscard]] std::uint64_t start_of(std::uint64_t seed) const;
   /// Which of a list's values the seed gets.
   [[nodiscard]] const std::string& value_of(const std::string& setting, const std::vector<std::string>& values, std::uint64_t seed) const;
+  /// False if it needs no run.
+  bool survey_failover(Survey& survey, const Scenario& calm, bool real_time) const;
   void survey_servers(Survey& survey, Scenario calm, bool real_time) const;
   void survey_rejoining(Survey& survey, Scenario calm) const;
 
@@ -57,7 +61,9 @@ class Worlds {
   mutable SettingNames fixed_;  ///< what is given, and what the subject cannot do
   mutable std::once_flag surveyed_;
   mutable Time scale_;
-  mutable Time slowest_ = 0;  ///< as in Swarm
+  mutable Time slowest_ = 0;                  ///< as in Swarm
+  mutable std::optional<bool> suits_rounds_;  ///< likewise
+  mutable Coverage calibrated_;
   mutable bool draws_lists_ = false, lacks_cas_ = false;
   mutable std::vector<Warning> remarks_;
   mutable std::optional<SurveyFailure> survey_failure_;

@@ -53,6 +53,19 @@ TEST_F(Finally, FailsIfItHangsAlsoWithoutFinalReads) {
   EXPECT_TRUE(has_said("its command has not ended")) << said();
 }
 
+TEST_F(Finally, QuotesATryThatHasEnded) {
+  subject()["finally"] = {{"slow", "echo starting; sleep 4; echo 3 are stuck; exit 1"}};
+  config_["limits"]["shrink"] = 1;
+  EXPECT_EQ(gate(), 1) << said();
+  EXPECT_TRUE(has_said("starting 3 are stuck")) << said();
+}
+
+TEST_F(Finally, CatchesNoCanaryIfItIsMistyped) {
+  subject().update({{"finally", {{"typo", "./chek"}}}, {"canary", true}, {"invariants", "broken"}});
+  EXPECT_NE(gate(), 0) << said();
+  EXPECT_TRUE(has_said("the shell cannot run the check")) << said();
+}
+
 TEST_F(Finally, HasNotPassedIfItNeverRan) {
   subject()["server"] = "test -e {folder}/log && exit 1; " + subject()["server"].get<std::string>() + " exits";
   config_["workloads"]["w"]["keys"] = 2;

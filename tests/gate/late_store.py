@@ -3,7 +3,7 @@
     python3 -S late_store.py OBJECT [FLAW]
 
 Flaws: `loses` drops the second update, `doubles` applies the second once more before the last, and with `diverges` every other read
-comes from an empty replica.
+comes from an empty replica. With `moves`, the first read comes from a node that is never asked again.
 """
 import sys
 import time
@@ -15,7 +15,7 @@ for line in sys.stdin:
     request = eval(line)  # the requests are valid Python
     while backlog and backlog[0][0] <= time.monotonic():
         update = backlog.pop(0)[1]
-        for each in [updates[1], update] if "doubles" in flaws and not backlog else [update]:
+        for each in [*updates[1:2], update] if "doubles" in flaws and not backlog else [update]:
             applied.setdefault(each["key"], []).append(each["value"])
     values, answer = applied.get(request.get("key"), []), ""
     if "value" in request:
@@ -35,4 +35,6 @@ for line in sys.stdin:
         elif kind == "text":
             answer = '"' + "".join(values) + '"'
     value = "" if answer == "" else f', "value": {answer}'
+    if "moves" in flaws:
+        value += f', "node": {int(reads > 1)}'
     print(f'{{"id": {request["id"]}, "status": "ok"{value}}}', flush=True)

@@ -66,6 +66,12 @@ TEST_F(LateUpdates, HideNoReplicaThatOnlySomeReadsReach) {
   EXPECT_EQ(gate(), 1) << said();
 }
 
+TEST_F(LateUpdates, HideNoNodeThatTheClientHasLeft) {
+  use("list", "moves");
+  workload()["keys"] = 1;
+  EXPECT_EQ(gate(), 1) << said();
+}
+
 TEST_F(LateUpdates, AreSaidToBeArrivingWhenLivenessIsOver) {
   use("list");
   workload()["liveness"] = "4s";

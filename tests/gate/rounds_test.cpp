@@ -72,6 +72,41 @@ TEST_F(GateOfRounds, AreAScenarioThatMakesTheSameRun) {
   }
 }
 
+TEST_F(GateOfRounds, AreRareUnlessCalibrationFindsALeader) {
+  for (const auto& [flaws, words] : {std::pair{"", "a cluster with a leader"}, {"mute", "an application or a store without a leader"}}) {
+    use_copying_store(flaws);
+    config_["faults"]["f"] = "swarm,-crash,slowest=10ms";
+    EXPECT_EQ(gate(), 0) << said();
+    EXPECT_TRUE(has_said(std::string("tiny: taken for ") + words)) << said();
+    EXPECT_EQ(result().cases.at(0).coverage.faults.contains("round"), std::string_view(flaws).empty());
+  }
+}
+
+TEST_F(GateOfRounds, SayIfNodesNeverTalkAndNoStopInterrupts) {
+  subject().update({{"nodes", 2},
+                    {"object", "register"},
+                    {"keeps", {"read-your-writes"}},
+                    {"client", "exec /usr/bin/python3 -S tiny_store.py client {port}"}});
+  set_flaws("");
+  config_["faults"] = {{"f", "swarm,slowest=1ms"}};
+  (void)gate();
+  EXPECT_TRUE(has_said("never talk to each other; no stop of a node interrupted the updates")) << said();
+}
+
+TEST_F(GateOfRounds, GiveWayToFaultsAfterAnswersWhichAScenarioRepeats) {
+  const std::string example = "exec /usr/bin/python3 -S " + shell_quoted(clio::test::source_dir() + "/tests/gate/copying_store.py");
+  TestDescription test = description_of({.server = example + " server {id} {ports}", .client = example + " client {ports}"});
+  for (const auto& [name, value] : {std::pair{"faults", "swarm,-crash,scale=100ms,rounds=rare"}, {"object", "list"}, {"ops", "60"}})
+    ASSERT_FALSE(set_setting(test, *setting_named(name), value));
+  const run::Site site{.folder = project_, .program = clio::test::clio_program()};
+  const run::ServersSubject servers(test);
+  const run::Scenario world = servers.draw(7);
+  const run::RunRecord first = servers.run(world, site), again = servers.run(as_run(world, first), site);
+  EXPECT_GT(first.schedule.size(), 1U);
+  ASSERT_EQ(first.invoked.size(), again.invoked.size());
+  for (std::size_t i = 0; i < first.invoked.size(); ++i) ASSERT_EQ(first.invoked[i].ended, again.invoked[i].ended) << i;
+}
+
 TEST_F(GateOfRounds, DrawListsIfTheClientAppendsAndSaySoOnceIfNot) {
   use_copying_store("");
   subject().erase("object");

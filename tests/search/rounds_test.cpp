@@ -148,6 +148,28 @@ TEST(PlayedRounds, EndAFewStepsAfterALeaderAppears) {
   for (const std::size_t steps : game.steps_after_elections) EXPECT_LE(steps, 4U);
 }
 
+TEST(PlayedRounds, MayGiveANewLeaderOtherFollowers) {
+  Game game("rounds", 1, 5);
+  game.scenario.workload.opening_reads = false;
+  game.odds() = {.rounds = 2, .time_scale = 300 * kMillisecond, .round_trip = kMillisecond, .new_followers_probability = 1};
+  game.play();
+  std::erase_if(game.schedule, [](const Fault& fault) { return fault.side.empty(); });
+  ASSERT_EQ(game.schedule.size(), 2U);
+  const NodeSet voters = game.schedule[0].side, followers = game.schedule[1].side;
+  EXPECT_EQ(followers.size(), 3U);
+  EXPECT_EQ(voters.intersected(followers), NodeSet().with(voters.at(0)));
+  EXPECT_EQ(game.steps_after_elections, std::vector<std::size_t>{0});
+}
+
+TEST(PlayedRounds, MayLeaveAManagerWithOneReplica) {
+  Game game("rounds", 1, 4, {{"manager", 1}, {"replica", 3}});
+  game.odds().lone_node_probability = 1;
+  game.play();
+  EXPECT_TRUE(std::ranges::any_of(game.schedule, [](const Fault& fault) {
+    return fault.kind == Fault::Kind::round && fault.side.size() == 2 && fault.side.contains(node_at(0));
+  }));
+}
+
 TEST(PlayedRounds, HaveOnlyTheFaultsOfTheirList) {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     Game game("rounds,-crash,-pause,-reset,-hold,-stall", seed, 3);
@@ -160,6 +182,7 @@ TEST(PlayedRounds, KeepAMajorityOfEachRoleAndSpareRolesWithoutFaults) {
   std::size_t crashes = 0;
   for (std::uint64_t seed = 1; seed <= 30; ++seed) {
     Game game("rounds,down_max=1", seed, 7, {{"master", 3}, {"volume", 3}, {"gateway", 1, false}});
+    game.odds().lone_node_probability = 0;
     game.play();
     crashes += count_of(game.schedule, Fault::Kind::crash);
     for (const Fault& fault : game.schedule) {

@@ -163,27 +163,65 @@ TEST(Swarm, FinalReadsOfManyKeysHideNoUnansweredOperations) {
   EXPECT_TRUE(shortfalls(coverage).empty());
 }
 
-/// A store whose node 1 leads. Updates stop for `failover` when it is away, but no longer than until 300 ms after its return.
-Time scale_of_store_with(Time failover) {
-  return time_scale_of(3, Fault::Kind::crash, [&](const Outages& outages) {
-    std::vector<Invoked> calls;
+/// A store in outline. Updates stop for `failover` when its leader is away, but no longer than until 300 ms after its return.
+struct LedStore {
+  Time failover = 0, first_election = 0;
+  Node first_leader = node_at(1);
+  bool is_logged = false, returners_lead = false;
+  std::size_t runs = 0;
+
+  OutageCalls run(const Outages& outages) {
+    ++runs;
+    std::vector<Fault> of_leaders;
+    Node leader = first_leader;
+    for (const Fault& fault : outages.schedule) {
+      if (fault.node() == leader) of_leaders.push_back(fault);
+      if (returners_lead) leader = fault.node();
+    }
+    OutageCalls made{.calls = {}, .leaders = is_logged ? NodeSet().with(first_leader) : NodeSet()};
     for (Time at = 0; at < outages.duration; at += outages.between_calls) {
       const auto stops = [&](const Fault& fault) {
-        return index(fault.node()) == 1 && at >= fault.at && at < std::min(fault.at + failover, fault.until + 300 * kMillisecond);
+        return at >= fault.at && at < std::min(fault.at + failover, fault.until + 300 * kMillisecond);
       };
-      calls.push_back({.call = {.operation = Operation::write}, .began = at, .ended = at + 1});
-      if (std::ranges::none_of(outages.schedule, stops)) calls.back().outcome = "ok";
+      made.calls.push_back({.call = {.operation = Operation::write}, .began = at, .ended = at + 1});
+      if (at >= first_election && std::ranges::none_of(of_leaders, stops)) made.calls.back().outcome = "ok";
     }
-    return calls;
-  });
-}
+    return made;
+  }
+
+  Failover measure(bool repeats = true) {
+    return measure_failover({5, Roles()}, Fault::Kind::crash, repeats, [this](const Outages& outages) { return run(outages); });
+  }
+};
+
+Time scale_of_store_with(Time failover) { return LedStore{.failover = failover}.measure().scale; }
 
 TEST(TimeScale, IsHowLongUpdatesStop) {
   EXPECT_EQ(scale_of_store_with(0), 100 * kMillisecond);
   EXPECT_EQ(scale_of_store_with(300 * kMillisecond), 300 * kMillisecond);
   EXPECT_EQ(scale_of_store_with(10 * kSecond), 10 * kSecond);
   EXPECT_EQ(scale_of_store_with(1000 * kSecond), 500 * kMillisecond) << "without a failover it is the time of a restart";
-  EXPECT_EQ(time_scale_of(3, Fault::Kind::crash, [](const Outages&) { return std::vector<Invoked>(); }), kUsualScale);
+  EXPECT_EQ(measure_failover({3, Roles()}, Fault::Kind::crash, true, [](const Outages&) { return OutageCalls(); }).scale, kUsualScale);
+}
+
+TEST(TimeScale, HitsALeaderThatMovesOrIsElectedLate) {
+  for (const bool repeats : {false, true}) {
+    EXPECT_EQ((LedStore{.failover = kSecond, .returners_lead = true}.measure(repeats).scale), kSecond);
+    EXPECT_EQ((LedStore{.failover = kSecond, .first_election = 9 * kSecond}.measure(repeats).scale), kSecond);
+  }
+}
+
+TEST(TimeScale, NeedsTwoRunsIfALogNamesTheLeader) {
+  LedStore store{.failover = kSecond, .first_leader = node_at(3), .is_logged = true};
+  EXPECT_EQ(store.measure().scale, kSecond);
+  EXPECT_EQ(store.runs, 2U);
+}
+
+TEST(TimeScale, TellsAFailoverFromNoInterruptionAndFromAWait) {
+  EXPECT_FALSE(LedStore().measure().interrupts);
+  EXPECT_TRUE(LedStore{.failover = kSecond}.measure().takes_over);
+  const Failover waits = LedStore{.failover = 1000 * kSecond}.measure();
+  EXPECT_TRUE(waits.interrupts && !waits.takes_over);
 }
 
 store::RunConfig swarm_of_protocol(std::string_view protocol) {

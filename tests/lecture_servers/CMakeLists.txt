@@ -1,0 +1,9 @@
+find_package(Python3 3.9 COMPONENTS Interpreter)
+if(NOT Python3_Interpreter_FOUND OR NOT CLIO_PLATFORM STREQUAL linux)
+  return()
+endif()
+
+add_test(NAME LectureServers.SwarmFindsTheirBugs
+         COMMAND Python3::Interpreter -B ${PROJECT_SOURCE_DIR}/tests/search/find_bugs.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
+                 multi-paxos-2 primary-backup-1 quorum-register)
+set_tests_properties(LectureServers.SwarmFindsTheirBugs PROPERTIES LABELS raft TIMEOUT 3600 SKIP_REGULAR_EXPRESSION "may not be traced")
