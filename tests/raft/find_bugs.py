@@ -6,7 +6,7 @@ import subprocess
 import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "search"))
-from bug_search import Target, read_options, run_benchmark
+from bug_search import Target, read_options, run_benchmark  # noqa: E402
 
 
 def bugs_in_readme():
