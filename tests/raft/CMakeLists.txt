@@ -17,3 +17,4 @@ endfunction()
 raft_test(WitnessesShowTheirBugs witnesses_test.py)
 raft_test(PassesWithoutABug find_bugs.py --correct 16)
 raft_test(SwarmFindsItsBugs find_bugs.py old-term-commit read-early two-changes field-dropped)
+set_tests_properties(Raft.SwarmFindsItsBugs PROPERTIES COST 200)  # so that it starts early
