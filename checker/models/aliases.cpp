@@ -66,6 +66,16 @@ bool same(std::string_view a, std::string_view b) {
   return std::equal(a.begin(), a.end(), b.begin(), b.end(), [&](char x, char y) { return small(x) == small(y); });
 }
 
+/// Whether the name is that of a class of schedules that is defined by what an abort does (Bernstein, Hadzilacos and Goodman 1987, 2.4).
+bool asks_about_recovery(std::string_view name) {
+  for (const std::string_view part : {"recoverab", "cascad", "rigorous", "strictness", "strict-schedule", "strict_schedule", "strict schedule"}) {
+    for (std::size_t at = 0; at < name.size(); ++at) {
+      if (same(name.substr(at, part.size()), part)) return true;
+    }
+  }
+  return same(name, "strict") || same(name, "ST") || same(name, "ACA") || same(name, "ACR");
+}
+
 }  // namespace
 
 std::span<const Alias> aliases() { return kAliases; }
@@ -78,6 +88,11 @@ const Model* model_called(std::string_view name) {
 }
 
 std::string nearest_models(std::string_view name) {
+  if (asks_about_recovery(name)) {
+    return "Clio has no model \"" + std::string(name) + "\": it does not judge whether a schedule is recoverable, cascadeless, strict or rigorous" +
+           (same(name, "strict") ? "; for replicas, see -m strict-consistency" : "");
+  }
+  if (same(name, "strict-consistency")) name = "strict";
   const auto found = std::find_if(kNoRows.begin(), kNoRows.end(), [&](const NoRow& row) { return same(row.name, name); });
   if (found == kNoRows.end()) return {};
   if (found->stronger == &kEventual) return "Clio has no model " + std::string(name) + "; use -m eventual";
