@@ -393,7 +393,8 @@ class HeadlineWriter {
     if (!together(a.read, b.read) || a.known.size() != 1 || b.known.size() != 1 || !last_seen(a) || !last_seen(b)) return std::nullopt;
     const Link &first = link(b.known.front()), &second = link(a.known.front());
     if (first.op_to != a.read || second.op_to != b.read) return std::nullopt;
-    if (a.link->place == b.link->place) return read_twice(a.read, b.read, a.write);
+    const bool one_key = name_in_file(history_.key_name(history_.key(a.read))) == name_in_file(history_.key_name(history_.key(b.read)));
+    if (a.link->place == b.link->place || one_key) return read_twice(a.read, b.read, a.write);
     return actor(a.read) + " " + say_.answer(a.read, a.write) + " and " + say_.answer(b.read, b.write, {.after = a.read}) + ". " +
            with_capital(say_.who(b.write)) + " and " + say_.who(a.write) + " each changed both in one transaction, so it saw half of each";
   }

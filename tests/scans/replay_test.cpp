@@ -71,6 +71,14 @@ TEST(WideScans, LeaveOnlyModelsWithoutSnapshotsUnknown) {
   EXPECT_EQ(verdicts[2].answer, Answer::satisfied);
 }
 
+TEST(Scans, OfOneKeyAreNotToldAsReadsOfTwo) {
+  const History history = test::history_in(R"({"clio":1,"initial":{"a":5}}
+{"process":0,"txn":[{"op":"write","key":"a","value":6}]}
+{"process":1,"txn":[{"op":"write","key":"a","value":9}]}
+{"process":2,"txn":[{"op":"scan","value":[["a",9]]},{"op":"scan","where":[">",7],"value":[]}]})");
+  EXPECT_NE(check(history, kSnapshotIsolation).counterexample.value().explanation.find("read a twice"), std::string::npos);
+}
+
 TEST(Scans, AreOneReadUnderReadCommitted) {
   // As two reads, that of b would go back behind the writer of a.
   const std::string writers = R"({"process":0,"txn":[{"op":"write","key":"a","value":1},{"op":"write","key":"b","value":1}]})"
