@@ -64,7 +64,7 @@ std::string Words::before(OpId earlier, OpId later) const { return gap_between(*
 
 std::string Words::returned_before(OpId earlier, const std::string& earlier_name, OpId later, const std::string& later_name) const {
   const Header& header = history_->header();
-  if (header.time_unit.exponent || !header.order_for_times.empty())
+  if (header.time_unit.exponent || !header.order_for_times.empty() || (header.typed.as == Typed::As::diagram && header.clock_uncertainty == 0))
     return earlier_name + " returned " + before(earlier, later) + " " + later_name + " was called";
   const std::string margin = header.clock_uncertainty == 0 ? "" : " (give or take " + std::to_string(header.clock_uncertainty) + ")";
   return earlier_name + " returned at t=" + std::to_string(history_->response(earlier)) + margin + ", before " + later_name +

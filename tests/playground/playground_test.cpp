@@ -10,7 +10,6 @@
 #include "adapters/format.hpp"
 #include "src/judgement/judgement.hpp"
 #include "src/report/html/document.hpp"
-#include "tests/support/histories.hpp"
 
 namespace clio {
 namespace {
@@ -41,7 +40,7 @@ TEST(Playground, JudgesWhatIsTyped) {
 TEST(Playground, GivesThePageThatAReportHas) {
   const std::string text = "P1: W(x)1 W(x)2\nP2:      R(x)2 R(x)1\n";
   Json page = typed(text)["page"];
-  Json report = Json::parse(page_document(judge("", test::history_of(text), {.measure_staleness = true})));
+  Json report = Json::parse(page_document(judge("", load_bytes("", text).value().history, {.measure_staleness = true})));
   for (Json* each : {&page, &report}) {
     for (Json& model : (*each)["models"]) model.erase("seconds");
   }
