@@ -16,6 +16,7 @@
 #include "adapters/lint_tally.hpp"
 #include "adapters/missing_answers.hpp"
 #include "adapters/text/blanks.hpp"
+#include "adapters/text/look_alike.hpp"
 #include "adapters/unread_members.hpp"
 #include "adapters/unwritten_reads.hpp"
 #include "checker/explain/rounded_time.hpp"
@@ -31,6 +32,7 @@ namespace clio {
 namespace {
 
 constexpr std::size_t kOkForDurationsMin = 20;  // fewer say nothing about what is slow
+constexpr std::size_t kLookAlikesMax = 1000;    // processes whose names are compared
 
 class Linter {
  public:
@@ -145,12 +147,14 @@ void Linter::look_for_similar_names() {
       report("similar-names", {std::nullopt, 1}, message, message);
       return;
     }
-    std::map<std::string, const std::string*> by_small_letters;
-    for (std::size_t i = 0; i < count && is_typed(history_); ++i) {
+    std::map<std::string, const std::string*> by_look;
+    // Generated keys may well differ only in capitals.
+    const std::size_t compared = is_typed(history_) ? count : what == "key" ? 0 : std::min(count, kLookAlikesMax);
+    for (std::size_t i = 0; i < compared; ++i) {
       const std::string* text = name_of_position(i).as_string();
-      const std::string* other = text == nullptr ? text : by_small_letters.emplace(in_small_letters(*text), text).first->second;
+      const std::string* other = text == nullptr ? text : by_look.emplace(look_of(*text), text).first->second;
       if (other == text) continue;
-      const std::string message = *other + " and " + *text + " differ only in capitals, and are judged as two; spell the " + std::string(what) + " one way";
+      const std::string message = about_look_alikes(*other, *text, what);
       report("similar-names", {std::nullopt, 1}, message, message);
       return;
     }

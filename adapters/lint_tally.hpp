@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "checker/explain/describe.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/history/history.hpp"
 #include "checker/objects/intern_table.hpp"
@@ -40,6 +41,13 @@ struct Tally {
 [[nodiscard]] inline std::string in_small_letters(std::string text) {
   for (char& c : text) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
   return text;
+}
+
+/// The warning about two texts with the same look (adapters/text/look_alike.hpp). `what` is "key", "process" or "value".
+[[nodiscard]] inline std::string about_look_alikes(const std::string& a, const std::string& b, std::string_view what) {
+  const std::string how = in_small_letters(a) == in_small_letters(b) ? "only in capitals" : "in an invisible character";
+  return describe(Value(a)) + " and " + describe(Value(b)) + " differ " + how + ", and are judged as two; spell the " + std::string(what) +
+         " one way";
 }
 
 struct KeyValue {

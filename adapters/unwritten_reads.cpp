@@ -13,11 +13,13 @@
 #include <algorithm>
 #include <charconv>
 #include <limits>
+#include <map>
 #include <string>
 #include <unordered_map>
 #include <utility>
 
 #include "adapters/lint_tally.hpp"
+#include "adapters/text/look_alike.hpp"
 #include "checker/explain/describe.hpp"
 #include "checker/support/decimal.hpp"
 
@@ -142,14 +144,14 @@ class Detective {
     found_.too_early = std::move(early);
     const bool alike = agree(first) && !some_key_was_empty();
     for (const OpId op : unwritten) {
-      if (is_slip_of_capitals(op)) continue;
+      if (is_slip_of_capitals(op) || has_look_alike(op, observed(op))) continue;
       if (!alike || !std::binary_search(first.begin(), first.end(), op)) look_elsewhere(op, observed(op));
     }
     report_confusions();
     report_first_reads(first, alike);
   }
-  /// Whether a typed read has a write whose key or value is spelled with other capitals. Similar keys are reported by lint.cpp.
-  bool is_slip_of_capitals(OpId read) {
+  /// Whether a typed read has a write whose key is spelled with other capitals. Similar keys are reported by lint.cpp.
+  bool is_slip_of_capitals(OpId read) const {
     constexpr std::size_t kComparedMax = 1000;  // operations
     if (!is_typed(history_) || history_.size() > kComparedMax) return false;
     const Value key = history_.key_name(history_.key(read)), value = observed(read);
@@ -158,11 +160,6 @@ class Detective {
       if (!puts_in(history_.kind(op))) continue;
       const Value written = history_.value_at(history_.value(op));
       if (written == value && differ_in_capitals(history_.key_name(history_.key(op)), key)) return true;
-      if (history_.key(op) != history_.key(read) || !differ_in_capitals(written, value)) continue;
-      const std::string message =
-          describe(written) + " and " + describe(value) + " differ only in capitals, and are judged as two; spell the value one way";
-      if (capitals_.count == 0 && capitals_.add(read)) report("similar-names", capitals_, message, message);
-      return true;
     }
     return false;
   }
@@ -299,7 +296,29 @@ class Detective {
     return history_.values().find(value, id) &&
            (put_.contains({key, id}) || (history_.object() == Object::register_ && history_.initial(key) == id));
   }
-  /// Whether the same was written with another type.
+  /// Whether the key held a text that differs only in capitals or invisible characters. Reports the first.
+  bool has_look_alike(OpId read, const Value& value) {
+    if (value.as_string() == nullptr) return false;
+    const auto [entry, fresh] = looks_.try_emplace(history_.key(read));
+    std::map<std::string, std::string>& looks = entry->second;
+    if (fresh) {
+      const auto add = [&](const Value& put) {
+        if (const std::string* text = put.as_string()) looks.emplace(look_of(*text), *text);
+      };
+      add(history_.value_at(history_.initial(history_.key(read))));
+      for (const OpId op : base_.on_key(history_.key(read))) {
+        if (puts_in(history_.kind(op))) add(history_.value_at(history_.value(op)));
+      }
+    }
+    const auto written = looks.find(look_of(*value.as_string()));
+    if (written == looks.end() || written->second == *value.as_string()) return false;
+    if (look_alikes_.count == 0 && look_alikes_.add(read)) {
+      const std::string message = about_look_alikes(written->second, *value.as_string(), "value");
+      report("similar-names", look_alikes_, message, message);
+    }
+    return true;
+  }
+  /// Whether the same was written with another type or spelling.
   bool compare_with_written(OpId op, const Value& value) {
     for (const bool to_strings : {false, true}) {
       const std::optional<Value> other = converted(value, to_strings);
@@ -307,7 +326,7 @@ class Detective {
       if (converted_.add(op)) conversion_ = describe(*other) + " was written and " + describe(value) + " read" + at_key(op);
       return true;
     }
-    return false;
+    return has_look_alike(op, value);
   }
   /// Whether it was written to a key that has the same name with another type.
   bool look_elsewhere(OpId op, const Value& value) {
@@ -397,8 +416,9 @@ class Detective {
   std::unordered_map<std::uint32_t, FirstWrites> first_writes_;  // by key
   OpsByValue put_;
   std::optional<FailedPuts> failed_;
-  std::unordered_map<std::uint32_t, Place> places_;  // by value: a key that it was put into
-  Tally converted_, elsewhere_, capitals_;
+  std::unordered_map<std::uint32_t, Place> places_;            // by value: a key that it was put into
+  std::map<KeyId, std::map<std::string, std::string>> looks_;  // by key and look: a text that was put in
+  Tally converted_, elsewhere_, look_alikes_;
   std::string conversion_, other_key_;
   bool key_confused_ = false;  // the other key is the same number as a string, or the reverse
   UnwrittenReads found_;

@@ -63,6 +63,23 @@ std::string_view key_of_a_version(const std::vector<Step>& steps) {
   return version;
 }
 
+/// Two keys such as "A0 and A1" that may count the versions of one; empty if there are none. Only the first step on a version can write it.
+std::string keys_like_versions(const std::vector<Step>& steps) {
+  std::map<std::string_view, std::string_view> by_stem;  // the first key
+  std::set<std::string_view> used;
+  std::string keys;
+  for (const Step& step : steps) {
+    if (!step.has_key()) continue;
+    const std::string_view stem = step.key.substr(0, step.key.find_last_not_of("0123456789") + 1);
+    const std::string_view first = by_stem.emplace(stem, step.key).first->second;
+    const bool is_new = used.insert(step.key).second;
+    if (step.does != Step::Does::write || stem.empty() || stem == step.key) continue;
+    if (!is_new) return {};
+    if (keys.empty() && first != step.key) keys = shortened(first, kQuotedMax) + " and " + shortened(step.key, kQuotedMax);
+  }
+  return keys;
+}
+
 class ScheduleReader {
  public:
   ScheduleReader(std::string_view text, const ReadOptions& options) : options_(options), lines_(text, options) {
@@ -74,6 +91,10 @@ class ScheduleReader {
     while (const auto line = lines_.next()) read_line(LineCursor(*line));
     if (const std::string key(key_of_a_version(steps_)); !key.empty())
       lines_.error_at(0, "found keys such as " + key + ", which seem to name versions; expected keys without the numbers of versions");
+    if (const std::string keys = keys_like_versions(steps_); !keys.empty()) {
+      const std::string text = keys + " are judged as two keys; if they are versions of one, drop the numbers";
+      add_note(builder_.header(), {"similar-names", text, text});
+    }
     set_initial_values();
     if (std::any_of(steps_.begin(), steps_.end(), lacks_value) && !refuses_to_fill_in()) fill_in_values();
     if (!lines_.failed()) add_steps();
