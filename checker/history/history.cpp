@@ -518,7 +518,11 @@ void HistoryBuilder::check_sessions(std::vector<InputError>& errors) const {
   const auto follow = [&](OpId op) {
     Session& session = sessions[index(h.process(op))];
     const OpId before = session.before;
-    if (before != kNoOp && session.free > h.call(op) && h.transaction(before) != h.transaction(op)) {
+    const bool overlaps = before != kNoOp && session.free > h.call(op) && h.transaction(before) != h.transaction(op);
+    if (overlaps && h.header().typed.as == Typed::As::diagram) {
+      errors.push_back({h.line(op), operation_text(h, op) + " overlaps one of the same process (line " + std::to_string(h.line(before)) +
+                                        "); expected one after the other: move it, number the lines if each is one step, or write \"# untimed\""});
+    } else if (overlaps) {
       errors.push_back({h.line(op), operation_text(h, op) + " is called at " + std::to_string(h.call(op)) + ", before operation " +
                                         std::to_string(index(before)) + " of the same process" +
                                         (h.line(before) != 0 ? " (line " + std::to_string(h.line(before)) + ")" : "") +

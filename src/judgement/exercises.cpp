@@ -16,6 +16,7 @@ namespace {
 
 /// True if several rows begin in one column, or each right behind its name.
 bool rows_start_at_the_left(const History& history) {
+  if (!history.header().order_for_times.empty()) return false;
   std::vector<Time> starts(history.process_count(), kNever);
   for (std::size_t i = 0; i < history.size(); ++i) {
     Time& start = starts[index(history.process(id_at<OpId>(i)))];
@@ -29,6 +30,13 @@ bool rows_start_at_the_left(const History& history) {
   return starts.size() > 1 && (behind_names || std::equal(starts.begin() + 1, starts.end(), starts.begin()));
 }
 
+bool has_one_operation_a_line(const History& history) {
+  for (std::size_t i = 1; i < history.size(); ++i) {
+    if (history.line(id_at<OpId>(i - 1)) == history.line(id_at<OpId>(i))) return false;
+  }
+  return true;
+}
+
 std::optional<Warning> warning_on_layout(const Judgement& judgement) {
   const Verdict* const linearizable = verdict_on(judgement, kLinearizable);
   if (linearizable == nullptr || linearizable->answer == Answer::unknown || !rows_start_at_the_left(judgement.history()))
@@ -36,6 +44,10 @@ std::optional<Warning> warning_on_layout(const Judgement& judgement) {
   const Verdict* const sequential = verdict_on(judgement, kSequential);
   const bool in_any_layout = linearizable->counterexample && sequential != nullptr && sequential->answer == Answer::violated;
   if (in_any_layout && linearizable->counterexample->anomaly != Anomaly::future_read) return std::nullopt;
+  if (has_one_operation_a_line(judgement.history())) {
+    const char* const text = "all rows start at the left, so they overlap; for steps in order, number the lines: 1. 2.";
+    return Warning{"rows-start-together", text, text};
+  }
   return Warning{"rows-start-together",
                  "all rows start at the left, so they run at the same time; if that is not meant, indent what happens later, or write "
                  "\"# untimed\" above the rows",

@@ -8,6 +8,7 @@
 #include "adapters/formats/lecture/marks.hpp"
 #include "adapters/formats/lecture/notation.hpp"
 #include "adapters/formats/lecture/program.hpp"
+#include "adapters/formats/lecture/step_lines.hpp"
 #include "adapters/formats/native/native_header.hpp"
 #include "adapters/text/encoding.hpp"
 #include "adapters/text/plain_text.hpp"
@@ -17,6 +18,7 @@
 
 // One pass over the lines reads the headers and collects a diagram (row.cpp). The headers stand above the first operation, since letters
 // depend on them. The whole diagram then decides what real time is (timing.cpp) and which values are initial (initial_values.cpp).
+// A text that is no diagram may be a list of steps (step_lines.cpp), which a second pass reads.
 // Tested by tests/adapters/lecture_read_test.cpp and lecture_spellings_test.cpp.
 
 namespace clio {
@@ -43,11 +45,23 @@ std::string example_line(Object object) {
   return "P1: W(x)1 R(x)1";
 }
 
+bool names_a_transaction(std::string_view text) { return text.size() > 1 && text[0] == 'T' && is_digit(text[1]); }
+bool is_transaction_name(const Value& name) { return name.as_string() != nullptr && names_a_transaction(*name.as_string()); }
+
 /// Whether the line or a column belongs to a transaction such as T1, as in the tables of textbooks on databases.
 bool names_transactions(std::string_view line, const lecture::Diagram& diagram) {
-  const auto names_one = [](std::string_view text) { return text.size() > 1 && text[0] == 'T' && text[1] >= '0' && text[1] <= '9'; };
-  const auto heads_one = [&](const Value& head) { return head.as_string() != nullptr && names_one(*head.as_string()); };
-  return names_one(line.substr(std::min(line.find_first_not_of("| \t"), line.size()))) || std::any_of(diagram.heads.begin(), diagram.heads.end(), heads_one);
+  return names_a_transaction(line.substr(std::min(line.find_first_not_of("| \t"), line.size()))) ||
+         std::any_of(diagram.heads.begin(), diagram.heads.end(), is_transaction_name);
+}
+
+/// Whether each column of a table is a transaction, except for one that counts the steps.
+bool has_columns_of_transactions(const std::vector<Value>& heads) {
+  const auto transactions = std::count_if(heads.begin(), heads.end(), is_transaction_name);
+  return transactions > 1 && transactions + std::count(heads.begin(), heads.end(), Value()) + 1 >= std::ssize(heads);
+}
+
+std::string advice_on_schedules(std::string_view line, const lecture::Diagram& diagram) {
+  return names_transactions(line, diagram) && !diagram.program ? ", and a schedule is one sequence of steps: \"r1(A) w2(A) w1(A) c1 c2\"" : "";
 }
 
 /// A line such as "Initially x = y = 0" as the content of "# initial:". Nothing for any other line.
@@ -85,6 +99,7 @@ class LectureReader {
   }
 
   HistoryOrErrors read(std::string_view text);
+  HistoryOrErrors read_diagram_or_steps(std::string_view text);
   Result<lecture::Program, std::vector<InputError>> read_program(std::string_view text);
   [[nodiscard]] bool plain() const { return diagram_.plain; }
 
@@ -99,10 +114,15 @@ class LectureReader {
   void finish_headers();
   void read_row(std::string_view line);
   void read_call_line(std::string_view line);
+  void read_step(std::string_view line);
+  void finish_steps();
   void finish_diagram();
   void add(const lecture::Entry& entry);
 
   void fail(std::string message) { errors_.push_back({line_number_, std::move(message)}); }
+  [[nodiscard]] bool is_object_fixed() const {
+    return options_.initial || initial_line_ != 0 || std::find(seen_headers_.begin(), seen_headers_.end(), "object") != seen_headers_.end();
+  }
   [[nodiscard]] bool full() const { return options_.errors_max != 0 && errors_.size() >= options_.errors_max; }
 
   const ReadOptions& options_;
@@ -110,6 +130,7 @@ class LectureReader {
   HistoryBuilder builder_;
   lecture::Diagram diagram_;
   std::map<std::size_t, lecture::CallLine> call_lines_;
+  std::optional<lecture::StepLines> steps_;  // set if the lines are read as steps
   std::vector<OpId> open_reads_;
   std::string initial_spelling_;
   std::vector<InputError> errors_;
@@ -133,6 +154,8 @@ HistoryOrErrors LectureReader::read(std::string_view text) {
     if (!line.empty() && line.back() == '\r') line.remove_suffix(1);
     read_line(line);
   }
+  if (steps_ && errors_.empty()) finish_steps();
+  if (steps_ && !errors_.empty()) return refused(std::move(errors_), options_.errors_max);
   if (!full() && !in_operations_) finish_headers();
   if (!full()) finish_diagram();
   if (errors_.empty()) return std::move(builder_).build(options_.errors_max);
@@ -142,6 +165,31 @@ HistoryOrErrors LectureReader::read(std::string_view text) {
     std::stable_sort(errors_.begin(), errors_.end(), [](const InputError& a, const InputError& b) { return a.line < b.line; });
   }
   return refused(std::move(errors_), options_.errors_max);
+}
+
+HistoryOrErrors LectureReader::read_diagram_or_steps(std::string_view text) {
+  HistoryOrErrors history = read(text);
+  if (history || !call_lines_.empty() || !lecture::lists_steps(text)) return history;
+  const auto share_a_line = [](const lecture::Entry& a, const lecture::Entry& b) { return a.line == b.line; };
+  if (std::adjacent_find(diagram_.entries.begin(), diagram_.entries.end(), share_a_line) != diagram_.entries.end()) return history;
+  if (places_ != nullptr) places_->clear();
+  LectureReader reader(options_, places_);
+  reader.steps_.emplace(reader.diagram_, reader.builder_.header());
+  return reader.read(text);
+}
+
+void LectureReader::read_step(std::string_view line) {
+  if (std::string wrong = steps_->add(line, line_number_); !wrong.empty()) fail(wrong + advice_on_schedules(line, diagram_));
+  if (!in_operations_ && !diagram_.entries.empty()) finish_headers();
+}
+
+void LectureReader::finish_steps() {
+  diagram_.object_fixed = is_object_fixed();
+  errors_ = steps_->finish();
+  if (builder_.timed()) builder_.header().order_for_times = "each line is one step";
+  const auto by_transaction = [](const lecture::Entry& entry) { return is_transaction_name(entry.process); };
+  if (std::any_of(diagram_.entries.begin(), diagram_.entries.end(), by_transaction))
+    diagram_.notes.emplace_back("names such as T1 were read as clients; write transactions as in \"r1(x)0 w2(x)1 c1 c2\"");
 }
 
 void LectureReader::read_line(std::string_view line) {
@@ -156,6 +204,7 @@ void LectureReader::read_line(std::string_view line) {
     diagram_.plain = false;
     return read_header("initial", *initial);
   }
+  if (steps_) return read_step(line);
   if (object_known_) call_lines_.empty() ? read_row(line) : read_call_line(line);
 }
 
@@ -322,14 +371,14 @@ void LectureReader::finish_headers() {
 void LectureReader::read_row(std::string_view line) {
   if (!in_operations_) {
     diagram_.object = builder_.header().object;
-    diagram_.object_fixed = options_.initial || initial_line_ != 0 || std::find(seen_headers_.begin(), seen_headers_.end(), "object") != seen_headers_.end();
+    diagram_.object_fixed = is_object_fixed();
   }
   std::vector<std::string> errors = lecture::read_row(line, line_number_, diagram_, options_.errors_max);
   if (!in_operations_ && (!errors.empty() || !diagram_.processes.empty())) finish_headers();  // headers may follow a fence or a rule
   for (std::string& error : errors) {
     if (!std::exchange(example_shown_, true)) {
-      error += "; a correct line is \"" + example_line(diagram_.object) + '"';
-      if (names_transactions(line, diagram_) && !diagram_.program) error += ", and a schedule is one sequence of steps: \"r1(A) w2(A) w1(A) c1 c2\"";
+      error += "; a correct line is \"" + example_line(diagram_.object) + '"' + advice_on_schedules(line, diagram_);
+      if (line.ends_with("()") && line.find('.') != std::string_view::npos) error += ", and an answer in its own line is \"P: x:4\" or \"P: x:void\"";
     }
     fail(std::move(error));
   }
@@ -342,8 +391,8 @@ void LectureReader::finish_diagram() {
   header.coded_notes = std::move(diagram_.coded_notes);
   initial_spelling_ = lecture::resolve_initial_values(diagram_, header, initial_given_);
   if (builder_.timed()) {
-    const lecture::Timing by_lines{.columns = false, .note = "real time was read from the order of the calls and answers"};
-    const lecture::Timing timing = call_lines_.empty() ? lecture::assign_times(diagram_) : by_lines;
+    const lecture::Timing by_lines{.columns = false, .note = steps_ ? "" : "real time was read from the order of the calls and answers"};
+    const lecture::Timing timing = call_lines_.empty() && !steps_ ? lecture::assign_times(diagram_) : by_lines;
     builder_.set_timed(timing.timed);
     if (!timing.note.empty()) header.notes.push_back(timing.note);
     if (timing.by_text && header.object == Object::register_ && !diagram_.program) header.notes.emplace_back("the numbers name processes; if they name transactions, add --format schedule");
@@ -411,10 +460,10 @@ std::string_view take_trimmed_line(std::string_view& text) {
 
 }  // namespace
 
-HistoryOrErrors read_lecture(std::string_view text, const ReadOptions& options) { return LectureReader(options).read(text); }
+HistoryOrErrors read_lecture(std::string_view text, const ReadOptions& options) { return LectureReader(options).read_diagram_or_steps(text); }
 HistoryOrErrors read_lecture(std::string_view text, const ReadOptions& options, std::vector<OperationPlace>& places) {
   places.clear();
-  return LectureReader(options, &places).read(text);
+  return LectureReader(options, &places).read_diagram_or_steps(text);
 }
 
 Result<lecture::Program, std::vector<InputError>> lecture::read_program(std::string_view text, const ReadOptions& options) {
@@ -428,6 +477,7 @@ bool lecture::is_plain_lecture(std::string_view text) {
 }
 
 bool lecture::resembles_lecture(std::string_view beginning) {
+  if (lists_steps(beginning)) return true;
   constexpr int kLines = 4;
   Diagram diagram{.program = true};
   for (int lines = 0; lines < kLines && !beginning.empty() && diagram.entries.empty();) {
@@ -435,7 +485,7 @@ bool lecture::resembles_lecture(std::string_view beginning) {
     if (first_invalid_utf8(line)) return false;
     if (!line.empty() && line.front() != '#' && !lecture::read_row(line, 0, diagram, 1).empty()) ++lines;
   }
-  return diagram.entries.empty() ? diagram.nameless : !diagram.entries.front().operations.front().spaced;
+  return diagram.entries.empty() ? diagram.nameless || has_columns_of_transactions(diagram.heads) : !diagram.entries.front().operations.front().spaced;
 }
 
 bool recognises_lecture(std::string_view beginning) {

@@ -33,17 +33,6 @@ constexpr std::array kOperationWords{
     OperationWord{"lock", Kind::acquire}, OperationWord{"unlock", Kind::release},
 };
 
-std::optional<Kind> kind_spelled(std::string_view name, Object object) {
-  if (name.size() == 1) return kind_of(object, name[0] >= 'a' ? static_cast<char>(name[0] - 'a' + 'A') : name[0]);
-  std::string lower(name);
-  for (char& c : lower) c = c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  std::optional<Kind> kind = kind_named(lower);
-  for (const OperationWord& known : kOperationWords) {
-    if (known.word == lower) kind = known.kind;
-  }
-  return kind && letter_of(object, *kind) ? kind : std::nullopt;
-}
-
 std::string_view take_letters(Cursor& cursor) {
   const Cursor begin = cursor;
   while (is_ascii_letter(cursor.peek())) cursor.advance();
@@ -150,8 +139,7 @@ class OperationSpelling {
     const Cursor begin = cursor_;
     std::optional<OperationHead> head = take_head(cursor_, context_.object);
     if (!head) {
-      fail("an operation of a " + std::string(name_of(context_.object)) + ": " + letters_of(context_.object) +
-           ", then its key in parentheses");
+      fail(instead_of_operation());
       return Unexpected(std::move(error_));
     }
     result_.kind = head->kind;
@@ -170,6 +158,15 @@ class OperationSpelling {
     return false;
   }
   [[nodiscard]] Operand operand() const { return operand_of(result_.kind); }
+
+  [[nodiscard]] std::string instead_of_operation() const {
+    if (Cursor at = cursor_; take_acknowledgement(at))
+      return R"x(an arrow before an answer, or a line for each call and answer, as in "P: x.write(1)" and "P: x:void")x";
+    if (Cursor at = cursor_; take_word(at, {"append"}) && context_.object == Object::register_)
+      return R"("# object: text" or "# object: list" above the operations)";
+    return "an operation of a " + std::string(name_of(context_.object)) + ": " + letters_of(context_.object) +
+           ", then its key in parentheses";
+  }
 
   bool read_parentheses(const OperationHead& head) {
     const std::size_t begin = cursor_.column();
@@ -361,15 +358,25 @@ class OperationSpelling {
     }
   }
 
+  /// True if a value stands at the cursor that can be neither an operation nor the name of a process.
+  [[nodiscard]] bool is_answer(Cursor at) const {
+    const bool word = is_ascii_letter(at.peek());
+    if (!(word || at.at_digit() || at.peek() == '"') || starts_operation(at, context_.object) || !read_value(at)) return false;
+    return at.at_end() || take_any(at, {",", ";"}) || (!word && at.peek() == ' ');
+  }
+
   /// ":no" and ":final", or the acknowledgement of an update, as in write(x,1) -> ok.
   bool read_marks() {
     const bool answers = result_.kind == Kind::cas || result_.kind == Kind::contains;
     if (Cursor at = cursor_; operand() != Operand::result && take_link(at)) {
       const bool refused = answers && take_word(at, {"false", "no"});
-      if (refused || take_word(at, {"ok", "ack", "void", "done", "true"})) {
+      if (refused || take_word(at, {"true"}) || (!(answers && at.peek() == '"') && take_acknowledgement(at))) {
         cursor_ = at;
         result_.success = !refused;
         result_.plain = false;
+      } else if (!answers && cursor_.peek() != ':' && is_answer(at)) {
+        cursor_ = at;
+        return fail("OK or no answer" + advice_on_answer(result_.kind));
       }
     }
     if (cursor_.peek() == ':' && !cursor_.rest().starts_with(kFinalMark)) {
@@ -388,6 +395,34 @@ class OperationSpelling {
 };
 
 }  // namespace
+
+std::optional<Kind> kind_of_word(std::string_view word) {
+  std::string lower(word);
+  for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  for (const OperationWord& known : kOperationWords) {
+    if (known.word == lower) return known.kind;
+  }
+  return kind_named(lower);
+}
+
+std::optional<Kind> kind_spelled(std::string_view name, Object object) {
+  if (name.size() == 1) return kind_of(object, name[0] >= 'a' ? static_cast<char>(name[0] - 'a' + 'A') : name[0]);
+  const std::optional<Kind> kind = kind_of_word(name);
+  return kind && letter_of(object, *kind) ? kind : std::nullopt;
+}
+
+bool take_acknowledgement(Cursor& cursor) {
+  return take_word(cursor, {"ok", "ack", "void", "done", "success"}) || take_any(cursor, {"\"\""});
+}
+
+std::string advice_on_answer(Kind kind) {
+  const auto advice = [](const std::string& answer, const std::string& object) {
+    return "; if it returns " + answer + ", write native lines with a \"result\" and add --object " + object;
+  };
+  if (kind == Kind::write) return advice("the old value", "swap-register");
+  if (kind == Kind::append) return advice("the new text", "echo-text");
+  return kind == Kind::add ? advice("the sum", "tally") : std::string();
+}
 
 bool starts_operation(Cursor cursor, Object object) { return take_head(cursor, object).has_value(); }
 

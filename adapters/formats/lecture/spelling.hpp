@@ -15,6 +15,7 @@ struct SpelledValue {
   enum class Form : std::uint8_t { absent, literal, dash, nil };  ///< nil: null, or a word such as NIL without quotes
   Form form = Form::absent;
   Value value;
+  bool bare = false;  ///< in a step: a word without quotes
 };
 
 /// One operation as it was written, without its outcome and its interval.
@@ -40,6 +41,15 @@ struct SpellingContext {
   bool in_transaction = false;  ///< a read may lack its result, if the transaction turns out to be unknown or failed
   bool on_rule = false;         ///< it stands on a drawn line, so a dash behind it is no operand
 };
+
+/// The operation that a word such as "put" names, in any object.
+[[nodiscard]] std::optional<Kind> kind_of_word(std::string_view word);
+/// The operation of this object that a letter or a word names.
+[[nodiscard]] std::optional<Kind> kind_spelled(std::string_view name, Object object);
+/// Goes over an answer that only says that an update is done, such as OK or "".
+bool take_acknowledgement(Cursor& cursor);
+/// The end of a message that names the object that judges what such an update returns. Empty if there is none.
+[[nodiscard]] std::string advice_on_answer(Kind kind);
 
 /// True if an operation of the object begins at the cursor.
 [[nodiscard]] bool starts_operation(Cursor cursor, Object object);

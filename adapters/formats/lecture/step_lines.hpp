@@ -1,0 +1,31 @@
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "adapters/formats/lecture/diagram.hpp"
+
+namespace clio::lecture {
+
+/// True if the text looks like steps from top to bottom: most lines begin with a client and an operation, and none is shifted in time.
+[[nodiscard]] bool lists_steps(std::string_view text);
+
+/// Reads the steps of a bug report, such as "1. Client A: put x 1 -> OK", into a diagram. The time of a step is its line.
+class StepLines {
+ public:
+  StepLines(Diagram& diagram, const Header& header) : diagram_(diagram), header_(header) {}
+
+  /// Returns what is wrong with the line, or an empty string. Precondition: valid UTF-8.
+  [[nodiscard]] std::string add(std::string_view line, std::size_t number);
+  /// Chooses the object unless it is fixed. Returns the errors that only all steps together show.
+  [[nodiscard]] std::vector<InputError> finish();
+
+ private:
+  Diagram& diagram_;
+  const Header& header_;
+  std::int64_t last_number_ = -1;
+};
+
+}  // namespace clio::lecture

@@ -1,0 +1,111 @@
+#include <gtest/gtest.h>
+
+#include <string>
+
+#include "adapters/format.hpp"
+#include "adapters/lint.hpp"
+#include "checker/explain/describe.hpp"
+
+namespace clio {
+namespace {
+
+/// The operations of a text whose format is not given, or its first error.
+std::string reported_steps(const std::string& text) {
+  const auto loaded = load_bytes("report.txt", text);
+  if (!loaded) return "refused: " + loaded.error().front().message;
+  std::string all;
+  for (std::size_t i = 0; i < loaded->history.size(); ++i) all += (i == 0 ? "" : "; ") + describe(loaded->history, id_at<OpId>(i));
+  return all;
+}
+
+testing::AssertionResult report_is_refused(const std::string& text, const std::string& advice) {
+  const std::string said = reported_steps(text);
+  return testing::AssertionResult(said.starts_with("refused") && said.find(advice) != std::string::npos) << text << "\n" << said;
+}
+
+TEST(StepLines, OneReportInManySpellings) {
+  for (const char* text :
+       {"A: put x 1\nB: get x -> 1\nB: get x -> nil", "1. A: put(x, 1) -> OK\n2. B: get(x) returns 1\n3. B: get(x) -> not found",
+        "1) A put x=1\r\n2) B get x => 1\r\n10) B get x => (nil)\r\n",
+        "- **A:** `SET x 1`\n- **B:** `GET x` → 1\n- **B:** `GET x` → null  # stale",
+        "```\nStep 1: A writes x = 1.\nStep 2: B reads x, got 1.\nStep 3: B reads x: None.\n```",
+        "A:\tx.write(1) -> \"\"\n\nB:\tx.read()->1\nB:\tx.read() -> <nil>", "1 A: put x 1 OK\n2 B: get x = 1\n3 B: get x = nil",
+        "A: W(x)1\nB: R(x)1\nB: R(x)-"}) {
+    EXPECT_EQ(reported_steps(text), "A W(x)1; B R(x)1; B R(x)-") << text;
+  }
+  EXPECT_EQ(reported_steps("1. client 2 SET user:1 v-1\n2. c3 GET user:1 -> 'v-1'"),
+            R"x("client 2" W("user:1")"v-1"; c3 R("user:1")"v-1")x");
+  EXPECT_EQ(reported_steps("A: write 1\nA: read -> 1"), "A W()1; A R()1");
+  EXPECT_EQ(reported_steps("A: put x a\nA: append x b -> \"\"\nA: get x -> ab"), "A W(x)a; A A(x)b; A R(x)ab");
+  EXPECT_EQ(reported_steps("1. A: put x 1 (timed out)\n2. A: put x 2 -> no effect\n3. A: cas x 1 3 -> false"),
+            "A W(x)1?; A W(x)2!; A C(x)1>3:no");
+}
+
+TEST(StepLines, TheLinesAreRealTimeUnlessTheyAreADiagram) {
+  const History steps = load_bytes("report.txt", "1. A: put x 1\n2. B: get x -> nil").value().history;
+  EXPECT_LT(steps.response(OpId{0}), steps.call(OpId{1}));
+  EXPECT_EQ(lint(steps).at(0).rule, "order-for-times");
+  const History rows = load_bytes("report.txt", "A: put x 1\nB: get x -> nil").value().history;
+  EXPECT_EQ(rows.call(OpId{0}), rows.call(OpId{1}));
+  EXPECT_TRUE(report_is_refused("A: W(x)1\nA:   W(x)2", "number the lines"));
+  EXPECT_TRUE(report_is_refused("A: W(x)1 W(x)2\nA: W(x)3", "# untimed"));
+}
+
+TEST(StepLines, WhatIsNotUnderstoodIsRefusedWithAWayOn) {
+  for (const auto& [step, advice] : {std::pair<const char*, const char*>{"3. B: get x -> ErrNoKey", "-> nil"},
+                                     {"3. B: get x again", "'again'"},
+                                     {"3. B: get x -> nil!", "a # before"},
+                                     {"3. B: get x -> \"2\"", "quotes everywhere or nowhere"},
+                                     {"3. B: get x -> \"\"", "-> nil"},
+                                     {"3. B: get x", "-> VALUE"},
+                                     {"3. B: get -> 1", "a key in every step"},
+                                     {"3. B: put x 3 -> failed", "-> timeout"},
+                                     {"3. B: put x 3 -> 2", "swap-register"},
+                                     {"3. B: put x 3 NX", "one step such as"},
+                                     {"3. B: pop x -> 2", "one object"},
+                                     {"3. Meanwhile get x -> 1", "one step such as"},
+                                     {"3. the leader crashes", "a # before"},
+                                     {"3. Client A: get x -> 1", "one name"},
+                                     {"2. B: get x -> 1", "a higher number"}}) {
+    EXPECT_TRUE(report_is_refused(std::string("1. A: put x 1\n2. A: put x 2\n") + step, advice));
+  }
+}
+
+TEST(TypedAnswers, OfUpdatesAcknowledgeOrNameTheirObject) {
+  EXPECT_EQ(reported_steps("# object: queue\nA: enq(q,1) -> \"\", enq(q,2) -> OK"), "A E(q)1; A E(q)2");
+  EXPECT_TRUE(report_is_refused("A: W(x)1 put(x,2) -> 1", "swap-register"));
+  EXPECT_TRUE(report_is_refused("# object: text\nA: A(x)a append(x,b) -> ab", "echo-text"));
+  EXPECT_TRUE(report_is_refused("# object: counter\nA: A(x)1 add(x,2) -> 3 R(x)3", "tally"));
+}
+
+TEST(TypedAnswers, InOtherLayoutsAreRefusedWithTheRightOne) {
+  EXPECT_TRUE(report_is_refused("A: y.write(7)\nA: ok", "x:void"));
+  EXPECT_TRUE(report_is_refused("A: y.read()\nA: 7", "x:4"));
+  EXPECT_TRUE(report_is_refused("A:enq(7), A:ok()", "a line for each"));
+  EXPECT_TRUE(report_is_refused("| time | T1 | T2 |\n|-|-|-|\n| 1 | Begin | |\n| 2 | | Updates(B) |\n", "one sequence"));
+}
+
+std::string similar_names_in(const std::string& text) {
+  for (const LintFinding& finding : lint(load_bytes("h", text).value().history)) {
+    if (warning_of(finding).code == "similar-names") return finding.message;
+  }
+  return {};
+}
+
+TEST(LookAlikes, ArePointedOutInRecordingsToo) {
+  const std::string written = "process,op,key,value\nal,write,x,red\n";
+  EXPECT_TRUE(similar_names_in(written + "Al,read,x,red\n").starts_with("al and Al differ only in capitals"));
+  EXPECT_TRUE(similar_names_in(written + "al,read,x,Red\n").starts_with("red and Red differ only in capitals"));
+  EXPECT_NE(similar_names_in(written + "a\u200bl,read,x,red\n").find("invisible"), std::string::npos);
+  EXPECT_NE(similar_names_in(written + "al,read,x,r\u00aded\n").find("invisible"), std::string::npos);
+  EXPECT_NE(similar_names_in("A: enq(q,red) deq(q)RED"), "");
+  EXPECT_EQ(similar_names_in(written + "bo,write,x,Red\nbo,read,x,Red\n"), "");
+}
+
+TEST(LookAlikes, IncludeKeysThatCountVersions) {
+  EXPECT_TRUE(similar_names_in("r1(y4) r2(y4) w1(y5) w2(y6)").starts_with("y4 and y5 are judged as two keys"));
+  EXPECT_EQ(similar_names_in("r1(y4) r2(y5) w1(y5) w2(y4)"), "");
+}
+
+}  // namespace
+}  // namespace clio
