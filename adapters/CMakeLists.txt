@@ -28,14 +28,14 @@ add_custom_command(OUTPUT ${clio_shipped}
 add_custom_target(clio_shipped_objects DEPENDS ${clio_shipped})
 
 clio_tiered_library(clio_adapters SOURCES ${clio_adapters_sources}
-  HOT adapters/lint unwritten_reads edn/lexer events/pairing json/fast_json "text/(line_cursor|utf8)" table/read_row
+  HOT adapters/lint unwritten_reads edn/lexer events/pairing json/fast_json "text/(line_cursor|utf8)" "table/(read_row|read_values)"
       read_columnar "csv/(csv_rows|read_csv)" elle/transactions "jepsen/(jepsen_history|plain_event)" read_recording
       "native/(fast_call_line|fast_line|line|native_reader|plain_line)" "plume/(plume_line|read_plume)" "lua_(machine|values)"
   # What looks at a file once, or at few lines of it, and formats whose files are small.
   ONCE adapters/format asked_durations moved_times folder_contents session_files "input/(files|other_files|temporary|unrecognised)"
        configuration_text shell_word shipped object_workload native_header recording/torn "jepsen/(advice|nemesis)"
-       "formats/(axe|etcd|fastlin|lecture|limo|maelstrom|porcupine|schedule|viper)/[a-z_]+" "table/(advice|column_questions|command|read_as|skipped_lines|write_results)"
-       names/hints adapters/rereading)
+       "formats/(axe|etcd|fastlin|lecture|limo|maelstrom|porcupine|schedule|viper)/[a-z_]+" "table/(advice|column_questions|command|doubts|rules|read_as|skipped_lines|write_results)"
+       names/hints adapters/rereading adapters/weighing)
 target_sources(clio_adapters PRIVATE ${clio_shipped})
 target_include_directories(clio_adapters SYSTEM PRIVATE ${CLIO_LUA_HEADERS})
 add_library(clio::adapters ALIAS clio_adapters)

@@ -60,13 +60,13 @@ Warning why_none_settled(const History& history, Time after) {
           none + longest};
 }
 
+}  // namespace
+
 History with_reader_note(const History& history, Warning note) {
   Header header = history.header();
   add_note(header, std::move(note));
   return copy_with_header(history, all_operations(history), std::move(header));
 }
-
-}  // namespace
 
 HistoryOrErrors with_asked_durations(History history, const Format* format, const ReadOptions& options) {
   const auto refuse = [](const char* flag, const std::string& why) {

@@ -9,4 +9,7 @@ namespace clio {
 /// load() and read_text() call this. Cost: nothing without these options, else O(n).
 [[nodiscard]] HistoryOrErrors with_asked_durations(History history, const Format* format, const ReadOptions& options);
 
+/// A copy of the history with one more note. Cost: O(n).
+[[nodiscard]] History with_reader_note(const History& history, Warning note);
+
 }  // namespace clio

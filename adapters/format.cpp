@@ -17,6 +17,7 @@
 #include "adapters/formats/json/json.hpp"
 #include "adapters/formats/lecture/diagram.hpp"
 #include "adapters/formats/lecture/lecture.hpp"
+#include "adapters/formats/lecture/step_lines.hpp"
 #include "adapters/formats/limo/limo.hpp"
 #include "adapters/formats/maelstrom/maelstrom.hpp"
 #include "adapters/formats/native/call_line.hpp"
@@ -32,11 +33,13 @@
 #include "adapters/input/input_text.hpp"
 #include "adapters/input/other_files.hpp"
 #include "adapters/input/unrecognised.hpp"
+#include "adapters/names/names.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "adapters/rereading.hpp"
 #include "adapters/session_files.hpp"
 #include "adapters/text/encoding.hpp"
 #include "adapters/text/plain_text.hpp"
+#include "adapters/weighing.hpp"
 #include "checker/history/scan.hpp"
 
 namespace clio {
@@ -186,8 +189,9 @@ HistoryOrErrors read_as_object(const Format& format, std::string_view text, cons
   if (const std::optional<Object> built_in = built_in_object_of(*options.object)) {  // more models judge it than its script, and faster
     ReadOptions plain = options;
     plain.object = nullptr;
+    plain.built_in = built_in;
     HistoryOrErrors history = format.id == "native" ? read_native_as(*built_in, text, plain) : format.read(text, plain);
-    if (history ? history->object() == *built_in : format.id == "native") return history;
+    if (history ? history->object() == *built_in : format.id == "native" || (options.doubts != nullptr && !options.doubts->empty())) return history;
   }
   // Operations with members of their own look like another tool's JSON; but those are what such an object is asked with.
   const bool own_names = format.id == "json" && options.columns.empty() && text.substr(0, kBeginningBytes).find("\"process\"") != std::string_view::npos;
@@ -260,6 +264,7 @@ Result<Loaded, std::vector<InputError>> load_text(const std::string& path, const
     format = recognise(path, text.substr(0, kBeginningBytes));
   }
   if (!given && (!format || format->id == "json") && is_late_jepsen_log(text)) format = format_named("jepsen-log");
+  if (!given && format && format->id == "jepsen-log" && !is_late_jepsen_log(text) && lecture::lists_steps(text.substr(0, kBeginningBytes))) format = format_named("lecture");  // any *.log
   if (!format && blank) format = format_named("native");  // empty in every format
   if (!format && is_somehow_json(text)) format = format_named("json");
   if (!options.columns.empty()) {
@@ -269,6 +274,7 @@ Result<Loaded, std::vector<InputError>> load_text(const std::string& path, const
     else if (!given && format == &kFormats.front() && !headed) format = format_named("json");
     if (!format->takes_columns) return whole_file("--columns says what the names of tables and JSON mean (formats csv and json); this is " + std::string(format->title) + ", whose names are fixed");
     if (options.columns.contains("final") && !options.object && format->id != "csv" && format->id != "json") return whole_file("--columns final=... names a column of a table; in this format, mark a read with :final? true");
+    if (format->id != "csv" && format->id != "json" && names::Names(options).has_rules()) return whole_file("--columns takes no=WORD and names with a dot only for tables (formats csv and json); this is " + std::string(format->title));
   }
   if (!format && resembles_schedule(text.substr(0, kBeginningBytes))) format = format_named("schedule");
   if (!format && lecture::resembles_lecture(text.substr(0, kBeginningBytes))) format = format_named("lecture");  // its reader names the mistake
@@ -311,32 +317,38 @@ Result<Loaded, std::vector<InputError>> load_text(const std::string& path, const
   return Loaded{std::move(history).value(), format, std::move(read_as)};
 }
 
-/// Calls `read`, and lets the readers call it again to try their advice.
+/// Calls `read`, and lets the readers call it again to try their advice and to weigh unknown words.
 template <class Read>
-auto with_rereading(ReadOptions options, std::string_view format, const Read& read) {
+LoadedOrErrors with_rereading(ReadOptions options, std::string_view format, const Read& read) {
   const auto first_error = [&](const ReadOptions& other) {
     const auto result = read(other);
     return result ? std::nullopt : std::optional(result.error().front());
   };
   Rereading rereading(first_error, format);
   options.rereading = &rereading;
-  return read(options);
+  return read_and_weigh(options, read);
 }
 
 /// What load() does with an input once it is there.
 Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Result<InputText, InputError> input, const Format* format, const ReadOptions& options) {
   if (!input) return Unexpected(std::vector<InputError>{std::move(input).error()});
   const auto kept = std::make_shared<const InputText>(std::move(*input));
-  return with_rereading(options, format != nullptr ? format->id : "", [&](const ReadOptions& with) { return load_text(path, kept, format, with); });
+  ReadOptions named = options;
+  named.file = path;
+  return with_rereading(named, format != nullptr ? format->id : "", [&](const ReadOptions& with) { return load_text(path, kept, format, with); });
 }
 
 }  // namespace
 
 HistoryOrErrors read_text(const Format& format, std::string_view text, const ReadOptions& options) {
-  return with_rereading(options, "", [&](const ReadOptions& with) {
+  LoadedOrErrors loaded = with_rereading(options, "", [&](const ReadOptions& with) -> LoadedOrErrors {
     HistoryOrErrors history = unless_initial_is_wrong(read_as_object(format, text, with), with);
-    return history ? with_asked_durations(*std::move(history), &format, with) : std::move(history);
+    if (history) history = with_asked_durations(*std::move(history), &format, with);
+    if (!history) return Unexpected(std::move(history).error());
+    return Loaded{std::move(history).value(), &format};
   });
+  if (!loaded) return Unexpected(std::move(loaded).error());
+  return std::move(loaded->history);
 }
 
 Result<Loaded, std::vector<InputError>> load_bytes(const std::string& name, std::string_view bytes, const ReadOptions& options) {

@@ -21,6 +21,10 @@ namespace clio {
 using HistoryOrErrors = Result<History, std::vector<InputError>>;
 
 class Rereading;
+struct Model;
+namespace table {
+struct Doubt;
+}
 
 /// What a format leaves open, as options; each has the format's usual meaning as its default.
 struct ReadOptions {
@@ -44,6 +48,18 @@ struct ReadOptions {
   std::optional<Duration> staleness = std::nullopt;      ///< overrides the history's bound for bounded-staleness
   std::optional<Duration> settled_after = std::nullopt;  ///< marks as final the reads that were called so long after the last ok update of their key had returned
   Rereading* rereading = nullptr;                        ///< borrowed; tries a mapping before a message suggests it; load() and read_text() set it
+  /// The question that the history is read for.
+  struct Asked {
+    std::vector<const Model*> models;  ///< empty: all that apply
+    Limits limits;
+    std::function<std::optional<History>(const History&)> part;  ///< what is judged; null or nothing: the whole
+    bool forbids_future_reads;
+    bool explains;  ///< doubtful operations may be made unknown, so that no explanation rests on them
+  };
+  /// A table is refused if its verdicts depend on an unknown word that suggests an outcome. With this, only these verdicts count, and a note names any other word that they rest on.
+  std::optional<Asked> asked = std::nullopt;
+  std::vector<table::Doubt>* doubts = nullptr;           ///< borrowed; if set, unknown words are only listed there
+  std::optional<Object> built_in = std::nullopt;         ///< for readers of tables; load() and read_text() set it if `object` names a built-in one
 };
 
 /// What a writer may leave out.

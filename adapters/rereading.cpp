@@ -2,6 +2,7 @@
 // read without an error somewhere below it. Tested by tests/adapters/advice_test.cpp.
 #include "adapters/rereading.hpp"
 
+#include "adapters/table/doubts.hpp"
 #include "checker/history/user_object.hpp"
 
 namespace clio {
@@ -33,6 +34,8 @@ Rereading::Outcome Rereading::attempt_one(ReadOptions& options) {
   options.jobs = 1;
   options.progress = nullptr;
   options.read_as = nullptr;
+  std::vector<table::Doubt> doubts;  // the question about one always has an answer
+  options.doubts = &doubts;
   options.staleness = options.settled_after = std::nullopt;  // they may need another mapping, but the file does not
   const std::size_t successes = successes_;
   std::optional<InputError> error;

@@ -32,6 +32,8 @@ class Rereading {
   [[nodiscard]] std::vector<Outcome> attempt(std::vector<ReadOptions> alternatives);
   /// Whether the caller is inside an attempt, whose messages nobody will see.
   [[nodiscard]] bool is_attempting();
+  /// Whether some attempt has worked.
+  [[nodiscard]] bool has_found_a_way() const { return successes_ != 0; }
   [[nodiscard]] std::string_view format() const { return format_; }
 
  private:

@@ -6,7 +6,7 @@
 # Needs root or sudo only if something is missing. Without apt it only says what to install.
 set -euo pipefail
 
-packages=(g++ cmake ninja-build ccache libboost-dev libcadical-dev libcli11-dev nlohmann-json3-dev libsimdjson-dev libsqlite3-dev libseccomp-dev libdw-dev zlib1g-dev libzstd-dev libxxhash-dev liblua5.4-dev libgtest-dev libbenchmark-dev python3 python3-venv python3-pip pkgconf strace dpkg-dev file universal-ctags)
+packages=(g++ cmake ninja-build ccache libboost-dev libcadical-dev libcli11-dev nlohmann-json3-dev libsimdjson-dev libsqlite3-dev libseccomp-dev libdw-dev zlib1g-dev libzstd-dev libxxhash-dev liblua5.4-dev libgtest-dev libbenchmark-dev python3 python3-venv python3-pip pkgconf strace dpkg-dev file universal-ctags jq)
 clients=(libhiredis-dev libpq-dev libzookeeper-mt-dev libssl-dev)
 browser=()
 for wanted in "$@"; do

@@ -154,9 +154,8 @@ std::string about_unrecognised(std::string_view text, const std::string& path) {
   }
   message += "\n  The nearest formats are:";
   for (const FormatSample& sample : resemblance.nearest) message += sample_rows(sample);
-  return message +
-         "\n  Write the file like a sample, or add its option to see where the file differs."
-         "\n  'clio convert --help' lists all formats.";
+  return message + "\n  Write the file like a sample, or add its option to see where the file differs.\n  " +
+         std::string(kAboutConverters) + "\n  'clio convert --help' lists all formats.";
 }
 
 }  // namespace clio

@@ -24,4 +24,8 @@ struct FormatSample {
 [[nodiscard]] bool is_binary_data(std::string_view text);
 [[nodiscard]] bool is_printed_objects(std::string_view text);
 
+/// The way on for a file that Clio cannot read as it is.
+inline constexpr std::string_view kAboutConverters =
+    "Ten lines of jq or Python can convert a log: adapters/table/README.md, \"Convert a log\".";
+
 }  // namespace clio

@@ -74,6 +74,31 @@ bool hints_at_effect(std::string_view column) {
   return has_part_among(parts_of(column), " applied affected rowcount modified matched updated written stored committed acknowledged ");
 }
 
+bool hints_at_outcomes(std::string_view column) {
+  const std::string plain = plain_word(column);
+  return hints_at_error(column) || plain.ends_with("code") || plain.ends_with("errno") || plain.ends_with("sqlstate") || plain == "state" ||
+         has_part_among(parts_of(column), " status outcome result reason rc exc ");
+}
+
+bool hints_at_error(std::string_view text) {
+  return tells_of_trouble(text) || says_no_answer(text) || has_part_among(parts_of(text), " err error nok denied rollback ");
+}
+
+bool says_no_answer(std::string_view text) {
+  const std::string plain = plain_word(text);
+  for (const char* part :
+       {"timeout", "timedout", "deadline", "connect", "econn", "refused", "brokenpipe", "cancel", "unavailable", "unreachable"}) {
+    if (plain.find(part) != std::string::npos) return true;
+  }
+  return has_part_among(parts_of(text), " eof ");
+}
+
+bool says_no_error(std::string_view text) {
+  const std::string plain = plain_word(text);
+  return plain == "none" || plain == "no" || plain == "undefined" || plain == "noerror" || text == "0.0" || plain == "false" ||
+         plain == "0" || plain == "00000" || (plain.empty() && text.find('{') == std::string_view::npos);
+}
+
 std::string_view hinted_operation(std::string_view name) {
   const std::vector<std::string> parts = parts_of(name);
   std::set<std::string_view> meanings;

@@ -172,7 +172,7 @@ std::string known_words() {
   for (const std::string_view name : kFieldNames) text += std::string(text.empty() ? "" : ", ") + std::string(name);
   return text +
          ", from, to, prefix, limit, where, descending, answer, final, exact, loose, ties, an operation (read, write, ...), begin, commit, "
-         "rollback, or ok, fail, unknown or invoke";
+         "rollback, or ok, no, fail, unknown or invoke";
 }
 
 /// "call_ms": one of Clio's words for times, with the unit of the file's.
@@ -265,7 +265,7 @@ bool tells_of_trouble(std::string_view text) {
 bool says_not_found(std::string_view text) {
   const std::string plain = plain_word(text);
   for (const std::string_view part :
-       {"notfound", "nosuchkey", "nosuchelement", "nonode", "notexist", "keyerror", "enoent", "redisnil", "norows", "cachemiss", "empty"}) {
+       {"notfound", "nosuch", "nokey", "nonode", "notexist", "keyerror", "enoent", "redisnil", "norows", "cachemiss", "empty"}) {
     if (plain.find(part) != std::string::npos) return true;
   }
   return plain == "404" || plain == "miss" || plain == "missing";
@@ -297,6 +297,7 @@ template const std::string* Names::find(const Mapping<std::string>&, std::string
 template <class Meaning>
 void Names::add(Mapping<Meaning>& mapping, const std::string& clio, const std::vector<std::string>& words, Meaning meaning) {
   for (const std::string& word : words) {
+    if (word.ends_with(":*")) continue;  // a rule for a column, which as a plain word would be the column's name
     const auto [entry, added] = mapping.emplace(word, meaning);
     if (!added && entry->second != meaning && wrong_.empty())
       wrong_ = "found '" + word + "' twice in the mapping, the second time as " + clio + "; expected one meaning";
@@ -318,7 +319,7 @@ Names::Names(const ReadOptions& options) : object_(options.object) {
         fields_.emplace(word, time->first);
         units_.emplace(word, time->second);
       }
-    } else if (object_ && std::binary_search(object_->operations().begin(), object_->operations().end(), clio)) {
+    } else if (has_operation(clio)) {
       add(calls_, clio, words, clio);
     } else if (const std::optional<Kind> kind = kind_named(clio)) {
       add(operations_, clio, words, *kind);
@@ -330,6 +331,9 @@ Names::Names(const ReadOptions& options) : object_(options.object) {
       add(statements_, clio, words, clio);
     } else if (const std::optional<Outcome> outcome = outcome_named(clio)) {
       add(outcomes_, clio, words, *outcome);
+    } else if (clio == "no" || clio.find('.') != std::string::npos) {
+      has_rules_ = true;
+      in_rules_.insert(in_rules_.end(), words.begin(), words.end());
     } else if (clio == "answer") {
       only_answers_ = true;
       columns_[static_cast<std::size_t>(Field::result)] = words;
@@ -368,7 +372,12 @@ std::optional<Field> Names::field(std::string_view word) const {
 bool Names::maps_inside(std::string_view member) const {
   const std::string begin = std::string(member) + ".";
   const auto next = fields_.lower_bound(begin);
-  return next != fields_.end() && next->first.starts_with(begin);
+  const auto is_inside = [&](const std::string& column) { return column.starts_with(begin); };
+  return (next != fields_.end() && is_inside(next->first)) || std::any_of(in_rules_.begin(), in_rules_.end(), is_inside);
+}
+
+bool Names::has_operation(const std::string& name) const {
+  return object_ && std::binary_search(object_->operations().begin(), object_->operations().end(), name);
 }
 
 std::optional<Spelling> Names::spelling_of(std::string_view column) const {

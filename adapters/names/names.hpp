@@ -120,6 +120,10 @@ class Names {
     return find(operations_, word) != nullptr || find(calls_, word) != nullptr;
   }
   [[nodiscard]] bool maps_outcome(std::string_view word) const { return find(outcomes_, word) != nullptr; }
+  /// Whether the mapping has entries that only tables take (adapters/table/rules.hpp).
+  [[nodiscard]] bool has_rules() const { return has_rules_; }
+  /// Whether the user's object lists an operation of exactly this name.
+  [[nodiscard]] bool has_operation(const std::string& name) const;
   /// The unit of the times in a column: what the mapping says (call_ms=start), else what its name ends with (see below).
   [[nodiscard]] std::optional<int> unit_of(std::string_view column) const;
   /// The file's words that the mapping gives a field.
@@ -151,7 +155,8 @@ class Names {
   std::shared_ptr<const UserObject> object_;
   std::string wrong_;
   Mapping<Spelling> spellings_;
-  bool only_answers_ = false;
+  bool only_answers_ = false, has_rules_ = false;
+  std::vector<std::string> in_rules_;  ///< the columns and words that they name
 };
 
 /// The unit that a name ends with, as the power of ten of its parts in a second: 3 for "start_ms" and "Start (ms)"; nothing where it names

@@ -23,7 +23,8 @@ bool is_supported(const Mapping& mapping) {
 /// The option with a placeholder for each of the file's words.
 std::string form_of(const ReadOptions& options, Mapping mapping) {
   for (auto& [clio, word] : mapping) {
-    const bool is_column = names::is_field_name(clio) || is_member_of_scan(clio) || clio == "answer" || clio == "exact" || clio == "loose";
+    const bool is_column = names::is_field_name(clio.substr(clio.find('.') + 1)) || is_member_of_scan(clio) || clio == "answer" ||
+                           clio == "exact" || clio == "loose";
     if (clio != "ties") word = is_column ? "COLUMN" : "WORD";
   }
   return columns_option(options, mapping);
@@ -40,13 +41,7 @@ std::string obstacle_text(const InputError& error) {
 std::vector<Rereading::Outcome> outcomes_of(const ReadOptions& options, const std::vector<Reading>& readings) {
   std::vector<ReadOptions> alternatives;
   for (const Reading& reading : readings) {
-    if (!is_supported(reading.mapping)) continue;
-    ReadOptions& alternative = alternatives.emplace_back(options);
-    alternative.columns.clear();
-    for (const auto& [clio, word] : with_earlier_answers(options, reading.mapping)) {
-      std::string& words = alternative.columns[clio];
-      words += (words.empty() ? "" : "\n") + word;
-    }
+    if (is_supported(reading.mapping)) alternatives.push_back(with_mapping(options, reading.mapping));
   }
   std::vector<Rereading::Outcome> outcomes(alternatives.size(), {.works = true});
   if (options.rereading != nullptr) outcomes = options.rereading->attempt(std::move(alternatives));
@@ -104,6 +99,16 @@ Mapping with_earlier_answers(const ReadOptions& options, const Mapping& more) {
     if (std::find(all.begin(), all.end(), pair) == all.end()) all.push_back(pair);
   }
   return all;
+}
+
+ReadOptions with_mapping(const ReadOptions& options, const Mapping& more) {
+  ReadOptions other = options;
+  other.columns.clear();
+  for (const auto& [clio, word] : with_earlier_answers(options, more)) {
+    std::string& words = other.columns[clio];
+    words += (words.empty() ? "" : "\n") + word;
+  }
+  return other;
 }
 
 std::string only_reads_message(const std::string& initial) {

@@ -29,6 +29,7 @@ struct Reading {
 
 /// What the user has mapped already, and `more`.
 [[nodiscard]] Mapping with_earlier_answers(const ReadOptions& options, const Mapping& more);
+[[nodiscard]] ReadOptions with_mapping(const ReadOptions& options, const Mapping& more);
 
 /// What to type if a file only reads, and finds `initial`, with which a counter or a collection begins.
 [[nodiscard]] std::string only_reads_message(const std::string& initial);

@@ -51,7 +51,8 @@ std::string Columns::hinted(Field field, const std::vector<std::size_t>& columns
   const auto fits = [&](std::size_t c) {
     const Column& column = columns_[c];
     const bool is_flag = !names::hinted_operation(column.name).empty() && truth_of({Cell::Type::bare, column.words.front()});  // is_write
-    return names::hints_at(column.name, field) || (field == Field::op && (all_operations(column) || is_flag));
+    return names::hints_at(column.name, field) || (field == Field::value && names_.field(column.name) == field) ||
+           (field == Field::op && (all_operations(column) || is_flag));
   };
   return std::count_if(columns.begin(), columns.end(), fits) == 1 ? columns_[*std::find_if(columns.begin(), columns.end(), fits)].name : "";
 }
@@ -125,8 +126,8 @@ std::string Columns::conditions() const {
     };  // HTTP's headers
     if (!names::hints_at_condition(name) && std::none_of(columns_[c].words.begin(), columns_[c].words.end(), has_condition)) continue;
     return "found the condition " + with_values({c}) +
-           ", which Clio does not judge; expected such a write as a cas, with the value that it needs in a column expected (null for "
-           "none), and true or false in a column success. " +
+           ", which Clio does not judge by itself. If it is the value that a write needs, map write.expected=COLUMN; for versions and "
+           "ETags see adapters/table/README.md, \"Fields of one operation\". " +
            offer(options_, {{"the writes are to be judged without it", {{"ignore", name}}}});
   }
   return {};

@@ -97,6 +97,7 @@ void Columns::look(const std::vector<std::string>& names, const std::vector<Cell
       if (text.empty() || (!text_of_json && (cells[c].type != Cell::Type::bare || !column.keys))) continue;
     }
     ++column.filled;
+    column.arrays = column.arrays || text.front() == '[';
     const bool integer = is_whole_number(text);
     column.letters = column.letters || !is_digit(text.front());
     if (cells[c].type == Cell::Type::bare) note_spelling(column, cells[c], integer);
@@ -149,6 +150,11 @@ bool Columns::some_invoke(const Column& column) const {
 
 std::string Columns::settle() {
   if (!names_.wrong().empty()) return names_.wrong();
+  std::vector<std::string> all;
+  for (const Column& column : columns_) all.push_back(column.name);
+  Result<Rules, std::string> rules = rules_of(options_, all);
+  if (!rules) return rules.error();
+  rules_ = *std::move(rules);
   if (std::string wrong = take_mapped(); !wrong.empty()) return wrong;
   if (std::string wrong = take_own_names(); !wrong.empty()) return wrong;
   if (std::string wrong = take_known_names(); !wrong.empty()) return wrong;
@@ -161,10 +167,32 @@ std::string Columns::settle() {
   }
   if (std::string wrong = find_status(); !wrong.empty()) return wrong;
   find_levels();
+  without_rules_ = of_;
+  select({});
   if (std::string wrong = missing(); !wrong.empty()) return wrong;
   if (std::string wrong = perhaps_events(); !wrong.empty()) return wrong;
   if (std::string wrong = conditions(); !wrong.empty()) return wrong;
   return misspelt();
+}
+
+void Columns::select(std::string_view operation) {
+  of_ = without_rules_;
+  for (const FieldRule& rule : rules_.fields) {
+    if (rule.operation == operation) std::replace(of_.begin(), of_.end(), rule.column, kNone);
+  }
+  for (const FieldRule& rule : rules_.fields) {
+    for (const Field field : {Field::key, Field::value, Field::expected, Field::success, Field::result}) {
+      const bool is_member = options_.object && field != Field::result;
+      if (!is_member && rule.field == name_of(field) && (operation.empty() ? !has(field) : rule.operation == operation))
+        of_[static_cast<std::size_t>(field)] = rule.column;
+    }
+  }
+}
+
+bool Columns::holds_a_field(std::size_t column) const { return !rules_.fields.empty() && std::count(of_.begin(), of_.end(), column) != 0; }
+
+bool Columns::is_ruled(std::size_t column) const {
+  return std::any_of(rules_.fields.begin(), rules_.fields.end(), [&](const FieldRule& rule) { return rule.column == column; });
 }
 
 std::string Columns::take_mapped() {
@@ -306,6 +334,7 @@ std::string Columns::take_known_names() {
       for (const std::size_t c : columns) take(field, c);
       continue;
     }
+    if (columns.size() > 1) std::erase_if(columns, [&](std::size_t c) { return is_ruled(c); });
     if (columns.empty() || has(field) || (field == Field::time && has(Field::call) && has(Field::response))) continue;
     const auto own =
         std::find_if(columns.begin(), columns.end(), [&](std::size_t c) { return names::plain_word(columns_[c].name) == name_of(field); });
@@ -438,7 +467,7 @@ std::vector<std::size_t> Columns::unknown() const {
     const bool numbers_rows = (column.row_numbers && counts && !names_.part_of_scan(column.name)) ||
                               (labels && !column.repeats && std::all_of(column.words.begin(), column.words.end(), is_whole_number));
     const bool needless = names_.field(column.name) == Field::ignore || names_.field(column.name) == Field::duration;
-    if (!column.used && column.filled != 0 && !numbers_rows && !needless) unknown.push_back(c);
+    if (!column.used && column.filled != 0 && !numbers_rows && !needless && !is_ruled(c)) unknown.push_back(c);
   }
   return unknown;
 }

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "adapters/names/names.hpp"
+#include "adapters/table/rules.hpp"
 #include "adapters/table/table.hpp"
 
 namespace clio::table {
@@ -35,6 +36,7 @@ struct Column {
   bool integers = false;  ///< some bare cell is written like 5
   bool point_zero = false;  ///< some bare cell is written like 5.0
   bool unusual = false;     ///< some bare cell may spell a number in yet another way, or has spaces or quotes around it
+  bool arrays = false;      ///< some cell begins like one
 };
 
 /// Which column holds what: first as the mapping says, then by names that are a field's own, then by names with one meaning. Where a name
@@ -42,7 +44,10 @@ struct Column {
 class Columns {
  public:
   static constexpr std::size_t kListedMax = 8;  ///< how many columns a message names
-  Columns(const ReadOptions& options, const Names& names) : options_(options), names_(names) { of_.fill(kNone); }
+  Columns(const ReadOptions& options, const Names& names) : options_(options), names_(names) {
+    of_.fill(kNone);
+    without_rules_ = of_;
+  }
 
   /// Takes a row into the sample.
   void look(const std::vector<std::string>& names, const std::vector<Cell>& cells);
@@ -61,6 +66,12 @@ class Columns {
     static const Column kAbsent;
     return has(field) ? columns_[of(field)] : kAbsent;
   }
+  [[nodiscard]] const Rules& rules() const { return rules_; }
+  /// Makes of() and has() answer for this kind of operation, as rules name it. Without a name, any operation's column counts.
+  void select(std::string_view operation);
+  [[nodiscard]] bool holds_a_field(std::size_t column) const;
+  /// Whether a rule gives the column a field of some operation.
+  [[nodiscard]] bool is_ruled(std::size_t column) const;
   /// Whether rows are events: calls and answers.
   [[nodiscard]] bool events() const { return events_; }
   [[nodiscard]] std::size_t rows() const { return rows_; }
@@ -110,7 +121,8 @@ class Columns {
   const ReadOptions& options_;
   const Names& names_;
   std::vector<Column> columns_;
-  std::array<std::size_t, names::kFields> of_{};
+  std::array<std::size_t, names::kFields> of_{}, without_rules_{};
+  Rules rules_;
   std::vector<std::size_t> errors_, before_process_;
   std::size_t rows_ = 0;
   bool events_ = false;

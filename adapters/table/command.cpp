@@ -11,6 +11,7 @@
 #include "adapters/text/shell_word.hpp"
 #include "adapters/text/utf8.hpp"
 #include "checker/history/user_object.hpp"
+#include "checker/models/catalogue.hpp"
 
 namespace clio::table {
 namespace {
@@ -21,7 +22,7 @@ bool is_control(char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x
 
 /// The option that names the user's object again, with a space before it.
 std::string object_option(const ReadOptions& options) {
-  if (!options.object) return {};
+  if (!options.object) return options.built_in ? " --object " + std::string(name_of(*options.built_in)) : "";
   const std::string& name = options.object->name();
   if (std::any_of(name.begin(), name.end(), is_control) || options.object->in_header() != Value(name)) return " --object OBJECT";
   const auto shipped = object_named_or_built_in(name);
@@ -53,6 +54,9 @@ std::string command(const ReadOptions& options, const std::vector<std::pair<std:
   const bool named = std::none_of(options.file.begin(), options.file.end(), is_control) && !options.file.empty() && options.file != "-" &&
                      options.file.size() <= kShownInCommand && !first_invalid_utf8(options.file);
   std::string kept;
+  for (const Model* model : options.asked ? options.asked->models : std::vector<const Model*>())
+    kept += (kept.empty() ? " -m " : ",") + std::string(model->id);
+  if (options.asked && options.rereading == nullptr) kept += " --join";  // only files that are read together have no Rereading
   if (options.rereading != nullptr && !options.rereading->format().empty()) kept += " --format " + std::string(options.rereading->format());
   if (const std::string initial = options.initial ? options.initial->to_json() : ""; !initial.empty())
     kept += " --initial " + (initial.size() <= kShownInCommand ? shell_quoted(initial) : "VALUE");

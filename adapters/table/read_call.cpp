@@ -1,10 +1,13 @@
 // Operations on a user's object: what they were asked with is whatever a row has beside who asked, when, and how it ended.
 // Tested by tests/objects/tables_test.cpp.
+#include <algorithm>
 #include <map>
 #include <set>
 
+#include "adapters/names/hints.hpp"
 #include "adapters/table/advice.hpp"
 #include "adapters/table/table_reader.hpp"
+#include "checker/history/user_object.hpp"
 
 namespace clio::table {
 namespace {
@@ -33,13 +36,53 @@ void TableReader::find_members() {
 
 /// The members that stand in the row, with its result.
 std::string TableReader::read_members(Value::Members& members) const {
-  const auto add = [&](std::string_view name, const Cell& text) {
-    return stands(text) ? read_value(text, true, members.emplace_back(name, Value()).second) : std::string();
+  constexpr std::string_view kInResult = "result.";
+  std::string wrong;
+  const auto add = [&](Value::Members& to, std::string_view name, std::size_t column) {
+    if (!wrong.empty() || column >= cells_.size() || !stands(cells_[column])) return;
+    const bool is_value = (name == "value" || name == "result") && !is_blank(cells_[column]);
+    wrong = read_value(is_value ? as_text_if_needed(cells_[column]) : cells_[column], true, to.emplace_back(name, Value()).second);
   };
-  for (const auto& [name, column] : members_) {
-    if (std::string wrong = column < cells_.size() ? add(name, cells_[column]) : std::string(); !wrong.empty()) return wrong;
+  const std::vector<FieldRule>& rules = columns_.rules().fields;
+  for (const auto& member : members_) {
+    const auto replaces = [&](const FieldRule& rule) {
+      return rule.operation == operation_ && (rule.field == member.first || rule.column == member.second);
+    };
+    if (std::none_of(rules.begin(), rules.end(), replaces)) add(members, member.first, member.second);
   }
-  return add("result", cell(Field::result));
+  std::optional<Value::Members> result;
+  for (const FieldRule& rule : rules) {
+    if (rule.operation != operation_ || rule.field == "result") continue;
+    if (rule.field.starts_with(kInResult)) {
+      add(result ? *result : result.emplace(), rule.field.substr(kInResult.size()), rule.column);
+    } else {
+      add(members, rule.field, rule.column);
+      const Value* const version = options_.object->name() == "versioned-register" ? events::member_of(members, "if_version") : nullptr;
+      if (rule.field != "if_version") continue;
+      if (version != nullptr && version->is_null())
+        members.pop_back();
+      else if (version != nullptr && version->as_int() == nullptr)
+        return "found the version " + shown(version->to_json()) + " in the column " + shown(columns_[rule.column].name) +
+               "; expected a number that counts the key's writes";
+    }
+  }
+  if (ruled_answer_) {
+    members.emplace_back("result", *ruled_answer_);
+  } else if (result) {
+    std::erase_if(*result, [](const auto& member) { return member.second.is_null(); });
+    members.emplace_back("result", result->empty() ? Value() : Value::object(*std::move(result)));
+  } else {
+    add(members, "result", columns_.of(Field::result));
+  }
+  return wrong;
+}
+
+/// Whether the row's result only says that an update was done.
+bool TableReader::is_acknowledgement(const std::string& operation) {
+  if (!acknowledges_ || ruled_answer_ || answer_member(operation) != "result") return false;
+  const Cell& result = cell(Field::result);
+  if (result.text.empty()) return result.type == Cell::Type::string && options_.object->name() != "swap-register";
+  return outcome(result.text) == Outcome::ok && !results_.stored.contains(result.text);
 }
 
 /// Finds out what the other rows say about empty results.
@@ -53,7 +96,7 @@ void TableReader::survey_answers() {
     if (!source_.fault().empty()) continue;
     std::string& word = last[std::string(columns_.events() ? cell(Field::process).text : std::string_view())];
     if (given(Field::op)) word = cell(Field::op).text;
-    if (given(Field::result)) words.insert(word);
+    if (given(Field::result) && !is_acknowledgement(names_.call(word).value_or(word))) words.insert(word);
     spells_null_ = spells_null_ || (stands(result) && is_blank(result));
   }
   for (const std::string& word : words) answered_.insert(names_.call(word).value_or(word));
@@ -79,9 +122,12 @@ std::string TableReader::read_empty_result(const Operation& row, const std::stri
 /// The answer stands where a native line has it. An ok read with empty cells found nothing.
 std::string TableReader::read_call(Operation& row) {
   const std::string operation = *names_.call(cell(Field::op).text);  // read_kind() has seen that it has one
+  if (const std::string_view result = cell(Field::result).text;
+      acknowledges_ && row.status == Status::ok && !is_number(result) && names::hints_at_error(result) && !names_.has_only_answers())
+    doubt(row, columns_.of(Field::result), Doubt::Place::result, true);
   Value::Members request;
   if (std::string wrong = read_members(request); !wrong.empty()) return wrong;
-  const std::string_view answer = stands(cell(Field::result)) ? "result" : answer_member(operation);
+  const std::string_view answer = events::member_of(request, "result") != nullptr ? "result" : answer_member(operation);
   std::optional<Value> answered;
   bool is_null = columns_.has(Field::result) ? row.status == Status::ok : columns_.has(Field::value);
   if (Value* const member = events::member_of(request, answer)) {
@@ -92,12 +138,16 @@ std::string TableReader::read_call(Operation& row) {
     answered.emplace();
   }
   std::erase_if(request, [&](const auto& member) { return member.first == answer; });
+  if (is_acknowledgement(operation)) answered.reset();
+  if (operation == "read" && answered == Value()) answered = absent_;
+  if (operation == "add" && absent_.as_int() && events::member_of(request, "value") == nullptr) request.emplace_back("value", 1);
   return calls_->fill(row, operation, std::move(request), std::move(answered), builder_.process_name(row.process), builder_);
 }
 
 std::string TableReader::begin_call() {
   events::Call& call = event_calls_.emplace_back();
   call.operation = *names_.call(cell(Field::op).text);
+  ruled_answer_.reset();
   if (std::string wrong = read_members(call.asked); !wrong.empty()) return wrong;
   const bool shares_column = !columns_.has(Field::value) && given(Field::result);  // as after --columns result=value
   if (shares_column) call.asked.back().first = "value";
@@ -118,12 +168,12 @@ std::string TableReader::finish_call(const Operation& row, events::Call& call) {
     return unlike("for the key " + shown(cell(Field::key).text));
   std::erase_if(call.told, [&](const auto& member) {
     const std::string& name = member.first;
-    if (name == "result" || name == "value") return false;
+    if (name == "result" || name == "value") return name == "result" && is_acknowledgement(call.operation);
     return member.second.is_null() || (name != "key" && name != answer_member(call.operation) && !names_.is_member(name));
   });
   const Value *const value = events::member_of(call.told, "value"), *const asked = events::member_of(call.asked, "value");
   const bool tells_value = value != nullptr && (asked == nullptr || *asked != *value);
-  if (!tells_value && answer_member(call.operation) == "result") {
+  if (!tells_value && events::member_of(call.told, "result") == nullptr && answer_member(call.operation) == "result") {
     bool is_null = false;
     if (std::string wrong = read_empty_result(row, call.operation, call.asked, is_null); !wrong.empty()) return wrong;
     if (is_null) call.told.emplace_back("result", Value());

@@ -22,11 +22,12 @@ Status status_after(Outcome outcome) {
 /// The word for an outcome that can stand in the mapping.
 std::string mapped_as(Outcome outcome) { return std::string(name_of(status_after(outcome))); }
 
-/// Whether a text in a column of errors says that there was none. JavaScript and Go print a real error as {}.
-bool says_no_error(std::string_view text) {
-  const std::string plain = names::plain_word(text);
-  return plain == "none" || plain == "no" || plain == "undefined" || plain == "noerror" || text == "0.0" || plain == "false" ||
-         plain == "0" || plain == "00000" || (plain.empty() && text.find('{') == std::string_view::npos);
+/// Whether a text has several words in small letters, as a message has and a tag such as "INSERT 0 1" has not.
+bool is_message(std::string_view text) {
+  const auto is_small = [](char c) { return c >= 'a' && c <= 'z'; };
+  const std::size_t blank = text.find(' ');
+  return blank != std::string_view::npos && text.front() != '{' && text.front() != '[' &&
+         std::any_of(text.begin(), text.begin() + blank, is_small) && std::any_of(text.begin() + blank, text.end(), is_small);
 }
 
 }  // namespace
@@ -140,25 +141,33 @@ std::string TableReader::read_result_outcome(const Operation& row, std::optional
 }
 
 std::string TableReader::read_outcome(Operation& row) {
+  ruled_answer_.reset();
   if (given(Field::status)) {
     const Cell& text = cell(Field::status);
     const std::optional<Outcome> said = statuses_.of(text.text, [&](std::string_view w) { return names_.status(w); });
-    if (!said) return "found the status " + shown(text.text) + "; expected ok, fail or unknown. " + ask_what_words_mean(Field::status);
-    row.status = status_after(*said);
+    if (said) {
+      row.status = status_after(*said);
+    } else if (doubt(row, columns_.of(Field::status), Doubt::Place::status, true)) {
+      row.status = Status::unknown;
+      if (errors_said_++ == 0) an_error_ = text.text, column_of_error_ = columns_.of(Field::status);
+    }
   }
+  const bool is_answered = std::any_of(said_.begin(), said_.end(), [](const WordRule* rule) { return rule->says_no || rule->answer; });
   bool told = columns_.has(Field::status), by_text = false;
   for (const std::size_t column : columns_.errors()) {
     told = told || !columns_[column].levels;
-    if (column >= cells_.size() || is_blank(cells_[column])) continue;
+    if (is_answered || column >= cells_.size() || is_blank(cells_[column])) continue;
     // A text in a column of errors goes before a level, and beside such a column a mere warning says nothing.
     if (columns_[column].levels && (by_text || (told && !names::is_serious(cells_[column].text)))) continue;
     by_text = by_text || !columns_[column].levels;
     if (std::string wrong = read_error(row, column); !wrong.empty()) return wrong;
   }
-  if (row.status != Status::ok) return {};
+  for (const WordRule* rule : said_) obey(*rule, row);
+  if (row.status != Status::ok && reads(row.kind)) look_for_nothing_found(row);
+  if (row.status != Status::ok || ruled_answer_) return {};
   if (std::string wrong = row.kind == Kind::cas ? look_for_success() : ""; !wrong.empty()) return wrong;
-  if (std::string wrong = row.kind == Kind::write && !unknown_.empty() ? look_for_effect() : ""; !wrong.empty()) return wrong;
-  return told ? std::string() : read_message(row);
+  if (!other_columns_.empty()) read_other_cells(row, told);
+  return {};
 }
 
 /// A compare-and-set counts as successful unless a column says otherwise, so one that Clio does not know must not say false.
@@ -172,27 +181,6 @@ std::string TableReader::look_for_success() const {
   return {};
 }
 
-/// A write or a commit counts as done unless a column says otherwise, so one that Clio does not know must not hint that it was not.
-std::string TableReader::look_for_effect() const {
-  for (const std::size_t column : unknown_) {
-    if (column >= cells_.size() || is_blank(cells_[column])) continue;
-    const std::string text(cells_[column].text);
-    const Column& all = columns_[column];
-    const bool denies = truth_of(cells_[column]) == false && names::hints_at_effect(all.name);
-    const bool has_code = text.size() == 5 && text.starts_with("40") && names::plain_word(all.name).ends_with("code");  // an SQLSTATE
-    if (!denies && !has_code && Statements::boundary_named(text) != Statements::Boundary::rollback) continue;
-    Mapping failed{{"error", all.name}, {"fail", text}};
-    for (const std::string& word : all.words) {
-      if (truth_of({Cell::Type::bare, word}) == true || Statements::boundary_named(word) == Statements::Boundary::begin)
-        failed.emplace_back("ok", word);
-    }
-    return "found " + shown(text) + " beside " + shown(cell(Field::op).text) + " in the column " + shown(all.name) +
-           ", which Clio does not know. " +
-           offer(options_, {{"the operation had no effect", failed}, {"the column does not matter", {{"ignore", all.name}}}});
-  }
-  return {};
-}
-
 /// A cell in a column of errors or of a log's levels.
 std::string TableReader::read_error(Operation& row, std::size_t column) {
   const std::string_view text = cells_[column].text;
@@ -201,9 +189,9 @@ std::string TableReader::read_error(Operation& row, std::size_t column) {
     if (outcome(text) != Outcome::ok) row.status = status_after(*outcome(text));
     return {};
   }
-  const auto ask = [&](const std::string& what, std::vector<Reading> readings = {}) {
-    readings.insert(readings.begin(),
-                    {{"the operation went well", {{"ok", std::string(text)}}}, {"nobody knows", {{"unknown", std::string(text)}}}});
+  const auto ask = [&](const std::string& what) {
+    const std::vector<Reading> readings{{"the operation went well", {{"ok", std::string(text)}}},
+                                        {"nobody knows", {{"unknown", std::string(text)}}}};
     return "found " + shown(text) + " in the column " + shown(errors.name) + ", " + what + ". " + offer(options_, readings);
   };
   const bool read = reads(row.kind) && row.status == Status::ok, answered = given(Field::value) || given(Field::result);
@@ -220,15 +208,17 @@ std::string TableReader::read_error(Operation& row, std::size_t column) {
     if (read && answered) return ask("and a read with an answer, which may have failed or been logged for what it found");
   } else {
     if (names_.status(text)) in_errors_.insert(names::plain_word(text));
-    if (says_no_error(text) || outcome(text) == Outcome::ok) return {};
+    if (names::says_no_error(text) || outcome(text) == Outcome::ok) return {};
     if (row.status == Status::ok && names::plain_word(text).empty() && (errors.filled >= columns_[Field::op].filled || (read && answered)))
       return ask("which may be an error without words or no error");
-    const auto harmless = [&](const std::string& word) { return says_no_error(word) || outcome(word) == Outcome::ok; };
-    if (row.status == Status::ok && errors.filled == columns_.rows() && !names::tells_of_trouble(text) &&
-        std::none_of(errors.words.begin(), errors.words.end(), harmless))
-      return ask("where every row has a text, so it may say that there was no error");
-    if (read && names::says_not_found(text) && !names_.maps_field(errors.name))
-      return ask("which may say that the read found nothing", {{"no text there is an answer", {{"error", errors.name}}}});
+    const bool not_found = names::says_not_found(text);
+    const bool is_clear = names_.status(text) || text == "{}" || names::plain_word(text) == "true" || names::says_no_answer(text);
+    // Where the status tells of an error too, the text may still be a negative answer.
+    const bool may_answer = (reads(row.kind) || row.kind == Kind::cas) && (!timed_ || row.response != kNever);
+    const bool is_confirmed = names_.maps_field(errors.name) && errors.filled < columns_.rows();
+    const bool suggests = (row.status == Status::ok || not_found) && !is_confirmed;
+    if ((!is_clear || not_found) && (row.status == Status::ok || may_answer) && !doubt(row, column, Doubt::Place::error, suggests))
+      return {};
   }
   if (row.status == Status::fail) return {};
   row.status = Status::unknown;
@@ -236,51 +226,62 @@ std::string TableReader::read_error(Operation& row, std::size_t column) {
   return {};
 }
 
-/// Without a column for outcomes, one that Clio does not know may tell of an error, such as a log's message.
-std::string TableReader::read_message(Operation& row) {
-  for (const std::size_t column : unknown_) {
-    if (column >= cells_.size() || !columns_[column].letters || is_blank(cells_[column])) continue;
-    const std::string_view text = cells_[column].text;
-    const std::optional<Outcome> said = messages_.of(text, [&](std::string_view word) -> std::optional<Outcome> {
-      if (names_.maps_outcome(word)) return names_.outcome(word);
-      return names::tells_of_trouble(word) ? std::optional(Outcome::unknown) : std::nullopt;
-    });
-    if (!said || said == Outcome::ok || said == Outcome::invoke) continue;
-    const std::string& name = columns_[column].name;
-    if (!names_.maps_outcome(text)) {
-      return "found " + shown(text) + " in the column " + shown(name) + ", which Clio does not know. " +
-             offer(options_, {{"nobody knows whether this operation took effect", {{"unknown", std::string(text)}}},
-                              {"the column does not matter", {{"ignore", name}}}});
-    }
-    columns_.use(column);
-    row.status = status_after(*said);
-  }
-  return {};
-}
-
-void TableReader::note_result(const Operation& row, WriteResults::Sort sort) {
-  if (row.kind != Kind::write || row.status != Status::ok || !columns_.has(Field::result) || names_.has_only_answers()) return;
-  write_results_.add(given(Field::op) ? cell(Field::op).text : "write", sort, cell(Field::result).text, source_.line());
+/// Notes what an update was answered, and doubts a result that Clio leaves out.
+void TableReader::note_result(Operation& row, WriteResults::Sort sort) {
+  if (!columns_.has(Field::result)) return;
+  if (is_message(cell(Field::value).text)) messages_written_.emplace(cell(Field::value).text);
+  if (row.status != Status::ok || messages_written_.contains(cell(Field::result).text)) return;
+  const std::string_view text = cell(Field::result).text;
+  const bool is_other = sort == WriteResults::Sort::other;
+  const bool sounds_wrong = is_other && !is_number(text) && (names::hints_at_error(text) || names::plain_word(text) == "false");
+  if ((names_.has_only_answers() && !sounds_wrong) || (is_number(text) && row.kind != Kind::write)) return;  // a sum, a length or a count
+  const std::optional<Statements::Boundary> boundary = boundary_of(cell(Field::op).text);
+  if (boundary && boundary != Statements::Boundary::commit) return;
+  if (row.kind == Kind::write || sort != WriteResults::Sort::null)
+    write_results_.add(boundary ? "commit" : name_in_rules(row.kind), said_.empty() ? sort : WriteResults::Sort::ok, text, source_.line());
+  // A commit may answer with a position in a log, but five characters may be an SQLSTATE.
+  const bool may_be_error =
+      is_other &&
+      (is_message(text) || (boundary && (text.size() == 5 || !is_digit(text.front()) || text.find(' ') != std::string_view::npos)));
+  if (is_other || sort == WriteResults::Sort::null)
+    doubt(row, columns_.of(Field::result), Doubt::Place::result, sounds_wrong || may_be_error);
 }
 
 // After the rows.
 
+/// A result that is a value of the store is no outcome. Of the others, those that differ in kind suggest one.
 void TableReader::look_at_results() {
-  if (!write_results_.doubt()) return;
-  if (options_.initial) write_results_.explain(options_.initial->to_json());
+  std::vector<std::vector<Doubt>*> lists;
+  for (auto& [kind, doubts] : doubts_) {
+    if (doubts.front().place == Doubt::Place::result || doubts.front().place == Doubt::Place::answer) lists.push_back(&doubts);
+  }
+  if (lists.empty()) return;
+  const auto explain = [&](std::string_view text, bool is_stored) {
+    write_results_.explain(text);
+    for (std::vector<Doubt>* doubts : lists) {
+      std::erase_if(*doubts, [&](const Doubt& doubt) {
+        return doubt.word == text && !doubt.is_rest && (is_stored || (doubt.place == Doubt::Place::result && !doubt.suggests_outcome));
+      });
+    }
+  };
+  if (const Value initial = options_.initial.value_or(builder_.header().initial); !initial.is_null())
+    explain(initial.as_string() != nullptr ? *initial.as_string() : initial.to_json(), true);
   source_.restart();
   while (next_row()) {
     const std::optional<Kind> kind = kind_of(cell(Field::op).text);
-    write_results_.explain(cell(Field::value).text);
-    if (kind && reads(*kind)) write_results_.explain(cell(Field::result).text);
+    if (given(Field::value)) explain(cell(Field::value).text, kind && !reads(*kind));
+    if (kind && reads(*kind) && given(Field::result)) explain(cell(Field::result).text, false);
   }
-  const std::optional<WriteResults::Doubt> doubt = write_results_.doubt();
-  if (!doubt) return;
-  errors_.push_back(
-      {doubt->line, "found results of " + shown(doubt->operation) + " that differ, such as " + listed(doubt->results, "and", shown) +
-                        ", so they may say whether it took effect. " +
-                        offer(options_, {{"they do", {{"ok", ""}, {"fail", ""}, {"unknown", ""}}},
-                                         {"no result says how an operation ended", {{"answer", columns_[Field::result].name}}}})});
+  std::set<std::string> differing;
+  for (const WriteResults::Doubt& doubt : write_results_.doubts()) differing.insert(doubt.results.begin(), doubt.results.end());
+  for (std::vector<Doubt>* doubts : lists) {
+    const bool are_many = !doubts->empty() && doubts->back().is_rest;
+    for (Doubt& doubt : *doubts)
+      doubt.suggests_outcome = doubt.suggests_outcome || (doubt.is_rest ? !differing.empty() : differing.contains(doubt.word));
+    std::erase_if(*doubts, [&](const Doubt& doubt) {  // revisions, ids and previous values
+      return !doubt.suggests_outcome && (are_many || is_number(doubt.word) || is_blank({Cell::Type::bare, doubt.word}));
+    });
+  }
 }
 
 }  // namespace clio::table

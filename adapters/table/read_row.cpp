@@ -21,35 +21,9 @@ std::string a_time_for(std::string_view text) {
 
 bool has_value(Kind kind) { return kind != Kind::erase && kind != Kind::acquire && kind != Kind::release; }
 
-/// Whether a plain word sounds as if something went wrong.
-bool is_trouble(std::string_view word) {
-  for (const char* sign :
-       {"err",   "fail",  "nok",  "time", "refus",    "abort",  "reject", "exception",  "unavail", "lost",   "closed", "denied",
-        "reset", "false", "gone", "none", "conflict", "expire", "drop",   "disconnect", "unreach", "leader", "eof",    "ko"}) {
-    if (word.find(sign) != std::string_view::npos) return true;
-  }
-  return false;
-}
-
-/// What a word for an outcome may mean; empty if nothing hints at it.
-std::string hinted_outcome(const std::string& word) {
-  const std::string plain = names::plain_word(word);
-  const std::optional<bool> truth = truth_of({Cell::Type::bare, word});
-  if (plain == "404" || (truth == true && !is_digit(word.front()))) return "ok";  // where nothing is, a read found nothing
-  return (truth == false && !is_digit(word.front())) || is_trouble(plain) ? "unknown" : "";
-}
-
 bool is_about_a_savepoint(std::string_view word) {
   const std::string plain = names::plain_word(word);
   return plain.find("savepoint") != std::string::npos || plain.starts_with("rollbackto");
-}
-
-/// Whether a text has several words in small letters, as a message has and a tag such as "INSERT 0 1" has not.
-bool is_message(std::string_view text) {
-  const auto is_small = [](char c) { return c >= 'a' && c <= 'z'; };
-  const std::size_t blank = text.find(' ');
-  return blank != std::string_view::npos && text.front() != '{' && text.front() != '[' &&
-         std::any_of(text.begin(), text.begin() + blank, is_small) && std::any_of(text.begin() + blank, text.end(), is_small);
 }
 
 }  // namespace
@@ -112,7 +86,7 @@ std::string TableReader::ask_what_words_mean(Field field) const {
   std::vector<std::string> words = columns_[field].words;
   if (std::find(words.begin(), words.end(), cell(field).text) == words.end()) words.emplace(words.begin(), cell(field).text);
   std::erase_if(words, [&](const std::string& word) {
-    if (field != Field::op) return (field == Field::type ? names_.outcome(word) : names_.status(word)).has_value();
+    if (field != Field::op) return names_.outcome(word).has_value();
     return names_.operation(word) || Statements::boundary_named(names_.statement(word)) || names::plain_word(word) == "scan" ||
            is_about_a_savepoint(word);
   });
@@ -120,29 +94,16 @@ std::string TableReader::ask_what_words_mean(Field field) const {
   Reading reading;
   std::vector<std::string> all, meanings;
   for (const std::string& word : words) {
-    const std::string meaning = field == Field::op ? hinted_operation(word) : hinted_outcome(word);
+    const std::string meaning = field == Field::op ? hinted_operation(word) : names::hints_at_error(word) ? "unknown" : "";
     reading.mapping.emplace_back(meaning, word);
     all.push_back(shown(word));
     if (!meaning.empty()) meanings.push_back(shown(word) + " means " + meaning);
   }
   if (meanings.size() == all.size()) return offer(options_, {{listed(meanings), reading.mapping}});
   const bool has_queues = names::plain_word(columns_[Field::key].name).starts_with("queue");
-  const Mapping form = field == Field::op     ? Mapping{{has_queues ? "enqueue" : "read", ""}, {has_queues ? "dequeue" : "write", ""}}
-                       : field == Field::type ? Mapping{{"invoke", ""}, {"ok", ""}}
-                                              : Mapping{{"ok", ""}, {"fail", ""}, {"unknown", ""}};
+  const Mapping form = field == Field::op ? Mapping{{has_queues ? "enqueue" : "read", ""}, {has_queues ? "dequeue" : "write", ""}}
+                                          : Mapping{{"invoke", ""}, {"ok", ""}};
   return "Say what " + listed(all) + (all.size() == 1 ? " means" : " mean") + ", as in " + tried_option(options_, form);
-}
-
-/// Whether what stands beside the reads without an answer, and never beside the others, may say that they failed.
-bool TableReader::may_blame(const Beside& beside) {
-  const auto blames = [&](const std::string& word) {
-    const std::string plain = names::plain_word(word);
-    return !beside.words_of_value.contains(word) &&
-           (plain == "true" || is_trouble(plain) ||
-            (plain == "1" && beside.words_of_value.size() == 1 && beside.words_of_value.contains("0")));
-  };
-  return !beside.words_of_value.empty() && !beside.words_of_nothing.empty() &&
-         std::all_of(beside.words_of_nothing.begin(), beside.words_of_nothing.end(), blames);
 }
 
 std::string TableReader::read_kind(Operation& row) {
@@ -182,6 +143,7 @@ std::string TableReader::read_key(Value& name) const {
 /// Operation, process and key.
 std::string TableReader::begin(Operation& row) {
   if (std::string wrong = read_kind(row); !wrong.empty()) return wrong;
+  if (std::string wrong = row.kind == Kind::write ? read_condition(row) : std::string(); !wrong.empty()) return wrong;
   row.final = is_marked();
   if (std::string wrong = read_process(row); !wrong.empty()) return wrong;
   Value name_read;
@@ -289,24 +251,30 @@ std::string TableReader::read_given(Operation& row) {
   const bool named = given(Field::value);
   if (!has_value(row.kind)) {
     if (named && names::plain_word(text.text) != "true" && !outcome(text.text))
-      return "found a value of " + std::string(name_of(row.kind)) + "; expected none";
+      return "found a value of " + std::string(name_of(row.kind)) + " in the column " + shown(columns_[Field::value].name) +
+             "; expected none";
     return {};
   }
   if (row.kind == Kind::cas) {
     if (columns_.has(Field::expected)) {
       if (std::string wrong = value(Field::expected, Spellings::Use::answered, row.expected); !wrong.empty()) return wrong;
+      if (text.text.empty() && new_values_ < cells_.size() && !cells_[new_values_].text.empty()) {
+        columns_.use(new_values_);
+        return value_in(new_values_, Spellings::Use::stored, row.value);
+      }
     } else {
       ValueId both = kNull;
       if (std::string wrong = value(text, both); !wrong.empty()) return wrong;
       const Value pair = builder_.value_at(both);
       if (!pair.as_array() || pair.as_array()->size() != 2)
-        return "found a cas without a column for what it expects; expected one, or a value such as [1,2]";
+        return "found a cas without a column for what it expects; expected one (expected=COLUMN), or a value such as [1,2]";
       row.expected = builder_.value(pair.as_array()->front());
       row.value = builder_.value(pair.as_array()->back());
       return {};
     }
   } else if (given(Field::expected)) {
-    return "found what " + std::string(name_of(row.kind)) + " expects; expected it of cas only";
+    return "found what " + std::string(name_of(row.kind)) + " expects in the column " + shown(columns_[Field::expected].name) +
+           "; expected it of cas only. If a write needs that value, map write.expected=COLUMN; if it returned it, write.result=COLUMN";
   }
   if (reads(row.kind)) return {};
   const std::string word = row.kind == Kind::add ? names::plain_word(cell(Field::op).text) : std::string();
@@ -327,8 +295,14 @@ std::string TableReader::read_given(Operation& row) {
            offer(options_, {{"it was added", {{"add", std::string(cell(Field::op).text)}}},
                             {"it came out", {{"result", columns_[Field::value].name}}}});
   }
-  if (!note_unknown(1, named) && text.type == Cell::Type::missing)
-    return "found a " + std::string(name_of(row.kind)) + " without its value; expected one, or null";
+  if (!text.text.empty() || text.type == Cell::Type::string) {
+    kinds_with_values_ |= 1U << static_cast<unsigned>(row.kind);
+  } else if (given(Field::result) && !outcome(cell(Field::result).text) && row.kind != Kind::cas && row.kind != Kind::contains) {
+    only_results_.emplace(row.kind, source_.line());
+  }
+  if (!note_unknown(row.kind, named) && text.type == Cell::Type::missing)
+    return "found a " + std::string(name_of(row.kind)) + " without its value in the field " + shown(columns_[Field::value].name) +
+           "; expected one, or null";
   return value(Field::value, Spellings::Use::stored, row.value);
 }
 
@@ -345,6 +319,11 @@ Field TableReader::field_of_answer() const {
 
 /// What an operation was answered.
 std::string TableReader::read_answer(Operation& row) {
+  if (ruled_answer_) {
+    if (reads(row.kind)) row.value = builder_.value(row.kind == Kind::scan ? Value(Value::Array()) : *ruled_answer_);
+    row.success = reads(row.kind);
+    return {};
+  }
   if (!reads(row.kind)) {
     if (std::string wrong = read_success(row); !wrong.empty()) return wrong;
     return row.kind == Kind::cas || row.kind == Kind::contains ? std::string() : read_result_of_change(row);
@@ -369,13 +348,11 @@ std::string TableReader::read_answer(Operation& row) {
              (unknown_.empty() ? std::string("expected one, value or result") : "Clio does not know " + columns_.with_values(unknown_)) +
              ". " + columns_.ask_for({said ? Field::value : Field::result}, unknown_);
     }
-    note_unknown(0, given(answer));
+    note_unknown(row.kind == Kind::scan ? Kind::read : row.kind, given(answer));
   }
   if (row.kind == Kind::scan) return read_rows(row, cell(answer));
   array_ = false;
-  if (std::string wrong = row.status == Status::ok ? value(answer, Spellings::Use::answered, row.value) : value(cell(answer), row.value);
-      !wrong.empty())
-    return wrong;
+  if (std::string wrong = row.status == Status::ok ? read_found(row, answer) : value(cell(answer), row.value); !wrong.empty()) return wrong;
   if (row.status == Status::ok && (cell(answer).text == "0" || cell(answer).text == "[]")) fresh_ = cell(answer).text;
   arrays_ = arrays_ || (row.kind == Kind::read && array_);
   return given(Field::success) ? read_success(row) : std::string();
@@ -387,14 +364,19 @@ std::string TableReader::read_success(Operation& row) {
   const Cell& text = cell(field);
   if (!given(field)) {
     if (!answers || row.status != Status::ok) return {};
-    if (row.kind == Kind::cas && given(Field::status) && !columns_.has(Field::success)) return {};  // "ok" says that it was swapped
-    return "found no success of " + std::string(name_of(row.kind)) + "; expected true or false";
+    const bool ok_is_yes = (row.kind == Kind::cas && (given(Field::status) || !said_.empty())) || options_.columns.contains("no") ||
+                           options_.columns.contains(operation_ + ".no");
+    if (ok_is_yes && !columns_.has(Field::success)) return {};
+    return "found no success of " + std::string(name_of(row.kind)) +
+           "; expected true or false (success=COLUMN), or the word for false (no=WORD)";
   }
   const std::optional<bool> truth = truth_of(text);
   if (answers) {
     if (!truth) {
       const std::optional<Outcome> said = outcome(text.text);
-      if (field == Field::success || !said) return "found the success " + shown(text.text) + "; expected true or false";
+      if (!said || (field == Field::success && !names_.maps_outcome(text.text)))
+        return "found the success " + shown(text.text) + " in the column " + shown(columns_[field].name) +
+               "; expected true or false, or a mapping with ok=WORD, no=WORD or unknown=WORD";
       if (*said != Outcome::ok) row.status = *said == Outcome::fail ? Status::fail : Status::unknown;
     }
     row.success = truth.value_or(true);
@@ -424,7 +406,6 @@ std::string TableReader::word_for_true() const {
 
 /// What a write and the like were answered: how it went, or something that no object of Clio's returns.
 std::string TableReader::read_result_of_change(Operation& row) {
-  if (columns_.has(Field::result) && is_message(cell(Field::value).text)) messages_written_.emplace(cell(Field::value).text);
   const Cell& text = cell(Field::result);
   const bool is_no_word = !given(Field::result) || text.text.starts_with('{');
   if (!given(Field::result) && (text.text.empty() || !names_.maps_outcome(text.text))) {
@@ -444,7 +425,10 @@ std::string TableReader::read_result_of_change(Operation& row) {
   }
   const bool may_be_sum = row.kind == Kind::add && text.text == cell(Field::value).text && is_digit(text.text.front());
   const bool agrees = truth_of(text) == true && !text.text.starts_with('-');
-  if (!counted && !may_be_sum && (text.text == cell(Field::value).text || agrees)) {
+  const bool may_be_text = row.kind == Kind::append && absent_.as_string() != nullptr;
+  const bool may_be_previous =
+      row.kind == Kind::write && text.text == "1" && cell(Field::value).text != "1" && columns_[Field::value].has_one;
+  if (!counted && !may_be_sum && !may_be_text && !may_be_previous && (text.text == cell(Field::value).text || agrees)) {
     note_result(row, text.text == "1" && cell(Field::value).text != "1" ? WriteResults::Sort::other : WriteResults::Sort::ok);
     return {};
   }
@@ -452,20 +436,15 @@ std::string TableReader::read_result_of_change(Operation& row) {
     row.status = Status::fail;  // the lock was taken
     return {};
   }
-  const bool sounds_wrong = is_trouble(names::plain_word(text.text)) && !results_.stored.contains(text.text);
-  // A commit may answer with a position in a log, but five characters may be an SQLSTATE.
-  const bool ends = boundary_of(cell(Field::op).text) == Statements::Boundary::commit;
-  // A write may answer with the previous value.
-  const bool may_be_error = (is_message(text.text) && !messages_written_.contains(text.text)) ||
-                            (ends && (text.text.size() == 5 || !is_digit(text.text.front())));
-  if (sounds_wrong || (may_be_error && row.status == Status::ok && !names_.has_only_answers())) {
-    const std::string word(text.text);
-    std::vector<Reading> readings{{"nobody knows whether it took effect", {{"unknown", word}}}, {"it had none", {{"fail", word}}}};
-    if (!sounds_wrong) readings.push_back({"no result says how an operation ended", {{"answer", columns_[Field::result].name}}});
-    return "found the result " + shown(word) + " of " + (given(Field::op) ? shown(cell(Field::op).text) : std::string(name_of(row.kind))) +
-           ", which may be an error. " + offer(options_, readings);
+  const std::string_view given_text = cell(Field::value).text;
+  if (row.kind == Kind::add && is_number(text.text) && !absent_.is_null()) {
+    judge_of_results_ = "tally";
+  } else if (may_be_text && text.text.ends_with(given_text)) {
+    judge_of_results_ = "echo-text";
+  } else {
+    if (row.kind == Kind::write && absent_.is_null() && !statements_.in_use() && given(Field::value)) judge_of_results_ = "swap-register";
+    note_result(row, WriteResults::Sort::other);
   }
-  note_result(row, WriteResults::Sort::other);
   if (results_left_out_++ == 0) a_result_ = text.text;
   return {};
 }
@@ -516,12 +495,10 @@ std::string TableReader::read_boundary(Statements::Boundary boundary) {
   if (std::string wrong = read_process(row); !wrong.empty()) return wrong;
   if (std::string wrong = read_times(row); !wrong.empty()) return wrong;
   if (std::string wrong = read_outcome(row); !wrong.empty()) return wrong;
-  for (std::size_t c = 0; c < cells_.size(); ++c) {
-    const std::string& column = columns_[c].name;
-    if (c == columns_.of(Field::success) && truth_of(cells_[c]) == false) row.status = Status::fail;
-    if (row.status != Status::ok || names::plain_word(cells_[c].text) != "false" || names_.maps_field(column)) continue;
-    return "found false in the column " + shown(column) + " of " + shown(cell(Field::op).text) + ". " +
-           offer(options_, {{"it failed", {{"success", column}}}, {"that does not matter", {{"ignore", column}}}});
+  if (given(Field::success) && truth_of(cell(Field::success)) == false) {
+    row.status = Status::fail;
+  } else if (std::string wrong = read_success(row); !wrong.empty()) {
+    return wrong;
   }
   // PostgreSQL answers with the command that it has carried out.
   const std::optional<Statements::Boundary> answered = Statements::boundary_named(cell(Field::result).text);
@@ -585,7 +562,8 @@ std::string TableReader::finish_event(std::size_t position, const Operation& eve
   if (given(Field::op)) {
     Operation again;
     if (std::string wrong = read_kind(again); !wrong.empty()) return wrong;
-    if (again.kind != row.kind && !(again.kind == Kind::read && row.kind == Kind::scan))
+    const bool is_conditional = again.kind == Kind::write && row.kind == Kind::cas && !columns_.rules().fields.empty();
+    if (again.kind != row.kind && !is_conditional && !(again.kind == Kind::read && row.kind == Kind::scan))
       return "found the answer of " + std::string(name_of(again.kind)) + call;
   }
   if (given(Field::key)) {
@@ -599,8 +577,9 @@ std::string TableReader::finish_event(std::size_t position, const Operation& eve
   if (std::string wrong = read_outcome(row); !wrong.empty()) return wrong;
   if (!reads(row.kind) && has_value(row.kind) && given(Field::value) && row.kind != Kind::cas && row.kind != Kind::add) {
     ValueId again = kNull;
-    if (std::string wrong = value(cell(Field::value), again); !wrong.empty()) return wrong;
-    if (again != row.value) return "found the value " + shown(cell(Field::value).text) + call;
+    if (std::string wrong = value(Field::value, Spellings::Use::answered, again); !wrong.empty()) return wrong;
+    if (again != row.value && outcome(cell(Field::value).text) != Outcome::ok)
+      return "found the value " + shown(cell(Field::value).text) + call;
   }
   return read_answer(row);
 }

@@ -13,10 +13,14 @@
 #include <map>
 
 #include "adapters/formats/native/native_header.hpp"
+#include "adapters/input/unrecognised.hpp"
 #include "adapters/moved_times.hpp"
+#include "adapters/rereading.hpp"
 #include "adapters/table/advice.hpp"
 #include "adapters/table/cells.hpp"
 #include "adapters/table/table_reader.hpp"
+#include "adapters/text/utf8.hpp"
+#include "checker/support/listed.hpp"
 
 namespace clio::table {
 
@@ -54,20 +58,50 @@ HistoryOrErrors TableReader::read() {
   if (errors_.empty()) settle_object();
   if (errors_.empty()) look_at_answers();
   if (errors_.empty()) look_at_object();
+  report_doubts();
+  for (const FieldRule& rule : columns_.rules().fields) columns_.use(rule.column);
   if (errors_.empty()) write_notes();
   if (errors_.empty() && options_.read_as && columns_.has(Field::op)) *options_.read_as = read_as();
   return finish();
 }
 
 HistoryOrErrors TableReader::finish() {
-  if (!errors_.empty()) return Unexpected(std::move(errors_));
-  HistoryOrErrors history = std::move(builder_).build(options_.errors_max);
-  if (!history) return history;
+  HistoryOrErrors history = errors_.empty() ? std::move(builder_).build(options_.errors_max) : Unexpected(std::move(errors_));
+  if (!history) {
+    std::vector<InputError> errors = std::move(history).error();
+    if (const std::string advice = way_on(errors.front().line); !advice.empty()) {
+      std::replace(errors.front().message.begin(), errors.front().message.end(), '\n', ' ');
+      errors.front().message += advice;
+      errors.front().kind = InputError::Kind::unknown_format;  // which is printed with its line breaks
+    }
+    return Unexpected(std::move(errors));
+  }
   for (const auto& [line, text] : source_.skipped) skipped_.add(line, text);
   std::optional<InputError> doubt = skipped_.refusal(*history);
   if (!doubt) doubt = spellings_.similar_names(*history);
   if (doubt) return Unexpected(std::vector<InputError>{*std::move(doubt)});
   return history;
+}
+
+/// If no mapping has read the file, shows the row of this line, or the next, beside a native line.
+std::string TableReader::way_on(std::size_t line) {
+  constexpr std::size_t kRowBytesMax = 120;
+  if (!options_.asked || options_.errors_max != 1) return {};  // lists of errors have a line for each
+  if (options_.rereading == nullptr || options_.rereading->is_attempting() || options_.rereading->has_found_a_way() ||
+      !names_.wrong().empty())
+    return {};
+  source_.restart();
+  bool found = source_.next(cells_);
+  while (found && source_.line() < line) found = source_.next(cells_);
+  if (!found || !source_.fault().empty()) return {};
+  std::string row;
+  for (std::size_t c = 0; c < cells_.size(); ++c) {
+    if (!cells_[c].text.empty()) row += " " + source_.names()[c] + "=" + shortened(cells_[c].text, kRowBytesMax / 3);
+  }
+  std::replace_if(
+      row.begin(), row.end(), [](char c) { return static_cast<unsigned char>(c) < ' '; }, ' ');
+  return "\n  your row:     " + shortened(row, kRowBytesMax) + "\n  a native line: " + std::string(format_samples().front().text) + "\n  " +
+         std::string(kAboutConverters);
 }
 
 std::string TableReader::prepare() {
@@ -80,17 +114,12 @@ std::string TableReader::prepare() {
   std::copy_if(unknown_.begin(), unknown_.end(), std::back_inserter(parts_of_scans_),
                [&](std::size_t c) { return names_.part_of_scan(columns_[c].name).has_value(); });
   keys_are_strings_ = !parts_of_scans_.empty() && names_.spelling_of(columns_[Field::key].name) == names::Spelling::exact;
+  find_other_columns();
+  foresee_object();
   group_spellings();
   if (std::string wrong = look_at_returns(); !wrong.empty()) return wrong;
   if (std::string wrong = survey_results(); !wrong.empty()) return wrong;
   if (calls_) survey_answers();
-  beside_.fill(std::vector<Beside>(unknown_.size()));
-  bool writes = false;
-  for (const std::string& word : columns_[Field::op].words) {
-    const auto kind = names_.operation(word);
-    writes = writes || kind == Kind::write || kind == Kind::cas || kind == Kind::erase;
-  }
-  remove_is_delete_ = writes;
   if (columns_.events() && columns_.has(Field::txn)) {
     return "found events, and transactions in the column " + shown(columns_[Field::txn].name) +
            "; expected one row an operation where there are transactions";
@@ -119,12 +148,20 @@ std::string TableReader::prepare() {
   builder_.set_timed(timed_);
   if (std::string wrong = look_at_times(); !wrong.empty()) return wrong;
   settle_unit();
-  return calls_ ? std::string() : look_for_keys();
+  if (calls_) return {};
+  std::string wrong = look_for_keys();
+  for (std::size_t c = 0; c < columns_.count(); ++c) {  // one operation's column may also be filled beside another
+    if (columns_.is_ruled(c) && !columns_[c].used && columns_[c].filled != 0) unknown_.push_back(c);
+  }
+  return wrong;
 }
 
 /// The next row, with the texts of joined columns in one.
 bool TableReader::next_row() {
-  if (!source_.next(cells_)) return false;
+  if (!source_.next(cells_)) {
+    columns_.select({});
+    return false;
+  }
   spellings_.apply(cells_);
   for (std::size_t i = 0; i < joins_.size(); ++i) {
     const auto [front, back, between] = joins_[i];
@@ -132,6 +169,7 @@ bool TableReader::next_row() {
     joined_[i] = std::string(cells_[front].text) + between + std::string(cells_[back].text);
     cells_[back] = {Cell::Type::string, joined_[i]};
   }
+  if (!columns_.rules().empty()) apply_rules();
   return true;
 }
 
@@ -147,6 +185,11 @@ void TableReader::group_spellings() {
   if (calls_) return;
   add(Group::values, Field::value);
   add(Group::values, Field::expected);
+  if (new_values_ != Columns::kNone) spellings_.add(Group::values, new_values_);
+  for (const FieldRule& rule : columns_.rules().fields) {
+    if (rule.field != "success" && !columns_.holds_a_field(rule.column))
+      spellings_.add(rule.field == "key" ? Group::keys : Group::values, rule.column);
+  }
 }
 
 /// A column such as "response" holds times only if the answers of reads stand elsewhere and nothing else says when operations ended.
@@ -160,6 +203,7 @@ std::string TableReader::look_at_returns() {
     of_reads = of_reads || given(Field::response);
     answers_elsewhere = !calls_ && given(Field::value);
   }
+  columns_.select({});
   if (!columns_.has(Field::duration) && (answers_elsewhere || !of_reads)) return {};
   const std::string& name = columns_[Field::response].name;
   return "found numbers in the column " + shown(name) + ", which may be answers or the times of returns. " +
@@ -385,46 +429,20 @@ void TableReader::look_for_late_ids() {
 
 void TableReader::settle_object() {
   if (!object_known_ && builder_.size() != 0) {
-    if (const auto object = object_shown_by(kinds_, arrays_))
-      builder_.header().object = *object;
-    else
-      errors_.push_back({0,
-                         "found operations that no built-in object has all of; expected those of one object. Describe yours in Lua "
-                         "(docs/objects.md) and name it with --object FILE.lua"});
+    const std::optional<Object> object = object_shown_by(kinds_, arrays_);
+    const std::string found =
+        "found " + listed(columns_[Field::op].words, "and", shown) + " in the column " + shown(columns_[Field::op].name);
+    if (!object) {
+      errors_.push_back(
+          {0,
+           found + ", and no built-in object has all of them. Describe yours in Lua (docs/objects.md) and name it with --object FILE.lua"});
+    } else if (object == Object::list && scalar_read_ && !arrays_) {
+      errors_.push_back(
+          {0, found + ", and reads that return no array, as those of a list do. If appends extend a string, add --object text"});
+    }
+    builder_.header().object = object.value_or(Object::register_);
   }
   if (const std::string wrong = native::override_initial(builder_.header(), options_); !wrong.empty()) errors_.push_back({0, wrong});
-}
-
-/// Operations without a value, and in the same rows a column that nobody knows: that is where the values are, or why there are none.
-void TableReader::look_at_answers() {
-  if (stray_range_ && (kinds_ >> static_cast<unsigned>(Kind::scan) & 1U) != 0) errors_.push_back(*stray_range_);
-  for (std::size_t kind = 0; kind < beside_.size(); ++kind) {
-    for (std::size_t i = 0; i < unknown_.size(); ++i) {
-      const std::string& column = columns_[unknown_[i]].name;
-      if (names_.field(column) == Field::ignore || columns_[unknown_[i]].used) continue;
-      if (kind == 0 && may_blame(beside_[kind][i])) {
-        Mapping mapping{{"error", column}};
-        for (const std::string& word : columns_[unknown_[i]].words) {
-          const bool harmless = truth_of({Cell::Type::bare, word}) == false || names_.outcome(word) == Outcome::ok;
-          if (!harmless && !beside_[kind][i].words_of_nothing.contains(word)) mapping.emplace_back("ok", word);
-        }
-        errors_.push_back({0, "found reads without an answer just where the column " + shown(column) + " says " +
-                                  shown(*beside_[kind][i].words_of_nothing.begin()) + ", and Clio does not know that column. " +
-                                  offer(options_, {{"these reads failed", mapping}, {"it does not matter", {{"ignore", column}}}})});
-        return;
-      }
-      if (beside_[kind][i].nothing == 0 || beside_[kind][i].value != 0) continue;
-      const Field field = kind == 0 ? Field::result : Field::value;
-      const std::string name = columns_.hinted(field, {unknown_[i]});
-      errors_.push_back(
-          {0, "found " + std::string(kind == 0 ? "reads without an answer" : "writes without a value") + ", and in their rows the column " +
-                  columns_.with_values({unknown_[i]}) + ", which Clio does not know. " +
-                  offer(options_, {{kind == 0 ? "it holds the answers" : "it holds the values", {{std::string(name_of(field)), name}}},
-                                   {"it says what went wrong", {{"error", ""}}},
-                                   {"it does not matter", {{"ignore", ""}}}})});
-      return;
-    }
-  }
 }
 
 /// The operations may fit two objects that judge them differently.
@@ -463,17 +481,21 @@ void TableReader::write_notes() {
   }
   if (errors_said_ != 0) {
     const std::string what = std::to_string(errors_said_) + (errors_said_ == 1 ? " operation is" : " operations are") + " taken as unknown";
-    const std::string failed = tried_option(options_, {{"fail", an_error_}});
     add_note(header, {"errors-as-unknown",
                       what + ", as the column " + shown(columns_[column_of_error_].name) + " says what went wrong, such as " +
-                          shown(an_error_) + "; if it certainly did not take effect, add " + failed,
-                      what + "; if it failed, add " + failed});
+                          shown(an_error_) + "; --columns fail=WORD says that an error certainly means no effect",
+                      what + ", for errors such as " + shown(an_error_)});
   }
   if (rows_left_out_ != 0) {
     header.notes.push_back(std::to_string(rows_left_out_) + (rows_left_out_ == 1 ? " row was" : " rows were") +
                            " left out, as no operation stands there (first: line " + std::to_string(first_left_out_) + ")");
   }
-  if (results_left_out_ != 0) header.notes.push_back("the results of updates were not checked, such as " + shown(a_result_));
+  if (results_left_out_ != 0) {
+    const std::string what = "the results of updates were not checked, such as " + shown(a_result_);
+    const std::string they = judge_of_results_ == "tally" ? "sums" : judge_of_results_ == "echo-text" ? "new texts" : "previous values";
+    const std::string advice = judge_of_results_.empty() ? "" : "; if they are the " + they + ", add --object " + judge_of_results_;
+    add_note(header, {std::string(kReaderNote), what + advice, "results such as " + shown(a_result_) + " were not checked" + advice});
+  }
   if (times_.whole_minutes()) {
     add_note(header,
              {"whole-minutes",

@@ -102,6 +102,13 @@ std::string Statements::end(Boundary boundary, const Operation& statement, std::
     const auto last = last_.find(statement.process);
     const bool follows_failure = last != last_.end() && transactions_[last->second].end.value_or(Status::ok) != Status::ok;
     if (!commits && follows_failure) return {};  // clients roll back after a commit that has failed
+    if (follows_failure && transactions_[last->second].tried_to_commit) {
+      // SQLite keeps a transaction open after a busy commit. PostgreSQL has ended it, and acknowledges the second commit all the same.
+      Transaction& repeated = transactions_[last->second];
+      if (statement.status != Status::fail) repeated.end = Status::unknown;
+      if (statement.status != Status::fail && repeated_commit_.empty()) repeated_commit_ = in_line(statement);
+      return extend(repeated, statement);
+    }
     return std::string("found ") + (commits ? "commit" : "rollback") +
            " outside of a transaction; expected a row begin before its first statement, or a column txn that names it";
   }
@@ -116,6 +123,7 @@ std::string Statements::end(Boundary boundary, const Operation& statement, std::
   }
   names_.erase({statement.process, transaction->name});  // a retry may have the same one
   has_commits_ = has_commits_ || commits;
+  transaction->tried_to_commit = commits;
   transaction->end = commits ? statement.status : Status::fail;
   return extend(*transaction, statement);
 }
@@ -152,6 +160,9 @@ void Statements::finish(HistoryBuilder& builder) {
              {"no-end", "transactions that neither commit nor roll back are taken as unknown (first: " + without_end + ")",
               "transactions without a commit or rollback are taken as unknown"});
   }
+  if (!repeated_commit_.empty())
+    add_note(builder.header(),
+             {"no-end", "a commit that is repeated after an error is taken as unknown (first: " + repeated_commit_ + ")"});
   if (reads_left_out != 0) {
     add_note(builder.header(), {"reads-left-out", std::to_string(reads_left_out) + (reads_left_out == 1 ? " read is" : " reads are") +
                                                       " not judged, because the transaction rolled back or may not have committed"});

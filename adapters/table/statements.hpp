@@ -42,7 +42,7 @@ class Statements {
   struct Transaction {
     std::string name = {};
     bool is_plain = false;  ///< a single operation outside of any transaction
-    bool has_begin = false;
+    bool has_begin = false, tried_to_commit = false;
     Time call = 0, last_call = 0, response = 0;
     std::optional<Status> end = {};  ///< what its commit or rollback says
     std::vector<Operation> rows = {};
@@ -58,6 +58,7 @@ class Statements {
   std::map<ProcessId, std::size_t> last_;  ///< the place of each process's last one
   std::set<std::pair<ProcessId, std::string>> names_;
   bool has_commits_ = false;
+  std::string repeated_commit_;  ///< where the first one stands
 };
 
 }  // namespace clio::table

@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -15,6 +16,7 @@
 #include "adapters/objects/call_rows.hpp"
 #include "adapters/table/cells.hpp"
 #include "adapters/table/columns.hpp"
+#include "adapters/table/doubts.hpp"
 #include "adapters/table/skipped_lines.hpp"
 #include "adapters/table/spellings.hpp"
 #include "adapters/table/statements.hpp"
@@ -28,6 +30,10 @@ using names::Outcome;
 /// Whether the operation is answered with a value.
 [[nodiscard]] inline bool reads(Kind kind) {
   return kind == Kind::read || kind == Kind::dequeue || kind == Kind::pop || kind == Kind::scan;
+}
+
+[[nodiscard]] inline bool is_number(std::string_view text) {
+  return !text.empty() && text.find_first_not_of("-.0123456789") == std::string_view::npos;
 }
 
 /// Remembers what a few words mean that stand in many rows.
@@ -75,7 +81,13 @@ class TableReader {
   static constexpr std::size_t kFewWords = 8;
   struct Beside {
     std::size_t value = 0, nothing = 0;
-    std::set<std::string, std::less<>> words_of_value, words_of_nothing;  ///< of columns with few words
+  };
+  /// A column that Clio does not know, or levels that it does not need.
+  struct OtherColumn {
+    std::size_t column = 0;
+    bool counts_effects = false, holds_outcomes = false;  ///< by its name
+    bool is_data = false;                                 ///< by its words, which are many or one
+    Memo<bool> sounds_wrong = {};                         ///< nothing for a word that means success
   };
 
   // Before the rows.
@@ -85,6 +97,8 @@ class TableReader {
   std::string join_places();
   void group_spellings();
   void find_marks();
+  void find_other_columns();
+  void foresee_object();
   [[nodiscard]] bool may_be_final(std::string_view word);
   void settle_unit();
   std::string look_at_returns();
@@ -109,10 +123,18 @@ class TableReader {
   std::string read_span(Operation& row);
   std::string read_outcome(Operation& row);
   std::string read_error(Operation& row, std::size_t column);
-  std::string read_message(Operation& row);
+  std::string named_operation();
+  void apply_rules();
+  void obey(const WordRule& rule, Operation& row);
+  bool doubt(Operation& row, std::size_t column, Doubt::Place place, bool suggests_outcome);
+  void read_other_cells(Operation& row, bool told);
+  [[nodiscard]] Cell as_text_if_needed(const Cell& text) const;
+  void look_for_nothing_found(Operation& row);
+  std::string read_condition(Operation& row);
+  std::string read_found(Operation& row, Field answer);
+  std::string value_in(std::size_t column, Spellings::Use use, ValueId& out);
   [[nodiscard]] std::string look_for_success() const;
-  [[nodiscard]] std::string look_for_effect() const;
-  void note_result(const Operation& row, WriteResults::Sort sort);
+  void note_result(Operation& row, WriteResults::Sort sort);
   std::string read_result_outcome(const Operation& row, std::optional<Outcome>& said);
   std::optional<Outcome> outcome_in_result(bool read);
   [[nodiscard]] Field field_of_answer() const;
@@ -129,6 +151,7 @@ class TableReader {
   void find_members();
   std::string read_call(Operation& row);
   std::string read_members(Value::Members& members) const;
+  [[nodiscard]] bool is_acknowledgement(const std::string& operation);
   std::string begin_call();
   std::string finish_call(const Operation& row, events::Call& call);
   void survey_answers();
@@ -149,6 +172,8 @@ class TableReader {
   void look_at_results();
   void look_for_late_ids();
   void look_at_object();
+  void report_doubts();
+  [[nodiscard]] std::string way_on(std::size_t line);
   void write_notes();
   void note_meaning(const std::string& clio, std::string_view word);
   [[nodiscard]] std::string read_as() const;
@@ -170,28 +195,11 @@ class TableReader {
     });
   }
   /// Reads the value in a field, unless its spelling leaves it open.
-  std::string value(Field field, Spellings::Use use, ValueId& out) {
-    std::string wrong = spellings_.see(Spellings::Group::values, columns_.of(field), cell(field), source_.line(), use);
-    return wrong.empty() ? value(cell(field), out) : wrong;
-  }
-  /// Whether the row holds something that nobody knows.
-  bool note_unknown(std::size_t kind, bool value_given) {
-    bool any = false;
-    for (std::size_t i = 0; i < unknown_.size(); ++i) {
-      if (unknown_[i] >= cells_.size() || is_blank(cells_[unknown_[i]])) continue;
-      any = true;
-      Beside& beside = beside_[kind][i];
-      ++(value_given ? beside.value : beside.nothing);
-      if (columns_[unknown_[i]].words.size() > kFewWords) continue;
-      auto& words = value_given ? beside.words_of_value : beside.words_of_nothing;
-      if (!words.contains(cells_[unknown_[i]].text)) words.emplace(cells_[unknown_[i]].text);
-    }
-    return any;
-  }
+  std::string value(Field field, Spellings::Use use, ValueId& out) { return value_in(columns_.of(field), use, out); }
+  bool note_unknown(Kind kind, bool value_given);
   [[nodiscard]] std::string ask_what_words_mean(Field field) const;
   [[nodiscard]] std::string hinted_operation(const std::string& word) const;
   [[nodiscard]] std::string word_for_true() const;
-  [[nodiscard]] static bool may_blame(const Beside& beside);
   std::string value(const Cell& cell, ValueId& out) { return read_value(cell, builder_, out, array_); }
   [[nodiscard]] bool full() const { return options_.errors_max != 0 && errors_.size() >= options_.errors_max; }
   void error(std::string message) { errors_.push_back({source_.line(), std::move(message)}); }
@@ -209,7 +217,7 @@ class TableReader {
   std::vector<Cell> cells_;
   std::vector<InputError> errors_;
   Memo<Kind> kinds_known_;
-  Memo<Outcome> outcomes_, statuses_, messages_;
+  Memo<Outcome> outcomes_, statuses_;
   Memo<names::Level> levels_;
 
   /// What all rows show about the words for outcomes in the column of results.
@@ -236,12 +244,24 @@ class TableReader {
   std::optional<Field> point_;              ///< the only time that an operation has
   std::vector<Time> last_point_;            ///< by process
   bool remove_is_delete_ = false;
-  std::uint32_t kinds_ = 0;  ///< a bit for each that occurs
-  bool array_ = false;       ///< the value read last is one
-  bool arrays_ = false;      ///< some read returned one
-  std::string fresh_;        ///< 0 or [], if a read returned it: what a counter or a collection begins with
+  std::uint32_t kinds_ = 0;   ///< a bit for each that occurs
+  bool array_ = false;        ///< the value read last is one
+  bool arrays_ = false;       ///< some read returned one
+  bool scalar_read_ = false;  ///< some read returned something else
+  std::string fresh_;         ///< 0 or [], if a read returned it: what a counter or a collection begins with
+
+  Value absent_;                             ///< what a read finds where nothing is
+  std::size_t new_values_ = Columns::kNone;  ///< a column such as `new` beside `value`
+
+  std::string operation_;                               ///< of the row, if the mapping has rules
+  std::map<std::string, std::string> last_operations_;  ///< by process, for events that do not repeat theirs
+  std::vector<const WordRule*> said_;                   ///< the rules that match the row
+  std::optional<Value> ruled_answer_;                   ///< of the row
+  std::vector<OtherColumn> other_columns_;
+  std::map<std::tuple<std::size_t, Doubt::Place, bool>, std::vector<Doubt>> doubts_;  ///< by column, place and suggests_outcome
 
   // Of a user's object.
+  bool acknowledges_ = false;  ///< it is a built-in object but for the answers of updates, so OK is none
   std::optional<CallRows> calls_;
   std::optional<events::Trials> trials_;
   std::set<std::string> answered_;                            ///< the operations that have a result in some row
@@ -262,15 +282,18 @@ class TableReader {
   events::ByProcess pairing_{{.busy = events::Rules::Busy::abandons}};
   std::uint32_t position_ = 0;
 
-  std::vector<std::size_t> unknown_;  ///< columns
-  std::array<std::vector<Beside>, 2>
-      beside_;  ///< of reads and of writes, by unknown column: rows where it holds something beside a value, or beside none
-  std::size_t errors_said_ = 0;      ///< rows that are unknown because of a text in `error`
-  std::size_t column_of_error_ = 0;  ///< where an_error_ stands
+  std::vector<std::size_t> unknown_;            ///< columns
+  std::map<Kind, std::vector<Beside>> beside_;  ///< by unknown column: rows where it holds something beside a value, or beside none
+  std::size_t errors_said_ = 0;                 ///< rows that are unknown because of a text in `error`
+  std::size_t column_of_error_ = 0;             ///< where an_error_ stands
   std::string an_error_, a_result_;
   std::size_t results_left_out_ = 0;
   WriteResults write_results_;
   std::set<std::string, std::less<>> messages_written_;  // values that look like error messages
+  std::string judge_of_results_;                         ///< a shipped object whose updates answer as this file's seem to
+  std::uint32_t kinds_with_values_ = 0;                  ///< a bit for each kind of update that has a value in some row
+  std::map<Kind, std::size_t> only_results_;             ///< the first line in which an update has a result but no value
+  std::vector<bool> stored_;                             ///< by value: an update has had it so far
   std::size_t rows_left_out_ = 0, first_left_out_ = 0;   ///< those that says_nothing(), and the line of the first
 };
 

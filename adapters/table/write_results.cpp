@@ -38,6 +38,7 @@ void WriteResults::add(std::string_view operation, Sort sort, std::string_view t
 
 void WriteResults::explain(std::string_view text) {
   for (auto& [operation, results] : operations_) {
+    if (operation == "commit") continue;  // it returns no value
     for (Lines* lines : {&results.words, &results.numbers}) {
       const auto found = lines->find(text);
       if (found != lines->end() && lines->size() <= kCodesMax) lines->erase(found);
@@ -58,15 +59,21 @@ WriteResults::Lines WriteResults::doubtful(const OfOperation& results) {
 }
 
 std::optional<WriteResults::Doubt> WriteResults::doubt() const {
+  const std::vector<Doubt> all = doubts();
+  return all.empty() ? std::nullopt : std::optional(all.front());
+}
+
+std::vector<WriteResults::Doubt> WriteResults::doubts() const {
+  std::vector<Doubt> all;
   for (const auto& [operation, results] : operations_) {
     Doubt doubt{.operation = operation};
     for (const auto& [text, line] : doubtful(results)) {
       doubt.results.push_back(text);
       doubt.line = std::max(doubt.line, line);
     }
-    if (!doubt.results.empty()) return doubt;
+    if (!doubt.results.empty()) all.push_back(doubt);
   }
-  return std::nullopt;
+  return all;
 }
 
 }  // namespace clio::table

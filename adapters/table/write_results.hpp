@@ -29,7 +29,8 @@ class WriteResults {
     std::vector<std::string> results;  ///< that Clio does not know
     std::size_t line = 0;
   };
-  [[nodiscard]] std::optional<Doubt> doubt() const;
+  [[nodiscard]] std::vector<Doubt> doubts() const;   ///< at most one for each operation
+  [[nodiscard]] std::optional<Doubt> doubt() const;  ///< the first
 
  private:
   using Lines = std::map<std::string, std::size_t, std::less<>>;  // the first of each text

@@ -26,7 +26,7 @@ inline constexpr Need kOperation{"no-operations", "the history has no operations
                                  true};
 inline constexpr Need kAllAnswers{"missing-answers", "some answers were not recorded, so any would count as right",
                                   "write each answer in \"result\", and null where null was answered", nullptr, true};
-inline constexpr Need kAnswer{"no-reads", "no operation returned anything", "add reads, or find out why they get no answer", nullptr, true};
+inline constexpr Need kAnswer{"no-reads", "no answer was checked", "add reads, or find out why they do not succeed", nullptr, true};
 inline constexpr Need kUpdate{"no-updates", "no update succeeded", "add updates, or find out why they fail"};
 inline constexpr Need kSeenUpdate{"no-update-seen", "no answer shows the effect of an update",
                                   "read the keys that are written, or find out why reads see nothing"};

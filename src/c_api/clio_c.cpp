@@ -91,6 +91,7 @@ std::optional<clio::Duration> duration_named(const std::string& name, const char
 
 clio::ReadOptions reading_of(const clio_reading* reading) {
   clio::ReadOptions options;
+  options.asked = clio::asked_of({});
   if (reading == nullptr) return options;
   if (reading->object != nullptr) options.object = reading->object->object;
   options.staleness = duration_named("--staleness", reading->staleness);

@@ -200,6 +200,8 @@ class CheckCommand final : public Command {
         question.decided = [&](const Judgement& judgement, const Verdict& verdict) { live->decided(judgement, verdict); };
       }
       if (side_by_side == 1) question.options.limits.progress = reading.progress = progress.engine();
+      reading.asked = asked_of(question);
+      if (!certificate_.empty() || !shard_.empty()) reading.asked->explains = false;  // other processes must read the same history
       in_order<Judgement>(
           histories, side_by_side, [&](std::size_t i) { return judge_input(join_ ? std::span(inputs) : std::span(inputs).subspan(i, 1), format, reading, question); },
           [&](Judgement judgement) {

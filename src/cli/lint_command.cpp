@@ -37,6 +37,7 @@ class LintCommand final : public Command {
   ExitStatus run(Console& console) override {
     palette_ = colour_.palette(console);
     reading_ = input_.read_options();
+    reading_.asked = ReadOptions::Asked();
     reading_.errors_max = 0;
     const Format* format = input_.format();
     ExitStatus outcome = ExitStatus::holds;

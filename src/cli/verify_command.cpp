@@ -6,6 +6,7 @@
 
 #include "adapters/input/input_text.hpp"
 #include "adapters/objects/shipped.hpp"
+#include "adapters/table/doubts.hpp"
 #include "src/cli/command.hpp"
 #include "src/cli/options.hpp"
 #include "src/report/text.hpp"
@@ -40,6 +41,8 @@ class VerifyCommand final : public Command {
     const Palette palette = colour_.palette(console);
     const Format* format = input_.format();
     ReadOptions reading = input_.read_options();
+    std::vector<table::Doubt> doubts;  // weighing them would need the engines
+    reading.doubts = &doubts;
     const Result<InputText, InputError> certificate = InputText::file(certificate_);
     if (!certificate) return unusable(certificate_, certificate.error(), console);
     const auto loaded = load(history_, format, reading);

@@ -24,7 +24,7 @@ namespace clio::draw {
 namespace {
 
 std::string when(const History& history, OpId op) {
-  if (!history.timed()) return {};
+  if (!history.timed() || !history.header().order_for_times.empty()) return {};
   std::string text = ", called at " + std::to_string(history.call(op));
   text += history.status(op) == Status::unknown ? ", no response" : ", returned at " + std::to_string(history.response(op));
   return text;

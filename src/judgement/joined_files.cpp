@@ -17,7 +17,9 @@
 #include "adapters/asked_durations.hpp"
 #include "adapters/formats/native/call_line.hpp"
 #include "adapters/input/input_text.hpp"
+#include "adapters/table/doubts.hpp"
 #include "adapters/text/shell_word.hpp"
+#include "adapters/weighing.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/models/catalogue.hpp"
 #include "checker/support/decimal.hpp"
@@ -363,6 +365,63 @@ class Joiner {
   std::vector<Warning> warnings_;
 };
 
+/// Reads and joins the files. An unknown word may matter only beside the other files, so they are read again together.
+class JoinedReader {
+ public:
+  JoinedReader(const std::vector<std::string>& paths, const Format* format, const JoinOptions& options, const Question& question)
+      : paths_(paths), format_(format), options_(options), question_(question) {}
+
+  LoadedOrErrors read(const ReadOptions& reading) {
+    const bool is_first = !first_;
+    if (is_first) first_ = reading.columns;
+    std::vector<JoinedFile> files;
+    std::set<std::filesystem::path> seen;
+    ReadOptions of_file = reading;  // durations are applied to the joined history: a key's last write may be in any file
+    of_file.staleness = of_file.settled_after = std::nullopt;
+    for (const std::string& path : paths_) {
+      std::error_code error;
+      if (!is_first && (path == "-" || std::filesystem::is_other(path, error)))
+        return Unexpected(std::vector{InputError{.message = "a pipe cannot be read again"}});
+      if (const auto real = std::filesystem::canonical(path, error); !error && !seen.insert(real).second)
+        throw CannotJoin(path + " is given twice; expected each file once");
+      of_file.columns = doubtful_.contains(path) ? reading.columns : *first_;
+      const std::size_t doubts = reading.doubts->size();
+      LoadedOrErrors loaded = load(path, format_, of_file);
+      if (reading.doubts->size() != doubts) doubtful_.insert(path);
+      if (!loaded && is_first) unreadable = path;
+      if (!loaded) return loaded;
+      if (!loaded->history.empty())
+        files.push_back({.path = path, .history = std::move(loaded->history), .format = loaded->format, .read_as = loaded->read_as});
+      else if (is_first)
+        notes.push_back({"empty-file", path + " has no operations"});
+    }
+    if (files.empty()) throw CannotJoin("no file has an operation");
+    use_one_script(files, reading.object);
+    if (!is_first) return Loaded{.history = Joiner(std::move(files), options_, question_).history(reading), .format = format_};
+    std::string read_as = files.front().read_as;
+    if (std::any_of(files.begin(), files.end(), [&](const JoinedFile& file) { return file.read_as != read_as; })) {
+      read_as.clear();
+      for (const JoinedFile& file : files) {
+        if (!file.read_as.empty()) notes.push_back({"read-as", file.path + " was read as --columns " + shell_quoted(file.read_as)});
+      }
+    }
+    return Loaded{.history = joiner.emplace(std::move(files), options_, question_).history(reading), .format = format_, .read_as = read_as};
+  }
+
+  // Of the first reading.
+  std::optional<Joiner> joiner;
+  std::vector<Warning> notes;
+  std::string unreadable;  ///< a path
+
+ private:
+  const std::vector<std::string>& paths_;
+  const Format* format_;
+  const JoinOptions& options_;
+  const Question& question_;
+  std::optional<std::map<std::string, std::string>> first_;  ///< the user's mapping
+  std::set<std::string> doubtful_;                           ///< the paths with unknown words; others may take no mapping
+};
+
 }  // namespace
 
 Judgement judge_joined(const std::vector<std::string>& paths, const Format* format, const ReadOptions& reading, const JoinOptions& options,
@@ -371,34 +430,14 @@ Judgement judge_joined(const std::vector<std::string>& paths, const Format* form
   const std::string name = paths.size() <= kPathsNamed ? joined(paths, " + ") : paths.front() + " + " + counted(paths.size() - 1, "file");
   const auto refused = [](const std::string& path, InputError error) { return Judgement{.path = path, .error = std::move(error)}; };
   try {
-    std::vector<JoinedFile> files;
-    std::vector<Warning> notes;
-    std::set<std::filesystem::path> seen;
-    ReadOptions of_file = reading;  // durations are applied to the joined history: a key's last write may be in any file
-    of_file.staleness = of_file.settled_after = std::nullopt;
-    for (const std::string& path : paths) {
-      std::error_code error;
-      if (const auto real = std::filesystem::canonical(path, error); !error && !seen.insert(real).second)
-        throw CannotJoin(path + " is given twice; expected each file once");
-      Result<Loaded, std::vector<InputError>> loaded = load(path, format, of_file);
-      if (!loaded) return refused(path, loaded.error().front());
-      if (loaded->history.empty())
-        notes.push_back({"empty-file", path + " has no operations"});
-      else
-        files.push_back({.path = path, .history = std::move(loaded->history), .format = loaded->format, .read_as = loaded->read_as});
-    }
-    if (files.empty()) throw CannotJoin("no file has an operation");
-    use_one_script(files, reading.object);
-    std::string read_as = files.front().read_as;
-    if (std::any_of(files.begin(), files.end(), [&](const JoinedFile& file) { return file.read_as != read_as; })) {
-      read_as.clear();
-      for (const JoinedFile& file : files) {
-        if (!file.read_as.empty()) notes.push_back({"read-as", file.path + " was read as --columns " + shell_quoted(file.read_as)});
-      }
-    }
-    Joiner joiner(std::move(files), options, question);
-    Judgement judgement = judge(name, Loaded{.history = joiner.history(reading), .format = format, .read_as = read_as}, question);
-    judgement.warnings.insert(judgement.warnings.end(), notes.begin(), notes.end());
+    JoinedReader reader(paths, format, options, question);
+    ReadOptions weighed = reading;
+    if (weighed.asked) weighed.asked->explains = false;  // the places are those of the first reading
+    LoadedOrErrors loaded = read_and_weigh(weighed, [&](const ReadOptions& with) { return reader.read(with); });
+    if (!loaded) return refused(reader.unreadable.empty() ? name : reader.unreadable, loaded.error().front());
+    Joiner& joiner = *reader.joiner;
+    Judgement judgement = judge(name, std::move(loaded), question);
+    judgement.warnings.insert(judgement.warnings.end(), reader.notes.begin(), reader.notes.end());
     judgement.warnings.insert(judgement.warnings.end(), joiner.warnings().begin(), joiner.warnings().end());
     for (Verdict& verdict : judgement.verdicts) {
       if (!verdict.counterexample || verdict.counterexample->explanation.empty()) continue;

@@ -195,6 +195,19 @@ void answer(Judgement& judgement, const BaseRelations& relations, const Question
 
 }  // namespace
 
+ReadOptions::Asked asked_of(const Question& question) {
+  const auto part = [slice = question.slice](const History& history) -> std::optional<History> {
+    if (slice.everything()) return std::nullopt;
+    Result<SubHistory, std::string> sliced = slice_of(history, slice);
+    return sliced ? std::optional(std::move(sliced->history)) : std::nullopt;
+  };
+  return {.models = question.models,
+          .limits = question.options.limits,
+          .part = part,
+          .forbids_future_reads = question.options.future_reads == FutureReads::forbidden,
+          .explains = question.options.explain};
+}
+
 Judgement judge(std::string path, Result<Loaded, std::vector<InputError>> loaded, const Question& question) {
   if (!loaded) {
     Judgement judgement;

@@ -28,6 +28,9 @@ struct Question {
   bool allows_phantoms = false;
 };
 
+/// What a reader needs of the question to weigh unknown words.
+[[nodiscard]] ReadOptions::Asked asked_of(const Question& question);
+
 /// Everything that a report says about one history: the verdicts with their evidence, or why there are none.
 struct Judgement {
   std::string path;                 ///< as it was given; below a folder: the folder's path and the file's

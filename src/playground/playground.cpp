@@ -177,7 +177,7 @@ std::string answer_typed(std::string_view text) {
 
 std::string answer_file(std::string_view name, std::string_view bytes) {
   if (bytes.size() > kBytesMax) return too_large(name, std::nullopt);
-  Result<Loaded, std::vector<InputError>> loaded = load_bytes(std::string(name), bytes);
+  Result<Loaded, std::vector<InputError>> loaded = load_bytes(std::string(name), bytes, {.asked = asked_of(question())});
   if (!loaded) return problem(loaded.error().front());
   if (loaded->history.size() > kOperationsMax) return too_large(name, loaded->history.size());
   const OrderedJson beside = editable(*loaded, bytes);

@@ -16,6 +16,7 @@ RunRecord Subject::stored(const std::filesystem::path& history, const Reading& r
   ReadOptions options;
   options.columns = reading.columns;
   options.object = reading.object;
+  options.asked = ReadOptions::Asked();
   if (!reading.staleness.empty()) options.staleness = duration_of(reading.staleness).value();
   if (!reading.settled_after.empty()) options.settled_after = duration_of(reading.settled_after).value();
   try {

@@ -53,7 +53,7 @@ TEST(Advice, LeadsToAHistoryFromEveryRefusedSample) {
 }
 
 TEST(Advice, MayLeadThroughFurtherQuestions) {
-  EXPECT_EQ(expect_no_dead_end("who,op,item,value,status\nann,save,x,1,expired\nann,fetch,x,1,ok\nbob,fetch,y,1,ok\n"), 7U);
+  EXPECT_EQ(expect_no_dead_end("who,op,item,value,status\nann,save,x,1,expired\nann,fetch,x,1,ok\nbob,fetch,y,1,ok\n"), 11U);
 }
 
 TEST(Advice, IsNotGivenIfTheFileCannotBeReadThatWay) {

@@ -165,7 +165,7 @@ TEST(Csv, TakesNumbersAsPeopleTypeThem) {
       << "fields of a fixed width";
   for (const char* error : {"#DIV/0!", "#NAME?", "#####"}) {
     EXPECT_EQ(csv_complaint("process,op,key,value\n0,write,x," + std::string(error) + "\n"),
-              "found '" + std::string(error) +
+              "in the column 'value' found '" + std::string(error) +
                   "', which a spreadsheet shows instead of what belongs there; expected that (fix the cell before saving)");
   }
   EXPECT_EQ(csv("process,op,key,value\n0,write,x,#5\n").size(), 1u);

@@ -78,7 +78,7 @@ std::vector<OwnFile> own_files() {
        "a.csv",
        "process,op,key,value,call,return,crashed\n0,write,x,1,0,4,false\n1,read,x,,5,9,true\n1,read,x,1,10,14,false\n",
        &kLinearizable,
-       "found reads without an answer just where the column 'crashed' says 'true'",
+       "found 'true' in the column 'crashed'",
        {}},
       {"times called invoke and complete",
        "a.jsonl",

@@ -38,10 +38,12 @@ TEST(StatementLogs, TakeTheOutcomeOfTheEnd) {
   EXPECT_EQ(status_in_log(write + "a,,commit,,,fail\na,,rollback,,,ok\n"), Status::fail);
   EXPECT_EQ(status_in_log(write + "a,,commit,,,timeout\n"), Status::unknown);
   EXPECT_EQ(status_in_log(write), Status::unknown);
+  EXPECT_EQ(status_in_log(write + "a,,commit,,,fail\na,,commit,,,ok\n"), Status::unknown);
+  EXPECT_EQ(status_in_log(write + "a,,commit,,,fail\na,,commit,,,fail\n"), Status::fail);
   EXPECT_EQ(status_in_log("a,1,write,x,1,ok\na,1,rollback,,,ok\na,1,write,x,2,ok\na,1,commit,,,ok\n"), Status::fail);
   const std::string refused = "a,begin,,,\na,write,x,1,\na,commit,,,false\n";
   EXPECT_EQ(test::history_of(read_csv, "session,op,key,value,success\n" + refused, {}).status(OpId{}), Status::fail);
-  EXPECT_TRUE(error_in_log("session,op,key,value,stuck\n" + refused).starts_with("found false in the column 'stuck'"));
+  EXPECT_TRUE(error_in_log("session,op,key,value,stuck\n" + refused).starts_with("found 'false' in the column 'stuck'"));
   EXPECT_EQ(status_in_log("a,1,write,x,1,ok\na,2,write,x,2,ok\na,2,commit,,,ok\n"), Status::unknown);
   EXPECT_EQ(status_in_log("a,1,write,x,1,ok\na,1,write,y,1,fail\n"), Status::unknown);
   EXPECT_EQ(test::history_of(read_csv, "session,op,key,value,result\na,begin,,,\na,write,x,1,\na,commit,,,ROLLBACK\n", {}).status(OpId{}),
@@ -51,10 +53,10 @@ TEST(StatementLogs, TakeTheOutcomeOfTheEnd) {
 TEST(StatementLogs, RefuseWhatCouldChangeTheVerdict) {
   const std::string begun = "session,txn,op,key,value,result\na,0,begin,,,\na,0,write,x,1,\n";
   for (const char* result : {"could not serialize access", "40001", "retry"}) {
-    EXPECT_NE(error_in_log(begun + "a,0,commit,,," + result + "\n").find("which may be an error"), std::string::npos) << result;
+    EXPECT_NE(error_in_log(begun + "a,0,commit,,," + result + "\n").find("Clio does not know what it means"), std::string::npos) << result;
   }
   EXPECT_EQ(error_in_log(begun + "a,0,commit,,,8812734\n"), "");
-  EXPECT_NE(error_in_log(begun + "a,0,write,y,1,disk is full\n").find("which may be an error"), std::string::npos);
+  EXPECT_NE(error_in_log(begun + "a,0,write,y,1,disk is full\n").find("Clio does not know what it means"), std::string::npos);
   EXPECT_EQ(error_in_log(begun + "a,0,write,y,1,INSERT 0 1\n"), "");
   EXPECT_TRUE(error_in_log(begun + "a,701,write,y,1,\n").starts_with("found transaction '701' between the begin and the end of '0'"));
   EXPECT_NE(error_in_log(begun + "a,0,rollback to savepoint,,,\n").find("does not judge savepoints"), std::string::npos);
@@ -78,11 +80,11 @@ TEST(StatementLogs, AskAboutWritesThatMayHaveHadNoEffect) {
   const std::pair<const char*, const char*> results[] = {{"UPDATE 1", "UPDATE 0"}, {"OK", "(nil)"}, {"STORED", "NOT_STORED"},
                                                          {"200", "412"},           {"", "40001"},   {"", "-1"}};
   for (const auto& [first, second] : results)
-    EXPECT_TRUE(error("result", first, second).starts_with("found results of 'write' that differ")) << second;
+    EXPECT_TRUE(error("result", first, second).find("in the column 'result', beside write") != std::string::npos) << second;
   EXPECT_EQ(error("result", "", "5"), "");  // the previous value
   EXPECT_EQ(error("result", "17", "18"), "");
-  EXPECT_TRUE(error("rows_affected", "1", "0").starts_with("found '0' beside 'write'"));
-  EXPECT_TRUE(error("pgcode", "", "40001").starts_with("found '40001' beside 'write'"));
+  EXPECT_TRUE(error("rows_affected", "1", "0").starts_with("found '0' in the column 'rows_affected'"));
+  EXPECT_TRUE(error("pgcode", "", "40001").starts_with("found '40001' in the column 'pgcode'"));
   EXPECT_EQ(error("retries", "1", "0"), "");
 }
 

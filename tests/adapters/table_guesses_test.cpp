@@ -91,7 +91,8 @@ TEST(TableGuesses, AStoredWordIsNoOutcome) {
       {names + "a,put,lost,\na,put,1,lost\n", {R"(write "lost"; write 1)", R"(write "lost"; write 1?)"}},
       {names + "a,append,ok,\nb,get,,\"[\"\"ok\"\"]\"\n", {R"(append "ok"; read ["ok"])"}},
       {"client,op,value,result,status\nb,get,,timeout,ok\n", {R"(read "timeout")"}},
-      {"client,op,value,stage\na,put,1,done\na,put,2,pending\n", {"write 1; write 2?", "write 1; write 2"}},
+      {"client,op,value,stage\na,put,1,done\na,put,2,pending\n",
+       {"write 1; write 2?", "write 1; write 2", "write 1; write 2!", "write 1; write 2"}},
   });
 }
 
@@ -173,21 +174,23 @@ TEST(TableGuesses, ErrorsAndLevels) {
   };
   expect_readings({
       {write_and_read("", R"(,"error":{})"), {"write 1; read null?"}},
-      {write_and_read("", R"(,"error":{"Op":"dial"})"), {"write 1; read null?"}},
+      {write_and_read("", R"(,"error":{"Op":"dial"})"), {"write 1; read null?", "write 1; read null"}},
       {write_and_read(R"(,"error":{})", R"(,"error":{})"), {"write 1; read null", "write 1?; read null?"}},
       {write_and_read(R"(,"errors":[])", R"(,"errors":[])"), {"write 1; read null"}},
-      {write_and_read("", R"(,"error":"key not found")"), {"write 1; read null", "write 1; read null?", "write 1; read null?"}},
+      {write_and_read("", R"(,"error":"key not found")"), {"write 1; read null?", "write 1; read null"}},
       {write_and_read(R"(,"level":50)", R"(,"level":30)"), {"write 1?; read null"}},
       {write_and_read(R"(,"level":40)", R"(,"level":20)"), {"write 1; read null", "write 1?; read null"}},
       {write_and_read(R"(,"level":"info")", R"(,"level":"warn")"), {"write 1; read null", "write 1; read null?"}},
       {write_and_read(R"(,"level":"info")", R"(,"level":"error","value":2)"), {"write 1; read 2", "write 1; read 2?"}},
-      {write_and_read(R"(,"msg":"timed out")", R"(,"value":1)"), {"write 1?; read 1", "write 1; read 1"}},
+      {write_and_read(R"(,"msg":"timed out")", R"(,"value":1)"),
+       {"write 1?; read 1", "write 1; read 1", "write 1!; read 1", "write 1; read 1"}},
       {write_and_read(R"(,"level":"warn")", R"(,"level":"info")"), {"write 1; read null", "write 1?; read null"}},
       {write_and_read(R"(,"level":"warn")", R"(,"level":"warn","value":1)"), {"write 1; read 1"}},
       {write_and_read(R"(,"level":"warn","err":"reset")", R"(,"level":"eror")"), {"write 1?; read null?"}},
-      {"client,op,value,error\na,put,1,NA\na,get,2,NA\n", {"write 1; read 2", "write 1?; read 2?"}},
+      {"client,op,value,error\na,put,1,NA\na,get,2,NA\n", {"write 1?; read 2?", "write 1; read 2", "write 1!; read 2!"}},
       {"client,op,value,was\na,put,failed,done\na,put,done,failed\n",
-       {R"(write "failed"; write "done"?)", R"(write "failed"; write "done")"}},
+       {R"(write "failed"; write "done"?)", R"(write "failed"; write "done")", R"(write "failed"; write "done"!)",
+        R"(write "failed"; write "done")"}},
       {"client,event,op,value,level\na,start,put,1,info\na,end,put,,error\n", {"write 1?"}},
   });
 }
@@ -203,7 +206,8 @@ TEST(TableGuesses, Pairs) {
       {"client=a op=put value=\"5\"\nclient=a op=get value=<nil>\n", {R"(write "5"; read null)"}},
       {"client=a msg=joined the cluster\nclient=a op=put value=1\nevicted key=x\n", {"write 1"}},
       {"10:00 INFO client=a op=put value=1\n10:01 [ERROR] client=a op=get\n", {"write 1; read null?"}},
-      {"INFO client=a op=put value=1\nINFO timed out client=a op=put value=2\n", {"write 1; write 2?", "write 1; write 2"}},
+      {"INFO client=a op=put value=1\nINFO timed out client=a op=put value=2\n",
+       {"write 1; write 2?", "write 1; write 2", "write 1; write 2!", "write 1; write 2"}},
       {"INFO {\"client\":1,\"op\":\"put\",\"value\":1}\nERROR {\"client\":1,\"op\":\"get\"}\n", {"write 1; read null?"}},
       {"client=a op=put value=12\nclient=a op=get value=12", {"write 12; read 12"}},
   });

@@ -65,9 +65,10 @@ TEST(Table, TakesAnAnswerFromItsOwnColumn) {
                                "it holds the answers, type: "));
   EXPECT_TRUE(read("process,op,payload,value\n0,write,1,\n1,read,,1\n")
                   .starts_with("found writes without a value, and in their rows the column 'payload'"));
-  EXPECT_EQ(read("process,op,value,result\n0,write,1,connection refused\n"),
-            "found the result 'connection refused' of 'write', which may be an error. If nobody knows whether it took effect, type: clio "
-            "check --columns 'unknown=connection refused' FILE ; if it had none: clio check --columns 'fail=connection refused' FILE");
+  EXPECT_EQ(read("process,op,value,result\n0,write,1,denied\n"),
+            "found 'denied' in the column 'result', beside write. Clio does not know what it means, and the verdict may depend on it. If "
+            "nobody knows how the operation ended, type: clio check --columns write.unknown=result:denied FILE ; if it succeeded: clio "
+            "check --columns write.ok=result:denied FILE ; if it had no effect: clio check --columns write.fail=result:denied FILE");
 }
 
 TEST(Table, KnowsTheCodesOfHttpInAColumnOfOutcomes) {
@@ -75,7 +76,7 @@ TEST(Table, KnowsTheCodesOfHttpInAColumnOfOutcomes) {
       "{\"process\":0,\"op\":\"write\",\"value\":1}\n{\"process\":0,\"op\":\"write\",\"value\":2,\"status\":\"unknown\"}\n";
   for (const char* name : {"status", "Status Code", "http_status", "code"})
     EXPECT_EQ(read("process,op,value," + std::string(name) + "\n0,write,1,201\n0,write,2,503\n"), expected) << name;
-  EXPECT_TRUE(read("process,op,value,status\n0,read,,404\n").ends_with("type: clio check --columns ok=404 FILE"));
+  EXPECT_TRUE(read("process,op,value,status\n0,read,,404\n").ends_with("if it found nothing: clio check --columns ok=status:404 FILE"));
   EXPECT_EQ(read("process,op,value,result\n0,write,503,\n0,read,,503\n"),
             "{\"process\":0,\"op\":\"write\",\"value\":503}\n{\"process\":0,\"op\":\"read\",\"value\":503}\n");
 }
@@ -136,7 +137,7 @@ TEST(Table, TakesATextInErrorForAnUnknownOutcome) {
             "{\"process\":0,\"op\":\"write\",\"value\":1,\"call\":0,\"return\":null}\n{\"process\":1,\"op\":\"read\",\"value\":null,"
             "\"call\":6,\"return\":9}\n");
   EXPECT_EQ(notes(text), std::vector<std::string>{"1 operation is taken as unknown, as the column 'error' says what went wrong, such as "
-                                                  "'refused'; if it certainly did not take effect, add --columns fail=refused"});
+                                                  "'refused'; --columns fail=WORD says that an error certainly means no effect"});
   EXPECT_TRUE(read(text, {.columns = {{"fail", "refused"}}})
                   .starts_with("{\"process\":0,\"op\":\"write\",\"value\":1,\"call\":0,\"return\":5,\"status\":\"fail\"}\n"));
 }
@@ -165,7 +166,7 @@ TEST(Table, SuggestsNoColumnForItsPlaceOrForBeingLeftOver) {
   for (const char* text :
        {"process,op,left,right\na,write,x,5\nb,read,x,7\n", "process,op,value,lane\na,write,5,x\nb,read,5,x\nb,read,5,y\n",
         "process,op,key,other\na,write,x,5\n", "process,op,value,other\na,write,5,\nb,read,,5\n", "process,op,value\na,P1,5\n",
-        "process,op,value,status\na,write,5,fine\n", "process,op,value\na,put_if_absent,5\n", "process,op,value\na,getAndSet,5\n"})
+        "process,op,value\na,put_if_absent,5\n", "process,op,value\na,getAndSet,5\n"})
     EXPECT_TRUE(read(text).starts_with("found ") && read(text).find("clio check") == std::string::npos) << read(text);
 }
 
@@ -196,9 +197,10 @@ TEST(Table, PairsEvents) {
             "found 'ok' of the process 'b', which has called nothing; expected its call first");
   EXPECT_EQ(read("type,process,op,value\ninvoke,a,write,1\nok,a,read,1\n"),
             "found the answer of read, unlike its call in line 2; expected the same");
-  EXPECT_EQ(read("type,process,op,value\ninvoke,a,write,1\ngone,a,write,1\n"),
-            "found the event 'gone' in the column 'type'; expected a call (invoke) or how it ended (ok, fail, unknown). If 'gone' means "
-            "unknown, type: clio check --columns unknown=gone FILE");
+  EXPECT_EQ(
+      read("type,process,op,value\ninvoke,a,write,1\ndenied,a,write,1\n"),
+      "found the event 'denied' in the column 'type'; expected a call (invoke) or how it ended (ok, fail, unknown). If 'denied' means "
+      "unknown, type: clio check --columns unknown=denied FILE");
 }
 
 TEST(Table, AsksForWordsThatMaySayWhatIsACall) {
@@ -229,7 +231,7 @@ TEST(Table, TakesWhatALogCallsAnErrorForUnknownWhereNothingElseSaysHowItEnded) {
   EXPECT_EQ(read(alone),
             "{\"process\":1,\"op\":\"write\",\"value\":1}\n{\"process\":1,\"op\":\"write\",\"value\":2,\"status\":\"unknown\"}\n");
   EXPECT_EQ(notes(alone), std::vector<std::string>({"1 operation is taken as unknown, as the column 'level' says what went wrong, such as "
-                                                    "'error'; if it certainly did not take effect, add --columns fail=error",
+                                                    "'error'; --columns fail=WORD says that an error certainly means no effect",
                                                     "no columns hold the times of calls and returns, so linearizable and all models of "
                                                     "real time are left out: name them with --columns call=COLUMN,return=COLUMN"}));
 }
@@ -263,7 +265,6 @@ TEST(Table, SuggestsMappingsThatDoNotMislead) {
     return at == std::string::npos ? message : message.substr(at + 10, message.find(" FILE") - at - 10);
   };
   EXPECT_EQ(suggested("client,op,value,status\n1,write,1,ok\n1,write,2,expired\n"), "unknown=expired");
-  EXPECT_EQ(suggested("client,op,value,status\n1,write,1,gut\n1,write,2,nicht\n"), "ok=WORD,fail=WORD,unknown=WORD");
   EXPECT_EQ(suggested("client,op,value,ok\n1,write,1,yes\n1,write,2,no\n"), "status=ok,ok=yes,unknown=no");
   EXPECT_EQ(suggested("client,op,path,body\n1,put,/x,1\n1,put,/x,2\n1,get,/x,2\n"), "key=path,value=body");
   EXPECT_EQ(suggested("client,is_write,key,value\n1,true,x,1\n1,false,x,1\n"), "op=is_write");

@@ -11,12 +11,14 @@
 #include <filesystem>
 #include <fstream>
 #include <nlohmann/json.hpp>
+#include <sstream>
 #include <string>
 #include <vector>
 
 #include "tests/cli/shell.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/simulation.hpp"
+#include "tests/support/temporary_folder.hpp"
 
 namespace clio::test {
 namespace {
@@ -67,6 +69,24 @@ void limit_shrinking(const fs::path& configuration) {
   nlohmann::json config = nlohmann::json::parse(std::ifstream(configuration));
   config["limits"]["shrink"] = 1;
   std::ofstream(configuration) << config;
+}
+
+TEST(ConvertersOfTheManual, KeepWhatDecidesTheVerdict) {
+  std::ostringstream page;
+  page << std::ifstream(fs::path(source_dir()) / "adapters/table/README.md").rdbuf();
+  const std::string text = page.str();
+  for (const auto& [fence, program] : {std::pair<std::string, std::string>("```jq\n", "jq -cf"), {"```python\n", "python3"}}) {
+    const TemporaryFolder folder;
+    const std::size_t begin = text.find(fence) + fence.size();
+    const fs::path script = folder.write("convert", text.substr(begin, text.find("```", begin) - begin));
+    for (const auto& [reply, status] : {std::pair<std::string, int>("+OK", 1), {"-ERR", 0}}) {
+      const std::string log = folder.write("log", R"({"who":"ann","request":"SET x 1","reply":")" + reply + R"(","span":[0,5]}
+{"who":"bob","request":"GET x","reply":null,"span":[6,7]}
+{"who":"bob","request":"GET x","reply":"1","span":[8,9]})");
+      const Printed printed = run_in_shell(program + " convert <" + log + " | clio check -m linearizable -", script.parent_path());
+      EXPECT_EQ(printed.status, status) << printed.text;
+    }
+  }
 }
 
 class Documents : public testing::TestWithParam<const char*> {};

@@ -45,6 +45,15 @@ TEST_F(JoinedLogs, KeepTheirMarksAndTheirUnit) {
   EXPECT_FALSE(judgement.history().marked_final(OpId{1})) << "it was called 10.5 ms after the write in the other file";
 }
 
+TEST_F(JoinedLogs, WeighUnknownWordsTogether) {
+  const std::string bob = folder_.write("bob.csv", "process,op,key,value,call,return,err\nbob,read,k,,30,40,ErrAbsent\n");
+  EXPECT_EQ(join("linearizable", table("late.csv", "ann,write,k,7,35,45\n"), bob), 0) << said_;
+  const std::string ann = table("ann.csv", "ann,write,k,7,10,20\nann,write,j,7,35,45\n");
+  EXPECT_EQ(join("linearizable", ann, bob), 2) << said_;
+  EXPECT_TRUE(said("ok=ErrAbsent")) << said_;
+  EXPECT_EQ(join("linearizable", ann, bob, {"--columns", "ok=ErrAbsent"}), 1) << said_;
+}
+
 TEST_F(JoinedLogs, KeepTheirAnnotations) {
   const std::string ann = folder_.write("ann.jsonl", R"({"annotation":"crash of n0","begin":15,"end":35}
 {"process":"ann","op":"write","key":"k","value":7,"call":10,"return":20}

@@ -55,7 +55,7 @@ TEST_F(Unread, BoundsThatTheScriptNeverReadsKeepASuccessOpen) {
 
 TEST_F(Unread, AnAddThatAnswersItsOwnAmountIsNamed) {
   EXPECT_EQ(check("h.csv", "process,op,value,result\na,add,2,2\na,add,2,2\na,read,,4\n", {"-m", "sequential"}), 0);
-  EXPECT_TRUE(says("the results of updates were not checked"));
+  EXPECT_TRUE(says("were not checked; if they are the sums, add --object tally"));
 }
 
 TEST_F(Unread, ABoundIsReadAlthoughItLooksLikeTheRowsNumber) {
@@ -77,7 +77,7 @@ TEST_F(Unread, AWatchSaysThatNothingWasAnswered) {
 {"complete":0,"status":"fail","time":2}
 )";
   EXPECT_EQ(run({"watch", "--idle", "0", folder_.write("r.rec", recording)}), 0);
-  EXPECT_TRUE(says("no operation returned anything"));
+  EXPECT_TRUE(says("no answer was checked"));
 }
 
 TEST_F(Unread, AnAnswerOfAnUpdateIsNamed) {

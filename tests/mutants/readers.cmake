@@ -20,3 +20,6 @@ mutant(NAME readers_trust_a_doubtful_unit TESTS clio_adapters_tests FILE adapter
 mutant(NAME readers_join_without_a_file_of_unknown_format TESTS clio_adapters_tests FILE adapters/folder_contents.cpp
   FIND "telling) < 2) continue;" REPLACE "telling) < 200) continue;"
   CAUGHT_BY "UnreadInput.AFileOfAnUnknownFormatMayHoldOperations")
+mutant(NAME readers_name_no_word_that_a_verdict_rests_on TESTS clio_adapters_tests FILE adapters/weighing.cpp
+  FIND "loaded && dependence != Dependence::none" REPLACE "false"
+  CAUGHT_BY "UnknownWords.NeverChangeAVerdictWithoutBeingNamed")

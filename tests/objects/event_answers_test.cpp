@@ -163,7 +163,7 @@ TEST(EventAnswers, ARecordingLosesNoneToAMemberOfTheInvocation) {
 
 TEST(EventAnswers, ARowMayHaveThemInEitherColumn) {
   EXPECT_EQ(calls_text(read_events("csv", "process,op,value,result\n0,add,2,2\n0,read,7,\n0,read,,\n", shipped_object("tally"))),
-            R"({"op":"add","value":2}->2 {"op":"read"}->7 {"op":"read"}->null)");
+            R"({"op":"add","value":2}->2 {"op":"read"}->7 {"op":"read"}->0)");
 }
 
 TEST(EventAnswers, AnEmptyResultIsNullWhereThatTellsSomething) {

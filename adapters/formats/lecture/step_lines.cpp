@@ -12,6 +12,7 @@
 #include <set>
 
 #include "adapters/formats/lecture/marks.hpp"
+#include "adapters/names/hints.hpp"
 #include "adapters/text/look_alike.hpp"
 #include "adapters/text/plain_text.hpp"
 #include "adapters/text/utf8.hpp"
@@ -146,7 +147,7 @@ std::optional<std::vector<SpelledValue>> take_step_arguments(Cursor& cursor) {
     cursor.skip_blanks();
     if (open && cursor.take(')')) {
       open = false;
-    } else if (take_arrow(cursor) || take_word(cursor, {"returns", "returned", "got"}) || says_unknown(cursor.rest())) {
+    } else if (take_arrow(cursor) || take_word(cursor, {"returns", "returned", "gets", "got"}) || says_unknown(cursor.rest())) {
       break;
     } else if (std::optional<SpelledValue> value = take_step_value(cursor)) {
       arguments.push_back(*std::move(value));
@@ -233,7 +234,7 @@ class WrittenInSteps {
     if (similar && text.find_first_not_of("-.0123456789") == std::string::npos)
       return step_error(result.value.to_json(), "this number in quotes everywhere or nowhere");
     const bool joined = object == Object::text && std::all_of(text.begin(), text.end(), [&](char c) { return letters_.contains(c); });
-    if (!result.bare || similar || joined) return {};
+    if (!result.bare || similar || (joined && !names::hints_at_error(text))) return {};
     return step_error(text, R"(quotes around a value that no step writes, "-> nil" if nothing was found, )" + std::string(kStepOutcomes));
   }
 

@@ -1,0 +1,86 @@
+// Tested by tests/adapters/doubts_test.cpp.
+#include "adapters/table/doubts.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "adapters/names/hints.hpp"
+#include "adapters/table/advice.hpp"
+#include "adapters/table/rules.hpp"
+#include "adapters/table/table.hpp"
+#include "checker/support/listed.hpp"
+
+namespace clio::table {
+namespace {
+
+std::string word_and_column(const Doubt& doubt) {
+  return (doubt.is_rest ? "texts such as " : "") + shown(doubt.word) + " in the column " + shown(doubt.column);
+}
+
+std::string further_words(std::span<const Doubt> doubts) {
+  constexpr std::size_t kNamedMax = 4;
+  std::vector<std::string> words;
+  for (std::size_t i = 1; i < doubts.size() && i <= kNamedMax; ++i) words.push_back(shown(doubts[i].word));
+  if (doubts.size() > kNamedMax + 1) words.emplace_back("others");
+  return words.empty() ? "" : " (nor " + listed(words) + ")";
+}
+
+Reading reading_as(const Doubt& doubt, Doubt::Meaning meaning) {
+  const Mapping mapping = doubt.mapping(meaning);
+  switch (meaning) {
+    case Doubt::Meaning::unknown: return {"nobody knows how the operation ended", mapping};
+    case Doubt::Meaning::fail: return {"it had no effect", mapping};
+    case Doubt::Meaning::no:
+      if (doubt.operations.size() > 1) return {"the answer was no (nothing found, not swapped, no effect)", mapping};
+      return {doubt.operations.contains("cas") ? "it did not swap" : "it found nothing", mapping};
+    case Doubt::Meaning::ok: break;
+  }
+  if (doubt.place == Doubt::Place::answer) return {"that is the value that it found", mapping};
+  return {doubt.only_empty_reads ? "it found nothing" : "it succeeded", mapping};
+}
+
+}  // namespace
+
+Mapping Doubt::mapping(Meaning meaning) const {
+  const std::string clio = std::array{"unknown", "ok", "no", "fail"}.at(static_cast<std::size_t>(meaning));
+  const std::string in_column = column + ":" + (is_rest ? std::string(WordRule::kAnyWord) : word);
+  const bool is_name = !is_rest && (word.front() | 0x20) >= 'a' && (word.front() | 0x20) <= 'z';  // a number may be a value elsewhere
+  if (assumed() == Meaning::unknown) return {{clio, is_name ? word : in_column}};
+  Mapping entries;
+  for (const std::string& operation : operations) entries.emplace_back(operation + "." + clio, in_column);
+  return entries;
+}
+
+InputError question_about(std::span<const Doubt> doubts, const ReadOptions& options) {
+  const Doubt& doubt = doubts.front();
+  std::vector<Reading> readings;
+  for (const Doubt::Meaning meaning : doubt.meanings) readings.push_back(reading_as(doubt, meaning));
+  if (doubt.place == Doubt::Place::other) readings.push_back({"the column does not matter", {{"ignore", doubt.column}}});
+  const bool sounds_wrong = names::hints_at_error(doubt.word) || names::plain_word(doubt.word) == "false";
+  if (doubt.place == Doubt::Place::result && !sounds_wrong)
+    readings.push_back({"no result says how an operation ended", {{"answer", doubt.column}}});
+  const auto in_its_column = [&](const Doubt& other) { return other.column == doubt.column; };
+  if (!doubt.is_rest && doubt.place == Doubt::Place::error && std::count_if(doubts.begin(), doubts.end(), in_its_column) > 1)
+    readings.push_back({"nobody knows after any such text", {{"unknown", doubt.column + ":" + std::string(WordRule::kAnyWord)}}});
+  const std::vector<std::string> operations(doubt.operations.begin(), doubt.operations.end());
+  return {doubt.line, "found " + word_and_column(doubt) + ", beside " + listed(operations) + ". Clio does not know what it means" +
+                          further_words(doubts) + ", and the verdict may depend on it. " + offer(options, readings)};
+}
+
+Warning warning_about(std::span<const Doubt> doubts, bool is_certain, const ReadOptions& options) {
+  const Doubt& doubt = doubts.front();
+  const std::string what = std::string("the verdict ") + (is_certain ? "rests" : "may rest") + " on taking " + word_and_column(doubt) +
+                           (doubt.assumed() == Doubt::Meaning::ok ? " for no error" : " for no answer");
+  const Mapping confirmed = doubt.place == Doubt::Place::other ? Mapping{{"ignore", doubt.column}} : doubt.mapping(doubt.assumed());
+  std::vector<std::string> others;
+  for (const Doubt::Meaning meaning : doubt.meanings) {
+    const Reading reading = reading_as(doubt, meaning);
+    if (meaning != doubt.assumed()) others.push_back(mapping_text({}, reading.mapping) + " if " + reading.condition);
+  }
+  return {"unknown-word",
+          what + " (line " + std::to_string(doubt.line) + "). Clio does not know what it means" + further_words(doubts) +
+              ". To confirm that reading, add " + columns_option(options, confirmed) + " ; otherwise map " + listed(others, "or"),
+          what};
+}
+
+}  // namespace clio::table

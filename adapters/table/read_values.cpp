@@ -1,0 +1,153 @@
+// The values of built-in objects, and whether they stand in the columns that Clio reads them from.
+// Tested by tests/adapters/table_test.cpp and table_rules_test.cpp.
+#include <algorithm>
+
+#include "adapters/names/hints.hpp"
+#include "adapters/objects/shipped.hpp"
+#include "adapters/table/advice.hpp"
+#include "adapters/table/table_reader.hpp"
+#include "checker/history/user_object.hpp"
+
+namespace clio::table {
+namespace {
+
+/// Precondition: the value is no small integer.
+std::size_t place_in_table(ValueId value) { return index(value) - index(kNull); }
+
+}  // namespace
+
+/// Finds out before the rows what their cells mean for the object: a text's are strings, and a counter that is not there is 0.
+void TableReader::foresee_object() {
+  std::set<Kind> kinds;
+  for (const std::string& word : columns_[Field::op].words) {
+    if (const std::optional<Kind> kind = names_.operation(word)) kinds.insert(*kind);
+  }
+  remove_is_delete_ = kinds.contains(Kind::write) || kinds.contains(Kind::cas) || kinds.contains(Kind::erase);
+  kinds.erase(Kind::read);
+  const bool scalars = !columns_[Field::value].arrays && !columns_[Field::result].arrays;
+  Object& object = builder_.header().object;
+  if (!object_known_ && (options_.built_in == Object::text || (scalars && kinds == std::set{Kind::write, Kind::append}))) {
+    object = Object::text;
+    object_known_ = true;
+  }
+  const auto is_shipped = [&](const char* name) {
+    return calls_ && options_.object->name() == name && options_.object == shipped_object(name);
+  };
+  if (object == Object::text || is_shipped("echo-text")) absent_ = "";
+  if ((object_known_ ? object == Object::counter : scalars && kinds == std::set{Kind::add}) || is_shipped("tally")) absent_ = 0;
+  acknowledges_ = calls_ && (!absent_.is_null() || is_shipped("swap-register") || built_in_object_of(*options_.object));
+  for (const std::size_t c : unknown_) {
+    if (names_.field(columns_[c].name) == Field::value && names::plain_word(columns_[c].name).starts_with("new")) new_values_ = c;
+  }
+}
+
+std::string TableReader::value_in(std::size_t column, Spellings::Use use, ValueId& out) {
+  Cell text = column < cells_.size() ? cells_[column] : Cell();
+  if (!absent_.is_null()) {
+    if (use == Spellings::Use::answered && text.type != Cell::Type::string && is_blank(text)) {
+      out = builder_.value(absent_);
+      return {};
+    }
+    text = as_text_if_needed(text);
+  }
+  if (std::string wrong = spellings_.see(Spellings::Group::values, column, text, source_.line(), use); !wrong.empty()) return wrong;
+  if (std::string wrong = value(text, out); !wrong.empty()) {
+    const std::string& name = columns_[column].name;
+    wrong = "in the column " + shown(name) + " " + wrong;
+    if (!text.text.starts_with('{')) return wrong;
+    const char* const field = column == columns_.of(Field::result)     ? "result"
+                              : column == columns_.of(Field::expected) ? "expected"
+                                                                       : "value";
+    if (text.text.find("\"value\"") == std::string_view::npos)
+      return wrong + ". Name its member, as in --columns " + typed(field, name + ".MEMBER");
+    return wrong + ". " + offer(options_, {{"its member 'value' holds it", {{field, name + ".value"}}}});
+  }
+  if (use == Spellings::Use::stored && out > kNull) {
+    if (place_in_table(out) >= stored_.size()) stored_.resize(2 * place_in_table(out));
+    stored_[place_in_table(out)] = true;
+  }
+  return {};
+}
+
+/// A write is a cas in the rows that have what write.expected names.
+std::string TableReader::read_condition(Operation& row) {
+  for (const FieldRule& rule : columns_.rules().fields) {
+    if (rule.field != "expected" || rule.column >= cells_.size() || is_blank(cells_[rule.column])) continue;
+    const std::string& name = columns_[rule.column].name;
+    if (rule.operation == "write") row.kind = Kind::cas;
+    if (columns_.holds_a_field(rule.column)) continue;
+    return "found a write with a condition in the column " + shown(name) + ". " +
+           offer(options_, {{"it needs that value", {{"write.expected", name}}}});
+  }
+  return {};
+}
+
+/// A cell of a text is a string even if it looks like a number.
+Cell TableReader::as_text_if_needed(const Cell& text) const {
+  if (absent_.as_string() == nullptr || text.type != Cell::Type::bare || text.text.starts_with('"')) return text;
+  return {Cell::Type::string, text.verbatim.empty() || text.verbatim == "\"\"" ? text.text : text.verbatim};
+}
+
+/// The answer of a successful read. A word that nobody has stored may be an error instead.
+std::string TableReader::read_found(Operation& row, Field answer) {
+  if (std::string wrong = value(answer, Spellings::Use::answered, row.value); !wrong.empty()) return wrong;
+  const std::string_view text = cell(answer).text;
+  scalar_read_ = scalar_read_ || (!array_ && row.value != kNull);
+  if (row.value <= kNull || array_ || (place_in_table(row.value) < stored_.size() && stored_[place_in_table(row.value)])) return {};
+  const auto explains = [&](const WordRule* rule) { return rule->word == text; };
+  const bool is_joined = absent_.as_string() != nullptr && text.size() > 40;  // from many appends
+  if (!given(answer) || outcome(text) || is_joined || names_.has_only_answers() || std::any_of(said_.begin(), said_.end(), explains))
+    return {};
+  if (names::hints_at_error(text) || names::says_not_found(text)) doubt(row, columns_.of(answer), Doubt::Place::answer, true);
+  if (ruled_answer_) row.value = builder_.value(*ruled_answer_);
+  return {};
+}
+
+/// Counts the row's cells in columns that Clio does not know, and returns whether there are any.
+bool TableReader::note_unknown(Kind kind, bool value_given) {
+  bool any = false;
+  for (std::size_t i = 0; i < unknown_.size(); ++i) {
+    if (unknown_[i] >= cells_.size() || is_blank(cells_[unknown_[i]]) || columns_.holds_a_field(unknown_[i])) continue;
+    any = true;
+    Beside& beside = beside_.try_emplace(kind, unknown_.size()).first->second[i];
+    ++(value_given ? beside.value : beside.nothing);
+  }
+  return any;
+}
+
+/// If operations lack their values just where another column is filled, the values may stand there.
+void TableReader::look_at_answers() {
+  if (stray_range_ && (kinds_ >> static_cast<unsigned>(Kind::scan) & 1U) != 0) errors_.push_back(*stray_range_);
+  for (const auto& [kind, line] : only_results_) {
+    if ((kinds_with_values_ >> static_cast<unsigned>(kind) & 1U) != 0) continue;
+    const std::string operation(name_of(kind)), other = columns_[Field::result].name;
+    errors_.push_back({line, "found no " + operation + " with a value in the column " + shown(columns_[Field::value].name) +
+                                 "; expected one, or null. " +
+                                 offer(options_, {{"it stands in " + shown(other), {{operation + ".value", other}}}})});
+    return;
+  }
+  for (const auto& [kind, columns] : beside_) {
+    for (std::size_t i = 0; i < unknown_.size(); ++i) {
+      const Column& column = columns_[unknown_[i]];
+      const std::string name = columns_.hinted(reads(kind) ? Field::result : Field::value, {unknown_[i]});
+      const bool is_doubted = name.empty() && doubts_.contains({unknown_[i], Doubt::Place::other, true});
+      const bool is_everywhere = !reads(kind) && name.empty() && kinds_with_values_ != 0 && column.filled == columns_.rows();
+      if (columns[i].nothing == 0 || columns[i].value != 0 || (column.used && unknown_[i] != new_values_) || is_doubted || is_everywhere)
+        continue;
+      const std::string operation(name_of(kind));
+      const bool is_taken = reads(kind) ? columns_[Field::result].filled != 0 : columns_[Field::value].filled != 0;
+      const std::string field = (is_taken ? operation + "." : "") + (reads(kind) ? "result" : "value");
+      errors_.push_back({0, "found " +
+                                (reads(kind)           ? "reads without an answer"
+                                 : kind == Kind::write ? "writes without a value"
+                                                       : operation + " without a value") +
+                                ", and in their rows the column " + columns_.with_values({unknown_[i]}) + ", which Clio does not know. " +
+                                offer(options_, {{reads(kind) ? "it holds the answers" : "it holds the values", {{field, name}}},
+                                                 {"it says what went wrong", {{"error", ""}}},
+                                                 {"it does not matter", {{"ignore", ""}}}})});
+      return;
+    }
+  }
+}
+
+}  // namespace clio::table

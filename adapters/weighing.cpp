@@ -1,0 +1,158 @@
+// Settles doubt by judging both ways.
+//
+// An unknown outcome allows all that the other outcomes allow. So a violation that stays when every doubtful operation is unknown stays
+// under every reading. For a model that holds there is no such single test, and the combinations are too many. Clio gives all words
+// the same meaning, and then changes one word at a time.
+// Tested by tests/adapters/doubts_test.cpp.
+#include "adapters/weighing.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <map>
+#include <span>
+
+#include "adapters/asked_durations.hpp"
+#include "adapters/table/advice.hpp"
+#include "adapters/table/doubts.hpp"
+#include "checker/check.hpp"
+#include "checker/history/user_object.hpp"
+
+namespace clio {
+namespace {
+
+using table::Doubt;
+
+/// Whether verdicts depend on some words.
+enum class Dependence : std::uint8_t { none, possible, certain };
+
+class Weigher {
+ public:
+  Weigher(const ReadOptions& options, const std::function<LoadedOrErrors(const ReadOptions&)>& read)
+      : options_(options), asked_(options.asked.value_or(ReadOptions::Asked())), read_(read) {}
+
+  /// Takes the verdicts that the other readings are compared with.
+  void start_from(const History& history) {
+    for (const Verdict& verdict : verdicts_on(history, asked_.models)) {
+      if (verdict.answer != Answer::unknown) (verdict.answer == Answer::satisfied ? satisfied_ : violated_).push_back(verdict.model);
+      is_undecided_ = is_undecided_ || (verdict.answer == Answer::unknown && verdict.applies);
+    }
+  }
+
+  [[nodiscard]] bool has_violation() const { return !violated_.empty(); }
+
+  /// Moves a word to the front that changes a verdict by itself, if it finds one.
+  Dependence dependence_on(std::span<Doubt> doubts) {
+    constexpr std::size_t kSingleWordsMax = 4;
+    Dependence found = is_undecided_ && !doubts.empty() ? Dependence::possible : Dependence::none;
+    for (const Doubt::Meaning meaning : {Doubt::Meaning::unknown, Doubt::Meaning::ok, Doubt::Meaning::no, Doubt::Meaning::fail}) {
+      const Dependence together = trial(doubts, meaning);
+      found = std::max(found, together);
+      const bool covers_each = meaning == Doubt::Meaning::unknown && together == Dependence::none;
+      for (std::size_t i = 0; i < std::min(doubts.size(), kSingleWordsMax) && !covers_each; ++i) {
+        if (trial(doubts.subspan(i, 1), meaning) != Dependence::certain) continue;
+        std::swap(doubts.front(), doubts[i]);
+        return Dependence::certain;
+      }
+      if (found == Dependence::certain) break;
+    }
+    return found;
+  }
+
+  /// The mapping that gives the words this meaning. A word that cannot have it gets the one before it in Doubt::Meaning.
+  static table::Mapping mapping_for(std::span<const Doubt> doubts, Doubt::Meaning meaning) {
+    table::Mapping mapping;
+    for (const Doubt& doubt : doubts) {
+      const Doubt::Meaning nearest = *std::prev(doubt.meanings.upper_bound(meaning));
+      if (nearest == doubt.assumed()) continue;
+      for (auto& entry : doubt.mapping(nearest)) mapping.push_back(std::move(entry));
+    }
+    return mapping;
+  }
+
+  [[nodiscard]] LoadedOrErrors read_with(const table::Mapping& mapping) const {
+    std::vector<Doubt> remaining;
+    ReadOptions other = table::with_mapping(options_, mapping);
+    other.doubts = &remaining;
+    other.rereading = nullptr;
+    return read_(other);
+  }
+
+ private:
+  [[nodiscard]] std::vector<Verdict> verdicts_on(const History& history, const std::vector<const Model*>& models) const {
+    CheckOptions checking{.limits = asked_.limits, .explain = false, .keep_witnesses = false};
+    checking.limits.search_time = std::chrono::seconds(1);
+    if (asked_.forbids_future_reads) checking.future_reads = FutureReads::forbidden;
+    const std::optional<History> part = asked_.part ? asked_.part(history) : std::nullopt;
+    return models.empty() ? classify(part ? *part : history, checking) : check(part ? *part : history, models, checking);
+  }
+
+  Dependence trial(std::span<const Doubt> doubts, Doubt::Meaning meaning) {
+    const bool excuses = meaning == Doubt::Meaning::unknown;
+    const std::vector<const Model*>& models = excuses ? violated_ : satisfied_;
+    const table::Mapping mapping = mapping_for(doubts, meaning);
+    if (mapping.empty() || models.empty()) return Dependence::none;
+    const auto [entry, is_new] = trials_.try_emplace(mapping, Dependence::possible);
+    if (!is_new || gave_up_) return entry->second;
+    const LoadedOrErrors other = read_with(mapping);
+    // An error is no success if the log contradicts that, as a rollback after the commit does.
+    if (!other) return entry->second = meaning == Doubt::Meaning::ok && doubts.size() == 1 ? Dependence::none : Dependence::possible;
+    for (const Verdict& verdict : verdicts_on(other->history, models)) {
+      if (verdict.answer == (excuses ? Answer::satisfied : Answer::violated) || !verdict.applies)
+        return entry->second = Dependence::certain;
+      gave_up_ = gave_up_ || verdict.answer == Answer::unknown;
+    }
+    return entry->second = gave_up_ ? Dependence::possible : Dependence::none;
+  }
+
+  const ReadOptions& options_;
+  ReadOptions::Asked asked_;
+  const std::function<LoadedOrErrors(const ReadOptions&)>& read_;
+  std::vector<const Model*> satisfied_, violated_;
+  std::map<table::Mapping, Dependence> trials_;
+  bool is_undecided_ = false;  // of the reader's own reading
+  bool gave_up_ = false;       // a trial has reached a limit, and further ones would only cost time
+};
+
+}  // namespace
+
+LoadedOrErrors read_and_weigh(const ReadOptions& options, const std::function<LoadedOrErrors(const ReadOptions&)>& read) {
+  if (options.doubts != nullptr) return read(options);
+  std::vector<Doubt> doubts;
+  ReadOptions listing = options;
+  listing.doubts = &doubts;
+  LoadedOrErrors loaded = read(listing);
+  std::stable_sort(doubts.begin(), doubts.end(), [](const Doubt& a, const Doubt& b) { return a.rows < b.rows; });  // errors are rare
+  const auto others = std::stable_partition(doubts.begin(), doubts.end(), [](const Doubt& doubt) { return doubt.suggests_outcome; });
+  const std::span<Doubt> suspects(doubts.data(), static_cast<std::size_t>(others - doubts.begin()));
+  if (options.asked ? doubts.empty() : suspects.empty()) return loaded;
+
+  const auto ask = [&] { return Unexpected(std::vector{table::question_about(doubts, options)}); };
+  Weigher weigher(options, read);
+  if (!loaded) {  // perhaps only because a word for success was taken for an error
+    const table::Mapping successes = Weigher::mapping_for(suspects, Doubt::Meaning::ok);
+    if (successes.empty() || !weigher.read_with(successes)) return loaded;
+    InputError error = table::question_about(doubts, options);
+    const InputError& obstacle = loaded.error().front();
+    error.message += " . If it is an error, mend line " + std::to_string(obstacle.line) + " first: " + obstacle.message;
+    error.kind = obstacle.kind;
+    return Unexpected(std::vector{error});
+  }
+  const bool needs_proof = std::any_of(suspects.begin(), suspects.end(), std::mem_fn(&Doubt::needs_proof));
+  if (needs_proof && !options.asked) return ask();  // a converted file may later be asked anything
+  try {
+    weigher.start_from(loaded->history);
+    Dependence dependence = weigher.dependence_on(suspects);
+    if (dependence == Dependence::certain || (dependence == Dependence::possible && needs_proof)) return ask();
+    // The file may have a true violation and a false one, and the explanation must show the true one.
+    const table::Mapping excused = Weigher::mapping_for(suspects, Doubt::Meaning::unknown);
+    if (options.asked && options.asked->explains && weigher.has_violation() && !excused.empty()) loaded = weigher.read_with(excused);
+    if (options.asked) dependence = weigher.dependence_on(doubts);
+    if (loaded && dependence != Dependence::none)
+      loaded->history = with_reader_note(loaded->history, table::warning_about(doubts, dependence == Dependence::certain, options));
+  } catch (const UserObjectError& failure) {
+    return Unexpected(std::vector{InputError{.message = failure.what()}});
+  }
+  return loaded;
+}
+
+}  // namespace clio

@@ -1,0 +1,44 @@
+#pragma once
+
+#include <string>
+
+#include "adapters/format.hpp"
+#include "adapters/objects/shipped.hpp"
+#include "checker/check.hpp"
+#include "tests/adapters/followed_advice.hpp"
+
+namespace clio::test {
+
+struct TableAnswer {
+  std::string verdict;  ///< or "refused"
+  std::string said;     ///< the refusal, or the explanation and the notes
+
+  [[nodiscard]] bool says(const std::string& part) const { return said.find(part) != std::string::npos; }
+};
+
+inline TableAnswer answer_to(const std::string& table, ReadOptions options = {}, const Model& model = kLinearizable) {
+  options.asked = ReadOptions::Asked{.models = {&model}, .explains = true};
+  const auto loaded = load_bytes("t", table, options);
+  if (!loaded) return {"refused", loaded.error().front().message};
+  const Verdict verdict = check(loaded->history, model);
+  TableAnswer answer{std::string(name_of(verdict.answer)), verdict.counterexample ? verdict.counterexample->explanation : ""};
+  for (const std::string& note : loaded->history.header().notes) answer.said += "\n" + note;
+  return answer;
+}
+
+/// The options of --columns and --object.
+inline ReadOptions typed_options(const std::string& mapping, const std::string& object = "") {
+  return {.columns = typed_mapping(mapping), .object = object.empty() ? nullptr : object_at(object).value()};
+}
+
+/// The verdict, or those of the commands in the refusal, each with a space before it.
+inline std::string verdicts_of_readings(const std::string& table, const Model& model = kLinearizable) {
+  const TableAnswer answer = answer_to(table, {}, model);
+  if (answer.verdict != "refused") return answer.verdict;
+  std::string verdicts = "asks:";
+  for (const TypedMapping& mapping : suggested_mappings(answer.said))
+    verdicts += " " + answer_to(table, {.columns = mapping}, model).verdict;
+  return verdicts;
+}
+
+}  // namespace clio::test
