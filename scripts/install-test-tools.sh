@@ -5,6 +5,7 @@
 #   schemas       check-jsonschema and actionlint, which check the CI templates and the release workflow
 #   glibc-2.28    an old C library, on which the tarball must run
 #   uv            an installer of wheels
+#   prettier      the formatter of the report's scripts
 #   applications  the packages of tests/applications. They come from npm
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -26,6 +27,7 @@ for name in "$@"; do
   case $name in
     schemas) packages=(check-jsonschema actionlint) ;;
     glibc-2.28) packages=(sysroot_linux-64=2.28) ;;
+    prettier) packages=(prettier=3.8.1) ;;
     uv) packages=(uv) ;;
     applications) install_applications; continue ;;
     *) echo "clio: $0 does not know '$name'; the script's first lines list the names" >&2; exit 2 ;;

@@ -227,6 +227,7 @@ class ClientRecording {
     run::RunRecord record{.invoked = made.invoked, .schedule = made.faults, .choices = made.choices, .coverage = coverage};
     record.rounds = made.rounds;
     record.observed = made.observed;
+    record.log_patterns = made.log_agreements;
     for (const std::string& line : made.log_samples) record.log_patterns.push_back(pattern_hash(secrets_.hidden_in(line)));
     for (run::Fault& fault : record.schedule) fault.until = std::max(fault.until, fault.at + 1);
     for (const Warning& remark : servers_.are_started() ? made.remarks : warnings_)

@@ -283,6 +283,7 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
                       if (hooks_.lists_calls) invoked_[listed].ended = now_(), invoked_[listed].outcome = name_of(answer.status);
                       contacts_.resize(std::max<std::size_t>(contacts_.size(), id + 1));
                       contacts_[id] = sessions_.contacts(place);
+                      contacts_[id].last_sent_at -= began_;
                       if (final) catching_up_.read(place, key, answering_node(answer, contacts_[id]), id_at<OpId>(id), answer.status);
                       const bool ok = answer.status == Status::ok;
                       if (runner_.reading_finally() && answer.status != Status::unknown) closing_.heard(place);

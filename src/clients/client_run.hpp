@@ -132,6 +132,7 @@ struct ClientRunResult {
   std::vector<run::Invoked> invoked;  ///< if the hooks ask for them
   std::vector<run::TraceEvent> trace;  ///< if the configuration asks for it; times are those of the history
   std::vector<std::string> log_samples;  ///< a line of each pattern that the nodes have logged
+  std::vector<std::uint64_t> log_agreements;  ///< as NumberedLines::marks() gives them
   std::map<std::string, std::size_t> reasons;  ///< how often operations were not ok, by status and reason; the first kReasonsMax reasons
   bool misanswered = false;             ///< `stopped` names an answer that cannot be judged
   run::Coverage coverage;               ///< what the history does not show: unusable answers, faults and the closing write

@@ -45,6 +45,7 @@ std::vector<run::TraceEvent> events_of_findings(const std::vector<run::Finding>&
   for (const run::Finding& finding : findings) {
     events.push_back({.at = finding.at.value_or(end), .what = run::TraceEvent::What::found, .text = finding.what});
     events.back().kind = name_of(finding.grade);
+    if (finding.code.starts_with(run::kFailedCheck)) events.back().label = "finally";
     if (finding.grade != run::Grade::server_exited) events.back().bytes = finding.output;  // that of an exit is in the log
   }
   std::ranges::stable_sort(events, {}, &run::TraceEvent::at);
@@ -59,6 +60,7 @@ void write_server_trace(std::ostream& out, const ClientRunResult& made, const st
     const bool is_traffic = event.what == run::TraceEvent::What::sent || event.what == run::TraceEvent::What::delivered;
     event.text = hidden(is_traffic ? log_line_without_passwords(event.text) : event.text);
     if (first_invalid_utf8(event.text)) event.text = printable(event.text);
+    if (!event.label.empty()) event.label = printable(hidden(event.label));
     event.bytes = hidden(lines_without_passwords(event.bytes));
     out << json_of(event) << '\n';
   };
@@ -73,6 +75,8 @@ void write_server_trace(std::ostream& out, const ClientRunResult& made, const st
     if (event.what == run::TraceEvent::What::completed && event.operation < made.contacts.size()) {
       const run::Contacts& contacts = made.contacts[event.operation];
       for (const run::Node node : contacts.heard.empty() ? contacts.asked : contacts.heard) event.nodes.push_back(node);
+      event.node = contacts.last_heard;
+      if (event.node != run::kNobody) event.answered_at = contacts.last_sent_at;
     }
     write(std::move(event));
   }

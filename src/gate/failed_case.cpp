@@ -32,12 +32,11 @@ std::string summary_text(const CaseResult& one) {
 
 /// "lost write (linearizable), in 3 runs, first under seed 1".
 std::string title_text(const CaseResult& one, const Failure& failure) {
-  const std::size_t colon = failure.title.find(": ");
   const bool is_named = failure.grade == Grade::not_available || failure.bug.starts_with(run::kFailedCheck);
   std::string title(is_named && !failure.bug.empty() ? failure.bug : meaning_of(failure.grade));
   if (failure.model != nullptr) title = std::string(failure.model->id) + " is violated";
-  if (failure.model != nullptr && colon != std::string::npos)
-    title = failure.title.substr(colon + 2) + " (" + std::string(failure.model->id) + ")";
+  if (failure.model != nullptr && !failure.anomaly_title.empty())
+    title = failure.anomaly_title + " (" + std::string(failure.model->id) + ")";
   const auto bug = std::ranges::find(one.bugs, failure.bug, &Bug::reason);
   const std::uint64_t runs = bug != one.bugs.end() ? bug->runs : failure.bug.empty() ? one.grades.at(failure.grade) : 1;
   const bool is_first = bug == one.bugs.end() || bug->first_seed == failure.seed;
@@ -101,11 +100,10 @@ std::string bug_text(const GateResult& result, const CaseResult& one, Failure fa
     return text.empty() ? "" : kIndent + (label + printable(text)) + "\n";
   };
   std::string text = "\n" + palette.strong(wrapped(printable(title_text(one, failure)), width, "  ")) + "\n";
-  const std::size_t more = failure.what.find("; ");
   const bool is_in_title = failure.model != nullptr && failure.what.starts_with(std::string(failure.model->id) + " is violated");
   text += paragraph(failure.explanation);
   if (!picture_text(failure).empty()) text += "\n" + indented(printable_lines(picture_text(failure)), "      ") + "\n\n";
-  text += paragraph(!is_in_title ? failure.what : more == std::string::npos ? "" : "also: " + failure.what.substr(more + 2));
+  text += paragraph(!is_in_title ? failure.what : failure.further.empty() ? "" : "also: " + failure.further);
   text += output_text(failure);
   failure.meanwhile.clear();
   if (one.source != Source::simulated) failure.cause.clear();  // it lists the faults

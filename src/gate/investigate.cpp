@@ -117,7 +117,7 @@ class Investigation {
   explicit Investigation(const KeptRun& kept) : kept_(kept), case_(kept.one), subject_(*kept.one.runs), run_(kept.run), about_(subject_of(kept.one, kept.run)) {}
 
   Failure look() {
-    failure_.seed = run_.seed, failure_.grade = run_.grade, failure_.what = run_.what, failure_.output = run_.output, failure_.ending = run_.ending;
+    failure_.seed = run_.seed, failure_.grade = run_.grade, failure_.what = run_.what, failure_.further = run_.further, failure_.output = run_.output, failure_.ending = run_.ending;
     failure_.bug = run_.bug, failure_.entries = run_.entries, failure_.folder = kept_.folder, failure_.history = subject_.traits().judged;
     if (failure_.what.empty() && about_ != nullptr) failure_.what = run::violation_of(*about_).what;
     const bool of_model = about_ != nullptr;
@@ -233,8 +233,9 @@ class Investigation {
     if (told == findings.end()) return;
     const auto own = std::ranges::find_if(smallest.findings, [&](const run::Finding& one) { return one.grade == told->grade && one.code == told->code; });
     const bool has_it = own != smallest.findings.end();
-    failure_.what.resize(failure_.what.size() - told->what.size());
-    failure_.what += has_it ? own->what : "in the whole run, " + told->what;
+    for (std::string* text : {&failure_.what, &failure_.further}) {
+      if (text->ends_with(told->what)) text->replace(text->size() - told->what.size(), told->what.size(), has_it ? own->what : "in the whole run, " + told->what);
+    }
     if (has_it) failure_.output = own->output;
   }
 
@@ -342,6 +343,7 @@ void explain_failure(const History& history, const Counterexample& counterexampl
   failure.lines = lines_of(history, counterexample.operations);
   failure.shown_lines = lines_of(history, counterexample.shown);
   failure.shown_lines.erase(std::unique(failure.shown_lines.begin(), failure.shown_lines.end()), failure.shown_lines.end());
+  failure.anomaly_title = anomaly_title(history, *failure.model, counterexample);
   failure.title = violation_title(history, *failure.model, counterexample);
   const std::vector<OpId>& shown = counterexample.shown.empty() ? counterexample.operations : counterexample.shown;
   if (shown.size() <= kDrawnOperationsMax) failure.picture = draw::sketch_of(history, *failure.model, counterexample, shown, {.width = 94, .lines_max = 8});
@@ -356,6 +358,7 @@ void turn_to(KeptRun& kept, const std::string& identity) {
   Run& run = kept.run;
   if (identity == run.bug) return;
   const run::Finding& finding = std::ranges::find(run.symptoms, identity, &Symptom::identity)->finding;
+  run.further.clear();
   run.bug = identity, run.grade = finding.grade, run.what = finding.what, run.output = finding.output, run.ending = finding.ending;
   std::erase_if(run.violated, [&](const Model* model) { return model->id != finding.model; });
   kept.shrunk_under.reset();

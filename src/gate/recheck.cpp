@@ -175,7 +175,7 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
         for (const std::int64_t latency : run.latencies) known.latency.add(latency);
         if (exit_status_of(run.grade) == ExitStatus::holds) return;
         Failure& failure = known.failures.emplace_back();
-        failure.seed = run.seed, failure.grade = run.grade, failure.what = run.what, failure.output = run.output, failure.ending = run.ending, failure.folder = from.folder;
+        failure.seed = run.seed, failure.grade = run.grade, failure.what = run.what, failure.further = run.further, failure.output = run.output, failure.ending = run.ending, failure.folder = from.folder;
         for (const Model* model : run.violated) {
           if (contains(known.expect.keeps, model)) failure.model = model;
         }

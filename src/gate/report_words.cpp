@@ -221,9 +221,9 @@ std::vector<std::string> bug_lines(const GateResult& result) {
   for (const CaseResult& one : result.cases) {
     for (const Bug& bug : one.bugs) {
       const auto shrunk = std::find_if(one.failures.begin(), one.failures.end(), [&](const Failure& failure) { return failure.bug == bug.reason; });
-      const bool renamed = shrunk != one.failures.end() && shrunk->grade == Grade::violated && !shrunk->title.empty() && shrunk->title != bug.reason;
+      const bool renamed = shrunk != one.failures.end() && shrunk->grade == Grade::violated && !shrunk->anomaly_title.empty() && shrunk->title != bug.reason;
       const std::string of_starts = one.seeds_per_start == 1 ? "" : " and " + std::to_string(bug.starts) + " of " + counted(one.starts, "cluster start");
-      lines.push_back(one.name + ": " + bug.reason + (renamed ? " (once shrunk, " + shrunk->title.substr(shrunk->title.find(": ") == std::string::npos ? 0 : shrunk->title.find(": ") + 2) + ")" : "") + "; in " + std::to_string(bug.runs) + " of " + counted(one.runs, "run") + of_starts + ", first under seed " + std::to_string(bug.first_seed) +
+      lines.push_back(one.name + ": " + bug.reason + (renamed ? " (once shrunk, " + shrunk->anomaly_title + ")" : "") + "; in " + std::to_string(bug.runs) + " of " + counted(one.runs, "run") + of_starts + ", first under seed " + std::to_string(bug.first_seed) +
                       "; " + counted(one.clean_runs(bug), "clean run") + " would make a fix 99 % credible");
     }
     if (one.bugs.size() == kBugsMax) lines.push_back(one.name + ": there may be more; only the first " + std::to_string(kBugsMax) + " are told apart");
@@ -303,7 +303,7 @@ std::string headline_text(const Failure& failure) {
   if (failure.what.empty()) return title;
   if (!failure.what.starts_with(violated)) return failure.what + "; " + title;
   // The run's other violated models are left out, because the picture need not violate them.
-  return title + failure.what.substr(std::min(failure.what.find("; "), failure.what.size()));
+  return failure.further.empty() ? title : title + "; " + failure.further;
 }
 
 std::vector<std::string> cause_paragraphs(const Failure& failure) {

@@ -87,6 +87,8 @@ struct Failure {
   std::vector<KnownFailure> entries = {};   ///< the narrowest known failures that would match its findings
   std::vector<std::string> entry_notes = {};  ///< for each of these: what else it would excuse, or miss; may be empty
   std::vector<std::string> also = {};       ///< a sentence on each further symptom of the whole run
+  std::string anomaly_title = {};           ///< the part of `title` that says what went wrong
+  std::string further = {};                 ///< as in Run
   bool operator==(const Failure&) const = default;
 };
 

@@ -78,6 +78,8 @@ Json failure_json(const Failure& failure) {
   if (!failure.needed_kinds.empty()) json["needed_kinds"] = failure.needed_kinds;
   if (!failure.entries.empty()) json["entries"] = entries_json(failure.entries);
   if (!failure.entry_notes.empty()) json["entry_notes"] = failure.entry_notes;
+  if (!failure.anomaly_title.empty()) json["anomaly_title"] = failure.anomaly_title;
+  if (!failure.further.empty()) json["further"] = failure.further;
   if (!failure.also.empty()) json["also"] = failure.also;
   run::add_ending(json, failure.ending);
   return json;
@@ -285,6 +287,8 @@ Failure read_failure(const Json& json, const std::string& where) {
   failure.needed_kinds = members.texts("needed_kinds");
   failure.entries = entries_in(members.find("entries"), members.path("entries"));
   failure.entry_notes = members.texts("entry_notes");
+  if (members.find("anomaly_title") != nullptr) failure.anomaly_title = members.words("anomaly_title");
+  if (members.find("further") != nullptr) failure.further = members.words("further");
   failure.also = members.texts("also");
   failure.ending = run::ending_in(json);
   return failure;

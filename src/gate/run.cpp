@@ -62,7 +62,10 @@ void conclude(Run& run, const run::RunRecord& record, const Case& one, const std
   // Of an assertion and an exit, the earlier one counts. A server that is to break an assertion may well end over it.
   const bool asserts_first = asserts && run.findings.front().grade == Grade::assertion_failed;
   if (asserts_first ? !one.expect.breaks_invariant && takes_own(Grade::assertion_failed) : takes_own(Grade::server_exited)) {
-    if (!broken.empty() && !validates) find(Grade::violated, violated_text(broken) + "; " + run.what);
+    if (!broken.empty() && !validates) {
+      run.further = run.what;
+      find(Grade::violated, violated_text(broken) + "; " + run.further);
+    }
     return;
   }
   run.broken = asserts || first_of(run.findings, Grade::invariant_broken) != nullptr || first_of(run.findings, Grade::invalid) != nullptr;
@@ -236,7 +239,7 @@ std::string failure_in_survey(const run::RunRecord& record, Case one, const Conf
 
 void mark_not_the_same(Run& run) {
   if (exit_status_of(run.grade) == ExitStatus::holds || run.grade > Grade::not_the_same) run.grade = Grade::not_the_same, run.what.clear();
-  run.what += (run.what.empty() ? "" : "; ") + std::string("the same seed gave another run");
+  for (std::string* text : {&run.what, &run.further}) *text += (text->empty() ? "" : "; ") + std::string("the same seed gave another run");
 }
 
 }  // namespace clio::gate

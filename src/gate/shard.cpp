@@ -57,6 +57,7 @@ Made made_of(const Json& json, const Config& config) {
   Run& run = made.run;
   run.seed = json.at("seed");
   run.grade = grade_named(json.at("finding").get<std::string>()).value();
+  run.further = json.value("further", "");
   run.what = json.at("what"), run.output = json.at("output");
   run.violated = models_of_ids(json.at("violated")), run.undecided = models_of_ids(json.at("undecided")),
   run.judged = models_of_ids(json.at("judged"));
@@ -152,6 +153,7 @@ std::string line_of(const Made& made, const Config& config) {
   if (run.has_mechanism) json["has_mechanism"] = true;
   if (!run.known.empty()) json.update({{"known", run.known}, {"ended_early", run.ended_early}, {"excused", run.excused}});
   if (!run.symptoms.empty()) json["symptoms"] = symptoms_json(run.symptoms);
+  if (!run.further.empty()) json["further"] = run.further;
   if (!run.log_patterns.empty()) json["log_patterns"] = run.log_patterns;
   json["warnings"] = Json::array();
   add_coded_texts(json, "warning", made.warnings);

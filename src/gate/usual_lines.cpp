@@ -5,6 +5,7 @@
 
 #include "src/report/html/trace.hpp"
 #include "src/text/masked_line.hpp"
+#include "src/text/numbered_lines.hpp"
 
 namespace clio::gate {
 namespace {
@@ -24,10 +25,22 @@ void UsualLines::mark_others(Trace& trace) const {
   if (patterns_.size() >= kUsualPatternsMax || (!has_survey_ && passing_runs_ == 0)) return;
   trace.compared_with = {has_survey_, passing_runs_};
   std::unordered_map<std::uint64_t, std::uint32_t> numbers;
+  NumberedLines numbered;
+  std::vector<std::size_t> lines;
   for (Trace::Note& note : trace.notes) {
     if (trace.texts[note.what] != "logged") continue;
     const std::uint64_t pattern = pattern_hash(trace.texts[note.text]);
     if (!patterns_.contains(pattern)) note.unusual = numbers.try_emplace(pattern, numbers.size() + 1).first->second;
+    numbered.add(note.node, trace.texts[note.text]);
+    lines.push_back(note.line);
+  }
+  std::size_t agreements_max = 0;  // the more often lines agree, the less likely that is chance
+  for (const auto& [hash, pattern] : numbered.patterns()) {
+    const bool always_agreed =
+        patterns_.contains(NumberedLines::mark_of(hash, false)) && !patterns_.contains(NumberedLines::mark_of(hash, true));
+    if (!always_agreed || pattern.rule.empty() || pattern.agreements < agreements_max) continue;
+    agreements_max = pattern.agreements;
+    trace.disagreements = {{lines[pattern.first], lines[pattern.second], pattern.rule}};
   }
 }
 

@@ -16,7 +16,8 @@ class UsualLines {
  public:
   /// Adds the patterns of a run, and leaves only the new ones in the list. Several threads may call it at once.
   void add(std::vector<std::uint64_t>& patterns, bool of_survey);
-  /// Marks the other lines of a trace as unusual. It marks none if it has seen no run, or more patterns than it keeps.
+  /// Marks the other lines of a trace as unusual, and lines that disagree although their pattern never did. It marks none if it has seen no
+  /// run, or more patterns than it keeps.
   void mark_others(Trace& trace) const;
 
  private:

@@ -224,7 +224,11 @@ std::string anomaly_in_words(std::string name) {
 
 std::string violation_title(const History& history, const Model& model, const Counterexample& counterexample) {
   const std::string bound = bound_text(history, model);
-  return std::string(model.id) + (bound.empty() ? "" : " (" + bound + ")") + " is violated: " + fault_in_words(history, model, counterexample) +
+  return std::string(model.id) + (bound.empty() ? "" : " (" + bound + ")") + " is violated: " + anomaly_title(history, model, counterexample);
+}
+
+std::string anomaly_title(const History& history, const Model& model, const Counterexample& counterexample) {
+  return fault_in_words(history, model, counterexample) +
          (counterexample.phenomenon ? " (" + std::string(name_of(*counterexample.phenomenon)) + ")" : "");
 }
 

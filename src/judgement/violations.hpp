@@ -37,6 +37,8 @@ struct TellingViolation {
 
 /// "linearizable is violated: stale read", "serializable is violated: write skew (G2-item)".
 [[nodiscard]] std::string violation_title(const History& history, const Model& model, const Counterexample& counterexample);
+/// The part of the title that says what went wrong: "write skew (G2-item)".
+[[nodiscard]] std::string anomaly_title(const History& history, const Model& model, const Counterexample& counterexample);
 
 /// The chain of reasons, step by step: the lines of the proof or, if there is none, the edges of the cycle.
 [[nodiscard]] std::vector<std::string> proof_steps(const History& history, const Counterexample& counterexample);

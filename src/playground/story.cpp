@@ -185,6 +185,7 @@ std::string StoreStory::sentence(std::size_t number) const {
     case EventKind::named:
     case EventKind::power_failed:
     case EventKind::damaged:
+    case EventKind::state:
     case EventKind::found:
     case EventKind::logged: break;
   }

@@ -33,6 +33,8 @@ inline void add_asked(const std::vector<Fault::Kind>& kinds, FaultEffects& effec
 /// The nodes that a client has sent something to, and those that have sent it data.
 struct Contacts {
   NodeSet asked, heard;
+  Node last_heard = kNobody;
+  Time last_sent_at = 0;  ///< by that node
 };
 
 }  // namespace clio::run

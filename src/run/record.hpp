@@ -50,7 +50,7 @@ struct RunRecord {
   std::vector<Warning> remarks = {};
   std::vector<RoundAccount> rounds = {};
   Observed observed = {};
-  std::vector<std::uint64_t> log_patterns = {};  ///< of what servers have logged, as pattern_hash() gives them
+  std::vector<std::uint64_t> log_patterns = {};  ///< of what servers have logged, as pattern_hash() and NumberedLines::marks() give them
 
   std::shared_ptr<const History> history = {};  ///< null if the run has none that the checkers read
   std::string why_no_history = {};

@@ -15,6 +15,8 @@ namespace clio::run {
 
 /// Whether a line of a log has the usual words by which a node says that it has become the leader.
 [[nodiscard]] bool claims_lead(std::string_view line);
+/// The same for saying that it no longer leads. A line that names a node counts only if `claim`, by which it took the lead, names that too.
+[[nodiscard]] bool gives_up_lead(std::string_view line, std::string_view claim);
 
 /// Tells from the traffic which node the others follow. A leader asks, hears from a majority, and at once goes on. A candidate that has
 /// lost waits for its timeout instead.

@@ -80,6 +80,7 @@ std::string_view name_of(TraceEvent::What what) {
     case TraceEvent::What::named: return "named";
     case TraceEvent::What::power_failed: return "power-failed";
     case TraceEvent::What::damaged: return "damaged";
+    case TraceEvent::What::state: return "state";
     case TraceEvent::What::found: return "found";
   }
   return "";
@@ -127,6 +128,7 @@ std::string json_of(const TraceEvent& event) {
       members.number("operation", event.operation);
       members.token(event.token);
       members.string(event.what == Event::invoked ? "command" : "status", event.text);
+      if (event.answered_at) members.node("node", event.node), members.time("answered", *event.answered_at);
       break;
     case Event::noted: {
       members.node("node", event.node);
@@ -147,9 +149,12 @@ std::string json_of(const TraceEvent& event) {
     case Event::healed:
       members.string("fault", event.text);
       if (event.message != 0) members.number("round", event.message);
+      if (event.operation != 0) members.number("id", event.operation);
+      if (!event.because.empty()) members.string("because", event.because);
       break;
     case Event::power_failed:
     case Event::damaged:
+    case Event::state:
     case Event::found:
     case Event::started:
     case Event::stopped:
@@ -159,9 +164,11 @@ std::string json_of(const TraceEvent& event) {
       if (event.what == Event::logged || !event.text.empty()) members.string("text", event.text);
       break;
   }
+  if (!event.label.empty()) members.string("label", event.label);
   if (!event.kind.empty()) members.string("kind", event.kind);
   if (!event.nodes.empty()) members.json("nodes", "[" + joined(event.nodes, ",", [](Node node) { return std::to_string(index(node)); }) + "]");
   if (event.leads) members.json("leads", "true");
+  if (event.steps_down) members.json("steps_down", "true");
   if (event.is_quoted) members.json("quoted", "true");
   if (!event.bytes.empty()) members.bytes(event.bytes);
   if (!event.body.empty()) members.json("body", event.body);

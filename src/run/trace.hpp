@@ -53,6 +53,7 @@ struct TraceEvent {
     // The rest is only of other people's servers.
     power_failed,  ///< node: `text` is what its disk has lost, if anything
     damaged,       ///< node: `text` is the part of a file that was hit
+    state,         ///< node: `kind` is "member" or "version", and `text` its new value
     found          ///< the run has failed: `kind` is the grade, and `text` the finding
   };
   Time at = 0;
@@ -60,7 +61,7 @@ struct TraceEvent {
   Node node = kNobody, peer = kNobody;
   std::uint64_t message = 0;           ///< number on the link from sender to receiver; of a fault, the number of its round
   Token token;                         ///< of asked, answered, invoked, completed
-  std::uint64_t operation = 0;         ///< of invoked and completed: its id in the history
+  std::uint64_t operation = 0;         ///< of invoked and completed: its id in the history; of fault and healed: pairs them, unless 0
   std::string text;
   Note note;                           ///< of noted
   std::string body;                    ///< of a message in Maelstrom's protocol: JSON
@@ -70,6 +71,10 @@ struct TraceEvent {
   std::vector<Node> nodes = {};        ///< of a fault, as nodes_hit() gives them; of completed, those that it went to
   bool leads = false;                  ///< of logged and started: by its log, the node is the leader
   bool is_quoted = false;              ///< of logged: by a finding
+  bool steps_down = false;             ///< of logged: by this line, the node no longer leads
+  std::string label = {};              ///< of a fault: `text` without its times
+  std::string_view because = {};       ///< of a fault that belongs to a check; a constant
+  std::optional<Time> answered_at = {};  ///< of completed: when `node` sent the last bytes that the client got
 };
 
 [[nodiscard]] std::string_view name_of(TraceEvent::What what);

@@ -97,6 +97,8 @@ class Runtime {
   [[nodiscard]] virtual RuntimeKind kind() const = 0;
   /// Microseconds since the runtime was made.
   [[nodiscard]] virtual run::Time now() const = 0;
+  /// When a program wrote the output that is being handed over.
+  [[nodiscard]] virtual run::Time time_of_output() const { return now(); }
   /// Calls that are still due when their caller goes must be harmless: nothing is cancelled.
   virtual void at(run::Time when, std::function<void()> then) = 0;
   /// The same for a call or a fault of the scenario. In the simulator, those for one time come first, by their rank, however late they were

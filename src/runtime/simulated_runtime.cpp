@@ -118,6 +118,7 @@ class SimulatedRuntime final : public Runtime {
 
   [[nodiscard]] RuntimeKind kind() const override { return RuntimeKind::sim; }
   [[nodiscard]] run::Time now() const override { return simulator_->now() / tracer::kMicrosecond; }
+  [[nodiscard]] run::Time time_of_output() const override { return simulator_->time_of_output() / tracer::kMicrosecond; }
   void at(run::Time when, std::function<void()> then) override {
     simulator_->at(std::max(when * tracer::kMicrosecond, simulator_->now()), std::move(then));
   }
@@ -354,7 +355,10 @@ class SimulatedRuntime final : public Runtime {
     const HostId outside = to_node ? packet.from : packet.to;
     const auto note = [&](run::Contacts& contacts) {
       contacts.asked.insert(run::node_at(to_node ? packet.to : packet.from));
-      if (has_bytes && !to_node) contacts.heard.insert(run::node_at(packet.from));
+      if (!has_bytes || to_node) return;
+      contacts.last_heard = run::node_at(packet.from);
+      contacts.heard.insert(contacts.last_heard);
+      contacts.last_sent_at = now();
     };
     note(contacts_[outside]);
     for (const auto& [client, gateways] : gateways_) {

@@ -153,6 +153,22 @@ bool plainer_world(Shrinker& shrinker) {
   return changed;
 }
 
+bool without_closing_checks(Shrinker& shrinker) {
+  bool changed = false;
+  for (const auto check : {&Scenario::rejoin, &Scenario::majority_serves})
+    changed |= shrinker.try_change([&](Scenario& scenario) { scenario.*check = false; });
+  return changed;
+}
+
+bool end_at_violation(Shrinker& shrinker) {
+  const Subject::Traits& traits = shrinker.subject().traits();
+  if (shrinker.finding().grade != Grade::violated || traits.in_memory || traits.validates) return false;
+  return shrinker.try_change([](Scenario& scenario) {
+    scenario.workload.final_reads = false;
+    scenario.settle = std::min(scenario.settle, kMillisecond);
+  });
+}
+
 bool without_final_reads(Shrinker& shrinker) {
   if (!shrinker.best().workload.final_reads) return false;
   const std::vector<Invoked>& invoked = shrinker.record().invoked;

@@ -18,6 +18,10 @@ bool fewer_faults(Shrinker& shrinker);
 bool calmer(Shrinker& shrinker);
 /// A smaller cluster, the first values of choices, and clients that no partition cuts off.
 bool plainer_world(Shrinker& shrinker);
+/// The checks after the faults that a majority serves, and that every node comes back.
+bool without_closing_checks(Shrinker& shrinker);
+/// A run of servers whose planned calls violate a model ends with the last of them.
+bool end_at_violation(Shrinker& shrinker);
 /// The final reads that the failure needs become planned calls.
 bool without_final_reads(Shrinker& shrinker);
 /// Shortens all gaps at once. With few calls these tries are cheap, and make later ones cheaper.

@@ -251,7 +251,7 @@ std::size_t fingerprint_of(const Scenario& scenario) {
   std::string bytes = text_of(scenario.faults);
   const auto add = [&bytes](const auto&... parts) { (bytes.append(reinterpret_cast<const char*>(&parts), sizeof parts), ...); };
   add(scenario.duration, scenario.workload.sessions, scenario.workload.keys, scenario.workload.final_reads, scenario.plan->size(),
-      scenario.nodes);
+      scenario.nodes, scenario.rejoin, scenario.majority_serves, scenario.settle);
   for (const Role& role : scenario.roles) add(role.nodes);
   for (const auto& [name, value] : scenario.choices.value_or(Choices())) bytes += name + "=" + value + "\n";
   for (const Call& call : *scenario.plan) {

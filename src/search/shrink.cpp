@@ -39,8 +39,8 @@ bool any_changes(Shrinker& shrinker, std::initializer_list<bool (*)(Shrinker&)> 
 
 bool shrink_one_round(Shrinker& shrinker) {
   using namespace passes;
-  return any_changes(shrinker,
-                     {focus, fewer_faults, calmer, plainer_world, focus, without_final_reads, less_idle_time, fewer_other_calls, cut}) ||
+  return any_changes(shrinker, {without_closing_checks, focus, fewer_faults, calmer, plainer_world, focus, without_final_reads,
+                                less_idle_time, fewer_other_calls, cut}) ||
          fewer_calls(shrinker) || any_changes(shrinker, {fewer_steps, fewer_sessions_and_keys, shorter_gaps, fewer_nodes, shorter_faults});
 }
 
@@ -126,6 +126,9 @@ Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, c
   }
   const bool late = shrinker.late();
   shrinker.set_deadline(began + options.limit);
+  // Even an unfinished run should end at its failure.
+  if (shrunk.repeats && !keeps_calls && !passes::end_at_violation(shrinker) && late && passes::without_final_reads(shrinker))
+    passes::end_at_violation(shrinker);
   while (shrunk.repeats && name_faults(shrinker, shrunk)) {
   }
 

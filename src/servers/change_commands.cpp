@@ -29,9 +29,11 @@ ChangeCommands::UnderWay& ChangeCommands::change_members(const run::Fault& fault
   UnderWay& one = under_way_.emplace_back(fault, runtime_);
   one.settle = [this, node, attempt = changes_.members.begin(node, adds)](End outcome) {
     outcome == End::refused ? changes_.members.end_refused(attempt) : changes_.members.end(attempt, outcome == End::done);
+    hooks_.changed(node);
     if (changes_.members.is_in(node)) hooks_.returns(node, false);
     hooks_.ended(node);
   };
+  hooks_.changed(node);
   if (adds) hooks_.returns(node, empties);
   start_once_it_listens(one, runtime_.now() + (empties ? run::kSecond : 0));
   return one;

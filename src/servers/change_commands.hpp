@@ -22,6 +22,7 @@ class ChangeCommands {
     std::function<bool(run::Node node)> listens;
     FaultCommands::Told tell;
     std::function<void(run::Node node)> ended;  ///< a change of members
+    std::function<void(run::Node)> changed;     ///< what is known of its membership may have
   };
 
   /// It borrows all but the hooks.

@@ -87,8 +87,10 @@ void NodeProcesses::watch_log(const Node& node, Process& process) {
 /// Starts what should run and does not.
 void NodeProcesses::run_node(Node& node) {
   if (node.down > 0 || node.paused > 0 || node.stopping || node.has_left || events_.is_over()) return;
-  if (const run::Node which = run::node_at(node.number); changes_.versions.started(which))
+  if (const run::Node which = run::node_at(node.number); changes_.versions.started(which)) {
     events_.tell(which, node.name + " now runs " + launch_.versions.order[changes_.versions.of(which)]);
+    events_.trace_state(which, "version", launch_.versions.order[changes_.versions.of(which)]);
+  }
   Process& first = node.processes.front();
   if (!node.set_up && !first.program) {
     if (const std::optional<std::string> why = node.renew_folder()) return ended(node, first, run::Ending::lost("has no folder: " + *why));
@@ -155,7 +157,7 @@ void NodeProcesses::ended(Node& node, Process& process, const run::Ending& how) 
     events_.list(process.title +
                  (fenced ? " was fenced" + events_.at_time() : " " + how.text() + events_.at_time() + ", as its disk was broken"));
     has_excused_ = has_excused_ || !fenced;
-    if (node.number < launch_.nodes) trace_stop(node, "");
+    if (node.number < launch_.nodes) trace_stop(node, "", fenced ? "is fenced" : how.text() + ", as its disk is broken");
     return events_.at(runtime_.now() + (fenced ? kRestartAfter : run::kSecond), [this, &node] { run_node(node); });
   }
   if (program) program->remark_on_refusals();
@@ -263,7 +265,7 @@ void NodeProcesses::break_disk(run::Node which, const run::Fault& fault, bool be
   Node& node = nodes_.at(index(which));
   const auto stop = [&] {
     node.kill("killed, to read its disk again" + events_.at_time());
-    if (node.traced_as_running) trace_stop(node, "");
+    if (node.traced_as_running) trace_stop(node, "", "is killed, to read its disk again");
   };
   if (!begins) disks_.end(fault, stop);
   if (const std::string damage = begins ? disks_.begin(fault, stop) : ""; !damage.empty()) {
@@ -293,12 +295,12 @@ bool NodeProcesses::is_limit_used_by_slow_stop(run::Node next) const {
 
 void NodeProcesses::tell_end(Node& node, const std::string& what) {
   events_.tell_end(run::node_at(node.number), what);
-  if (node.traced_as_running && !node.runs_any()) trace_stop(node, "");
+  if (node.traced_as_running && !node.runs_any()) trace_stop(node, "", "has ended");
 }
 
-void NodeProcesses::trace_stop(Node& node, std::string how) {
+void NodeProcesses::trace_stop(Node& node, std::string how, std::string label) {
   node.traced_as_running = false;
-  events_.trace({.what = What::stopped, .node = run::node_at(node.number), .text = std::move(how)});
+  events_.trace({.what = What::stopped, .node = run::node_at(node.number), .text = std::move(how), .label = std::move(label)});
 }
 
 }  // namespace clio

@@ -75,7 +75,8 @@ class NodeProcesses {
   void child_crashed(const Node& node, Process& process, const run::Ending& how);
   void strike(Node& node);
   void tell_end(Node& node, const std::string& what);
-  void trace_stop(Node& node, std::string how);
+  /// `how` is for an exit that is a failure, and `label` for an end that is neither that nor a crash.
+  void trace_stop(Node& node, std::string how, std::string label = {});
 
   Runtime& runtime_;
   const Launch& launch_;

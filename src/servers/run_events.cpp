@@ -1,6 +1,9 @@
 // Tested by tests/servers/ and tests/gate/story_test.cpp.
 #include "src/servers/run_events.hpp"
 
+#include <algorithm>
+
+#include "src/run/signs.hpp"
 #include "src/run/time_units.hpp"
 
 namespace clio {
@@ -22,7 +25,11 @@ void RunEvents::tell_as(std::string_view kind, run::Node node, const std::string
   if (is_over_) return;
   list("at " + milliseconds_text(now()) + ", " + what);
   const std::string text = what + " at " + std::to_string(now());
-  trace({.what = run::TraceEvent::What::fault, .text = text, .kind = kind, .nodes = std::vector(node == run::kNobody ? 0 : 1, node)});
+  trace({.what = run::TraceEvent::What::fault,
+         .text = text,
+         .kind = kind,
+         .nodes = std::vector(node == run::kNobody ? 0 : 1, node),
+         .label = what});
   trace({.what = run::TraceEvent::What::healed, .text = text});
 }
 
@@ -33,17 +40,48 @@ void RunEvents::trace(run::TraceEvent event) {
 }
 
 void RunEvents::log(run::Node node, const std::string& line, bool claims_lead) {
-  if (!is_over_) traced_.sample(line);
-  if (config_.trace) trace({.what = run::TraceEvent::What::logged, .node = node, .text = line, .leads = claims_lead});
+  if (claims_lead) claims_[node] = line;
+  const auto claim = config_.trace && !claims_lead ? claims_.find(node) : claims_.end();
+  const bool steps_down = claim != claims_.end() && run::gives_up_lead(line, claim->second);
+  if (steps_down) claims_.erase(claim);
+  add_line({.node = node, .text = line, .leads = claims_lead, .steps_down = steps_down});
 }
 
-void RunEvents::trace_fault(const run::Fault& fault, bool begins, std::string text, std::size_t round) {
-  if (!begins) return trace({.what = run::TraceEvent::What::healed, .text = std::move(text)});
+void RunEvents::add_line(run::TraceEvent event) {
+  if (is_over_) return;
+  traced_.sample(event.node, event.text);
+  if (!config_.trace || !began_) return;
+  event.what = run::TraceEvent::What::logged;
+  event.at = std::max<run::Time>(0, runtime_.time_of_output() - *began_);
+  traced_.add(std::move(event));
+}
+
+void RunEvents::trace_fault(const run::Fault& fault, bool begins, std::size_t id, std::size_t round) {
+  if (!config_.trace) return;
+  if (!begins) return trace({.what = run::TraceEvent::What::healed, .operation = id, .text = text_of(fault, config_.roles)});
   trace({.what = run::TraceEvent::What::fault,
          .message = round,
-         .text = std::move(text),
+         .operation = id,
+         .text = text_of(fault, config_.roles),
          .kind = name_of(fault.kind),
-         .nodes = nodes_hit(fault, config_.nodes)});
+         .nodes = nodes_hit(fault, config_.nodes),
+         .label = label_of(fault, config_.roles)});
+}
+
+void RunEvents::trace_check(const run::Fault& fault, bool begins, std::string_view because) {
+  const std::string label = label_of(fault, config_.roles), text = label + ", " + std::string(because);
+  if (!begins) return trace({.what = run::TraceEvent::What::healed, .text = text});
+  trace({.what = run::TraceEvent::What::fault,
+         .text = text,
+         .kind = name_of(fault.kind),
+         .nodes = nodes_hit(fault, config_.nodes),
+         .label = label,
+         .because = because});
+}
+
+void RunEvents::trace_state(run::Node node, std::string_view kind, const std::string& value) {
+  if (began_ && std::exchange(states_[{node, kind}], value) != value)
+    trace({.what = run::TraceEvent::What::state, .node = node, .text = value, .kind = kind});
 }
 
 void RunEvents::hand_over(ClientRunResult& result) {

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -48,13 +49,21 @@ class RunEvents {
 
   void trace(run::TraceEvent event);
   void log(run::Node node, const std::string& line, bool claims_lead);
-  void trace_fault(const run::Fault& fault, bool begins, std::string text, std::size_t round = 0);
+  /// A line of a fault's command, which says nothing of the node's role.
+  void log_command(run::Node node, const std::string& line) { add_line({.node = node, .text = line}); }
+  /// `id` is the same at its beginning and its end.
+  void trace_fault(const run::Fault& fault, bool begins, std::size_t id, std::size_t round);
+  /// A fault of a closing check, which has no planned end. `because` is a constant.
+  void trace_check(const run::Fault& fault, bool begins, std::string_view because);
+  /// Traces whether the node is a "member", or its "version", if that has changed.
+  void trace_state(run::Node node, std::string_view kind, const std::string& value);
 
   /// Gives the result its events, losses and trace.
   void hand_over(ClientRunResult& result);
 
  private:
   void tell_as(std::string_view kind, run::Node node, const std::string& what);
+  void add_line(run::TraceEvent event);
 
   Runtime& runtime_;
   const run::Scenario& config_;
@@ -64,6 +73,8 @@ class RunEvents {
   std::vector<std::string> lines_;
   std::vector<Annotation> annotations_;
   TracedEvents traced_;
+  std::map<run::Node, std::string> claims_;  ///< the lines by which nodes took the lead
+  std::map<std::pair<run::Node, std::string_view>, std::string> states_;
 };
 
 }  // namespace clio

@@ -56,14 +56,14 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
         init_(runtime, launch, "init", launch.init, config.liveness),
         disks_(runtime.machines(), config),
         rounds_(runtime, config, launch.leader),
-        commands_(runtime, launch, changes_, folder / "logs",
-                  [this](run::Node node, const std::string& line) { events_.log(node, line, false); }),
+        commands_(runtime, launch, changes_, folder / "logs", std::bind_front(&RunEvents::log_command, &events_)),
         own_faults_(runtime, launch, commands_, std::bind_front(&RunEvents::tell, &events_)),
         change_commands_(runtime, launch, config, changes_, commands_,
                          {.returns = std::bind_front(&NodeProcesses::bring_back, &processes_),
                           .listens = [this](run::Node node) { return !readiness_.silent_node({.first = index(node), .size = 1}); },
                           .tell = std::bind_front(&RunEvents::tell, &events_),
-                          .ended = std::bind_front(&WatchedRounds::change_ended, &rounds_)}),
+                          .ended = std::bind_front(&WatchedRounds::change_ended, &rounds_),
+                          .changed = std::bind_front(&StartedServers::trace_membership, this)}),
         assertions_(launch.fail_on, launch.rules, folder / RunFolder::kAssertions, runtime.seen_folder() + "/" + RunFolder::kAssertions,
                     [this] { return events_.time_in_history(); }),
         processes_(runtime, launch, config, folder, changes_, disks_, assertions_, events_,
@@ -101,6 +101,9 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     for (const run::Node node : run::NodeSet::first(launch_.nodes)) {
       const std::string name = config_.roles.empty() ? "" : nodes_[index(node)].name;
       events_.trace({.what = What::started, .node = node, .text = name, .leads = node == rounds_.said_leader()});
+      if (changes_.members.nodes().contains(node)) trace_membership(node);
+      if (changes_.versions.nodes().contains(node))
+        events_.trace_state(node, "version", launch_.versions.order[changes_.versions.of(node)]);
     }
     faults_.reschedule(schedule_of_servers(config_, changes_));
     plan_faults();
@@ -135,7 +138,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     std::vector<run::Fault> faults = faults_.as_run();
     if (!config_.schedule) std::erase_if(faults, [this](const run::Fault& fault) { return fault.at > healed_at_; });
     lasting_cut_ = {.kind = run::Fault::Kind::partition, .at = now(), .side = minority_to_cut(config_, faults)};
-    events_.trace_fault(*lasting_cut_, true, text_of_lasting_cut());
+    events_.trace_check(*lasting_cut_, true, kWhyLastingCut);
     network_.begin(*lasting_cut_);
     return lasting_cut_->side;
   }
@@ -168,8 +171,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     const run::NodeSet before = std::exchange(kept_paused_, nodes);
     for (const bool pauses : {false, true}) {
       for (const run::Node node : pauses ? nodes : before) {
-        const std::string text = "pause " + nodes_[index(node)].name + ", so that the others are needed";
-        events_.trace_fault({.kind = run::Fault::Kind::pause, .nodes = {node}}, pauses, text);
+        events_.trace_check({.kind = run::Fault::Kind::pause, .nodes = {node}}, pauses, "so that the others are needed");
         set_paused(node, pauses);
       }
     }
@@ -227,6 +229,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
 
  private:
   using What = run::TraceEvent::What;
+  static constexpr std::string_view kWhyLastingCut = "until the others serve";
   static constexpr std::size_t kReasonMax = 300;
   static constexpr run::Time kLookEvery = 100 * run::kMillisecond;
 
@@ -378,12 +381,14 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     return own_faults_.idle() && !is_any_stopping && change_commands_.make_whole();
   }
 
-  [[nodiscard]] std::string text_of_lasting_cut() const { return label_of(*lasting_cut_, config_.roles) + ", until the others serve"; }
+  void trace_membership(run::Node node) {
+    events_.trace_state(node, "member", changes_.members.is_in(node) ? "in" : changes_.members.is_out(node) ? "out" : "doubtful");
+  }
 
   void end_lasting_cut() {
     lasting_cut_->until = now();
     network_.end(*lasting_cut_);
-    events_.trace_fault(*lasting_cut_, false, text_of_lasting_cut());
+    events_.trace_check(*lasting_cut_, false, kWhyLastingCut);
     events_.annotate(run::annotation_of(*lasting_cut_, config_.roles));
     events_.list(fault_in_words(*lasting_cut_, config_.roles) + ", when all other faults had healed");
     lasting_cut_.reset();
@@ -431,15 +436,15 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
 
   void announce(const run::Fault& fault, bool begins) override {
     const std::size_t round = rounds_.announce(fault, begins);
-    if (config_.trace) events_.trace_fault(fault, begins, text_of(fault, config_.roles), round);
     if (begins) {
       met_.push_back({&fault, fault, events_.list("")});
       met_.back().fault.at = really(fault.at);
-      return;
+      return events_.trace_fault(fault, true, met_.back().event + 1, round);
     }
     Met& met = *std::find_if(met_.begin(), met_.end(), [&](const Met& one) { return one.planned == &fault; });
     met.fault.until = fault.until > fault.at ? really(fault.until) : met.fault.at;
     met.over = true;
+    events_.trace_fault(fault, false, met.event + 1, round);
     const bool delays_long = fault.kind == run::Fault::Kind::clog && fault.amount > run::Faults().clog_delay;
     if (delays_long || fault.kind == run::Fault::Kind::hold) held_until_ = std::max(held_until_, met.fault.until + fault.amount);
   }

@@ -12,10 +12,14 @@ namespace clio {
 void TracedEvents::add(run::TraceEvent event) {
   constexpr std::size_t kMessageBytesMax = std::size_t{256} << 20;
   if ((message_bytes_ += event.bytes.size()) > kMessageBytesMax) std::string().swap(event.bytes);
-  events_.push_back(std::move(event));
+  const auto before = std::find_if(events_.rbegin(), events_.rend(), [&](const run::TraceEvent& one) { return one.at <= event.at; });
+  events_.insert(before.base(), std::move(event));
 }
 
-void TracedEvents::sample(const std::string& line) { samples_.try_emplace(pattern_hash(line), line); }
+void TracedEvents::sample(run::Node node, const std::string& line) {
+  samples_.try_emplace(pattern_hash(line), line);
+  numbered_.add(index(node), line);
+}
 
 void TracedEvents::hand_over(ClientRunResult& result) {
   std::vector<run::TraceEvent> merged;
@@ -23,6 +27,7 @@ void TracedEvents::hand_over(ClientRunResult& result) {
              std::move_iterator(result.trace.end()), std::back_inserter(merged),
              [](const auto& one, const auto& other) { return one.at < other.at; });
   result.trace = std::move(merged);
+  result.log_agreements = numbered_.marks();
   for (auto& [pattern, line] : samples_) result.log_samples.push_back(std::move(line));
 }
 

@@ -7,16 +7,17 @@
 #include <vector>
 
 #include "src/clients/client_run.hpp"
+#include "src/text/numbered_lines.hpp"
 
 namespace clio {
 
 /// Keeps what the servers of a run do: the events of its trace, and a sample of their logs.
 class TracedEvents {
  public:
-  /// Events come in the order of their times.
+  /// Events come in the order of their times, but a log line may come a little late.
   void add(run::TraceEvent event);
   /// Takes every line, whether the run is traced or not.
-  void sample(const std::string& line);
+  void sample(run::Node node, const std::string& line);
   /// Merges the events with those that the result has.
   void hand_over(ClientRunResult& result);
 
@@ -24,6 +25,7 @@ class TracedEvents {
   std::vector<run::TraceEvent> events_;
   std::size_t message_bytes_ = 0;
   std::map<std::uint64_t, std::string> samples_;  ///< by pattern
+  NumberedLines numbered_;
 };
 
 }  // namespace clio

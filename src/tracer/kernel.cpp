@@ -210,6 +210,7 @@ void Kernel::add_output(Program& program, Program::Output output) {
     writer_ = nullptr;
   }
   if (program.undelivered.empty()) at(now(), [this, id = program.id] { deliver_output(id); });
+  output.at = now();
   program.undelivered.push_back(std::move(output));
 }
 
@@ -220,7 +221,9 @@ void Kernel::deliver_output(ProgramId id) {
     program->undelivered.pop_front();
     const auto& take = output.errors ? program->command.errors : program->command.output;
     if (output.signal) program->command.signalled(*output.signal);
+    written_at_ = output.at;
     if (take && !output.signal) take(output.bytes);
+    written_at_.reset();
   }
 }
 

@@ -25,6 +25,7 @@ class Kernel final : public Simulator {
   Kernel& operator=(const Kernel&) = delete;
 
   [[nodiscard]] Nanos now() const override { return agenda_.now(); }
+  [[nodiscard]] Nanos time_of_output() const override { return written_at_.value_or(now()); }
   void at(Nanos when, std::function<void()> then) override;
   void at_rank(Nanos when, std::uint32_t rank, std::function<void()> then) override;
   bool step() override;
@@ -137,6 +138,7 @@ class Kernel final : public Simulator {
   std::unique_ptr<Snapshot> snapshot_;  ///< the one that this process holds, or is a branch of
   std::string why_not_frozen_;
   std::function<void(HostId, std::string_view)> output_watcher_;
+  std::optional<Nanos> written_at_;  ///< of the output that is being handed over
   const Program* writer_ = nullptr;  ///< while that is called
 };
 

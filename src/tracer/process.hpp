@@ -26,6 +26,7 @@ struct Program {
     bool errors = false;
     std::string bytes = {};
     std::optional<DeadlySignal> signal = {};  ///< in place of bytes
+    Nanos at = 0;
   };
 
   ProgramId id = 0;

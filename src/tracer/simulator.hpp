@@ -144,6 +144,8 @@ class Simulator : public Machines, public Snapshots {
   virtual ~Simulator() = default;
 
   [[nodiscard]] virtual Nanos now() const = 0;
+  /// Output is handed over after its thread's turn. While that happens, this is when it was written, and otherwise now().
+  [[nodiscard]] virtual Nanos time_of_output() const = 0;
   /// Calls for the same time run in the order in which they were made.
   virtual void at(Nanos when, std::function<void()> then) = 0;
   /// These run before the other calls for the same time, the lowest rank first. So it does not matter when they are made. A call replaces

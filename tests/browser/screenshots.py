@@ -56,7 +56,7 @@ def red_gate(clio: str) -> None:
             browser.open(f"file://{run}/report.html")
             save_element(browser, ".story", "red_gate_story")
             browser.click("input[name=messages]")
-            browser.click(".story-links button")
+            browser.click(".story-links button:last-child")
             save_element(browser, ".story-table", "red_gate_messages")
         subprocess.run([clio, "debug", run, "--when"], cwd=folder, check=True)
         with Browser(1080, 720) as browser:

@@ -54,7 +54,7 @@ class StoryTest(ReportTest):
         trace = document["trace"]
         trace["comparedWith"] = {"survey": True, "runs": 2}
         for note in trace["notes"]:
-            note[-1] = int(trace["texts"][note[4]] == unusual)
+            note[trace["notesFields"].split().index("unusual")] = int(trace["texts"][note[4]] == unusual)
         with open(path, "w", encoding="utf-8") as file:
             file.write(before + json.dumps(document) + after)
 
@@ -76,7 +76,7 @@ class StoryTest(ReportTest):
         self.assertIn("linearizable is violated: stale read", self.text("h1"))
         self.assertEqual(self.text("[aria-current].is-marked .story-text"), "process 1: read k0 → 1")
         self.assertIn("process 0: write 2 to k0 → ok", self.in_view())
-        self.browser.click(".story-links button")
+        self.browser.click(".story-links button:last-child")
         self.assertIn("write", self.text("[aria-current].is-marked"))
         self.open(self.value("location.href"))
         self.assertIn("write", self.text("[aria-current].is-marked"))
@@ -91,7 +91,7 @@ class StoryTest(ReportTest):
         stop = [{"at": 2_000_000, "event": "stopped", "node": 1}, {"at": 2_000_000, "event": "power-failed", "node": 1, "text": "12 bytes of log"},
                 {"at": 2_500_000, "event": "started", "node": 1}]
         leads = [logged(500_000, 1, "2023/11/14 22:13:20.5 won", leads=True), logged(3_000_000, 0, "won", leads=True),
-                 logged(3_500_000, 0, "stepping down")]
+                 logged(3_500_000, 0, "stepping down", steps_down=True), logged(3_200_000, 0, "peer 2 became follower")]
         faults = fault(1_000_000, 3_000_000, "round of {n0,n1}", "round", [2], round=1) + fault(8_000_000, 9_000_000, "pause of n0", "pause", [0])
         self.open_run("strip", chatter(100_000, 300) + chatter(7_000_000, 300) + stop + leads + faults)
         self.assertEqual(self.value("[...document.querySelectorAll('.story-lane .story-cell')].map((bar) => bar.title)"), [
@@ -104,6 +104,45 @@ class StoryTest(ReportTest):
         box = self.value("document.querySelector('.story-lane:nth-child(2) > div').getBoundingClientRect().toJSON()")
         self.browser.press_at(box["x"] + 0.715 * box["width"], box["y"] + 5)
         self.assertIn("tick 150", self.in_view())
+
+    def test_a_second_leader_members_and_versions_stand_in_the_strip(self):
+        states = [{"at": at, "event": "state", "node": 2, "kind": kind, "text": text}
+                  for at, kind, text in ((0, "version", "v1"), (1_000_000, "member", "doubtful"), (2_000_000, "member", "out"))]
+        self.open_run("two", [logged(500_000, 0, "won", leads=True), logged(5_000_000, 1, "won", leads=True), *states])
+        self.assertEqual(self.value("[...document.querySelectorAll('.story-lane :is(.story-cell, .story-version)')].map((bar) => bar.title)"), [
+            "n0: leads from 0.500 s to 5.000 s", "n0: not seen to step down from 5.000 s on", "n1: leads from 5.000 s on",
+            "n2: perhaps a member from 1.000 s to 2.000 s", "n2: no member from 2.000 s on", "n2 runs v1 from 0.000 s on"])
+
+    def test_rows_say_only_what_happened(self):
+        self.open_run("true", [
+            logged(5_000_000, 0, "12:00:01.5 the lease ends at 12:00:09"), logged(5_000_001, 0, '{"term":3,"message":"voted","for":1}'),
+            {"at": 5_100_000, "event": "stopped", "node": 1, "label": "is fenced"},
+            {"at": 7_000_000, "event": "power-failed", "node": 2, "text": "its log"}])
+        self.assertLessEqual({"the lease ends at 12:00:09", 'voted "term":3,"for":1', "is fenced"}, set(self.in_view()))
+        self.assertNotIn("its log", self.text(".story-top"))
+
+    def test_a_message_stands_in_the_column_of_its_sender_and_is_not_cut_before_the_value(self):
+        self.open_run("five", message(5_000_000, 4, 0, body="x " * 500 + "put k0 2"), nodes=[f"n{i}" for i in range(5)])
+        self.assertRegex(self.text(".is-followed .story-text"), r"^n4 → n0 \(arrives 5.0005 s\) has 2 .* put k0 2$")
+        self.assertEqual(self.value("document.querySelector('.is-followed .story-text').offsetLeft"),
+                         self.value("[...document.querySelectorAll('.is-followed .story-cell')].at(-1).offsetLeft"))
+
+    def test_one_click_shows_what_a_node_knew_or_how_the_next_leader_was_chosen(self):
+        token = {"operation": 1, "session": 0, "request": 2}
+        read = {"operation": 2, "session": 1, "request": 1}
+        self.open_run("knew", [
+            {"at": 4_000_000, "event": "invoked", **token}, {"at": 4_001_000, "event": "completed", **token, "node": 0, "answered": 4_000_800},
+            {"at": 6_000_000, "event": "invoked", **read}, {"at": 6_001_000, "event": "completed", **read, "node": 1, "answered": 6_000_800},
+            *message(4_500_000, 0, 1, body="you are in sync"),
+            *message(4_000_100, 1, 0, body="early"), *message(4_000_400, 2, 0, body="just too late"),
+            *message(4_000_500, 0, 2, took=8000, body="held"), *message(4_900_000, 2, 1, body="my vote"), logged(5_000_000, 1, "won", leads=True)])
+        self.browser.click(".story-links button:last-child")
+        self.assertRegex(self.text(".story-known"), r"(?s)n0 answered at 4.0008 s.*early.*Still under way.*just too late.*takes 8 ms.*held")
+        self.assertNotIn("my vote", self.text(".story-scroller"))
+        self.browser.click(".story-losses button")
+        self.assertIn("my vote", " ".join(self.in_view()))
+        self.browser.click(".story-links button")
+        self.assertRegex(self.text("[aria-current] .story-known"), "(?s)n1's first contact with n0.*write 2 to k0.*you are in sync")
 
     def test_a_run_that_did_not_recover_leads_with_that(self):
         found = {"at": 10_000_000, "event": "found", "text": "the servers did not recover: n1 is silent", "kind": "not-available"}
@@ -121,8 +160,8 @@ class StoryTest(ReportTest):
         self.assertNotIn("POST", self.text(".story-scroller"))
         self.assertEqual(self.value("[...document.querySelectorAll('.story-fold')].map((fold) => fold.textContent)"), ["▸ 1", "▸ 5"])
         self.browser.click(".is-log .story-fold")
-        self.assertIn('n0 → n1 POST /vote HTTP/1.1 {"term":3,"last_term":17}', self.in_view())
-        self.assertIn("n1 → n0 (arrives, sent at 5.100 s) 18 bytes 00 ff 41 00 ff", " ".join(self.in_view()))
+        self.assertIn('n0 → n1 (arrives 5.0005 s) POST /vote HTTP/1.1 {"term":3,"last_term":17}', self.in_view())
+        self.assertIn("n1 → n0 (arrives, sent at 5.1000 s) 18 bytes 00 ff 41 00 ff", " ".join(self.in_view()))
         for text, whole in (("POST", 'Content-Length: 25\n\n{\n  "term": 3,\n  "last_term": 17\n}'), ("takes 700 ms", "0010  ff 41"),
                             ("<script>", HOSTILE[0]), ("yyy", "A page cuts a message after 32,000 bytes")):
             self.click_text(text)

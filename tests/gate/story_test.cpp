@@ -2,6 +2,9 @@
 #include <set>
 #include <sstream>
 
+#include "src/gate/usual_lines.hpp"
+#include "src/report/html/trace.hpp"
+#include "src/text/numbered_lines.hpp"
 #include "tests/gate/telling_store.hpp"
 
 namespace clio::gate {
@@ -55,6 +58,32 @@ TEST_F(GateOfTellingStore, TracesEachMessageWholeAndWithoutItsPassword) {
   EXPECT_FALSE(events_called(trace, "started").at(1).contains("leads"));
 }
 
+TEST_F(GateOfTellingStore, TracesWhenANodeAnswered) {
+  ASSERT_EQ(record("--trace trace.jsonl"), 0) << said();
+  const std::string trace = text_of(project_ / "trace.jsonl");
+  const json completed = events_called(trace, "completed").at(0);
+  EXPECT_EQ(completed["node"], 0);
+  EXPECT_GT(completed["answered"], events_called(trace, "invoked").at(0)["at"]);
+  EXPECT_LT(completed["answered"], completed["at"]);
+}
+
+TEST(UsualLines, MarkLinesThatDisagreeOnlyIfTheirPatternNeverDid) {
+  UsualLines usual;
+  const auto disagreements_after = [&](const char* second) {
+    NumberedLines lines;
+    for (const char* line : {"slot 4: a", "slot 5: a"}) lines.add(0, line), lines.add(1, line);
+    lines.add(0, "slot 1: a"), lines.add(1, second);
+    std::vector<std::uint64_t> marks = lines.marks();
+    usual.add(marks, true);
+    Trace trace{.notes = {{.node = 0, .text = 1}, {.node = 1, .text = 2}}, .texts = {"logged", "slot 7: x", "slot 7: y"}};
+    usual.mark_others(trace);
+    return trace.disagreements.size();
+  };
+  EXPECT_EQ(disagreements_after("slot 2: b"), 0U);
+  EXPECT_EQ(disagreements_after("slot 1: a"), 1U);
+  EXPECT_EQ(disagreements_after("slot 1: b"), 0U);
+}
+
 TEST_F(GateOfTellingStore, QuotesTheLineThatRoundsFollow) {
   (void)record("--faults rounds,-crash,scale=100ms,slowest=1ms --object register --trace trace.jsonl");
   EXPECT_NE(said().find("rounds saw a new leader in \"became leader in term #\" (1 time)\n"), std::string::npos) << said();
@@ -62,7 +91,7 @@ TEST_F(GateOfTellingStore, QuotesTheLineThatRoundsFollow) {
   ASSERT_LE(shell("\"$clio\" check --report page.html --trace trace.jsonl run.jsonl"), 1) << said();
   const json faults = documents_of_page(text_of(project_ / "page.html")).at(0)["trace"]["faults"];
   ASSERT_GT(faults.size(), 5U);
-  for (const json& fault : faults) EXPECT_FALSE(fault[1].is_null()) << "it has ended: " << fault;
+  for (const json& fault : faults) EXPECT_FALSE(fault["until"].is_null()) << "it has ended: " << fault;
 }
 
 TEST_F(GateOfTellingStore, MarksUnusualLinesAndTellsEachRunByItself) {
@@ -75,12 +104,12 @@ TEST_F(GateOfTellingStore, MarksUnusualLinesAndTellsEachRunByItself) {
   EXPECT_TRUE(std::filesystem::exists(latest() / failed.folder / "smallest.pcapng"));
   const std::vector<json> runs = documents_of_page(text_of(latest() / failed.folder / "report.html"));
   ASSERT_EQ(runs.size(), 2U);
-  EXPECT_TRUE(failed.what.ends_with(runs[0]["trace"]["findings"][0]["text"].get<std::string>())) << failed.what;
-  EXPECT_FALSE(failed.what.ends_with(runs[1]["trace"]["findings"][0]["text"].get<std::string>())) << failed.what;
+  EXPECT_TRUE(failed.what.ends_with(runs[0]["story"]["failures"][0]["text"].get<std::string>())) << failed.what;
+  EXPECT_FALSE(failed.what.ends_with(runs[1]["story"]["failures"][0]["text"].get<std::string>())) << failed.what;
   for (const json& run : runs) {
     const std::set<std::string> quoted = lines_with(run["trace"], kQuoted), unusual = lines_with(run["trace"], kUnusual);
     ASSERT_EQ(quoted.size(), 1U);
-    EXPECT_TRUE(run["trace"]["findings"][0]["text"].get<std::string>().ends_with(*quoted.begin()));
+    EXPECT_TRUE(run["story"]["failures"][0]["text"].get<std::string>().ends_with(*quoted.begin()));
     EXPECT_TRUE(unusual.contains("the index looks odd"));
     for (const std::string& line : unusual) EXPECT_TRUE(line.starts_with("cannot write") || line.ends_with("odd")) << line;
   }

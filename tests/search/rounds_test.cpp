@@ -242,6 +242,15 @@ TEST(Signs, TellHeartbeatsFromRequestsAndTheirReplies) {
   EXPECT_EQ(exchange(20, 1), std::pair(false, false));
 }
 
+TEST(Signs, EndALeadOnlyByWhatTheLeaderSaysOfItself) {
+  const char* const claim = "INFO: 8e9e05c5 became leader at term 2";
+  for (const char* line : {"INFO: 8e9e05c5 became follower at term 3", "12:00:01.5 stepping down", "Stepped down in term 3"})
+    EXPECT_TRUE(gives_up_lead(line, claim)) << line;
+  for (const char* line : {"peer 2 became follower", "node 2 has stepped down", "peer=2 became follower", "91bc3c39 became follower",
+                           "will not step down", "not stepping down"})
+    EXPECT_FALSE(gives_up_lead(line, claim)) << line;
+}
+
 TEST(Signs, TellTheWordsOfALeaderFromThoseOfItsFollowers) {
   for (const char* line : {"raft2023/11/14 INFO: 8e9e05c5 became leader at term 2", "[INFO]  raft: entering leader state: leader=x",
                            "LEADING - LEADER ELECTION TOOK - 12 MS", "Failover election won: I'm the new master."})

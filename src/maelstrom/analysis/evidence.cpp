@@ -118,8 +118,7 @@ std::optional<Finding> Evidence::finding_of(const Judgement& judgement, const Mo
   if (!verdict->counterexample) return finding(std::string(name), text + ".", {});
   const Counterexample& counterexample = *verdict->counterexample;
   if (!counterexample.explanation.empty()) {
-    const std::string title = violation_title(judgement.history(), model, counterexample);
-    text += title.substr(std::min(title.find(':'), title.size()));
+    text += ": " + anomaly_title(judgement.history(), model, counterexample);
   }
   // The proof may need a hundred operations that go on long after the wrong answer.
   const std::vector<OpId>& operations = counterexample.shown.empty() ? counterexample.operations : counterexample.shown;

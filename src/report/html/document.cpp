@@ -20,6 +20,7 @@
 #include "src/report/asynchrony_report.hpp"
 #include "src/report/html/columns.hpp"
 #include "src/report/html/shades.hpp"
+#include "src/report/html/story.hpp"
 #include "src/report/html/trace_json.hpp"
 #include "src/report/json.hpp"
 #include "src/report/views_report.hpp"
@@ -103,7 +104,10 @@ class Page {
     if (extras_.promise != nullptr) json["promise"] = place(extras_.promise);
     if (!extras_.needs.empty()) json["needs"] = extras_.needs;
     if (!extras_.capture.empty()) json["capture"] = extras_.capture;
-    if (has_story(extras_.trace, history_)) json["latency"] = latency(*extras_.trace);
+    if (has_story(extras_.trace, history_)) {
+      json["latency"] = latency(*extras_.trace);
+      json["story"] = story_json(history_, telling_, extras_);
+    }
     if (extras_.outcome) json["outcome"] = outcome(*extras_.outcome);
     else if (const auto measured = asynchrony_text(history_, measure_asynchrony(judgement_, extras_.limits)); !measured.empty()) json["numbers"] = numbers(measured);
     if (const auto advice = advice_on(history_, judgement_.verdicts, extras_.longer_search)) json["advice"] = json_of(*advice);

@@ -26,7 +26,7 @@ std::vector<draw::Shade> shades_of(const Trace& trace, const History& history) {
   const auto add = [&](Time from, Time until, std::string name) {
     shades.push_back({static_cast<double>(from), static_cast<double>(until == kNever ? std::max(last, from) : until), std::move(name)});
   };
-  for (const Trace::Fault& fault : trace.faults) add(fault.from, fault.until, printable(trace.texts[fault.text]));
+  for (const Trace::Fault& fault : trace.faults) add(fault.from, fault.until, printable(trace.texts[fault.label != 0 ? fault.label : fault.text]));
   std::map<std::uint32_t, Time> down;  // since when a node is
   const auto node_is_down = [&](std::uint32_t node, Time from, Time until) { add(from, until, (trace.named || trace.nodes[node] != "n" + std::to_string(node) ? printable(trace.nodes[node]) : "node " + std::to_string(node)) + " down"); };
   for (const Trace::Note& note : trace.notes) {
@@ -50,7 +50,7 @@ std::vector<draw::Shade> shades_of(const std::optional<Trace>& trace, const Hist
   std::set<std::string> annotated;
   for (const draw::Shade& shade : shades) annotated.insert(shade.name);
   for (draw::Shade& shade : shades_of(*trace, history)) {  // `clio record` writes its faults into both files
-    if (!annotated.contains(shade.name.substr(0, shade.name.rfind(" from ")))) shades.push_back(std::move(shade));
+    if (!annotated.contains(shade.name)) shades.push_back(std::move(shade));
   }
   sort_by_begin(shades);
   return shades;

@@ -23,6 +23,7 @@
 #include "adapters/input/input_text.hpp"
 #include "adapters/json/json_cursor.hpp"
 #include "checker/support/number_text.hpp"
+#include "src/report/html/heartbeats.hpp"
 #include "src/report/html/trace_event.hpp"
 #include "src/report/html/trace_invocations.hpp"
 #include "src/report/html/trace_selection.hpp"
@@ -44,10 +45,13 @@ std::string text_of_body(std::string_view json) {
   return (json.starts_with('"') ? cursor.string() : std::nullopt).value_or(std::string(json));
 }
 
-/// Rounds learn the end of a fault only when it comes, so its two events may differ in that.
-std::string_view without_its_end(std::string_view fault) {
-  const std::size_t from = fault.rfind(" from ");
-  return fault.substr(0, from == std::string_view::npos ? fault.rfind(", until ") : fault.find(" to ", from));
+/// A fault in a trace of version 0.5 has neither a label nor an id, and its text may end with its times.
+std::string_view label_in_older_trace(std::string_view text) {
+  for (const std::string_view before : {" to ", " from ", " at "}) {
+    const std::string_view words = text.substr(0, text.find_last_not_of("0123456789") + 1);
+    if (words.size() < text.size() && words.ends_with(before)) text = words.substr(0, words.size() - before.size());
+  }
+  return text;
 }
 
 class Reader {
@@ -107,6 +111,7 @@ class Reader {
     sort_by(trace_.exchanges, &Trace::Exchange::at);
     sort_by(trace_.notes, &Trace::Note::at);
     name_nodes();
+    find_heartbeats(trace_, history_);
     return std::move(trace_);
   }
 
@@ -176,6 +181,7 @@ class Reader {
     }
     for (Trace::Message& message : trace_.messages) message.from = places[message.from], message.to = places[message.to];
     for (Trace::Exchange& exchange : trace_.exchanges) exchange.node = places[exchange.node];
+    for (Trace::Reply& reply : trace_.replies) reply.node = places[reply.node];
     for (Trace::Note& note : trace_.notes) note.node = places[note.node];
     for (Trace::Fault& fault : trace_.faults) {
       for (std::uint32_t& hit : fault.nodes) hit = places[hit];
@@ -209,27 +215,30 @@ class Reader {
     if (what == "sent" || what == "delivered" || what == "dropped") return message(event, at);
     if (what == "fault") {
       open_faults_.push_back(trace_.faults.size());
-      trace_.faults.push_back({.from = at, .text = intern(event.text), .kind = intern(event.kind), .round = event.round.value_or(0), .line = line_});
+      trace_.faults.push_back({.from = at, .text = intern(event.text), .kind = intern(event.kind), .round = event.round.value_or(0), .line = line_,
+                               .label = intern(event.label.empty() ? label_in_older_trace(event.text) : event.label), .because = intern(event.because), .id = event.id.value_or(0)});
       for (const std::uint64_t number : event.nodes) {
         if (const auto hit = node(number)) trace_.faults.back().nodes.push_back(*hit);
       }
       return;
     }
-    if (what == "healed") return heal(trace_.texts[intern(event.text)], at);
+    if (what == "healed") return heal(event, at);
     trace_.of_servers = trace_.of_servers || what == "logged" || what == "found" || !event.nodes.empty();
-    if (what == "found") return trace_.findings.push_back({at, event.kind, cut_to(event.text, Trace::kLineMax), cut_to(text_of_body(event.body), Trace::kLineMax), line_});
+    if (what == "found") return trace_.findings.push_back({at, event.kind, cut_to(event.text, Trace::kLineMax), cut_to(text_of_body(event.body), Trace::kLineMax), line_, event.label == "finally"});
     for (const std::uint64_t number : event.nodes) {
       if (const auto asked = node(number)) trace_.notes.push_back({.node = *asked, .at = at, .what = intern(what), .operation = operation(event), .line = line_});
     }
     const auto where = node(event.node);
     if (!where) return;
+    if (event.answered) return trace_.replies.push_back({operation(event), *where, in_history(static_cast<Time>(*event.answered))});
     if (what == "asked" || what == "answered") {
       trace_.exchanges.push_back({.operation = operation(event), .node = *where, .at = at, .answer = what == "answered", .text = intern(event.text),
                                   .body = body(event), .line = line_, .session = event.session.value_or(0), .request = event.request.value_or(0)});
       return;
     }
-    trace_.notes.push_back({.node = *where, .at = at, .what = intern(what), .operation = about(event), .text = intern(detail(event), Trace::kLineMax), .line = line_,
-                            .leads = what == "view" && event.of ? std::int64_t{event.of == event.node} : event.leads ? 1 : Trace::kNone, .is_quoted = event.quoted});
+    trace_.notes.push_back({.node = *where, .at = at, .what = intern(what == "state" ? event.kind : what), .operation = about(event), .text = intern(detail(event), Trace::kLineMax), .line = line_,
+                            .leads = what == "view" && event.of ? std::int64_t{event.of == event.node} : event.leads ? 1 : event.steps_down ? 0 : Trace::kNone, .is_quoted = event.quoted,
+                            .label = intern(event.label)});
   }
 
   void message(const TraceEvent& event, Time at) {
@@ -249,7 +258,7 @@ class Reader {
       links_[link] = trace_.messages.size();
       trace_.messages.push_back({.from = node(event.from).value_or(0), .to = node(event.to).value_or(0), .number = *event.number, .sent = at,
                                  .text = intern(has_bytes ? event.text.substr(0, event.text.find(':')) : event.text), .body = body(event), .line = line_,
-                                 .is_binary = !event.hex.empty()});
+                                 .is_binary = !event.hex.empty(), .is_handshake = !trace_.named && (event.text == "connect" || event.text == "accept" || event.text == "close")});
       ++under_way_;
       return;
     }
@@ -271,10 +280,12 @@ class Reader {
     row->lost = false, row->because = 0, row->arrived = at, row->arrival_line = line_;
   }
 
-  void heal(std::string_view words, Time at) {
-    const auto text = [&](std::size_t fault) { return std::string_view(trace_.texts[trace_.faults[fault].text]); };
-    auto open = std::find_if(open_faults_.begin(), open_faults_.end(), [&](std::size_t fault) { return text(fault) == words; });
-    if (open == open_faults_.end()) open = std::find_if(open_faults_.begin(), open, [&](std::size_t fault) { return without_its_end(text(fault)) == without_its_end(words); });
+  void heal(const TraceEvent& event, Time at) {
+    const auto open_with = [&](auto Trace::Fault::*member, auto value) {
+      return std::find_if(open_faults_.begin(), open_faults_.end(), [&](std::size_t fault) { return trace_.faults[fault].*member == value; });
+    };
+    auto open = event.id ? open_with(&Trace::Fault::id, *event.id) : open_with(&Trace::Fault::text, intern(event.text));
+    if (open == open_faults_.end() && !event.id) open = open_with(&Trace::Fault::label, intern(label_in_older_trace(event.text)));
     if (open == open_faults_.end()) return;
     trace_.faults[*open].until = at, trace_.faults[*open].end_line = line_;
     open_faults_.erase(open);

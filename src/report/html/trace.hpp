@@ -29,6 +29,8 @@ struct Trace {
     std::size_t line = 0;            ///< of the trace, where it is sent
     std::size_t arrival_line = 0;    ///< where it arrives or is lost; lines order the events of one microsecond
     bool is_binary = false;          ///< its body is hexadecimal
+    bool is_handshake = false;       ///< it opens or closes a connection
+    bool is_heartbeat = false;       ///< see heartbeats.hpp
   };
   /// An attempt that reached a node, and what the node answered.
   struct Exchange {
@@ -48,9 +50,16 @@ struct Trace {
     std::int64_t operation = kNone;  ///< whose write it is about
     std::uint32_t text = 0;
     std::size_t line = 0;
-    std::int64_t leads = kNone;  ///< of a view: 1 if the node is its primary, 0 if another one is. Also 1 where a log says that it leads
+    std::int64_t leads = kNone;  ///< of a view: 1 if the node is its primary, 0 if another one is. Also 1 where a log says that it leads, and 0 where that it stops
     bool is_quoted = false;      ///< by a finding
     std::uint32_t unusual = 0;   ///< of a line that `compared_with` lacks: the number of its pattern, from 1
+    std::uint32_t label = 0;     ///< of an end that is no crash and no failure
+  };
+  /// When a node sent the last bytes of an operation's answer.
+  struct Reply {
+    std::int64_t operation = kNone;
+    std::uint32_t node = 0;
+    Time at = 0;
   };
   struct Fault {
     Time from = 0, until = kNever;
@@ -58,12 +67,20 @@ struct Trace {
     std::vector<std::uint32_t> nodes = {};
     std::uint64_t round = 0;
     std::size_t line = 0, end_line = 0;
+    std::uint32_t label = 0, because = 0;  ///< `text` without its times, and the check that it belongs to
+    std::uint64_t id = 0;
   };
   /// What servers did wrong.
   struct Finding {
     Time at = 0;
     std::string kind, text, more;
     std::size_t line = 0;
+    bool is_check = false;  ///< of `finally`
+  };
+  /// Two log lines that differ, although such lines agreed in `compared_with`.
+  struct Disagreement {
+    std::size_t first_line = 0, second_line = 0;
+    std::string rule;  ///< for `agree`
   };
   /// The runs whose lines count as usual.
   struct Baseline {
@@ -98,6 +115,8 @@ struct Trace {
   std::vector<std::string> bodies = {""};
   std::vector<Gap> gaps;
   std::vector<Finding> findings;
+  std::vector<Reply> replies;
+  std::vector<Disagreement> disagreements;
   std::optional<Baseline> compared_with;
   Time from = 0, until = 0;         ///< its time 0, and that of its last event
   bool of_servers = false;          ///< other people's, which are seen only from outside

@@ -12,12 +12,20 @@ namespace {
 
 std::optional<std::uint64_t>* number_member(TraceEvent& event, std::string_view name) {
   using Member = std::pair<std::string_view, std::optional<std::uint64_t> TraceEvent::*>;
-  static constexpr Member kMembers[] = {{"from", &TraceEvent::from},           {"to", &TraceEvent::to},
-                                        {"number", &TraceEvent::number},       {"node", &TraceEvent::node},
-                                        {"session", &TraceEvent::session},     {"request", &TraceEvent::request},
-                                        {"operation", &TraceEvent::operation}, {"key", &TraceEvent::key},
-                                        {"version", &TraceEvent::version},     {"of", &TraceEvent::of},
-                                        {"continues", &TraceEvent::continues}, {"round", &TraceEvent::round}};
+  static constexpr Member kMembers[] = {{"from", &TraceEvent::from},
+                                        {"to", &TraceEvent::to},
+                                        {"number", &TraceEvent::number},
+                                        {"node", &TraceEvent::node},
+                                        {"session", &TraceEvent::session},
+                                        {"request", &TraceEvent::request},
+                                        {"operation", &TraceEvent::operation},
+                                        {"key", &TraceEvent::key},
+                                        {"version", &TraceEvent::version},
+                                        {"of", &TraceEvent::of},
+                                        {"continues", &TraceEvent::continues},
+                                        {"round", &TraceEvent::round},
+                                        {"id", &TraceEvent::id},
+                                        {"answered", &TraceEvent::answered}};
   for (const Member& member : kMembers) {
     if (member.first == name) return &(event.*member.second);
   }
@@ -28,6 +36,7 @@ std::string* text_member(TraceEvent& event, std::string_view name) {
   if (name == "event") return &event.what;
   if (name == "because") return &event.because;
   if (name == "kind") return &event.kind;
+  if (name == "label") return &event.label;
   if (name == "hex") return &event.hex;
   return name == "message" || name == "text" || name == "command" || name == "answer" || name == "fault" ? &event.text : nullptr;
 }
@@ -71,6 +80,8 @@ bool take_event_member(std::string_view line, JsonCursor& cursor, TraceEvent& ev
     event.value = json;
   else if (name == "nodes")
     event.nodes = numbers_in_array(json);
+  else if (name == "steps_down")
+    event.steps_down = json == "true";
   else if (name == "leads" || name == "quoted")
     (name == "leads" ? event.leads : event.quoted) = json == "true";
   else if (std::uint64_t number = 0; auto* member = number_member(event, name))

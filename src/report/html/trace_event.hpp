@@ -16,12 +16,12 @@ struct TraceEvent {
 
   Time at = 0;
   std::string what;
-  std::optional<std::uint64_t> node, from, to, of, number, operation, session, request, key, version, continues, round;
+  std::optional<std::uint64_t> node, from, to, of, number, operation, session, request, key, version, continues, round, id, answered;
   std::string text;  ///< whichever it has of `message`, `command`, `answer`, `fault` and `text`
-  std::string because, kind, hex;
+  std::string because, kind, hex, label;
   std::string_view value, body;  ///< JSON
   std::vector<std::uint64_t> nodes;
-  bool leads = false, quoted = false;
+  bool leads = false, quoted = false, steps_down = false;
 };
 
 /// Returns what is wrong with the line, or nothing.

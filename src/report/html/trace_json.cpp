@@ -33,8 +33,10 @@ class TraceTable {
   std::string& json_;
 };
 
+/// `fields` names the cells of a row, with spaces between them.
 template <class Row, class Write>
-void add_trace_table(std::string& json, std::string_view name, const std::vector<Row>& rows, const Write& write) {
+void add_trace_table(std::string& json, std::string_view name, std::string_view fields, const std::vector<Row>& rows, const Write& write) {
+  json.append(",\"").append(name).append("Fields\":\"").append(fields) += '"';
   TraceTable table(json, name);
   for (const Row& row : rows) write(table, row);
   json += ']';
@@ -55,31 +57,39 @@ std::string trace_json(const Trace& trace) {
                       {"applied", time(m.applied)}});
   }
   Tree tree{{"named", trace.named}, {"microsecond", trace.microsecond}, {"missed", missed}};
-  tree.update({{"ofServers", trace.of_servers},
-               {"from", trace.from},
-               {"until", trace.until},
-               {"faults", Tree::array()},
-               {"findings", Tree::array()}});
-  for (const Trace::Fault& f : trace.faults)
-    tree["faults"].push_back(Tree::array({f.from, time(f.until), f.text, f.kind, f.nodes, f.round, f.line, f.end_line}));
-  for (const Trace::Finding& f : trace.findings)
-    tree["findings"].push_back({{"at", f.at}, {"kind", f.kind}, {"text", f.text}, {"more", f.more}, {"line", f.line}});
+  tree.update({{"ofServers", trace.of_servers}, {"from", trace.from}, {"until", trace.until}, {"faults", Tree::array()}});
+  for (const Trace::Fault& f : trace.faults) {
+    tree["faults"].push_back({{"from", f.from},
+                              {"until", time(f.until)},
+                              {"text", trace.texts[f.text]},
+                              {"label", trace.texts[f.label]},
+                              {"because", trace.texts[f.because]},
+                              {"kind", trace.texts[f.kind]},
+                              {"nodes", f.nodes},
+                              {"round", f.round},
+                              {"line", f.line},
+                              {"endLine", f.end_line}});
+  }
   if (const auto& runs = trace.compared_with) tree["comparedWith"] = {{"survey", runs->has_survey}, {"runs", runs->passing_runs}};
   tree["nodes"] = trace.nodes;
   tree["texts"] = trace.texts;
   tree["bodies"] = trace.bodies;
   std::string json = json_line(tree);
   json.pop_back();
-  add_trace_table(json, "messages", trace.messages, [](TraceTable& table, const Trace::Message& m) {
-    table.row(m.from, m.to, m.number, m.sent, m.arrived, m.lost, m.text, m.because, m.body, m.line, m.arrival_line, m.is_binary);
-  });
-  add_trace_table(json, "exchanges", trace.exchanges, [](TraceTable& table, const Trace::Exchange& e) {
-    table.row(e.operation, e.node, e.at, e.answer, e.text, e.body, e.line, e.session, e.request);
-  });
-  add_trace_table(json, "notes", trace.notes, [](TraceTable& table, const Trace::Note& n) {
-    table.row(n.node, n.at, n.what, n.operation, n.text, n.line, n.leads, n.is_quoted, n.unusual);
-  });
-  add_trace_table(json, "gaps", trace.gaps,
+  add_trace_table(json, "messages", "from to number sent arrived lost text because body line arrivalLine binary quiet", trace.messages,
+                  [](TraceTable& table, const Trace::Message& m) {
+                    table.row(m.from, m.to, m.number, m.sent, m.arrived, m.lost, m.text, m.because, m.body, m.line, m.arrival_line,
+                              m.is_binary, m.is_heartbeat);
+                  });
+  add_trace_table(json, "exchanges", "operation node time answer text body line session request", trace.exchanges,
+                  [](TraceTable& table, const Trace::Exchange& e) {
+                    table.row(e.operation, e.node, e.at, e.answer, e.text, e.body, e.line, e.session, e.request);
+                  });
+  add_trace_table(json, "notes", "node time what operation text line leads quoted unusual label", trace.notes,
+                  [](TraceTable& table, const Trace::Note& n) {
+                    table.row(n.node, n.at, n.what, n.operation, n.text, n.line, n.leads, n.is_quoted, n.unusual, n.label);
+                  });
+  add_trace_table(json, "gaps", "part from until firstLine lastLine count", trace.gaps,
                   [](TraceTable& table, const Trace::Gap& g) { table.row(g.part, g.from, g.until, g.first_line, g.last_line, g.count); });
   json += '}';
   return json;

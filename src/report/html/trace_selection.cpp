@@ -13,7 +13,7 @@ namespace clio {
 
 bool TraceSelection::always_kept(std::string_view what) {
   return what == "fault" || what == "healed" || what == "started" || what == "stopped" || what == "view" || what == "leads" ||
-         what == "steps-down" || what == "power-failed" || what == "damaged" || what == "found";
+         what == "steps-down" || what == "power-failed" || what == "damaged" || what == "found" || what == "state";
 }
 
 void TraceSelection::count(std::size_t number, const TraceEventHead& head, std::string_view line) {

@@ -396,7 +396,10 @@ void Simulation::due(Time at, std::size_t fault, bool begins) {
 }
 
 void Simulation::announce(const Fault& fault, bool begins) {
-  if (config_.trace) trace({.at = now_, .what = begins ? TraceEvent::What::fault : TraceEvent::What::healed, .text = text_of(fault)});
+  if (!config_.trace) return;
+  TraceEvent event{.at = now_, .what = begins ? TraceEvent::What::fault : TraceEvent::What::healed, .text = text_of(fault)};
+  if (begins) event.label = label_of(fault);
+  trace(std::move(event));
 }
 
 void Simulation::restart(Node node) {

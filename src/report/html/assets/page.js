@@ -330,7 +330,7 @@ class HistoryPage {
   annotations(nearby, trace) {
     if (trace?.named) return [];
     const near = (violation) => (violation?.meanwhile ?? []).map((one) => one.annotation), base = Number(this.history.base);
-    const traced = new Set(trace ? trace.faults.map((fault) => faultName(fault)) : []);
+    const traced = new Set(trace ? trace.faults.map((fault) => fault.label) : []);
     return (nearby ? near(this.violation) : this.document.annotations ?? this.violations.flatMap(near))
       .map(([from, until, text]) => ({ from: from - base, until: until === null ? Infinity : until - base, text: shown(text) }))
       .filter(({ text }) => !traced.has(text));

@@ -3,9 +3,17 @@
 // A message is late where a later one of its link was there before it, or where it took more than four times as long as half of them: what one looks for in a space-time diagram are the slanted lines.
 
 const LATE = 4;
-const QUIET = new Set(["heartbeat", "heartbeat_ok", "follows", "word"]);  // what nodes and their manager say all the time
-const REPEATS = 3, CROWDED = 60;  // in a trace of more than 60 messages, a text that goes over one link three times is periodic too
 const INSTANT = 4e-4;  // simultaneous events are spread over this part of the unit that is shown; times have three decimals, so they look the same
+
+/** The rows of one of the trace's long tables, with the names of their fields. */
+function rowsOf(trace, table) {
+  const fields = trace[`${table}Fields`].split(" ");
+  return trace[table].map((cells) => {
+    const row = {};
+    fields.forEach((field, i) => (row[field] = cells[i]));
+    return row;
+  });
+}
 
 class SpaceTime {
   constructor(history, trace) {
@@ -20,16 +28,17 @@ class SpaceTime {
     this.bodies = trace.bodies;
     this.nodes = [...(clients ? ["clients"] : []), ...trace.nodes.map(shown)];
     const names = this.named ? this.texts : this.texts.map(messageName);
-    this.messages = trace.messages.map(([from, to, number, sent, arrived, lost, text, because, body, line, arrivalLine], i) => ({ i, from: from + clients, to: to + clients, number, sent: at(sent), arrived: at(arrived), lost: lost === 1, text: this.texts[text], because: this.texts[because], name: names[text], body, line, arrivalLine, late: false, quiet: false, hidden: false }));
-    this.exchanges = trace.exchanges.map(([operation, node, time, answer, text, body, line, session, request]) => ({ op: operation < 0 ? -1 : history.at(operation), node: node + clients, at: at(time), answer: answer === 1, text: this.texts[text], body, line, session, request }));
-    this.notes = trace.notes.filter(([, , what]) => this.texts[what] !== "logged").map(([node, time, what, operation, text, line, leads]) => ({ node: node + clients, line, leads, at: at(time), what: this.texts[what], op: operation < 0 ? -1 : history.at(operation), text: this.texts[text] }));
-    this.faults = trace.faults.map(([from, until, text]) => ({ from: at(from), until: at(until), text: this.texts[text] }));
-    this.gaps = trace.gaps.map(([part, from, until, firstLine, lastLine, count]) => ({ part: ["events", "bodies", "logs"][part], from: at(from), until: at(until), firstLine, lastLine, count }));
+    this.messages = rowsOf(trace, "messages").map(({ from, to, number, sent, arrived, lost, text, because, body, line, arrivalLine, quiet }, i) => ({ i, from: from + clients, to: to + clients, number, sent: at(sent), arrived: at(arrived), lost: lost === 1, text: this.texts[text], because: this.texts[because], name: names[text], body, line, arrivalLine, late: false, quiet: quiet === 1, hidden: false }));
+    this.exchanges = rowsOf(trace, "exchanges").map(({ operation, node, time, answer, text, body, line, session, request }) => ({ op: operation < 0 ? -1 : history.at(operation), node: node + clients, at: at(time), answer: answer === 1, text: this.texts[text], body, line, session, request }));
+    this.notes = rowsOf(trace, "notes").filter(({ what }) => this.texts[what] !== "logged").map(({ node, time, what, operation, text, line, leads }) => ({ node: node + clients, line, leads, at: at(time), what: this.texts[what], op: operation < 0 ? -1 : history.at(operation), text: this.texts[text] }));
+    this.faults = trace.faults.map(({ from, until, text, label }) => ({ from: at(from), until: at(until), text: shown(text), label: shown(label) }));
+    this.gaps = rowsOf(trace, "gaps").map(({ part, from, until, firstLine, lastLine, count }) => ({ part: ["events", "bodies", "logs"][part], from: at(from), until: at(until), firstLine, lastLine, count }));
     this.eventGaps = this.gaps.filter((gap) => gap.part === "events");
     this.missed = trace.missed.map((m) => ({ read: history.at(m.read), write: history.at(m.write), message: m.message, acknowledged: at(m.acknowledged), answered: at(m.answered), applied: at(m.applied) }));
     this.lookForLate();
     this.separateEvents();
-    this.lookForQuiet();
+    for (const { message } of this.missed) if (message >= 0) this.messages[message].quiet = false;
+    this.quietCount = this.messages.filter((message) => message.quiet).length;
     this.addClients();
     this.sent = Float64Array.from(this.messages.map((message) => message.sent));
     this.join();
@@ -76,21 +85,6 @@ class SpaceTime {
   }
   nodeName(node) {
     return this.nodes[node] ?? "clients";
-  }
-
-  /** Heartbeats are quiet. So are the store's periodic repeats, apart from the first that is sent and the first that arrives. */
-  lookForQuiet() {
-    const alike = new Map();
-    for (const message of this.messages) {
-      message.quiet = QUIET.has(message.name);
-      if (!message.quiet && !this.named && this.messages.length > CROWDED) push(alike, `${message.from} ${message.to} ${message.text}`, message);
-    }
-    for (const repeats of alike.values()) {
-      const arrived = repeats.find((message) => !message.lost);
-      if (repeats.length >= REPEATS) for (const message of repeats.slice(1)) message.quiet = message !== arrived;
-    }
-    for (const { message } of this.missed) if (message >= 0) this.messages[message].quiet = false;
-    this.quietCount = this.messages.filter((message) => message.quiet).length;
   }
 
   lookForLate() {

@@ -1,20 +1,19 @@
 // A run of servers as one list of events in the order of time: operations, log lines, messages and faults. Column 0 is the clients', and node i has column i + 1.
 //
-// Each event knows the state of every node just after it. A node leads from the line in which it says so until it says otherwise, stops, or another node says so.
+// Each event knows the state of every node just after it. The program has decided what is marked (story.cpp).
 
 const ALL_COLUMNS = -1;
-const GIVES_UP_LEAD = /step(?:ped|ping|s)? down|bec[ao]m\w* (?:an? )?(?:follower|candidate)|entering follower state|leader -> follower|lost leadership/i;
-const OF_COMMAND = "command ";  // begins the output of a fault's command, which is no line of the node
-const LOG_TIME = /(?:\d{4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z| UTC|[+-]\d\d:?\d\d)? ?/;
+const LOG_TIME = /^\[?(?:\d{4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z| UTC|[+-]\d\d:?\d\d)?\]? /;
 const FOLD_FROM = 30, FOLD_KEEPS_FIRST = 4, FOLD_KEEPS_LAST = 10;  // usual events in a row
-const LATE_FROM_MS = 10, ANSWER_MAX = 30;
+const ANSWER_MAX = 30;
 
-/** A log line without the server's own clock. Of a line in JSON, the level and the message come first. */
+/** A log line without the time at its start. Of a line in JSON, the message comes first. */
 function logGist(line) {
-  const json = parsedJson(line), said = json?.msg ?? json?.message;
-  if (typeof said !== "string") return line.slice(0, 60).replace(LOG_TIME, "") + line.slice(60);
-  const others = line.slice(line.indexOf(JSON.stringify(said)) + JSON.stringify(said).length).replace(/^,|}$/g, "");
-  return `${json.level ?? json.s ?? ""} ${said} ${line.includes(JSON.stringify(said)) ? others : ""}`.trim();
+  const json = parsedJson(line), name = ["msg", "message"].find((one) => typeof json?.[one] === "string");
+  if (!name) return line.replace(LOG_TIME, "");
+  const member = new RegExp(`"${name}": ?${JSON.stringify(json[name]).replace(/\W/g, "\\$&")},? ?`);
+  if (line.split(member).length !== 2) return line;
+  return `${json[name]} ${line.replace(member, "").replace(/^{|,? ?}$/g, "")}`.trim();
 }
 
 /** "append 12 to k1", without what it was answered. */
@@ -34,6 +33,9 @@ class Story {
     this.from = this.at(trace.from);
     this.until = Math.max(this.from + 1, this.at(trace.until));
     this.millisecond = trace.microsecond * 1000;
+    this.marks = history.document.story;
+    const delay = this.marks.usualDelay / this.millisecond;
+    this.decimals = delay > 0 ? clamp(3 + Math.ceil(Math.log10(2 / delay)), 3, 6) : 3;
     this.columns = ["clients", ...trace.nodes.map(shown)];
     this.events = [{ kind: "note", column: ALL_COLUMNS, at: this.from, line: -1, text: trace.named ? "The run begins" : "The history begins; the servers have started before" }];
     this.nodesOf = new Map();  // by operation
@@ -41,6 +43,7 @@ class Story {
     this.addFaults();
     this.addMessages();
     this.addOperations();
+    this.byLine = new Map(this.events.filter((event) => event.kind !== "gap").map((event) => [event.line, event]));
   }
 
   /** Call it once, when all events are there and those of the failure are marked. */
@@ -51,9 +54,10 @@ class Story {
     if (this.trace.comparedWith) this.foldUsual();
   }
 
-  /** "3.642 s" */
+  /** "3.642 s", with enough digits to tell when a message is sent from when it arrives. */
   time(at) {
-    return `${(Math.floor((at - this.from) / this.millisecond) / 1000).toFixed(3)} s`;
+    const step = this.trace.microsecond * 10 ** (6 - this.decimals);
+    return `${(Math.floor((at - this.from) / step) / 10 ** this.decimals).toFixed(this.decimals)} s`;
   }
   duration(length) {
     const ms = length / this.millisecond;
@@ -65,31 +69,33 @@ class Story {
 
   addNotes() {
     const { trace, history } = this, seen = new Set();
-    const toldEnds = new Set(trace.faults.filter((fault) => trace.texts[fault[3]] === "end").map((fault) => fault[7] + 1));  // the lines after them
-    for (const [node, time, what, operation, text, line, leads, quoted, unusual] of trace.notes) {
-      const said = trace.texts[text], event = { kind: "fault", column: node + 1, at: this.at(time), line, leads: leads === 1 };
+    const toldEnds = new Set(trace.faults.filter((fault) => fault.kind === "end").map((fault) => fault.endLine + 1));  // the lines after them
+    for (const { node, time, what, operation, text, line, leads, quoted, unusual, label } of rowsOf(trace, "notes")) {
+      const said = trace.texts[text], event = { kind: "fault", column: node + 1, at: this.at(time), line, leads: leads === 1, stepsDown: leads === 0 };
       const isFirst = !seen.has(node);
       switch (trace.texts[what]) {
         case "logged": this.add({ ...event, kind: "log", raw: said, marked: quoted === 1, unusual }); break;
         case "completed": push(this.nodesOf, history.at(operation), node + 1); break;
         case "started": seen.add(node), this.add({ ...event, down: false, silent: isFirst && !event.leads, text: event.leads ? "leads, by its log" : "starts" }); break;
-        case "stopped": this.add({ ...event, down: true, silent: toldEnds.has(line), text: said || (trace.named ? "is killed" : "crashes"), exit: said !== "" }); break;
+        case "stopped": this.add({ ...event, down: true, silent: toldEnds.has(line), text: said || trace.texts[label] || (trace.named ? "is killed" : "crashes"), exit: said !== "" }); break;
         case "power-failed": this.add({ ...event, text: said ? `power fails; the disk loses ${said}` : "power fails; the disk loses nothing", loss: said !== "" }); break;
+        case "member": this.add({ ...event, member: said, silent: said !== "doubtful", text: "its membership begins to change" }); break;
+        case "version": this.add({ ...event, version: shown(said), silent: true }); break;
         case "damaged": this.add({ ...event, text: `${said} is damaged`, loss: true }); break;
       }
     }
-    for (const [part, from, until, firstLine, lastLine, amount] of trace.gaps) {
+    for (const { part, from, until, firstLine, lastLine, count: amount } of rowsOf(trace, "gaps")) {
       const what = count(amount, ...[["message"], ["body of a message", "bodies of messages"], ["log line"]][part]);
-      this.add({ kind: "gap", column: ALL_COLUMNS, at: this.at(from), line: firstLine, text: `This page lacks ${what} from here to ${this.time(this.at(until))}. Lines ${firstLine} to ${lastLine} of the trace have them.` });
+      this.add({ kind: "gap", column: ALL_COLUMNS, at: this.at(from), line: firstLine, text: `This page lacks ${what} from here to ${this.time(this.at(until))}. ` + `Lines ${firstLine} to ${lastLine} of the trace have them.` });
     }
   }
 
   addFaults() {
-    const { texts, faults } = this.trace, roundsBegin = new Set(faults.filter((fault) => texts[fault[3]] === "round").map(([from]) => from));
+    const { faults } = this.trace, roundsBegin = new Set(faults.filter((fault) => fault.kind === "round").map(({ from }) => from));
     this.rounds = [];
     this.otherFaults = [];  // those that no node's state shows
-    for (const [from, until, text, kindText, nodes, round, line, endLine] of faults) {
-      const kind = texts[kindText], name = faultName({ text: texts[text] }), columns = nodes.map((node) => node + 1);
+    for (const { from, until, label, because, kind, nodes, round, line, endLine } of faults) {
+      const why = because && `, ${because}`, name = label + why, columns = nodes.map((node) => node + 1);
       const state = kind === "pause" ? "paused" : kind === "round" || kind === "partition" ? "cut" : null;
       const add = (at, place, by, said, more) => {
         const event = { kind: "fault", at: this.at(at), line: place, text: said, silent: !said, state, by, ...more };
@@ -98,8 +104,8 @@ class Story {
       };
       const talking = listed(this.columns.filter((_, column) => column > 0 && !columns.includes(column)));
       const [begins, ends] = kind === "round" ? [round ? `${talking} can talk` : "no node hears another", roundsBegin.has(until) ? "" : "all nodes can talk"]
-        : kind === "pause" ? [name.includes(", so that") ? "is paused, so that the others are needed" : "is paused", "resumes"]
-        : kind === "crash" ? ["", ""] : [name, / at \d+$/.test(texts[text]) || ["restart", "upgrade", "rollback"].includes(kind) ? "" : `ends: ${name}`];
+        : kind === "pause" ? [`is paused${why}`, "resumes"]
+        : kind === "crash" ? ["", ""] : [name, until - from <= this.trace.microsecond || ["restart", "upgrade", "rollback"].includes(kind) ? "" : `ends: ${name}`];
       const [first] = add(from, line, 1, begins, round ? { kind: "round", round } : {});
       if (until !== null) add(until, endLine, -1, ends);
       if (round) this.rounds.push({ event: first, from: this.at(from), until: this.at(until) });
@@ -109,23 +115,21 @@ class Story {
 
   /** A message stands where it is sent. One that took long also stands where it arrives. */
   addMessages() {
-    const { texts, bodies, messages, exchanges, named } = this.trace;
-    const between = messages.map(([from, to, , sent, arrived, lost, text, because, body, line, arrivalLine, binary]) => (
-      { from: from + 1, to: to + 1, sent: this.at(sent), arrived: this.at(arrived), lost: lost === 1, because: texts[because], name: texts[text], body: bodies[body], binary: binary === 1, typed: named, line, arrivalLine }));
-    findHeartbeats(between, this.millisecond);
-    const took = Float64Array.from(between.filter((one) => !one.lost), (one) => one.arrived - one.sent).sort();
-    const late = Math.max(LATE_FROM_MS * this.millisecond, LATE * took[took.length >> 2]);
-    for (const message of between) {
+    const { texts, bodies, named } = this.trace, late = Math.max(this.millisecond, LATE * this.marks.usualDelay);
+    this.messages = rowsOf(this.trace, "messages");
+    for (const message of this.messages) {
+      const { from, to, sent, arrived, because, text, body } = message;
+      Object.assign(message, { from: from + 1, to: to + 1, sent: this.at(sent), arrived: this.at(arrived), because: texts[because], name: texts[text], body: bodies[body], typed: named });
+      message.late = !message.lost && isFinite(message.arrived) && message.arrived - message.sent > late;
       this.add({ kind: "message", column: message.from, at: message.sent, line: message.line, message });
-      if (!message.lost && isFinite(message.arrived) && message.arrived - message.sent > late)
-        this.add({ kind: "message", column: message.to, at: message.arrived, line: message.arrivalLine, message, arrives: true });
+      if (message.late) this.add({ kind: "message", column: message.to, at: message.arrived, line: message.arrivalLine, message, arrives: true });
     }
-    for (const [operation, node, time, answer, text, body, line] of exchanges) {
+    for (const { operation, node, time, answer, text, body, line } of rowsOf(this.trace, "exchanges")) {
       const at = this.at(time), [from, to] = answer ? [node + 1, 0] : [0, node + 1];
       this.add({ kind: "message", column: from, at, line, message: { from, to, sent: at, arrived: at, name: texts[text], body: bodies[body], typed: true, line } });
       if (!answer && operation >= 0) push(this.nodesOf, this.history.at(operation), node + 1);
     }
-    this.heartbeats = between.filter((message) => message.quiet).length;
+    this.heartbeats = this.messages.filter((message) => message.quiet).length;
   }
 
   addOperations() {
@@ -139,16 +143,17 @@ class Story {
 
   /** Gives each event the nodes' states as class names, and collects the spans of time in which they held. */
   followStates() {
-    const nodes = this.columns.map(() => ({ down: 0, paused: 0, cut: 0, leads: 0 })), since = new Map();
+    const nodes = this.columns.map(() => ({ down: 0, paused: 0, cut: 0, leads: 0, led: 0, out: 0, doubtful: 0 })), since = new Map();
     let states = nodes.map(() => "");
     this.spans = [];
     for (const event of this.events) {
-      const own = nodes[event.column], givesUp = event.kind === "log" && own.leads && !event.leads && !event.raw.startsWith(OF_COMMAND) && GIVES_UP_LEAD.test(event.raw);
-      if (event.leads) nodes.forEach((node) => (node.leads = Number(node === own)));
+      const own = nodes[event.column];
+      for (const node of event.leads ? nodes : []) Object.assign(node, { led: Number(node !== own && node.leads + node.led > 0), leads: Number(node === own) });
       if (event.down !== undefined) own.down = Number(event.down);
-      if (event.down || givesUp) own.leads = 0;
+      if (event.down || event.stepsDown) own.leads = own.led = 0;
+      if (event.member) Object.assign(own, { out: Number(event.member === "out"), doubtful: Number(event.member === "doubtful") });
       for (const column of event.state ? event.of : []) nodes[column][event.state] += event.by;
-      if (event.leads || event.state || event.down !== undefined || givesUp) {
+      if (event.leads || event.stepsDown || event.state || event.member || event.down !== undefined) {
         states = nodes.map((node, column) => Object.keys(node).filter((state) => {
           const key = `${column} ${state}`;
           if (node[state] > 0 && !since.has(key)) since.set(key, this.spans[this.spans.push({ column, state, from: event.at, until: this.until }) - 1]);
@@ -180,7 +185,7 @@ class Story {
     };
     for (const event of this.events) {
       if (event.silent || event.kind === "message") continue;
-      if ((event.kind === "log" || event.kind === "operation") && !event.marked && !event.unusual && !event.leads) stretch.push(event);
+      if ((event.kind === "log" || event.kind === "operation") && !event.marked && !event.unusual && !event.leads && !event.carrier) stretch.push(event);
       else end();
     }
     end();
@@ -188,6 +193,15 @@ class Story {
 
   linkOf({ from, to }) {
     return `${this.columns[from]} → ${this.columns[to]}`;
+  }
+
+  /** "arrives 3.642 s" */
+  fateOf(message) {
+    if (message.lost || !isFinite(message.arrived)) return message.lost ? "lost" : "never arrives";
+    const holds = ({ column, from, until }) => column === message.to && from <= message.arrived && message.arrived < until;
+    const state = this.spans.find((span) => holds(span) && (span.state === "paused" || span.state === "down"))?.state;
+    const delay = message.late ? `takes ${this.duration(message.arrived - message.sent)}, ` : "";
+    return `${delay}arrives ${this.time(message.arrived)}${state ? ` while ${this.columns[message.to]} is ${state}` : ""}`;
   }
 
   /** What its row says. */

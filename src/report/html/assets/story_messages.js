@@ -1,8 +1,7 @@
-// The messages of a run's story: what a row says of one, its whole text, and which ones only repeat. There is no decoder beyond HTTP's first line and JSON.
+// The messages of a run's story: what a row says of one, and its whole text. There is no decoder beyond HTTP's first line and JSON.
 
 const HTTP_HEAD = /^(?:[A-Z]+ \S+ HTTP\/1\.[01]|HTTP\/1\.[01] \d{3}[^\r\n]*)\r\n/;
 const GIST_MAX = 400, GIST_BYTES = 96, GIST_HEX_MAX = 120, HEX_ROW = 16;
-const HANDSHAKES = new Set(["connect", "accept", "close"]);
 
 /** A binary body has a character for each byte. */
 function bytesOf(message) {
@@ -51,33 +50,16 @@ function hexGist(bytes) {
   return end < 0 && bytes.length <= GIST_BYTES ? hex : `${end < 0 ? hex : hex.slice(0, end)} …`;
 }
 
-/** Its name, and the beginning of what it says. */
+/** Its name, and the beginning of what it says. If it carries a value further on, that follows. */
 function messageGist(message) {
   const [[firstLine], rest] = headAndRest(message);
   const said = message.binary ? hexGist(rest) : rest.slice(0, GIST_MAX).trim().replace(/\s+/g, (blanks) => (blanks.includes("\n") ? " ↵ " : " "));
-  return shown(`${firstLine ?? (message.typed || message.binary || !rest ? message.name : "")} ${said}`.trim());
+  const { carrier } = message, isBeyond = carrier && (message.binary || carrier.offset + carrier.value.length > GIST_MAX / 2);
+  const gist = isBeyond ? `${said.slice(0, GIST_BYTES)} … ${carrier.excerpt}` : said;
+  return shown(`${firstLine ?? (message.typed || message.binary || !rest ? message.name : "")} ${gist}`.trim());
 }
 
 function messageText(message) {
   const [head, rest] = headAndRest(message);
   return [head.map(shown).join("\n"), message.binary ? hexDump(rest) : readableText(rest)].filter(Boolean).join("\n\n");
-}
-
-/** Sets `quiet` on heartbeats: messages that repeat the last one of their size on their link, and those that come at a steady pace with a counter in them. The first answer to any other message stays. */
-function findHeartbeats(messages, millisecond) {
-  const last = new Map(), answersDue = new Set();
-  for (const message of messages) {
-    const { from, to, sent, lost } = message, key = `${from} ${to} ${lost} ${message.name}`, before = last.get(key);
-    const text = message.binary ? message.body : message.body.replace(/\r\nDate: [^\r]*/, "");
-    const pace = before ? sent - before.sent : 0, changed = before?.text !== text;
-    const counts = before?.changed && pace > 5 * millisecond && Math.abs(pace - before.pace) < pace / 30;
-    last.set(key, { text, sent, pace, changed });
-    if (HANDSHAKES.has(message.name) && !message.typed) {
-      message.quiet = !lost || !changed;
-      continue;
-    }
-    const isNews = changed && !counts && !QUIET.has(message.name), isAnswer = answersDue.delete(`${from} ${to}`);
-    if (isNews && !isAnswer) answersDue.add(`${to} ${from}`);
-    message.quiet = !isNews && !isAnswer;
-  }
 }

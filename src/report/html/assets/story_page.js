@@ -38,14 +38,13 @@ class StoryPage {
     return h("div", { class: "toolbar story-toolbar" },
       h("span", { class: "group" }, this.tabs), h("a", { href: `#/h/${this.number}/history` }, "History and proof"),
       toggle("messages", "all messages", "Unfold all messages"),
-      story.heartbeats > 0 && toggle("heartbeats", `with ${grouped(story.heartbeats)} heartbeats`, "Also count and show handshakes, and messages that repeat the one before"),
+      story.heartbeats > 0 && toggle("heartbeats", `with ${grouped(story.heartbeats)} heartbeats`, "Also count and show what timers send with nothing new"),
       h("label", { class: "find" }, this.search), this.counted, this.only,
       h("span", { class: "group" }, step(-1, "Previous match, or else marked or unusual event (p)"), step(1, "Next match, or else marked or unusual event (n)")));
   }
 
   mounted() {
-    const [first] = this.failures, shownEvents = (first?.events ?? []).filter((event) => !event.silent).sort((a, b) => a.i - b.i);
-    this.opening = first?.open ? this.story.events.findLast((event) => !event.silent && event.op === first.open.op) : shownEvents.at(-1);
+    this.opening = this.failures[0]?.opening;
     this.show("story");
     this.opening ? this.rows.go(this.opening) : this.rows.change(() => {});
     let width = this.element.clientWidth;
@@ -67,6 +66,13 @@ class StoryPage {
     for (const tab of this.tabs) tab.setAttribute("aria-pressed", String(tab.dataset.panel === name));
     scroller.scrollTop = this.scrolled;
   }
+  /** Goes to an event, and opens what belongs to it: what its node knew, or the messages of its change. */
+  lookInto(event) {
+    const { marks, byLine } = this.story;
+    for (const line of marks.turns.find((turn) => turn.line === event.line)?.messages ?? []) byLine.get(line).message.unfolded = true;
+    event.open ||= Boolean(event.known);
+    this.go(event);
+  }
   go(event) {
     this.show("story");
     if (this.rows.shows.onlyFound && !event.found) this.rows.shows.onlyFound = this.only.firstChild.checked = false;
@@ -87,7 +93,7 @@ class StoryPage {
     if (this.found.length) this.go(this.found.findLast((event) => event.i <= end) ?? this.found[0]);
   }
   step(by) {
-    const events = this.query ? this.found : this.story.events.filter((event) => !event.silent && (event.marked || event.unusual)), at = this.rows.chosen?.i ?? -1;
+    const events = this.query ? this.found : this.story.events.filter((event) => !event.silent && (event.marked || event.unusual || event.carrier)), at = this.rows.chosen?.i ?? -1;
     const next = by > 0 ? events.find((event) => event.i > at) ?? events[0] : events.findLast((event) => event.i < at) ?? events.at(-1);
     if (next) this.go(next);
   }

@@ -1,6 +1,7 @@
 // The story's table: time runs downward, and each event has a row. Rows come in blocks, and only the blocks near the view have elements. The others keep their measured or estimated height.
 
 const BLOCK_ROWS = 50, ROW_HEIGHT = 20, RENDERED_BEYOND = 500;  // the last two in pixels
+const KNOWN_LISTED_MAX = 10;
 const TEXT_WIDTH_MIN = 270;  // a text covers further columns if its own is narrower
 
 class StoryRows {
@@ -23,7 +24,7 @@ class StoryRows {
       if (event.message) {
         if (event.message.quiet && !shows.heartbeats && !event.found && event !== this.chosen) continue;
         last.messages++;
-        if (shows.messages || last.event.showsMessages || event.found || event === this.chosen) rows.push({ event, messages: 0 });
+        if (shows.messages || last.event.showsMessages || event.message.unfolded || event.message.carrier || event.found || event === this.chosen) rows.push({ event, messages: 0 });
       } else if (!event.fold || event.fold.open || event.found) {
         rows.push((last = { event, messages: 0 }));
       } else if (event.fold !== lastFold) {
@@ -66,7 +67,7 @@ class StoryRows {
     this.hiddenColumns.delete(event.column);
     if (event.fold && !event.found) event.fold.open = true;
     this.layOut();
-    this.scrollTo(event.i, this.scroller.clientHeight * (event.kind === "round" ? 0.05 : 0.65));
+    this.scrollTo(event.i, this.scroller.clientHeight * (event.kind === "round" ? 0.05 : event.open ? (event.known?.catchUp?.lines.length ? 0 : 0.3) : 0.65));
   }
 
   goToTime(at) {
@@ -118,6 +119,7 @@ class StoryRows {
 
   rowElement({ event, messages }) {
     const { story } = this, flags = ["marked", "unusual", "leads", "found", "exit", "loss", "open"].filter((flag) => event[flag]);
+    if ((event.message ?? event).carrier || event.message?.unfolded) flags.push("followed");
     const placed = (element, first, span = 1) => ((element.style.gridColumn = `${first + 3} / span ${span}`), element);
     const toggle = (flag) => this.change(() => (event[flag] = !event[flag]), event);
     const fold = messages > 0 && !this.shows.messages && !this.shows.onlyFound &&
@@ -130,7 +132,8 @@ class StoryRows {
       append(row, this.columns.map((column, i) => event.counts[column] > 0 && placed(h("button", { type: "button", class: "link story-text", onclick: () => toggle("open") }, label(column)), i)));
       return row;
     }
-    const first = Math.min(Math.max(0, this.columns.indexOf(event.column)), this.columns.length - this.span);
+    // Only in very narrow columns does a text begin left of its own.
+    const first = Math.min(Math.max(0, this.columns.indexOf(event.column)), this.columns.length - (this.span > 2 ? this.span : 1));
     const span = Math.min(this.columns.length - first, event.column === ALL_COLUMNS ? Infinity : event.message ? 2 * this.span : this.span);
     const open = () => getSelection().isCollapsed && ((this.chosen = event), toggle("open"), this.chose(event));
     const opens = event.message || event.kind === "log" || event.kind === "operation";
@@ -143,16 +146,32 @@ class StoryRows {
 
   prefixOf(event, namesColumn) {
     const { story } = this, { message } = event, tag = (text, kind = "") => [h("b", { class: kind }, text), " "];
+    const has = ({ carrier }) => carrier && tag(`has ${shown(carrier.value)}`, "story-tag");
     if (event.round) return tag(`Round ${event.round}`);
-    if (!message) return [namesColumn && event.column > 0 && tag(story.columns[event.column]), event.unusual > 0 && tag("unusual", "story-tag")];
-    const took = message.arrived - message.sent;
-    const fate = message.lost ? "lost" : !isFinite(took) ? "never arrives" : event.arrives ? `arrives, sent at ${story.time(message.sent)}` : took > LATE_FROM_MS * story.millisecond ? `takes ${story.duration(took)}` : "";
-    return [tag(story.linkOf(message)), fate && tag(`(${fate})`, "story-fate")];
+    if (!message) return [namesColumn && event.column > 0 && tag(story.columns[event.column]), event.unusual > 0 && tag("unusual", "story-tag"), event.disagrees && tag("disagrees", "story-tag"), has(event)];
+    const fate = event.arrives ? `arrives, sent at ${story.time(message.sent)}` : message.from > 0 && message.to > 0 && story.fateOf(message);
+    const kind = message.late || message.lost || !isFinite(message.arrived) ? "story-fate" : "story-arrival";
+    return [tag(story.linkOf(message)), fate && tag(`(${fate})`, kind), has(message)];
+  }
+
+  /** What had reached the node when it answered, and what had not. */
+  knownList({ known }) {
+    const { story } = this, node = story.columns[known.node + 1];
+    const item = (message) => h("li", {}, `${story.time(message.sent)} `, this.prefixOf({ message }), quoted(messageGist(message)));
+    const list = (title, places) => [
+      h("p", {}, h("b", {}, title), places.length === 0 ? " nothing." : places.length > KNOWN_LISTED_MAX && ` the last ${KNOWN_LISTED_MAX} of ${grouped(places.length)}`),
+      h("ul", {}, places.slice(-KNOWN_LISTED_MAX).map((place) => item(story.messages[place])))];
+    const { catchUp } = known, line = (event) => event.message ? item(event.message) : h("li", {}, `${story.time(event.at)} `, this.prefixOf(event, true), quoted(story.textOf(event)));
+    return h("div", { class: "story-known" },
+      catchUp?.lines.length > 0 && [
+        h("p", {}, h("b", {}, `${node}'s first contact with ${story.columns[catchUp.node + 1]}, after that had acknowledged `, quoted(`“${requestWords(story.history, catchUp.operation)}”, without repeats:`))),
+        h("ul", {}, catchUp.lines.map((number) => line(story.byLine.get(number))))],
+      list(`${node} answered at ${story.time(story.at(known.at))}. It had got from other nodes since the call:`, known.reached), list("Still under way, or lost:", known.underWay));
   }
 
   wholeText(event) {
     const { story } = this, { message } = event;
-    if (event.kind === "operation") return h("div", { class: "story-whole" }, h("pre", { class: "body" }, story.operationText(event, Infinity)), h("p", { class: "sub" }, `${story.history.outcomeText(event.op)}; line ${story.history.line[event.op]} of ${shown(story.history.document.path)}`));
+    if (event.kind === "operation") return h("div", { class: "story-whole" }, h("pre", { class: "body" }, story.operationText(event, Infinity)), h("p", { class: "sub" }, `${story.history.outcomeText(event.op)}; line ${story.history.line[event.op]} of ${shown(story.history.document.path)}`), event.known && this.knownList(event));
     if (!message) return h("div", { class: "story-whole" }, h("pre", { class: "body" }, readableText(event.raw)));
     const fate = message.lost ? `lost: ${message.because}` : isFinite(message.arrived) ? `arrived at ${story.time(message.arrived)}` : "never arrived";
     const isCut = message.body.endsWith("…") && new TextEncoder().encode(message.body).length > 31990;

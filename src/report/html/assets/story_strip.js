@@ -1,6 +1,6 @@
 // The strip above a run's story: a lane for each node with its states, over the whole time of the run. A click goes to that time.
 
-const STATE_WORDS = { leads: "leads", paused: "paused", down: "down", cut: "cut off" };
+const STATE_WORDS = { leads: "leads", paused: "paused", down: "down", cut: "cut off", led: "not seen to step down", out: "no member", doubtful: "perhaps a member" };
 const STRIP_HEIGHT = 110, LANE_HEIGHT_MAX = 14, LANE_HEIGHT_MIN = 4, NAMED_LANE_MIN = 9;  // pixels
 
 /** Round lengths of time that cover this one, in milliseconds, at the steps of the latency plot. */
@@ -16,6 +16,7 @@ class StoryStrip {
     const during = ({ from, until }) => `from ${story.time(from)}${until < story.until ? ` to ${story.time(until)}` : " on"}`;
     for (const span of story.spans) lanes[span.column].push(this.bar(span, { class: `story-cell ${span.state}`, title: `${story.columns[span.column]}: ${STATE_WORDS[span.state]} ${during(span)}` }));
     lanes[0].push(story.otherFaults.map((fault) => this.bar(fault, { class: "story-other", title: `${shown(fault.name)} ${during(fault)}` })));
+    for (const { column, at, version } of story.events.filter((one) => one.version)) lanes[column].push(this.bar({ from: at, until: at }, { class: "story-version", title: `${story.columns[column]} runs ${version} from ${story.time(at)} on` }, version));
     const leadingTo = (event, properties) => ({ ...properties, onclick: (click) => (click.stopPropagation(), go(event)) });
     for (const event of story.events.filter((one) => !one.silent && (one.marked || one.unusual))) {
       const lane = Math.max(0, event.column), place = `${lane} ${event.marked} ${Math.round(300 * this.share(event.at))}`;
@@ -63,7 +64,7 @@ function stripLegend(story) {
   const claim = story.events.find((event) => event.leads && event.kind === "log"), has = (state) => story.spans.some((span) => span.state === state);
   const entry = (kind, text, title) => h("span", { title }, h("i", { class: `swatch ${kind}`, "aria-hidden": "true" }), text);
   return h("div", { class: "legend" },
-    ["paused", "down", "cut"].filter(has).map((state) => entry(`story-cell ${state}`, STATE_WORDS[state])),
+    ["paused", "down", "cut", "out", "doubtful", "led"].filter(has).map((state) => entry(`story-cell ${state}`, STATE_WORDS[state])),
     story.rounds.length > 0 && entry("story-round", "round: only some nodes can talk", "Clio cuts the network anew in each round. A round is no term of your protocol"),
     story.otherFaults.length > 0 && entry("story-other", "other fault"),
     story.events.some((event) => event.marked) && entry("story-tick is-marked", "part of the failure"),

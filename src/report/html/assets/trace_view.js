@@ -45,10 +45,6 @@ Timeline.prototype.stackFaults = function () {
   return Math.min(5, ends.length);
 };
 
-function faultName(fault) {
-  return fault.text.replace(/ (from \d+ to|at) \d+$/, "");
-}
-
 Timeline.prototype.paintFaults = function () {
   const c = this.context, to = this.layout.scale.to.bind(this.layout.scale);
   const strip = this.traceTop - this.scroll - this.faultRows * 13 - 4, bottom = this.nodeY(this.trace.nodes.length - 1) + this.nodeMargin;
@@ -68,7 +64,7 @@ Timeline.prototype.paintFaults = function () {
     c.fillRect(x0, y, x1 - x0, 12);
     c.globalAlpha = 1;
     c.fillRect(x0, y, Math.min(2, x1 - x0), 12);
-    const words = ellipsis(c, faultName(fault), x1 - x0 - 8);
+    const words = ellipsis(c, fault.label, x1 - x0 - 8);
     this.faultBoxes.push({ i, x: x0, y, w: x1 - x0, h: bottom - y, words: { x: x0, y: y + 6, w: c.measureText(words).width } });
     c.fillStyle = this.colours.ink;
     if (words.length > 5) c.fillText(words, x0 + 5, y + 6.5);

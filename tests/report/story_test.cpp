@@ -1,0 +1,138 @@
+// What the program marks in the story of a run.
+#include <gtest/gtest.h>
+
+#include <map>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+#include "adapters/format.hpp"
+#include "src/report/html/document.hpp"
+#include "src/text/numbered_lines.hpp"
+
+namespace clio {
+namespace {
+
+/// 35 is appended to k0 from 100 ms to 110 ms, and missing at 900 ms.
+class StoryOfRun : public testing::Test {
+ protected:
+  void add(Time ms, nlohmann::json event) {
+    event["at"] = 1000 * ms;
+    events_.emplace(ms, event);
+  }
+  void log(Time ms, int node, const std::string& text, bool leads = false) {
+    add(ms, {{"event", "logged"}, {"node", node}, {"text", text}, {"leads", leads}});
+  }
+  void send(Time ms, int from, int to, const std::string& body, Time takes = 1) {
+    const std::size_t number = events_.size();
+    add(ms, {{"event", "sent"}, {"from", from}, {"to", to}, {"number", number}, {"message", "9 bytes: ..."}, {"body", body}});
+    add(ms + takes, {{"event", "delivered"}, {"from", from}, {"to", to}, {"number", number}});
+  }
+  nlohmann::json story() {
+    std::string text;
+    for (const auto& [ms, event] : events_) text += event.dump() + "\n";
+    const Judgement judgement = judge("h", load_bytes("h", history_), {.models = {&kLinearizable}});
+    trace_ = read_trace(text, judgement.history()).value();
+    return nlohmann::json::parse(page_document(judgement, {.trace = trace_})).at("story");
+  }
+  [[nodiscard]] std::string text_at(std::ptrdiff_t line) const {
+    const nlohmann::json& event = std::next(events_.begin(), line - 1)->second;
+    return event.value("text", event.value("body", ""));
+  }
+  std::map<std::string, int> heartbeats() {
+    story();
+    std::map<std::string, int> counts;
+    for (const Trace::Message& message : trace_.messages) counts[trace_.bodies[message.body]] += message.is_heartbeat ? 1 : 0;
+    return counts;
+  }
+
+  std::string history_ = R"({"clio":1,"object":"list"}
+{"process":0,"op":"append","key":"k0","value":34,"call":0,"return":10}
+{"process":0,"op":"append","key":"k0","value":35,"call":100000,"return":110000}
+{"process":1,"op":"read","key":"k0","value":[34],"call":900000,"return":910000}
+)";
+  std::multimap<Time, nlohmann::json> events_;
+  Trace trace_;
+};
+
+TEST_F(StoryOfRun, FollowsTheValueButNotAnEqualNumber) {
+  const std::vector<std::string> carriers{"applied slot 3: append k0 35", R"({"key":"k0","version":[3,1],"value":35})", R"({"k0":[34,35]})",
+                                          "*3\r\n$3\r\nSET\r\n$2\r\nk0\r\n$2\r\n35\r\n", "$2\r\n35\r\n"};
+  for (const std::string& text : carriers) send(101, 0, 1, text);
+  for (const char* text : {"term 35", "k0 351", "k0 -35", "k0 35.5", R"([["read","k0"],[35,"noop"]])", "k0\r\n$35\r\nabc", ":35\r\n"})
+    send(102, 0, 1, text);
+  log(50, 0, "k0 35 before anybody wrote it");
+  const nlohmann::json marks = story();
+  std::vector<std::string> found;
+  for (const nlohmann::json& carrier : marks["carriers"]) found.push_back(text_at(carrier["line"]));
+  EXPECT_EQ(found, carriers);
+}
+
+TEST_F(StoryOfRun, SaysWhereAStrayValueBelongs) {
+  history_.resize(history_.rfind("{\"process\":1"));
+  history_ += R"({"process":1,"op":"read","key":"k1","value":[35],"call":900000,"return":910000})";
+  log(1, 0, "ready");
+  const nlohmann::json failure = story()["failures"][0];
+  EXPECT_TRUE(failure["text"].get<std::string>().ends_with(" 35 was appended to k0.")) << failure;
+  EXPECT_EQ(failure["operations"], nlohmann::json({2, 1}));
+}
+
+TEST_F(StoryOfRun, LeadsToTheNextLeaderAndToNothingAfterTheFailure) {
+  log(10, 0, "first", true);
+  send(190, 2, 1, "vote");
+  log(200, 1, "second", true);
+  log(300, 2, "third", true);
+  add(950, {{"event", "power-failed"}, {"node", 0}, {"text", "its log"}});
+  add(960, {{"event", "state"}, {"node", 0}, {"kind", "member"}, {"text", "doubtful"}});
+  const nlohmann::json marks = story();
+  ASSERT_EQ(marks["turns"].size(), 1U);
+  EXPECT_EQ(text_at(marks["turns"][0]["line"]), "second");
+  EXPECT_EQ(text_at(marks["turns"][0]["messages"].at(0)), "vote");
+  EXPECT_TRUE(marks["before"].empty());
+}
+
+TEST_F(StoryOfRun, TakesNoAnswerToARealRequestForAHeartbeat) {
+  for (Time ms = 200; ms < 800; ms += 50) send(ms, 0, 1, "ping"), send(ms + 5, 1, 0, "ok");
+  const int before = heartbeats().at("ok");
+  EXPECT_EQ(before, 11);
+  for (const char* request : {"put a", "put b"}) send(420, 0, 1, request), send(425, 1, 0, "ok");
+  EXPECT_EQ(heartbeats().at("ok"), before);
+}
+
+TEST_F(StoryOfRun, HidesACounterButNoNewsAtTheSamePace) {
+  for (int beat = 0; beat < 12; ++beat) send(200 + 50 * beat, 0, 1, "beat " + std::to_string(beat) + (beat < 10 ? " term 1" : " term 2"));
+  EXPECT_EQ(heartbeats().at("beat 9 term 1"), 1);
+  EXPECT_EQ(heartbeats().at("beat 10 term 2"), 0);
+}
+
+TEST_F(StoryOfRun, FindsNoHeartbeatsWhereClientsSetThePace) {
+  for (Time ms = 1000; ms < 2000; ms += 50) {
+    history_ +=
+        nlohmann::json{{"process", 1}, {"op", "read"}, {"key", "k0"}, {"value", {34}}, {"call", 1000 * ms}, {"return", 1000 * ms + 9000}}
+            .dump() +
+        "\n";
+    send(ms + 1, 0, 1, "GET k0"), send(ms + 3, 1, 0, "34");
+  }
+  EXPECT_EQ(heartbeats(), (std::map<std::string, int>{{"34", 0}, {"GET k0", 0}}));
+}
+
+TEST(NumberedLines, DisagreeOnlyAfterTheSameWordsAndNumber) {
+  NumberedLines lines;
+  for (const std::string slot : {"8", "9", "10"}) {
+    EXPECT_TRUE(lines.marks().empty());
+    lines.add(0, "12:00:01.5 [n0] applied slot " + slot + ": read k0");
+    lines.add(1, "12:00:02.7 [n1] applied slot " + slot + ": read k0");
+  }
+  lines.add(0, "12:00:03.1 [n0] applied slot 11: append k0 35");
+  ASSERT_EQ(lines.patterns().size(), 1U);
+  const auto& [hash, pattern] = *lines.patterns().begin();
+  EXPECT_EQ(lines.marks(), std::vector{NumberedLines::mark_of(hash, false)});
+  lines.add(1, "12:00:04.0 [n1] applied slot 11: noop");
+  lines.add(2, "12:00:05.0 [n2] applied slot 11: noop");
+  EXPECT_EQ(lines.marks(), std::vector{NumberedLines::mark_of(hash, true)});
+  EXPECT_EQ(std::vector({pattern.first, pattern.second}), std::vector<std::size_t>({6, 7}));
+  EXPECT_EQ(pattern.rule, "/applied slot ([0-9]+)(.*)/");
+}
+
+}  // namespace
+}  // namespace clio
