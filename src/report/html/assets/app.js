@@ -12,7 +12,8 @@ function open() {
   let which = place === "h" ? Number(number) : 0;
   if (!location.hash) which = INDEX.opens;
   if (!(which >= 1 && which <= INDEX.histories.length) && INDEX.histories.length === 1) which = 1;
-  const entry = INDEX.histories[which - 1], isOpen = current?.number === which;
+  const entry = INDEX.histories[which - 1],
+    isOpen = current?.number === which;
   const data = isOpen ? current.document : entry && !entry.error && JSON.parse(DATA[which - 1].textContent);
   const Page = data && leadsToStory(data, rest) ? StoryPage : HistoryPage;
   if (isOpen && current instanceof Page) return current.follow(rest);
@@ -34,7 +35,11 @@ function open() {
 
 addEventListener("hashchange", open);
 attend(() => current);
-window.clioReport = { get page() { return current; } };  // for who is curious, and for tests
+window.clioReport = {
+  get page() {
+    return current;
+  },
+}; // for who is curious, and for tests
 const begun = performance.now();
 open();
 document.documentElement.dataset.loaded = String(Math.round(performance.now() - begun));

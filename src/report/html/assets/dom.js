@@ -1,4 +1,5 @@
-// The door to the document: every text that comes from a history goes through textContent, and is shown so that it can neither command nor mislead.
+// The door to the document: every text that comes from a history goes through textContent, and is shown so that it can neither command nor
+// mislead.
 
 const SVG = "http://www.w3.org/2000/svg";
 
@@ -41,8 +42,10 @@ function quoted(text, className) {
   return h("bdi", { class: className }, text);
 }
 
-// Controls, what turns the direction of writing, what has no width (the same as checker/support/unprintable.hpp has), halves of characters: visible as escapes.
-const UNSHOWN = /[\u0000-\u001f\u007f-\u009f\u00ad\u061c\u180e\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb]|\udb40[\udc00-\udc7f]|[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/g;
+// Controls, what turns the direction of writing, what has no width (the same as checker/support/unprintable.hpp has), halves of characters:
+// visible as escapes.
+const UNSHOWN =
+  /[\u0000-\u001f\u007f-\u009f\u00ad\u061c\u180e\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb]|\udb40[\udc00-\udc7f]|[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/g;
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]|[\ud802\ud803\ud83a\ud83b]/;
 
 /** The text with nothing in it that cannot be seen. */
@@ -86,7 +89,7 @@ function replaceAddress(hash) {
   try {
     history.replaceState(null, "", hash);
   } catch {
-    location.hash = hash;  // a viewer that shows the page in a box of its own may forbid the former
+    location.hash = hash; // a viewer that shows the page in a box of its own may forbid the former
   }
 }
 

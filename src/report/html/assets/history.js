@@ -1,6 +1,8 @@
 // A history as the page works with it: the document's columns as typed arrays, names made showable, times as numbers.
 
-const NO_SOURCE = -1, INITIAL = -2, SEVERAL = -3;
+const NO_SOURCE = -1,
+  INITIAL = -2,
+  SEVERAL = -3;
 
 const WORDS = {
   register: { R: "read", W: "write", C: "compare-and-set", D: "delete", S: "scan" },
@@ -12,17 +14,19 @@ const WORDS = {
   mutex: { L: "acquire", F: "release" },
   text: { W: "write", A: "append", R: "read" },
 };
-const PROPOSED = { o: ": chosen", n: ": not chosen", u: ": no answer", f: ": refused" };  // by outcome
-const OBSERVERS = "RHQOS*";  // kinds that answer with something; *: any operation of a user's object. The value of S and * is their whole text
+const PROPOSED = { o: ": chosen", n: ": not chosen", u: ": no answer", f: ": refused" }; // by outcome
+// kinds that answer with something; *: any operation of a user's object. The value of S and * is their whole text
+const OBSERVERS = "RHQOS*";
 
 class History {
   constructor(document) {
     this.document = document;
-    const columns = document.operations, n = columns.count;
+    const columns = document.operations,
+      n = columns.count;
     this.size = n;
     this.object = document.object;
     this.timed = document.timed;
-    this.timeUnit = document.unit.replace(/^1(?=\D)/, "");  // "1ms" is called "ms", but "100us" stays
+    this.timeUnit = document.unit.replace(/^1(?=\D)/, ""); // "1ms" is called "ms", but "100us" stays
     // Runs of servers count microseconds or nanoseconds, which nobody can read: the page shows milliseconds.
     this.millisecond = document.latency ? document.trace.microsecond * 1000 : document.outcome ? 1e6 : 0;
     if (this.millisecond) this.timeUnit = "ms";
@@ -88,9 +92,12 @@ class History {
     const n = this.size;
     this.call = new Float64Array(n);
     this.end = new Float64Array(n);
-    const free = new Float64Array(this.names.processes.length), done = new Uint8Array(n);
+    const free = new Float64Array(this.names.processes.length),
+      done = new Uint8Array(n);
     for (let t = 0; t < this.first.length; t++) {
-      const begin = this.first[t], length = this.length[t], process = this.process[begin];
+      const begin = this.first[t],
+        length = this.length[t],
+        process = this.process[begin];
       let at = free[process];
       for (let i = begin; i < begin + length; i++) {
         const from = this.source[i];
@@ -133,10 +140,12 @@ class History {
     const [, factor, name] = /^(\d*)(ns|us|ms|s)$/.exec(this.timeUnit) || [];
     if (!name) return `${this.steps(length)} ${/^\d/.test(this.timeUnit) ? "× " : ""}${this.timeUnit || "units of time"}`;
     const names = ["ns", "us", "ms", "s"];
-    const nanoseconds = Math.round(length * Number(factor || 1) * 1000 ** names.indexOf(name) / (this.millisecond || 1));
+    const nanoseconds = Math.round((length * Number(factor || 1) * 1000 ** names.indexOf(name)) / (this.millisecond || 1));
     if (nanoseconds <= 0) return `0 ${name}`;
-    const digits = Math.floor(Math.log10(nanoseconds)), step = 10 ** Math.max(0, digits - 2), unit = Math.min(3, Math.floor(digits / 3));
-    return `${grouped(Math.floor(nanoseconds / step) * step / 1000 ** unit)} ${names[unit]}`;
+    const digits = Math.floor(Math.log10(nanoseconds)),
+      step = 10 ** Math.max(0, digits - 2),
+      unit = Math.min(3, Math.floor(digits / 3));
+    return `${grouped((Math.floor(nanoseconds / step) * step) / 1000 ** unit)} ${names[unit]}`;
   }
 
   valueText(code) {
@@ -170,13 +179,17 @@ class History {
 
   /** In lecture notation, without the process: "R(x)a", "C(x)1>2:no". */
   label(op) {
-    const kind = this.kind[op], outcome = this.outcome[op], value = this.valueText(this.value[op]);
+    const kind = this.kind[op],
+      outcome = this.outcome[op],
+      value = this.valueText(this.value[op]);
     const end = (this.final.has(op) ? ":final" : "") + (outcome === "u" ? "?" : outcome === "f" ? "!" : "");
     if (kind === "*" || kind === "S") return isolated(value) + end;
-    if (kind === "C" && this.document.proposals && this.valueText(this.expected[op]) === "null") return `propose ${value}${this.names.keys.length > 1 ? ` for ${this.keyText(op)}` : ""}${PROPOSED[outcome]}`;
+    if (kind === "C" && this.document.proposals && this.valueText(this.expected[op]) === "null")
+      return `propose ${value}${this.names.keys.length > 1 ? ` for ${this.keyText(op)}` : ""}${PROPOSED[outcome]}`;
     let text = `${kind}(${isolated(this.keyText(op))})`;
     if (kind === "C") text += `${isolated(this.valueText(this.expected[op]))}>${isolated(value)}`;
-    else if (kind === "R") text += outcome !== "o" && value === "null" ? "" : this.isInitial(op) && !this.spellsInitial ? "-" : isolated(value);
+    else if (kind === "R")
+      text += outcome !== "o" && value === "null" ? "" : this.isInitial(op) && !this.spellsInitial ? "-" : isolated(value);
     else if (kind === "Q" || kind === "O") text += outcome !== "o" && value === "null" ? "" : isolated(value);
     else if (kind !== "D" && kind !== "L" && kind !== "F") text += isolated(value);
     return text + (outcome === "n" ? ":no" : "") + end;
@@ -186,13 +199,19 @@ class History {
     return `${isolated(this.processText(op))} ${this.label(op)}`;
   }
   unitLabel(unit) {
-    const begin = this.first[unit], labels = [];
+    const begin = this.first[unit],
+      labels = [];
     for (let i = 0; i < this.length[unit]; i++) labels.push(this.label(begin + i));
     return this.transactional ? `[${labels.join(" ")}]` : labels[0];
   }
   /** How a state of affairs is told: "ok", "unknown: it may have happened at any time after its call, or never". */
   outcomeText(op) {
-    return { o: "ok", n: "ok, answered no", u: "unknown: it may have taken effect at any time after its call, or never", f: "failed: it certainly did not take effect" }[this.outcome[op]];
+    return {
+      o: "ok",
+      n: "ok, answered no",
+      u: "unknown: it may have taken effect at any time after its call, or never",
+      f: "failed: it certainly did not take effect",
+    }[this.outcome[op]];
   }
   outcomeWord(op) {
     return { o: "ok", n: "answered no", u: "unknown", f: "failed" }[this.outcome[op]];

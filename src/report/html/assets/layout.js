@@ -1,11 +1,13 @@
 // Where everything stands: bars in rows, rows in lanes, and the axis.
 //
-// The axis has two scales. "time" is the recording's own. "order" keeps which event comes before which and nothing else, as lecture notation does: events are spaced so that the label of every bar fits, however
+// The axis has two scales. "time" is the recording's own. "order" keeps which event comes before which and nothing else, as lecture
+// notation does: events are spaced so that the label of every bar fits, however
 // long the pauses between them were. Both are monotonic, so intervals overlap on the one exactly when they do on the other.
 //
-// A lane is a process, a key or a replica. Bars of one lane that overlap stand in several rows, each row sorted and free of overlaps: so what is visible of it is found by two binary searches.
+// A lane is a process, a key or a replica. Bars of one lane that overlap stand in several rows, each row sorted and free of overlaps: so
+// what is visible of it is found by two binary searches.
 
-const LETTER = 7.25;   // width of a character of a label, in pixels
+const LETTER = 7.25; // width of a character of a label, in pixels
 const LABEL_SPACE = 16;
 const COLLATOR = new Intl.Collator("en", { numeric: true });
 
@@ -27,7 +29,9 @@ class OrderScale {
       if (isFinite(end)) times.push(end);
     }
     for (const time of others) times.push(time);
-    this.times = Float64Array.from(times).sort().filter((time, i, sorted) => i === 0 || time !== sorted[i - 1]);
+    this.times = Float64Array.from(times)
+      .sort()
+      .filter((time, i, sorted) => i === 0 || time !== sorted[i - 1]);
     this.places = new Float64Array(this.times.length);
     const ending = new Map();
     for (const bar of bars) {
@@ -52,7 +56,8 @@ class OrderScale {
 
 /** The first position whose entry is at least `value`. */
 function lowerBound(sorted, value, end = sorted.length) {
-  let low = 0, high = end;
+  let low = 0,
+    high = end;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (sorted[middle] < value) low = middle + 1;
@@ -71,7 +76,11 @@ function interpolated(value, from, to) {
 }
 
 class Layout {
-  /** lanes: "process", "key" or "node"; axis: "time" or "order"; keep: a mark for each operation that is drawn, or null; events: other times that the order scale should know; labelMax: the most pixels that it gives a label; instant: how much later bars end, so that they hold the trace's events of their last moment. */
+  /**
+   * lanes: "process", "key" or "node"; axis: "time" or "order"; keep: a mark for each operation that is drawn, or null; events: other times
+   * that the order scale should know; labelMax: the most pixels that it gives a label; instant: how much later bars end, so that they hold
+   * the trace's events of their last moment.
+   */
   constructor(history, { lanes, axis, keep, events, labelMax = Infinity, instant = 0 }) {
     this.instant = instant;
     this.labelMax = labelMax;
@@ -88,15 +97,17 @@ class Layout {
 
   /** Bars: whole transactions, or single operations where lanes are keys. */
   collect() {
-    const { history, keep } = this, first = [], length = [];
+    const { history, keep } = this,
+      first = [],
+      length = [];
     const single = this.lanes === "key" || !history.transactional;
     if (single) {
-      for (let op = 0; op < history.size; op++) if (!keep || keep[op]) first.push(op), length.push(1);
+      for (let op = 0; op < history.size; op++) if (!keep || keep[op]) (first.push(op), length.push(1));
     } else {
       for (let unit = 0; unit < history.first.length; unit++) {
         let wanted = !keep;
         for (let i = 0; !wanted && i < history.length[unit]; i++) wanted = keep[history.first[unit] + i] === 1;
-        if (wanted) first.push(history.first[unit]), length.push(history.length[unit]);
+        if (wanted) (first.push(history.first[unit]), length.push(history.length[unit]));
       }
     }
     this.single = single;
@@ -104,7 +115,8 @@ class Layout {
     this.first = Uint32Array.from(first);
     this.length = Uint32Array.from(length);
     this.barOf = new Map();
-    if (this.count < history.size || !single) for (let bar = 0; bar < this.count; bar++) for (let i = 0; i < length[bar]; i++) this.barOf.set(first[bar] + i, bar);
+    if (this.count < history.size || !single)
+      for (let bar = 0; bar < this.count; bar++) for (let i = 0; i < length[bar]; i++) this.barOf.set(first[bar] + i, bar);
     else this.barOf = null;
   }
 
@@ -125,10 +137,14 @@ class Layout {
   }
 
   times(bar) {
-    const op = this.first[bar], { history } = this;
-    let begin = history.call[op], end = history.end[op];
-    if (this.lanes === "key" && history.transactional) {  // its share of the transaction
-      const unit = history.unit[op], share = (isFinite(end) ? end - begin : 0) / history.length[unit];
+    const op = this.first[bar],
+      { history } = this;
+    let begin = history.call[op],
+      end = history.end[op];
+    if (this.lanes === "key" && history.transactional) {
+      // its share of the transaction
+      const unit = history.unit[op],
+        share = (isFinite(end) ? end - begin : 0) / history.length[unit];
       begin += share * (op - history.first[unit]);
       if (isFinite(end)) end = begin + share;
     }
@@ -136,7 +152,8 @@ class Layout {
   }
 
   orderScale(events) {
-    const labelled = this.count <= 3000, bars = [];
+    const labelled = this.count <= 3000,
+      bars = [];
     for (let bar = 0; bar < this.count; bar++) {
       const [begin, end] = this.times(bar);
       bars.push([begin, end, labelled ? Math.min(this.labelMax, this.label(bar).length * LETTER + LABEL_SPACE) : 0]);
@@ -186,7 +203,7 @@ class Layout {
       if (!lane) lanes.set(id, (lane = { id, name: this.laneName(id), rows: [], ends: [], openings: [] }));
       let row = 0;
       while (row < lane.ends.length && lane.ends[row] > this.begin[bar]) row++;
-      if (row === lane.ends.length) lane.rows.push([]), lane.ends.push(0);
+      if (row === lane.ends.length) (lane.rows.push([]), lane.ends.push(0));
       lane.rows[row].push(bar);
       lane.ends[row] = this.open[bar] ? this.begin[bar] + this.typical * 0.5 : Math.max(this.end[bar], this.begin[bar] + Number.MIN_VALUE);
     }
@@ -214,12 +231,13 @@ class Layout {
   }
 
   measure() {
-    let low = Infinity, high = -Infinity;
+    let low = Infinity,
+      high = -Infinity;
     for (let bar = 0; bar < this.count; bar++) {
       low = Math.min(low, this.begin[bar]);
       high = Math.max(high, this.end[bar]);
     }
-    if (this.count === 0) (low = 0), (high = 1);
+    if (this.count === 0) ((low = 0), (high = 1));
     if (high <= low) high = low + 1;
     this.low = low;
     this.high = high;

@@ -1,16 +1,38 @@
 // The label of a message's arrow: its name and the gist of its fields, as in "prepare 1.0" or "accept 2.1 = 7".
 //
-// The gist goes by the names and shapes of fields, so a new message needs no entry here. A ballot comes first, then the values that the message carries.
+// The gist goes by the names and shapes of fields, so a new message needs no entry here. A ballot comes first, then the values that the
+// message carries.
 // A message without values shows its other fields instead, unless they are 0.
 
-const GIST_FIELDS_MAX = 2, GIST_ITEMS_MAX = 3, GIST_DEPTH_MAX = 5;
-const BOOKKEEPING = new Set(["type", "msg_id", "in_reply_to", "token", "life", "manager_life", "disk", "work", "question", "number", "sent", "at", "asked", "heard"]);
+const GIST_FIELDS_MAX = 2,
+  GIST_ITEMS_MAX = 3,
+  GIST_DEPTH_MAX = 5;
+const BOOKKEEPING = new Set([
+  "type",
+  "msg_id",
+  "in_reply_to",
+  "token",
+  "life",
+  "manager_life",
+  "disk",
+  "work",
+  "question",
+  "number",
+  "sent",
+  "at",
+  "asked",
+  "heard",
+]);
 
 /** JSON as Maps, arrays and the texts of plain values. Large numbers keep their digits, and a text that was cut gives what it has. */
 function looseJson(json) {
-  const tokens = jsonTokens(json.slice(0, 1000)).filter((token) => token !== "," && token !== ":").reverse();
+  const tokens = jsonTokens(json.slice(0, 1000))
+    .filter((token) => token !== "," && token !== ":")
+    .reverse();
   const next = () => {
-    const token = tokens.pop() ?? "…", items = [], members = new Map();
+    const token = tokens.pop() ?? "…",
+      items = [],
+      members = new Map();
     if (token !== "[" && token !== "{") return token.replace(/^"|"$/g, "");
     while (tokens.length && !/^[\]}]/.test(tokens.at(-1))) token === "[" ? items.push(next()) : members.set(next(), next());
     tokens.pop();
@@ -29,16 +51,24 @@ function valueGist(value, depth = 0) {
   if (typeof value === "string") return value === "null" || value === "false" ? "" : value;
   if (depth > GIST_DEPTH_MAX) return "…";
   const inner = (item) => valueGist(item, depth + 1);
-  if (Array.isArray(value)) return value.slice(0, GIST_ITEMS_MAX).map(inner).filter(Boolean).join(" ") + (value.length > GIST_ITEMS_MAX ? " …" : "");
+  if (Array.isArray(value))
+    return value.slice(0, GIST_ITEMS_MAX).map(inner).filter(Boolean).join(" ") + (value.length > GIST_ITEMS_MAX ? " …" : "");
   if (value.has("command")) return inner(value.get("command"));
-  if (isBallot(value)) return [...value.values()].map(inner).join(".").replace(/^0\.0$/, "");
+  if (isBallot(value))
+    return [...value.values()]
+      .map(inner)
+      .join(".")
+      .replace(/^0\.0$/, "");
   if (!value.has("key")) return inner(value.get("number") ?? [...value].filter(([name]) => !BOOKKEEPING.has(name)).map(([, item]) => item));
-  const key = inner(value.get("key")).replace(/^\d/, "k$&"), written = inner(value.get("value") ?? "");
+  const key = inner(value.get("key")).replace(/^\d/, "k$&"),
+    written = inner(value.get("value") ?? "");
   return written ? `${key}=${written}` : `${inner(value.get("operation") ?? "")} ${key}`.trim();
 }
 
 function fieldsGist(fields, withKey) {
-  const ballots = [], values = [], others = [];
+  const ballots = [],
+    values = [],
+    others = [];
   const take = (value, name) => {
     const text = BOOKKEEPING.has(name) ? "" : valueGist(value);
     if (value instanceof Map && (name === "choice" || name === "written")) value.forEach(take);
@@ -60,6 +90,7 @@ function undelivered(trace, message) {
 
 function messageLabel(trace, message) {
   const body = trace.bodyOf(message);
-  if (!body.startsWith("{")) return message.client && !trace.named ? message.text.replace(/ at version \d+$/, "").replace("->", "→") : body || message.name;
+  if (!body.startsWith("{"))
+    return message.client && !trace.named ? message.text.replace(/ at version \d+$/, "").replace("->", "→") : body || message.name;
   return `${message.name} ${shown(fieldsGist(looseJson(body), trace.history.names.keys.length > 1))}`.trim();
 }

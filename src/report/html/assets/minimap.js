@@ -6,40 +6,51 @@ class Minimap {
     this.timeline = timeline;
     this.draw = eachFrame(() => this.paint());
     let held = null;
-    const place = (event) => this.extent.low + ((event.clientX - canvas.getBoundingClientRect().left) / canvas.clientWidth) * (this.extent.high - this.extent.low);
+    const place = (event) =>
+      this.extent.low + ((event.clientX - canvas.getBoundingClientRect().left) / canvas.clientWidth) * (this.extent.high - this.extent.low);
     canvas.addEventListener("pointerdown", (event) => {
       canvas.setPointerCapture(event.pointerId);
-      const at = place(event), { low, high } = timeline.view;
+      const at = place(event),
+        { low, high } = timeline.view;
       held = at >= low && at <= high ? at - low : (high - low) / 2;
       timeline.setView({ low: at - held, high: at - held + high - low });
     });
     canvas.addEventListener("pointermove", (event) => {
       if (held === null) return;
-      const at = place(event), { low, high } = timeline.view;
+      const at = place(event),
+        { low, high } = timeline.view;
       timeline.setView({ low: at - held, high: at - held + high - low });
     });
     for (const name of ["pointerup", "pointercancel"]) canvas.addEventListener(name, () => (held = null));
-    canvas.addEventListener("wheel", (event) => {
-      event.preventDefault();
-      timeline.zoom(Math.exp(clamp(event.deltaY, -300, 300) * 0.0022));
-    }, { passive: false });
+    canvas.addEventListener(
+      "wheel",
+      (event) => {
+        event.preventDefault();
+        timeline.zoom(Math.exp(clamp(event.deltaY, -300, 300) * 0.0022));
+      },
+      { passive: false },
+    );
   }
 
   /** Counts once a layout how many operations are open in each column. */
   show() {
-    const { timeline, canvas } = this, { layout } = timeline, ratio = window.devicePixelRatio || 1;
+    const { timeline, canvas } = this,
+      { layout } = timeline,
+      ratio = window.devicePixelRatio || 1;
     canvas.width = Math.round(canvas.clientWidth * ratio);
     canvas.height = Math.round(canvas.clientHeight * ratio);
     this.ratio = ratio;
     this.extent = timeline.extent();
-    const columns = Math.max(1, Math.floor(canvas.clientWidth)), counts = new Float64Array(columns + 1), scale = columns / (this.extent.high - this.extent.low);
+    const columns = Math.max(1, Math.floor(canvas.clientWidth)),
+      counts = new Float64Array(columns + 1),
+      scale = columns / (this.extent.high - this.extent.low);
     for (let bar = 0; bar < layout.count; bar++) {
       counts[clamp(Math.floor((layout.begin[bar] - this.extent.low) * scale), 0, columns)]++;
       counts[clamp(Math.floor((layout.end[bar] - this.extent.low) * scale) + 1, 0, columns)]--;
     }
     for (const message of timeline.diagram && layout.axis === "time" ? timeline.trace.messages : []) {
       const column = clamp(Math.floor((message.sent - this.extent.low) * scale), 0, columns - 1);
-      if (!message.hidden) counts[column]++, counts[column + 1]--;
+      if (!message.hidden) (counts[column]++, counts[column + 1]--);
     }
     for (let i = 1; i <= columns; i++) counts[i] += counts[i - 1];
     this.counts = counts;
@@ -57,8 +68,11 @@ class Minimap {
   }
 
   paintBehind(c) {
-    const { canvas, timeline, counts, extent } = this, { colours } = timeline;
-    const w = canvas.clientWidth, height = canvas.clientHeight, scale = w / (extent.high - extent.low);
+    const { canvas, timeline, counts, extent } = this,
+      { colours } = timeline;
+    const w = canvas.clientWidth,
+      height = canvas.clientHeight,
+      scale = w / (extent.high - extent.low);
     c.setTransform(this.ratio, 0, 0, this.ratio, 0, 0);
     c.fillStyle = colours.panel;
     c.fillRect(0, 0, w, height);
@@ -72,7 +86,8 @@ class Minimap {
     if (timeline.trace) {
       c.fillStyle = colours.fault;
       for (const fault of timeline.trace.faults) {
-        const x0 = (timeline.layout.scale.to(fault.from) - extent.low) * scale, x1 = isFinite(fault.until) ? (timeline.layout.scale.to(fault.until) - extent.low) * scale : w;
+        const x0 = (timeline.layout.scale.to(fault.from) - extent.low) * scale,
+          x1 = isFinite(fault.until) ? (timeline.layout.scale.to(fault.until) - extent.low) * scale : w;
         c.fillRect(x0, 0, Math.max(1, x1 - x0), 3);
       }
     }
@@ -82,7 +97,8 @@ class Minimap {
       c.fillRect(x0, height - 4, Math.max(2, x1 - x0), 4);
     }
     c.fillStyle = colours.violated;
-    if (timeline.diagram && timeline.traceFocus.at !== null) c.fillRect((timeline.layout.scale.to(timeline.traceFocus.at) - extent.low) * scale - 1, 4, 2.5, height - 4);
+    if (timeline.diagram && timeline.traceFocus.at !== null)
+      c.fillRect((timeline.layout.scale.to(timeline.traceFocus.at) - extent.low) * scale - 1, 4, 2.5, height - 4);
     for (const op of timeline.diagram ? timeline.traceFocus.ops : timeline.marked) {
       const bar = timeline.layout.bar(op);
       if (bar >= 0) c.fillRect((timeline.layout.begin[bar] - extent.low) * scale - 1, 4, 2.5, height - 4);
@@ -90,13 +106,18 @@ class Minimap {
   }
 
   paint() {
-    if (!this.counts || this.behind.width === 0 || this.behind.height === 0) return;  // the page has gone, or is folded away
-    const { canvas, timeline, extent } = this, c = canvas.getContext("2d"), { colours } = timeline;
-    const w = canvas.clientWidth, height = canvas.clientHeight, scale = w / (extent.high - extent.low);
+    if (!this.counts || this.behind.width === 0 || this.behind.height === 0) return; // the page has gone, or is folded away
+    const { canvas, timeline, extent } = this,
+      c = canvas.getContext("2d"),
+      { colours } = timeline;
+    const w = canvas.clientWidth,
+      height = canvas.clientHeight,
+      scale = w / (extent.high - extent.low);
     c.setTransform(1, 0, 0, 1, 0, 0);
     c.drawImage(this.behind, 0, 0);
     c.setTransform(this.ratio, 0, 0, this.ratio, 0, 0);
-    const x0 = clamp((timeline.view.low - extent.low) * scale, 0, w), x1 = clamp((timeline.view.high - extent.low) * scale, 0, w);
+    const x0 = clamp((timeline.view.low - extent.low) * scale, 0, w),
+      x1 = clamp((timeline.view.high - extent.low) * scale, 0, w);
     c.fillStyle = colours.ink;
     c.globalAlpha = 0.1;
     c.fillRect(0, 0, x0, height);

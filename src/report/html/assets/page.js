@@ -1,4 +1,5 @@
-// The page of one history: verdicts on the left, the timeline on the right, steps and details below it. What is chosen stands in the address, so that a link leads back to it:
+// The page of one history: verdicts on the left, the timeline on the right, steps and details below it. What is chosen stands in the
+// address, so that a link leads back to it:
 //
 //     #/h/2              the second history
 //     #/h/2/op/17        an operation, by its id in the file
@@ -10,21 +11,35 @@
 //     #/h/2/model/causal the answer for one model; the others may follow it, as in #/h/2/model/causal/edge/3
 
 const TABLE_ROWS = 60;
-const STORY_OPERATIONS_MAX = 50;  // a trace of so few operations starts by order
-const STORY_MESSAGES_MAX = 60;    // so few messages are shown first, even if there is a counterexample
+const STORY_OPERATIONS_MAX = 50; // a trace of so few operations starts by order
+const STORY_MESSAGES_MAX = 60; // so few messages are shown first, even if there is a counterexample
 const HELP = [
-  ["← →", "pan (with shift: further)"], ["↑ ↓", "scroll the lanes"], ["+ −", "zoom"], ["0", "everything into view"], ["Home End", "to the beginning, the end"],
-  ["n p", "next and previous edge of the cycle, or step of the witness"], [". ,", "next and previous operation of the lane"], ["m M", "next and previous message"], ["h", "heartbeats and repeats, and back"], ["f", "to the first violation"], ["w", "counterexample or whole history"],
-  ["l", "lanes: process, key, replica"], ["o", "by time or by order"], ["t", "taller rows, and back"], ["/", "find"], ["Esc", "let go"], ["?", "this list"],
+  ["← →", "pan (with shift: further)"],
+  ["↑ ↓", "scroll the lanes"],
+  ["+ −", "zoom"],
+  ["0", "everything into view"],
+  ["Home End", "to the beginning, the end"],
+  ["n p", "next and previous edge of the cycle, or step of the witness"],
+  [". ,", "next and previous operation of the lane"],
+  ["m M", "next and previous message"],
+  ["h", "heartbeats and repeats, and back"],
+  ["f", "to the first violation"],
+  ["w", "counterexample or whole history"],
+  ["l", "lanes: process, key, replica"],
+  ["o", "by time or by order"],
+  ["t", "taller rows, and back"],
+  ["/", "find"],
+  ["Esc", "let go"],
+  ["?", "this list"],
 ];
 
 class HistoryPage {
   constructor(number, document, several, model = null) {
-    this.model = model;  // the id of the picked one
+    this.model = model; // the id of the picked one
     this.number = number;
     this.several = several;
     this.lanes = "process";
-    this.axis = null;  // by the scope until somebody asks
+    this.axis = null; // by the scope until somebody asks
     this.query = "";
     this.quiet = false;
     this.build();
@@ -40,7 +55,9 @@ class HistoryPage {
   get violation() {
     return (!this.finding && this.violations[this.which]) || null;
   }
-  /** What the scope "core" shows: the operations in its `focus`, and perhaps a moment. Messages with types are worth showing without either. */
+  /**
+   * What the scope "core" shows: the operations in its `focus`, and perhaps a moment. Messages with types are worth showing without either.
+   */
   get subject() {
     return this.finding || this.violation || (this.named ? { focus: [] } : null);
   }
@@ -73,7 +90,7 @@ class HistoryPage {
     this.picked = document.models.find(({ id }) => id === this.model) ?? this.defaultModel();
     this.violations = storiesOf(document, this.picked);
     this.proof = proofOf(document, this.picked);
-    this.which = 0;  // of the violations
+    this.which = 0; // of the violations
     this.edge = undefined;
     this.scope = this.subject && !this.messagesFirst() ? "core" : "whole";
     this.mode = this.violations.length ? "cycle" : "witness";
@@ -102,7 +119,13 @@ class HistoryPage {
     this.reasons = h("div", { class: "reasons" });
     this.verdict = h("section", { "aria-label": "Verdict" });
     this.measures = h("div", { class: "measures" });
-    this.canvas = h("canvas", { class: "timeline", tabindex: 0, role: "img", "aria-label": "Timeline. Keys: arrows pan, plus and minus zoom, n and p walk the cycle, question mark lists all. The same operations stand in the table below." });
+    this.canvas = h("canvas", {
+      class: "timeline",
+      tabindex: 0,
+      role: "img",
+      "aria-label":
+        "Timeline. Keys: arrows pan, plus and minus zoom, n and p walk the cycle, question mark lists all. The same operations stand in the table below.",
+    });
     this.map = h("canvas", { class: "minimap", "aria-hidden": "true" });
     this.tip = h("div", { class: "tip", role: "tooltip", hidden: true });
     this.said = h("p", { class: "said", role: "status", "aria-live": "polite" });
@@ -111,96 +134,290 @@ class HistoryPage {
     this.hiddenNote = h("span", { class: "hidden-note" });
     this.details = h("div", { class: "details" });
     this.table = h("div", { class: "table", tabindex: 0, role: "region", "aria-label": "Operations as a table" });
-    this.search = h("input", { type: "search", placeholder: "find: key:x process:P1 value:3", "aria-label": "Find operations", list: "suggestions", oninput: whenQuiet(() => this.filter(this.search.value), 120) });
+    this.search = h("input", {
+      type: "search",
+      placeholder: "find: key:x process:P1 value:3",
+      "aria-label": "Find operations",
+      list: "suggestions",
+      oninput: whenQuiet(() => this.filter(this.search.value), 120),
+    });
     this.suggestions = h("datalist", { id: "suggestions" });
     this.toolbar = h("div", { class: "toolbar", role: "toolbar", "aria-label": "Timeline" });
-    this.controls = h("span", { class: "controls" },
-      h("span", { class: "group" },
+    this.controls = h(
+      "span",
+      { class: "controls" },
+      h(
+        "span",
+        { class: "group" },
         h("button", { type: "button", title: "Zoom out (−)", "aria-label": "Zoom out", onclick: () => this.timeline.zoom(1.5) }, "−"),
         h("button", { type: "button", title: "Everything into view (0)", onclick: () => this.timeline.fit() }, "fit"),
-        h("button", { type: "button", title: "Zoom in (+)", "aria-label": "Zoom in", onclick: () => this.timeline.zoom(1 / 1.5) }, "+")),
-      h("button", { type: "button", title: "Keys (?)", "aria-label": "Keys", onclick: () => this.help() }, "?"));
-    this.slider = h("input", { type: "range", min: 0, max: 1, value: 0, "aria-label": "Step", oninput: () => this.goStep(Number(this.slider.value)) });
+        h("button", { type: "button", title: "Zoom in (+)", "aria-label": "Zoom in", onclick: () => this.timeline.zoom(1 / 1.5) }, "+"),
+      ),
+      h("button", { type: "button", title: "Keys (?)", "aria-label": "Keys", onclick: () => this.help() }, "?"),
+    );
+    this.slider = h("input", {
+      type: "range",
+      min: 0,
+      max: 1,
+      value: 0,
+      "aria-label": "Step",
+      oninput: () => this.goStep(Number(this.slider.value)),
+    });
     this.player = h("button", { type: "button", onclick: () => this.play(), "aria-label": "Play" }, "▶ play");
     this.slot = h("span", { class: "slot" });
     this.under = h("div", { class: "under" });
     this.stepper = h("div", { class: "stepper", role: "group", "aria-label": "Step by step" });
     this.held = h("div", { class: "held" });
-    this.dialog = h("dialog", { class: "help", "aria-label": "Keys" }, h("form", { method: "dialog" }, h("h2", {}, "Keys"), h("dl", {}, HELP.map(([key, does]) => h("div", {}, h("dt", {}, key.split(" ").map((one) => h("kbd", {}, one))), h("dd", {}, does)))), h("button", { type: "submit" }, "close")));
+    this.dialog = h(
+      "dialog",
+      { class: "help", "aria-label": "Keys" },
+      h(
+        "form",
+        { method: "dialog" },
+        h("h2", {}, "Keys"),
+        h(
+          "dl",
+          {},
+          HELP.map(([key, does]) =>
+            h(
+              "div",
+              {},
+              h(
+                "dt",
+                {},
+                key.split(" ").map((one) => h("kbd", {}, one)),
+              ),
+              h("dd", {}, does),
+            ),
+          ),
+        ),
+        h("button", { type: "submit" }, "close"),
+      ),
+    );
     this.element = h("div", { class: "page" }, this.arrange(), this.dialog);
   }
   /** Where everything stands. */
   arrange() {
     return [
-      h("aside", { class: "side", "aria-label": "Verdicts" }, this.header, this.summary, this.reasons, this.verdict, this.measures, h("footer", { class: "sub" }, h("p", {}, "clio ", PROGRAM))),
-      h("main", { class: "main" },
+      h(
+        "aside",
+        { class: "side", "aria-label": "Verdicts" },
+        this.header,
+        this.summary,
+        this.reasons,
+        this.verdict,
+        this.measures,
+        h("footer", { class: "sub" }, h("p", {}, "clio ", PROGRAM)),
+      ),
+      h(
+        "main",
+        { class: "main" },
         this.toolbar,
         this.map,
         h("div", { class: "stage" }, this.canvas, this.tip, this.spoken),
         this.under,
         this.stepper,
-        h("div", { class: "below" }, this.details, this.held, this.table))];
+        h("div", { class: "below" }, this.details, this.held, this.table),
+      ),
+    ];
   }
 
   /** What the history has to say. */
   fill() {
-    const { document: data, history } = this, sizes = [count(history.size, "operation"), count(history.names.processes.length, "process", "processes"), count(history.names.keys.length, "key")];
+    const { document: data, history } = this,
+      sizes = [
+        count(history.size, "operation"),
+        count(history.names.processes.length, "process", "processes"),
+        count(history.names.keys.length, "key"),
+      ];
     if (history.transactional) sizes.push(count(history.first.length, "transaction"));
     if (data.object !== "register") sizes.push(data.object);
     if (data.pending) sizes.push(`${grouped(data.pending)} pending`);
     this.cards = this.violations.map((violation, i) => violationCard(this, violation, i));
-    replace(this.header,
-      data.latency ? h("p", { class: "sub" }, h("a", { href: `#/h/${this.number}` }, "← the story of this run")) : this.several ? h("p", { class: "sub" }, data.outcome ? otherRuns(this) : h("a", { href: "#/" }, "← all histories")) : null,
+    replace(
+      this.header,
+      data.latency
+        ? h("p", { class: "sub" }, h("a", { href: `#/h/${this.number}` }, "← the story of this run"))
+        : this.several
+          ? h("p", { class: "sub" }, data.outcome ? otherRuns(this) : h("a", { href: "#/" }, "← all histories"))
+          : null,
       h("h1", {}, quoted(shown(data.title || data.path))),
-      h("p", { class: "sub" }, data.outcome ? quoted(shown(data.outcome.about)) : [data.title ? [quoted(shown(data.path), "path"), h("br")] : null, sizes.join(", ")]),
-      data.about ? h("p", { class: "about" }, quoted(shown(data.about.replace(/\s*\n\s*/g, " ")))) : null);
+      h(
+        "p",
+        { class: "sub" },
+        data.outcome
+          ? quoted(shown(data.outcome.about))
+          : [data.title ? [quoted(shown(data.path), "path"), h("br")] : null, sizes.join(", ")],
+      ),
+      data.about ? h("p", { class: "about" }, quoted(shown(data.about.replace(/\s*\n\s*/g, " ")))) : null,
+    );
     replace(this.summary, data.outcome ? outcomeOf(this) : this.headline());
-    if (!data.outcome) replace(this.verdict, drawLattice(data, this.picked, (model) => this.pickModel(model)), modelTable(data));
+    if (!data.outcome)
+      replace(
+        this.verdict,
+        drawLattice(data, this.picked, (model) => this.pickModel(model)),
+        modelTable(data),
+      );
     else if (data.models.some((model) => model.verdict !== "not-asked")) replace(this.verdict, headline(data), modelTable(data));
-    replace(this.reasons,
+    replace(
+      this.reasons,
       this.picked && !this.cards.length ? answerCard(this) : null,
-      this.cards.length ? h("section", { class: "violations", "aria-label": "Violations" }, h("h2", {}, this.cards.length > 1 ? `${this.cards.length} reasons` : "Why"), this.cards) : null,
+      this.cards.length
+        ? h(
+            "section",
+            { class: "violations", "aria-label": "Violations" },
+            h("h2", {}, this.cards.length > 1 ? `${this.cards.length} reasons` : "Why"),
+            this.cards,
+          )
+        : null,
       findingCards(this, true),
       data.warnings.length || data.traceProblem || history.cut || this.trace?.gaps.length
-        ? h("section", { class: "warnings", "aria-label": "Warnings" }, data.warnings.map((warning) => h("p", {}, h("strong", {}, "! "), quoted(shown(warning)))),
+        ? h(
+            "section",
+            { class: "warnings", "aria-label": "Warnings" },
+            data.warnings.map((warning) => h("p", {}, h("strong", {}, "! "), quoted(shown(warning)))),
             data.traceProblem ? h("p", {}, h("strong", {}, "! "), "the trace is not shown: ", quoted(shown(data.traceProblem))) : null,
-            history.cut ? h("p", {}, h("strong", {}, "! "), `${count(history.cut, "long text")} cut short here; the history's file has the whole`) : null,
-            gapsOf(this))
+            history.cut
+              ? h("p", {}, h("strong", {}, "! "), `${count(history.cut, "long text")} cut short here; the history's file has the whole`)
+              : null,
+            gapsOf(this),
+          )
         : null,
       adviceOf(data),
-      accountOf(data), commandsOf(data));
+      accountOf(data),
+      commandsOf(data),
+    );
     replace(this.measures, measuresOf(history));
 
-    replace(this.suggestions, ["is:unknown", "is:failed", "is:stale", ...(history.final.size ? ["is:final"] : [])].map((value) => h("option", { value })), history.names.keys.slice(0, 100).map((key) => h("option", { value: `key:${key}` })), history.names.processes.slice(0, 100).map((process) => h("option", { value: /\s/.test(process) ? `process:"${process}"` : `process:${process}` })));
+    replace(
+      this.suggestions,
+      ["is:unknown", "is:failed", "is:stale", ...(history.final.size ? ["is:final"] : [])].map((value) => h("option", { value })),
+      history.names.keys.slice(0, 100).map((key) => h("option", { value: `key:${key}` })),
+      history.names.processes
+        .slice(0, 100)
+        .map((process) => h("option", { value: /\s/.test(process) ? `process:"${process}"` : `process:${process}` })),
+    );
     this.element.classList.toggle("with-messages", this.list !== null);
     this.element.classList.toggle("named", this.named);
     this.element.classList.toggle("bare", Boolean(data.outcome) && !this.named && history.size === 0);
     if (this.list) this.held.after(this.list.element);
-    replace(this.toolbar,
-      this.subject ? this.choice("scope", "What is shown", [["core", this.named ? "messages" : "counterexample"], ["whole", "whole history"]], (value) => this.setScope(value)) : null,
-      this.choice("lanes", "Lanes", [["process", "by process"], ["key", "by key"], ...(history.node ? [["node", "by replica"]] : [])], (value) => this.setLanes(value)),
-      history.timed ? this.choice("axis", "Axis", [["time", "by time"], ["order", "by order"]], (value) => this.setAxis(value)) : null,
-      this.list && (!this.named || this.trace.quietCount) ? this.choice("trace", "Messages", [["on", "messages"], ...(this.trace.quietCount ? [["all", "+ heartbeats"]] : []), ...(this.named ? [] : [["off", "none"]])], (value) => this.setTrace(value)) : null,
+    replace(
+      this.toolbar,
+      this.subject
+        ? this.choice(
+            "scope",
+            "What is shown",
+            [
+              ["core", this.named ? "messages" : "counterexample"],
+              ["whole", "whole history"],
+            ],
+            (value) => this.setScope(value),
+          )
+        : null,
+      this.choice(
+        "lanes",
+        "Lanes",
+        [["process", "by process"], ["key", "by key"], ...(history.node ? [["node", "by replica"]] : [])],
+        (value) => this.setLanes(value),
+      ),
+      history.timed
+        ? this.choice(
+            "axis",
+            "Axis",
+            [
+              ["time", "by time"],
+              ["order", "by order"],
+            ],
+            (value) => this.setAxis(value),
+          )
+        : null,
+      this.list && (!this.named || this.trace.quietCount)
+        ? this.choice(
+            "trace",
+            "Messages",
+            [["on", "messages"], ...(this.trace.quietCount ? [["all", "+ heartbeats"]] : []), ...(this.named ? [] : [["off", "none"]])],
+            (value) => this.setTrace(value),
+          )
+        : null,
       h("label", { class: "find" }, this.search, this.counted),
-      this.suggestions);
-    const messageSteps = this.list && this.trace.messages.length > 0 && h("span", { class: "group message-steps", role: "group", "aria-label": "Step through the messages" },
-      h("button", { type: "button", "aria-label": "Previous message", title: "Previous message (M)", "data-message-step": "previous", onclick: () => this.stepMessage(-1) }, "‹"),
-      h("button", { type: "button", "aria-label": "Next message", title: "Next message (m)", "data-message-step": "next", onclick: () => this.stepMessage(1) }, "next message ›"));
+      this.suggestions,
+    );
+    const messageSteps =
+      this.list &&
+      this.trace.messages.length > 0 &&
+      h(
+        "span",
+        { class: "group message-steps", role: "group", "aria-label": "Step through the messages" },
+        h(
+          "button",
+          {
+            type: "button",
+            "aria-label": "Previous message",
+            title: "Previous message (M)",
+            "data-message-step": "previous",
+            onclick: () => this.stepMessage(-1),
+          },
+          "‹",
+        ),
+        h(
+          "button",
+          {
+            type: "button",
+            "aria-label": "Next message",
+            title: "Next message (m)",
+            "data-message-step": "next",
+            onclick: () => this.stepMessage(1),
+          },
+          "next message ›",
+        ),
+      );
     replace(this.under, legend(this), messageSteps, this.controls);
-    replace(this.stepper,
-      this.violations.length && this.replay ? this.choice("mode", "Steps of", [["cycle", "cycle"], ["witness", "witness"]], (value) => this.setMode(value)) : null,
-      h("span", { class: "group", hidden: !this.violations.length && !this.replay },
-        h("button", { type: "button", "aria-label": "Previous step", title: "Previous (p)", "data-step": "previous", onclick: () => this.step(-1) }, "‹"),
-        h("button", { type: "button", "aria-label": "Next step", title: "Next (n)", "data-step": "next", onclick: () => this.step(1) }, "›")),
-      this.violations.length ? h("button", { type: "button", title: "To the first violation (f)", "data-first": true, onclick: () => this.firstViolation() }, "first violation") : null,
+    replace(
+      this.stepper,
+      this.violations.length && this.replay
+        ? this.choice(
+            "mode",
+            "Steps of",
+            [
+              ["cycle", "cycle"],
+              ["witness", "witness"],
+            ],
+            (value) => this.setMode(value),
+          )
+        : null,
+      h(
+        "span",
+        { class: "group", hidden: !this.violations.length && !this.replay },
+        h(
+          "button",
+          { type: "button", "aria-label": "Previous step", title: "Previous (p)", "data-step": "previous", onclick: () => this.step(-1) },
+          "‹",
+        ),
+        h(
+          "button",
+          { type: "button", "aria-label": "Next step", title: "Next (n)", "data-step": "next", onclick: () => this.step(1) },
+          "›",
+        ),
+      ),
+      this.violations.length
+        ? h(
+            "button",
+            { type: "button", title: "To the first violation (f)", "data-first": true, onclick: () => this.firstViolation() },
+            "first violation",
+          )
+        : null,
       this.slot,
-      this.said);
+      this.said,
+    );
   }
 
   choice(name, label, options, act) {
-    const buttons = options.map(([value, text]) => h("button", { type: "button", "data-value": value, "aria-pressed": "false", onclick: () => act(value) }, text));
+    const buttons = options.map(([value, text]) =>
+      h("button", { type: "button", "data-value": value, "aria-pressed": "false", onclick: () => act(value) }, text),
+    );
     const group = h("span", { class: "group", role: "group", "aria-label": label, "data-choice": name }, buttons);
-    this.choices[name] = (value) => buttons.forEach((button) => button.setAttribute("aria-pressed", String(button.dataset.value === value)));
+    this.choices[name] = (value) =>
+      buttons.forEach((button) => button.setAttribute("aria-pressed", String(button.dataset.value === value)));
     return group;
   }
 
@@ -220,7 +437,7 @@ class HistoryPage {
     this.relayout();
     this.showMode();
     this.describe(null);
-    this.resize();  // the panels below have their sizes now
+    this.resize(); // the panels below have their sizes now
     this.openDiagram();
     this.timeline.paint();
     this.minimap.paint();
@@ -245,7 +462,8 @@ class HistoryPage {
 
   /** A diagram of messages then shows the time `around`, or else its subject. */
   relayout(around) {
-    const { history } = this, core = this.scope === "core" && this.subject;
+    const { history } = this,
+      core = this.scope === "core" && this.subject;
     let keep = null;
     if (core) {
       keep = new Uint8Array(history.size);
@@ -259,8 +477,16 @@ class HistoryPage {
     const axis = history.timed ? this.axis || ((core ? !this.overlapping : trace && this.story) ? "order" : "time") : "time";
     const diagram = Boolean(trace && (core ? trace.named : axis === "order"));
     const focus = trace && (core || diagram) ? { ...trace.about(this.subject ?? { focus: [] }), diagram } : null;
-    const annotations = this.annotations(core, trace), marks = core ? annotations.flatMap(({ from, until }) => [from, until]).filter(isFinite) : [];
-    const layout = new Layout(history, { lanes: this.lanes, axis, keep, events: (focus ? trace.times(focus) : []).concat(marks), labelMax: this.named ? 180 : Infinity, instant: diagram ? trace.instant : 0 });
+    const annotations = this.annotations(core, trace),
+      marks = core ? annotations.flatMap(({ from, until }) => [from, until]).filter(isFinite) : [];
+    const layout = new Layout(history, {
+      lanes: this.lanes,
+      axis,
+      keep,
+      events: (focus ? trace.times(focus) : []).concat(marks),
+      labelMax: this.named ? 180 : Infinity,
+      instant: diagram ? trace.instant : 0,
+    });
     this.timeline.annotate(annotations, Boolean(core));
     this.layout = layout;
     this.mark();
@@ -278,7 +504,10 @@ class HistoryPage {
     this.choices.trace?.(!this.withTrace ? "off" : this.quiet ? "all" : "on");
     this.element.dataset.scope = this.scope;
     this.element.dataset.shown = String(kept);
-    const nothingToStep = (this.named && core) || (this.picked && !this.replay) ? !this.violation?.cycle.length && this.violations.length < 2 : this.document.outcome && !this.violation && !this.replay;
+    const nothingToStep =
+      (this.named && core) || (this.picked && !this.replay)
+        ? !this.violation?.cycle.length && this.violations.length < 2
+        : this.document.outcome && !this.violation && !this.replay;
     this.stepper.hidden = Boolean(nothingToStep);
   }
   /** Moves the diagram to a time. Without one it goes to the subject of a Maelstrom run, to what is chosen, or to the first operation. */
@@ -288,17 +517,24 @@ class HistoryPage {
   }
   /** The times that the diagram of a Maelstrom run should show, the most important first. */
   moments() {
-    const { at, focus, blamed } = this.subject, { history, trace } = this;
-    const latest = [...focus].sort((a, b) => history.call[b] - history.call[a]), asked = trace.clientMessages(this.subject).map((message) => message.sent);
+    const { at, focus, blamed } = this.subject,
+      { history, trace } = this;
+    const latest = [...focus].sort((a, b) => history.call[b] - history.call[a]),
+      asked = trace.clientMessages(this.subject).map((message) => message.sent);
     const times = [].concat(at ?? [], timesOf(history, focus.includes(blamed) ? [blamed, ...latest] : latest), asked);
     return times.length ? times : [trace.sent[0] ?? trace.span[0] ?? 0];
   }
-  /** Chooses the axis for a moment. In a crowd of messages it sets the filter to the nodes that served the subject, unless the reader has set it. */
+  /**
+   * Chooses the axis for a moment. In a crowd of messages it sets the filter to the nodes that served the subject, unless the reader has
+   * set it.
+   */
   prepareDiagram(moment = this.named && this.moments()[0]) {
     if (!this.named) return;
-    const { trace } = this, { search } = this.list, crowd = trace.sentNear(moment).length;
+    const { trace } = this,
+      { search } = this.list,
+      crowd = trace.sentNear(moment).length;
     const nearest = trace.clientMessages(this.subject).sort((a, b) => Math.abs(a.sent - moment) - Math.abs(b.sent - moment));
-    const served = [...new Set(nearest.map((message) => trace.nodes[message.from + message.to]))].slice(0, 2);  // clients are node 0
+    const served = [...new Set(nearest.map((message) => trace.nodes[message.from + message.to]))].slice(0, 2); // clients are node 0
     this.overlapping = crowd > ORDERED_MESSAGES_MAX;
     if (search.value && search.value !== this.ownFilter) return;
     search.value = this.ownFilter = crowd > UNFILTERED_MESSAGES_MAX && served.length ? `node:${served.join(",")}` : "";
@@ -308,8 +544,10 @@ class HistoryPage {
   openDiagram() {
     if (!this.timeline.diagram) return;
     if (!this.named) return this.showMoment();
-    const moments = this.moments(), away = (message) => Math.abs(message.sent - moments[0]);
-    const own = this.trace.clientMessages(this.subject), [nearest] = [...own].sort((a, b) => away(a) - away(b));
+    const moments = this.moments(),
+      away = (message) => Math.abs(message.sent - moments[0]);
+    const own = this.trace.clientMessages(this.subject),
+      [nearest] = [...own].sort((a, b) => away(a) - away(b));
     const opened = own.find((message) => message.request === nearest.request && message.to === 0) ?? nearest;
     this.timeline.chosen = opened ? { kind: "message", message: opened.i } : null;
     this.timeline.lookAt(moments);
@@ -317,11 +555,15 @@ class HistoryPage {
   }
   /** The time in the middle of the view, or that of the chosen thing if it is in view. */
   centre() {
-    const { timeline } = this, [chosen] = spanOf(this, timeline.chosen) ?? [];
-    return chosen >= timeline.timeAt(timeline.gutter) && chosen <= timeline.timeAt(timeline.width) ? chosen : timeline.timeAt(timeline.gutter + timeline.plotWidth / 2);
+    const { timeline } = this,
+      [chosen] = spanOf(this, timeline.chosen) ?? [];
+    return chosen >= timeline.timeAt(timeline.gutter) && chosen <= timeline.timeAt(timeline.width)
+      ? chosen
+      : timeline.timeAt(timeline.gutter + timeline.plotWidth / 2);
   }
   filterMessages() {
-    const { view } = this.timeline, around = this.centre();
+    const { view } = this.timeline,
+      around = this.centre();
     this.list.apply();
     this.relayout(around);
     if (!this.timeline.diagram) this.timeline.setView(view);
@@ -329,9 +571,10 @@ class HistoryPage {
   /** Those near the violation, or all. The trace draws its own faults, so they are left out beside it. */
   annotations(nearby, trace) {
     if (trace?.named) return [];
-    const near = (violation) => (violation?.meanwhile ?? []).map((one) => one.annotation), base = Number(this.history.base);
+    const near = (violation) => (violation?.meanwhile ?? []).map((one) => one.annotation),
+      base = Number(this.history.base);
     const traced = new Set(trace ? trace.faults.map((fault) => fault.label) : []);
-    return (nearby ? near(this.violation) : this.document.annotations ?? this.violations.flatMap(near))
+    return (nearby ? near(this.violation) : (this.document.annotations ?? this.violations.flatMap(near)))
       .map(([from, until, text]) => ({ from: from - base, until: until === null ? Infinity : until - base, text: shown(text) }))
       .filter(({ text }) => !traced.has(text));
   }
@@ -344,10 +587,17 @@ class HistoryPage {
     timeline.edge = this.mode === "cycle" && this.edge !== undefined ? this.edge : -1;
     timeline.points = this.mode === "witness" && this.replay ? { replay: this.replay, times: (this.times ??= this.replay.points()) } : null;
     if (this.scope === "core") timeline.marked = new Set();
-    for (const card of this.element.querySelectorAll("[data-finding]")) card.classList.toggle("current", Number(card.dataset.finding) === this.finding?.i + 1);
+    for (const card of this.element.querySelectorAll("[data-finding]"))
+      card.classList.toggle("current", Number(card.dataset.finding) === this.finding?.i + 1);
     this.cards.forEach((card, i) => {
       card.classList.toggle("current", i === this.which && !this.finding);
-      card.querySelectorAll(".edge").forEach((button, e) => (i === this.which && e === this.edge && this.mode === "cycle" ? button.setAttribute("aria-current", "step") : button.removeAttribute("aria-current")));
+      card
+        .querySelectorAll(".edge")
+        .forEach((button, e) =>
+          i === this.which && e === this.edge && this.mode === "cycle"
+            ? button.setAttribute("aria-current", "step")
+            : button.removeAttribute("aria-current"),
+        );
     });
   }
   setScope(scope) {
@@ -398,15 +648,26 @@ class HistoryPage {
     if (!this.trace || !this.trace.messages[message]) return;
     if (!this.withTrace) this.setTrace("on");
     this.timeline.chosen = { kind: "message", message };
-    const { sent, arrived } = this.trace.messages[message], to = (time) => this.layout.scale.to(time), low = to(sent), high = to(isFinite(arrived) ? arrived : sent);
-    const { view } = this.timeline, margin = this.timeline.diagram ? (view.high - view.low) / 10 : 0;  // room for its label
+    const { sent, arrived } = this.trace.messages[message],
+      to = (time) => this.layout.scale.to(time),
+      low = to(sent),
+      high = to(isFinite(arrived) ? arrived : sent);
+    const { view } = this.timeline,
+      margin = this.timeline.diagram ? (view.high - view.low) / 10 : 0; // room for its label
     if (low < view.low + margin / 4 || high > view.high - margin) {
       const wide = Math.max(view.high - view.low, (high - low) * 1.5);
-      const whole = this.timeline.extent(), from = Math.max(Math.min((low + high - wide) / 2, whole.high - wide), Math.min(whole.low, low));
+      const whole = this.timeline.extent(),
+        from = Math.max(Math.min((low + high - wide) / 2, whole.high - wide), Math.min(whole.low, low));
       this.timeline.setView(margin ? { low: from, high: from + wide } : { low: (low + high - wide) / 2, high: (low + high + wide) / 2 });
     }
-    const { from, to: receiver } = this.trace.messages[message], ys = [from, receiver].map((node) => this.timeline.nodeY(Math.max(0, node)));
-    if (this.timeline.content > this.timeline.height) this.timeline.scrollBy(this.named || this.timeline.diagram ? Math.max(0, Math.max(...ys) + 12 - this.timeline.height) + Math.min(0, Math.min(...ys) - 12 - AXIS) : 1e6);
+    const { from, to: receiver } = this.trace.messages[message],
+      ys = [from, receiver].map((node) => this.timeline.nodeY(Math.max(0, node)));
+    if (this.timeline.content > this.timeline.height)
+      this.timeline.scrollBy(
+        this.named || this.timeline.diagram
+          ? Math.max(0, Math.max(...ys) + 12 - this.timeline.height) + Math.min(0, Math.min(...ys) - 12 - AXIS)
+          : 1e6,
+      );
     this.list?.show("messages");
     this.timeline.draw();
     this.describe(this.timeline.chosen);
@@ -478,7 +739,8 @@ class HistoryPage {
   step(by) {
     this.stop();
     if (this.mode === "witness" && this.replay) return this.goStep(this.replay.at + by);
-    const violation = this.violation, last = (violation?.cycle.length || 0) - 1;
+    const violation = this.violation,
+      last = (violation?.cycle.length || 0) - 1;
     if (last < 0) return;
     const next = this.edge === undefined ? (by > 0 ? 0 : last) : this.edge + by;
     if (next > last && this.which + 1 < this.violations.length) return this.goEdge(this.which + 1, 0);
@@ -500,7 +762,8 @@ class HistoryPage {
     this.reasons.firstChild?.scrollIntoView({ block: "nearest" });
   }
   showModel(id) {
-    const { activeElement } = document, within = [this.summary, this.verdict].find((part) => part.contains(activeElement));
+    const { activeElement } = document,
+      within = [this.summary, this.verdict].find((part) => part.contains(activeElement));
     this.stop();
     this.model = id;
     this.answer();
@@ -508,7 +771,7 @@ class HistoryPage {
     this.relayout();
     this.showMode();
     this.describe(null);
-    within?.querySelector(`[data-model="${activeElement.dataset.model}"]`)?.focus({ preventScroll: true });  // it has been drawn anew
+    within?.querySelector(`[data-model="${activeElement.dataset.model}"]`)?.focus({ preventScroll: true }); // it has been drawn anew
   }
   playOrder(order) {
     this.replay = new Replay(this.history, order);
@@ -533,29 +796,96 @@ class HistoryPage {
     this.choices.mode?.(this.mode);
     const { history } = this;
     if (this.mode === "witness" && this.replay) {
-      const { replay } = this, { order } = replay, model = this.picked ?? this.document.models[order.model];
+      const { replay } = this,
+        { order } = replay,
+        model = this.picked ?? this.document.models[order.model];
       this.slider.max = String(replay.length);
       this.slider.value = String(replay.at);
       replace(this.slot, this.player, this.slider, h("span", { class: "position" }, `${grouped(replay.at)} of ${grouped(replay.length)}`));
       const ops = replay.ops(replay.at);
       const snapshot = order.snapshots?.[replay.at - 1];
-      replace(this.said, replay.at === 0
-        ? order.process === undefined
-          ? `${model.id} holds: this order explains every answer${order.perKey ? ", key by key" : ""}. Step through it.`
-          : [`${model.id} holds: the green line is the order of `, quoted(history.names.processes[order.process]), ". Step through it."]
-        : [quoted(history.transactional && ops.length > 1 ? `${isolated(history.processText(ops[0]))} ${history.unitLabel(history.unit[ops[0]])}` : history.full(ops[0])), snapshot === undefined ? null : `, whose snapshot holds the first ${snapshot}`, replay.touched.some((one) => one.changed) ? ": then " : ": nothing changes", replay.touched.filter((one) => one.changed).map((one, i) => [i ? ", " : "", quoted(history.names.keys[one.key] || "it"), " holds ", quoted(replay.held(one.key))])]);
-      const keys = [...replay.state.keys()].reverse().slice(0, 16), changed = new Set(replay.touched.filter((one) => one.changed).map((one) => one.key));
-      replace(this.held, h("h3", {}, "State after this step"), keys.length ? h("dl", { class: "facts state" }, keys.map((key) => h("div", { class: changed.has(key) ? "changed" : null }, h("dt", {}, quoted(history.names.keys[key] || "it")), h("dd", {}, quoted(replay.held(key)))))) : h("p", { class: "sub" }, "Nothing has happened yet."), replay.state.size > 16 ? h("p", { class: "sub" }, `and ${replay.state.size - 16} more keys, which changed earlier`) : null);
+      replace(
+        this.said,
+        replay.at === 0
+          ? order.process === undefined
+            ? `${model.id} holds: this order explains every answer${order.perKey ? ", key by key" : ""}. Step through it.`
+            : [`${model.id} holds: the green line is the order of `, quoted(history.names.processes[order.process]), ". Step through it."]
+          : [
+              quoted(
+                history.transactional && ops.length > 1
+                  ? `${isolated(history.processText(ops[0]))} ${history.unitLabel(history.unit[ops[0]])}`
+                  : history.full(ops[0]),
+              ),
+              snapshot === undefined ? null : `, whose snapshot holds the first ${snapshot}`,
+              replay.touched.some((one) => one.changed) ? ": then " : ": nothing changes",
+              replay.touched
+                .filter((one) => one.changed)
+                .map((one, i) => [i ? ", " : "", quoted(history.names.keys[one.key] || "it"), " holds ", quoted(replay.held(one.key))]),
+            ],
+      );
+      const keys = [...replay.state.keys()].reverse().slice(0, 16),
+        changed = new Set(replay.touched.filter((one) => one.changed).map((one) => one.key));
+      replace(
+        this.held,
+        h("h3", {}, "State after this step"),
+        keys.length
+          ? h(
+              "dl",
+              { class: "facts state" },
+              keys.map((key) =>
+                h(
+                  "div",
+                  { class: changed.has(key) ? "changed" : null },
+                  h("dt", {}, quoted(history.names.keys[key] || "it")),
+                  h("dd", {}, quoted(replay.held(key))),
+                ),
+              ),
+            )
+          : h("p", { class: "sub" }, "Nothing has happened yet."),
+        replay.state.size > 16 ? h("p", { class: "sub" }, `and ${replay.state.size - 16} more keys, which changed earlier`) : null,
+      );
       this.held.hidden = (this.story || Boolean(this.picked)) && replay.at === 0;
     } else {
       this.held.hidden = true;
-      const violation = this.violation, length = violation?.cycle.length || 0;
-      replace(this.slot, h("span", { class: "position" }, [length && (this.edge === undefined ? count(length, "edge") : `edge ${this.edge + 1} of ${length}`), this.violations.length > 1 && `reason ${this.which + 1} of ${this.violations.length}`].filter(Boolean).join(", ")));
+      const violation = this.violation,
+        length = violation?.cycle.length || 0;
+      replace(
+        this.slot,
+        h(
+          "span",
+          { class: "position" },
+          [
+            length && (this.edge === undefined ? count(length, "edge") : `edge ${this.edge + 1} of ${length}`),
+            this.violations.length > 1 && `reason ${this.which + 1} of ${this.violations.length}`,
+          ]
+            .filter(Boolean)
+            .join(", "),
+        ),
+      );
       const edge = this.edge === undefined ? null : violation?.cycle[this.edge];
-      if (edge) replace(this.said, quoted(history.full(edge.from), "op"), " comes before ", quoted(history.full(edge.to), "op"), edge.because ? [", because ", quoted(shown(edge.because))] : null, this.edge === length - 1 ? " — and so round again: a contradiction." : ".");
-      else if (this.finding) replace(this.slot), replace(this.said, quoted(shown(this.finding.text)));
-      else if (violation) replace(this.said, length ? "Step through the contradiction: each edge says why one operation comes before the next." : quoted(shown(violation.explanation)));
-      else replace(this.slot), replace(this.said, this.document.models.some((model) => model.verdict === "satisfied") ? "Nothing is violated." : "Nothing is decided.");
+      if (edge)
+        replace(
+          this.said,
+          quoted(history.full(edge.from), "op"),
+          " comes before ",
+          quoted(history.full(edge.to), "op"),
+          edge.because ? [", because ", quoted(shown(edge.because))] : null,
+          this.edge === length - 1 ? " — and so round again: a contradiction." : ".",
+        );
+      else if (this.finding) (replace(this.slot), replace(this.said, quoted(shown(this.finding.text))));
+      else if (violation)
+        replace(
+          this.said,
+          length
+            ? "Step through the contradiction: each edge says why one operation comes before the next."
+            : quoted(shown(violation.explanation)),
+        );
+      else
+        (replace(this.slot),
+          replace(
+            this.said,
+            this.document.models.some((model) => model.verdict === "satisfied") ? "Nothing is violated." : "Nothing is decided.",
+          ));
     }
     this.element.dataset.mode = this.mode;
   }
@@ -589,10 +919,31 @@ class HistoryPage {
     if (thing?.kind === "op") replace(this.details, operationDetails(this, thing.op));
     else if (thing?.kind === "message") replace(this.details, messageDetails(this, thing.message));
     else if (thing?.kind === "edge" && this.violation.cycle[thing.edge]) {
-      const edge = this.violation.cycle[thing.edge], causes = (this.trace?.missed || []).filter((missed) => [edge.from, edge.to].includes(missed.read) || [edge.from, edge.to].includes(missed.write));
-      replace(this.details, h("h3", {}, `Edge ${thing.edge + 1}: `, relationText(this.history, edge)), h("p", {}, opLink(this, edge.from, this.history.full(edge.from)), " before ", opLink(this, edge.to, this.history.full(edge.to))), edge.because ? h("p", {}, "because ", quoted(shown(edge.because))) : null,
-        causes.filter((missed) => this.violation.operations.includes(missed.read)).slice(0, 3).map((missed) => missedText(this, missed)));
-    } else replace(this.details, h("p", { class: "sub" }, this.named || this.story ? "Click a message, or press m, to see all of it." : "Point at an operation to see what it read from; choose one for everything that is known of it."));
+      const edge = this.violation.cycle[thing.edge],
+        causes = (this.trace?.missed || []).filter(
+          (missed) => [edge.from, edge.to].includes(missed.read) || [edge.from, edge.to].includes(missed.write),
+        );
+      replace(
+        this.details,
+        h("h3", {}, `Edge ${thing.edge + 1}: `, relationText(this.history, edge)),
+        h("p", {}, opLink(this, edge.from, this.history.full(edge.from)), " before ", opLink(this, edge.to, this.history.full(edge.to))),
+        edge.because ? h("p", {}, "because ", quoted(shown(edge.because))) : null,
+        causes
+          .filter((missed) => this.violation.operations.includes(missed.read))
+          .slice(0, 3)
+          .map((missed) => missedText(this, missed)),
+      );
+    } else
+      replace(
+        this.details,
+        h(
+          "p",
+          { class: "sub" },
+          this.named || this.story
+            ? "Click a message, or press m, to see all of it."
+            : "Point at an operation to see what it read from; choose one for everything that is known of it.",
+        ),
+      );
     for (const row of this.table.querySelectorAll("tr[aria-selected]")) row.removeAttribute("aria-selected");
     if (thing?.kind === "op") this.table.querySelector(`tr[data-op="${this.history.id[thing.op]}"]`)?.setAttribute("aria-selected", "true");
   }
@@ -600,23 +951,29 @@ class HistoryPage {
     this.tip.hidden = !thing;
     if (!thing) return;
     replace(this.tip, tooltipOf(this, thing));
-    const { width, height } = this.timeline, box = this.tip.getBoundingClientRect();
+    const { width, height } = this.timeline,
+      box = this.tip.getBoundingClientRect();
     this.tip.style.left = `${clamp(x + 14, 4, Math.max(4, width - box.width - 4))}px`;
     this.tip.style.top = `${y + 18 + box.height > height ? Math.max(4, y - box.height - 12) : y + 18}px`;
   }
   fillTable() {
-    const { layout, timeline } = this, firsts = [];
+    const { layout, timeline } = this,
+      firsts = [];
     let total = 0;
     const all = this.scope === "core";
     for (const { bars, begins, ends } of layout.rows) {
       const first = all ? 0 : lowerBound(ends, timeline.view.low);
       for (let i = first; i < bars.length && (all || begins[i] <= timeline.view.high); i++) {
         total += layout.single ? 1 : layout.keep ? layout.shownOps(bars[i]).length : layout.length[bars[i]];
-        if (i < first + TABLE_ROWS) firsts.push(bars[i]);  // bars of a row are in the order of time: no later one is among the first of all rows
+        // bars of a row are in the order of time: no later one is among the first of all rows
+        if (i < first + TABLE_ROWS) firsts.push(bars[i]);
       }
     }
     firsts.sort((a, b) => layout.begin[a] - layout.begin[b] || layout.first[a] - layout.first[b]);
-    const ops = firsts.slice(0, TABLE_ROWS).flatMap((bar) => layout.shownOps(bar)).slice(0, TABLE_ROWS);
+    const ops = firsts
+      .slice(0, TABLE_ROWS)
+      .flatMap((bar) => layout.shownOps(bar))
+      .slice(0, TABLE_ROWS);
     replace(this.table, operationTable(this, ops, total, all ? "Counterexample" : "In view"));
     this.list?.fill();
   }
@@ -655,13 +1012,26 @@ class HistoryPage {
     }
     if (typing || this.dialog.open || event.ctrlKey || event.metaKey || event.altKey) return;
     const moving = /^(Arrow|Page|Home|End)/.test(event.key);
-    if (moving && event.target !== this.canvas && event.target !== document.body) return;  // scrolling, sliders
-    const act = { n: () => this.step(1), p: () => this.step(-1), f: () => this.violations.length && this.firstViolation(), w: () => this.subject && this.setScope(this.scope === "core" ? "whole" : "core"), "/": () => (this.named && this.scope === "core" ? this.list : this).search.focus(), "?": () => this.help(),
-      m: () => this.stepMessage(1), M: () => this.stepMessage(-1), h: () => this.list && this.setTrace(this.quiet ? "on" : "all"),
-      ".": () => this.near(1), ",": () => this.near(-1),
+    if (moving && event.target !== this.canvas && event.target !== document.body) return; // scrolling, sliders
+    const act = {
+      n: () => this.step(1),
+      p: () => this.step(-1),
+      f: () => this.violations.length && this.firstViolation(),
+      w: () => this.subject && this.setScope(this.scope === "core" ? "whole" : "core"),
+      "/": () => (this.named && this.scope === "core" ? this.list : this).search.focus(),
+      "?": () => this.help(),
+      m: () => this.stepMessage(1),
+      M: () => this.stepMessage(-1),
+      h: () => this.list && this.setTrace(this.quiet ? "on" : "all"),
+      ".": () => this.near(1),
+      ",": () => this.near(-1),
       l: () => this.setLanes({ process: "key", key: this.history.node ? "node" : "process", node: "process" }[this.lanes]),
       o: () => this.history.timed && this.setAxis(this.layout.axis === "order" ? "time" : "order"),
-      t: () => { this.timeline.tall = this.timeline.tall === 1 ? 2.4 : 1; this.resize(); } }[event.key];
+      t: () => {
+        this.timeline.tall = this.timeline.tall === 1 ? 2.4 : 1;
+        this.resize();
+      },
+    }[event.key];
     if (act) act();
     else if (!this.timeline.key(event)) return;
     event.preventDefault();
@@ -674,24 +1044,62 @@ class HistoryPage {
 
 /** When a chosen thing began and ended; null if it has no time. */
 function spanOf(page, thing) {
-  const { history, trace } = page, ended = (from, until) => [from, isFinite(until) ? until : from];
+  const { history, trace } = page,
+    ended = (from, until) => [from, isFinite(until) ? until : from];
   if (thing?.kind === "op") return ended(history.call[thing.op], history.end[thing.op]);
   return thing?.kind === "message" ? ended(trace.messages[thing.message].sent, trace.messages[thing.message].arrived) : null;
 }
 
 /** What the drawing's signs mean. */
 function legend(page) {
-  const { history } = page, used = new Set(page.violations.flatMap((violation) => violation.cycle.map((edge) => edge.relation)));
+  const { history } = page,
+    used = new Set(page.violations.flatMap((violation) => violation.cycle.map((edge) => edge.relation)));
   const swatch = (className, text) => h("span", {}, h("i", { class: `swatch ${className}`, "aria-hidden": "true" }), text);
-  if (page.named) return h("div", { class: "legend" }, swatch("message", "message"), swatch("client", "request, reply"), swatch("leads", "of the operations shown"), swatch("lost", "lost"), swatch("late", "late"), swatch("fault", "fault"), [...used].map((relation) => h("span", {}, relationMark(relation), relation)), page.hiddenNote);
-  const kinds = ["queue", "stack"].includes(history.object) ? ["puts in", "takes out"] : history.object === "register" ? ["write", "read"] : history.object === "mutex" ? ["acquires, releases", null] : ["changes", "observes"];
-  return h("div", { class: "legend" },
-    swatch("write", kinds[0]), kinds[1] ? swatch("read", kinds[1]) : null,
-    history.outcome.includes("u") ? swatch("open", "unknown: without end") : null, history.outcome.includes("f") ? swatch("failed", "failed") : null,
-    page.violations.length ? swatch("marked", "of the counterexample") : null, page.violations.some((violation) => violation.blamed !== undefined) ? swatch("blamed", "most likely at fault") : null, history.stale.size && page.showsStaleness ? swatch("stale", "certainly stale") : null, history.final.size ? swatch("final", "marked final") : null,
+  if (page.named)
+    return h(
+      "div",
+      { class: "legend" },
+      swatch("message", "message"),
+      swatch("client", "request, reply"),
+      swatch("leads", "of the operations shown"),
+      swatch("lost", "lost"),
+      swatch("late", "late"),
+      swatch("fault", "fault"),
+      [...used].map((relation) => h("span", {}, relationMark(relation), relation)),
+      page.hiddenNote,
+    );
+  const kinds = ["queue", "stack"].includes(history.object)
+    ? ["puts in", "takes out"]
+    : history.object === "register"
+      ? ["write", "read"]
+      : history.object === "mutex"
+        ? ["acquires, releases", null]
+        : ["changes", "observes"];
+  return h(
+    "div",
+    { class: "legend" },
+    swatch("write", kinds[0]),
+    kinds[1] ? swatch("read", kinds[1]) : null,
+    history.outcome.includes("u") ? swatch("open", "unknown: without end") : null,
+    history.outcome.includes("f") ? swatch("failed", "failed") : null,
+    page.violations.length ? swatch("marked", "of the counterexample") : null,
+    page.violations.some((violation) => violation.blamed !== undefined) ? swatch("blamed", "most likely at fault") : null,
+    history.stale.size && page.showsStaleness ? swatch("stale", "certainly stale") : null,
+    history.final.size ? swatch("final", "marked final") : null,
     [...used].map((relation) => h("span", {}, relationMark(relation), relation)),
-    page.trace ? [swatch("lost", "message lost"), swatch("late", "late"), swatch("flying", "in flight"), swatch("fault", "fault"), swatch("leads", "leads")] : page.document.annotations?.length === 0 ? null : swatch("fault", "annotation"),
-    page.hiddenNote);
+    page.trace
+      ? [
+          swatch("lost", "message lost"),
+          swatch("late", "late"),
+          swatch("flying", "in flight"),
+          swatch("fault", "fault"),
+          swatch("leads", "leads"),
+        ]
+      : page.document.annotations?.length === 0
+        ? null
+        : swatch("fault", "annotation"),
+    page.hiddenNote,
+  );
 }
 
 /** Keys, colours and paper, for the page that is open at the time. */

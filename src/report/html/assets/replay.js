@@ -37,15 +37,20 @@ class Replay {
     }
   }
   apply(op) {
-    const { history, state } = this, key = history.key[op], kind = history.kind[op];
-    const value = history.valueText(history.value[op]), held = state.has(key) ? state.get(key) : this.first(key);
-    let next = held, changed = false;  // collections change in place: going back begins anew
+    const { history, state } = this,
+      key = history.key[op],
+      kind = history.kind[op];
+    const value = history.valueText(history.value[op]),
+      held = state.has(key) ? state.get(key) : this.first(key);
+    let next = held,
+      changed = false; // collections change in place: going back begins anew
     const done = history.outcome[op] === "o" || history.outcome[op] === "u";
     if (!done) next = held;
     else if (kind === "W" || kind === "C") next = value;
     else if (kind === "D") next = "null";
     else if (kind === "E" || kind === "U" || (kind === "A" && history.object === "list")) changed = held.push(value) > 0;
-    else if ((kind === "Q" || kind === "O") && (value !== "null" || history.outcome[op] === "u")) changed = (kind === "Q" ? held.shift() : held.pop()) !== undefined;
+    else if ((kind === "Q" || kind === "O") && (value !== "null" || history.outcome[op] === "u"))
+      changed = (kind === "Q" ? held.shift() : held.pop()) !== undefined;
     else if (kind === "A" && history.object === "counter") next = String(BigInt(held) + BigInt(value));
     else if (kind === "A" && history.object === "set") changed = held.size < held.add(value).size;
     else if (kind === "A") next = text(held) + value;
@@ -55,7 +60,7 @@ class Replay {
     changed ||= next !== held;
     this.touched.push({ op, key, changed });
     if (changed || !state.has(key)) {
-      state.delete(key);  // the keys that changed last stand last
+      state.delete(key); // the keys that changed last stand last
       state.set(key, next);
     }
   }
@@ -74,7 +79,10 @@ class Replay {
     if (!Array.isArray(value)) return value;
     return value.length > 40 ? `[… ${value.slice(-40).join(", ")}]` : `[${value.join(", ")}]`;
   }
-  /** A point of each operation's interval at which it may have taken effect, in this order: in the middle of the earliest and the latest. Null where the order does not run within time. */
+  /**
+   * A point of each operation's interval at which it may have taken effect, in this order: in the middle of the earliest and the latest.
+   * Null where the order does not run within time.
+   */
   points() {
     const { history, length } = this;
     if (!history.timed) return null;
@@ -96,10 +104,16 @@ function text(value) {
   return value === "null" || value === undefined ? "" : String(value);
 }
 
-/** Where operations take effect, around the step that is played: a dot at the foot of each bar, numbered where there is room, and joined in their order. */
+/**
+ * Where operations take effect, around the step that is played: a dot at the foot of each bar, numbered where there is room, and joined in
+ * their order.
+ */
 Timeline.prototype.paintPoints = function () {
   if (!this.points || (this.diagram && this.points.replay.at === 0)) return;
-  const { replay, times } = this.points, c = this.context, low = Math.max(1, replay.at - 12), high = Math.min(replay.length, replay.at + 12);
+  const { replay, times } = this.points,
+    c = this.context,
+    low = Math.max(1, replay.at - 12),
+    high = Math.min(replay.length, replay.at + 12);
   const at = (step) => {
     const box = this.box(replay.steps[step - 1]);
     if (!box) return null;

@@ -1,7 +1,10 @@
 // The messages of a run's story: what a row says of one, and its whole text. There is no decoder beyond HTTP's first line and JSON.
 
 const HTTP_HEAD = /^(?:[A-Z]+ \S+ HTTP\/1\.[01]|HTTP\/1\.[01] \d{3}[^\r\n]*)\r\n/;
-const GIST_MAX = 400, GIST_BYTES = 96, GIST_HEX_MAX = 120, HEX_ROW = 16;
+const GIST_MAX = 400,
+  GIST_BYTES = 96,
+  GIST_HEX_MAX = 120,
+  HEX_ROW = 16;
 
 /** A binary body has a character for each byte. */
 function bytesOf(message) {
@@ -11,7 +14,8 @@ function bytesOf(message) {
 
 /** The lines of an HTTP head, if it has one, and what follows them. */
 function headAndRest(message) {
-  const bytes = bytesOf(message), end = bytes.indexOf("\r\n\r\n");
+  const bytes = bytesOf(message),
+    end = bytes.indexOf("\r\n\r\n");
   if (!HTTP_HEAD.test(bytes)) return [[], bytes];
   return end < 0 ? [bytes.split("\r\n"), ""] : [bytes.slice(0, end).split("\r\n"), bytes.slice(end + 4)];
 }
@@ -40,7 +44,10 @@ function parsedJson(text) {
 
 /** With JSON indented, whether that is all of the text or some of its lines. */
 function readableText(text) {
-  return (parsedJson(text) ? [text] : text.split(/\r?\n/)).map((line) => (parsedJson(line) ? indentedJson(line) : shown(line.replaceAll("\t", "    ")))).join("\n").trimEnd();
+  return (parsedJson(text) ? [text] : text.split(/\r?\n/))
+    .map((line) => (parsedJson(line) ? indentedJson(line) : shown(line.replaceAll("\t", "    "))))
+    .join("\n")
+    .trimEnd();
 }
 
 /** "01 00×7 2a …" */
@@ -53,8 +60,14 @@ function hexGist(bytes) {
 /** Its name, and the beginning of what it says. If it carries a value further on, that follows. */
 function messageGist(message) {
   const [[firstLine], rest] = headAndRest(message);
-  const said = message.binary ? hexGist(rest) : rest.slice(0, GIST_MAX).trim().replace(/\s+/g, (blanks) => (blanks.includes("\n") ? " ↵ " : " "));
-  const { carrier } = message, isBeyond = carrier && (message.binary || carrier.offset + carrier.value.length > GIST_MAX / 2);
+  const said = message.binary
+    ? hexGist(rest)
+    : rest
+        .slice(0, GIST_MAX)
+        .trim()
+        .replace(/\s+/g, (blanks) => (blanks.includes("\n") ? " ↵ " : " "));
+  const { carrier } = message,
+    isBeyond = carrier && (message.binary || carrier.offset + carrier.value.length > GIST_MAX / 2);
   const gist = isBeyond ? `${said.slice(0, GIST_BYTES)} … ${carrier.excerpt}` : said;
   return shown(`${firstLine ?? (message.typed || message.binary || !rest ? message.name : "")} ${gist}`.trim());
 }

@@ -8,7 +8,10 @@ const STORY_PANELS = { story: "Story", latency: "Latency", replay: "Replay and d
 
 /** Whether an address leads to the story of a history, and not to the page of its proof. */
 function leadsToStory(document, [place]) {
-  return Boolean(document.latency) && (!place || place in STORY_PANELS || place === "event" || place === "log" || (place === "message" && document.trace.ofServers));
+  return (
+    Boolean(document.latency) &&
+    (!place || place in STORY_PANELS || place === "event" || place === "log" || (place === "message" && document.trace.ofServers))
+  );
 }
 
 class StoryPage {
@@ -18,29 +21,81 @@ class StoryPage {
     this.failures = markFailures(this.story);
     this.story.finish();
     this.found = [];
-    this.strip = new StoryStrip(this.story, { go: (event) => this.go(event), goToTime: (at) => (this.show("story"), this.rows.goToTime(at)) });
-    this.rows = new StoryRows(this.story, { moved: (from, until) => this.strip.showView(from, until), chose: (event) => this.address(`event/${event.i}`) });
-    const plot = h("img", { src: "data:image/svg+xml;charset=utf-8," + encodeURIComponent(document.latency), alt: "The latency of each operation over time, by its outcome" });
+    this.strip = new StoryStrip(this.story, {
+      go: (event) => this.go(event),
+      goToTime: (at) => (this.show("story"), this.rows.goToTime(at)),
+    });
+    this.rows = new StoryRows(this.story, {
+      moved: (from, until) => this.strip.showView(from, until),
+      chose: (event) => this.address(`event/${event.i}`),
+    });
+    const plot = h("img", {
+      src: "data:image/svg+xml;charset=utf-8," + encodeURIComponent(document.latency),
+      alt: "The latency of each operation over time, by its outcome",
+    });
     this.panels = { story: this.rows.element, latency: h("div", { class: "story-latency" }, plot), replay: replayPanel(document) };
-    this.element = h("main", { class: "story" }, storyTop(this), this.strip.element, stripLegend(this.story), this.toolbar(), Object.values(this.panels));
+    this.element = h(
+      "main",
+      { class: "story" },
+      storyTop(this),
+      this.strip.element,
+      stripLegend(this.story),
+      this.toolbar(),
+      Object.values(this.panels),
+    );
   }
 
   toolbar() {
     const { rows, story } = this;
-    const toggle = (name, text, title) => h("label", { title }, h("input", { type: "checkbox", name, onchange: ({ target }) => (this.show("story"), rows.change(() => (rows.shows[name] = target.checked))) }), " ", text);
-    const step = (by, label) => h("button", { type: "button", "aria-label": label, title: label, onclick: () => this.step(by) }, by < 0 ? "‹" : "›");
-    this.search = h("input", { type: "search", placeholder: "Search logs and messages", "aria-label": "Search logs and messages", oninput: whenQuiet(() => this.find(), 200),
-      onkeydown: (key) => key.key === "Enter" && (this.query === this.search.value ? this.step(key.shiftKey ? -1 : 1) : this.find()) });
+    const toggle = (name, text, title) =>
+      h(
+        "label",
+        { title },
+        h("input", {
+          type: "checkbox",
+          name,
+          onchange: ({ target }) => (this.show("story"), rows.change(() => (rows.shows[name] = target.checked))),
+        }),
+        " ",
+        text,
+      );
+    const step = (by, label) =>
+      h("button", { type: "button", "aria-label": label, title: label, onclick: () => this.step(by) }, by < 0 ? "‹" : "›");
+    this.search = h("input", {
+      type: "search",
+      placeholder: "Search logs and messages",
+      "aria-label": "Search logs and messages",
+      oninput: whenQuiet(() => this.find(), 200),
+      onkeydown: (key) => key.key === "Enter" && (this.query === this.search.value ? this.step(key.shiftKey ? -1 : 1) : this.find()),
+    });
     this.counted = h("output", { class: "sub" });
     this.only = toggle("onlyFound", "only these", "Hide all that does not match");
     this.only.hidden = true;
-    this.tabs = Object.entries(STORY_PANELS).map(([name, text]) => h("button", { type: "button", "data-panel": name, onclick: () => (this.show(name), this.address(name === "story" ? "" : name)) }, text));
-    return h("div", { class: "toolbar story-toolbar" },
-      h("span", { class: "group" }, this.tabs), h("a", { href: `#/h/${this.number}/history` }, "History and proof"),
+    this.tabs = Object.entries(STORY_PANELS).map(([name, text]) =>
+      h(
+        "button",
+        { type: "button", "data-panel": name, onclick: () => (this.show(name), this.address(name === "story" ? "" : name)) },
+        text,
+      ),
+    );
+    return h(
+      "div",
+      { class: "toolbar story-toolbar" },
+      h("span", { class: "group" }, this.tabs),
+      h("a", { href: `#/h/${this.number}/history` }, "History and proof"),
       toggle("messages", "all messages", "Unfold all messages"),
-      story.heartbeats > 0 && toggle("heartbeats", `with ${grouped(story.heartbeats)} heartbeats`, "Also count and show what timers send with nothing new"),
-      h("label", { class: "find" }, this.search), this.counted, this.only,
-      h("span", { class: "group" }, step(-1, "Previous match, or else marked or unusual event (p)"), step(1, "Next match, or else marked or unusual event (n)")));
+      story.heartbeats > 0 &&
+        toggle("heartbeats", `with ${grouped(story.heartbeats)} heartbeats`, "Also count and show what timers send with nothing new"),
+      h("label", { class: "find" }, this.search),
+      this.counted,
+      this.only,
+      h(
+        "span",
+        { class: "group" },
+        step(-1, "Previous match, or else marked or unusual event (p)"),
+        step(1, "Next match, or else marked or unusual event (n)"),
+      ),
+    );
   }
 
   mounted() {
@@ -48,10 +103,12 @@ class StoryPage {
     this.show("story");
     this.opening ? this.rows.go(this.opening) : this.rows.change(() => {});
     let width = this.element.clientWidth;
-    this.resized = new ResizeObserver(eachFrame(() => {
-      if (this.rows.element.hidden) return;
-      width === this.element.clientWidth ? this.rows.fill() : this.rows.change(() => (width = this.element.clientWidth));
-    }));
+    this.resized = new ResizeObserver(
+      eachFrame(() => {
+        if (this.rows.element.hidden) return;
+        width === this.element.clientWidth ? this.rows.fill() : this.rows.change(() => (width = this.element.clientWidth));
+      }),
+    );
     this.resized.observe(this.rows.scroller);
   }
   unmounted() {
@@ -61,7 +118,7 @@ class StoryPage {
 
   show(name) {
     const { scroller } = this.rows;
-    if (!this.rows.element.hidden) this.scrolled = scroller.scrollTop;  // a hidden element forgets it
+    if (!this.rows.element.hidden) this.scrolled = scroller.scrollTop; // a hidden element forgets it
     for (const [own, panel] of Object.entries(this.panels)) panel.hidden = own !== name;
     for (const tab of this.tabs) tab.setAttribute("aria-pressed", String(tab.dataset.panel === name));
     scroller.scrollTop = this.scrolled;
@@ -78,23 +135,32 @@ class StoryPage {
     if (this.rows.shows.onlyFound && !event.found) this.rows.shows.onlyFound = this.only.firstChild.checked = false;
     this.rows.go(event);
     this.address(`event/${event.i}`);
-    if (this.query) this.counted.textContent = `${event.found ? `${grouped(this.found.indexOf(event) + 1)} of ` : ""}${grouped(this.found.length)}`;
+    if (this.query)
+      this.counted.textContent = `${event.found ? `${grouped(this.found.indexOf(event) + 1)} of ` : ""}${grouped(this.found.length)}`;
   }
 
   /** Finds the text as it is typed, in any case, and goes to the match that is nearest above the end of the view. */
   find() {
-    const { story, rows } = this, query = (this.query = this.search.value), pattern = new RegExp(query.replace(/[^\w]/g, "\\$&"), "i");
+    const { story, rows } = this,
+      query = (this.query = this.search.value),
+      pattern = new RegExp(query.replace(/[^\w]/g, "\\$&"), "i");
     this.show("story");
     const end = rows.inView().at(-1)?.event.i ?? Infinity;
     this.only.hidden = !query;
     if (!query) rows.shows.onlyFound = this.only.firstChild.checked = false;
-    rows.change(() => (this.found = story.events.filter((event) => (event.found = query !== "" && !event.silent && story.matches(event, pattern)))), rows.chosen);
+    rows.change(
+      () => (this.found = story.events.filter((event) => (event.found = query !== "" && !event.silent && story.matches(event, pattern)))),
+      rows.chosen,
+    );
     this.counted.textContent = query ? "no match" : "";
     if (this.found.length) this.go(this.found.findLast((event) => event.i <= end) ?? this.found[0]);
   }
   step(by) {
-    const events = this.query ? this.found : this.story.events.filter((event) => !event.silent && (event.marked || event.unusual || event.carrier)), at = this.rows.chosen?.i ?? -1;
-    const next = by > 0 ? events.find((event) => event.i > at) ?? events[0] : events.findLast((event) => event.i < at) ?? events.at(-1);
+    const events = this.query
+        ? this.found
+        : this.story.events.filter((event) => !event.silent && (event.marked || event.unusual || event.carrier)),
+      at = this.rows.chosen?.i ?? -1;
+    const next = by > 0 ? (events.find((event) => event.i > at) ?? events[0]) : (events.findLast((event) => event.i < at) ?? events.at(-1));
     if (next) this.go(next);
   }
 
@@ -108,7 +174,12 @@ class StoryPage {
     else this.show(Object.hasOwn(STORY_PANELS, place ?? "") ? place : "story");
   }
   key(event) {
-    const act = { n: () => this.step(1), p: () => this.step(-1), f: () => this.opening && this.go(this.opening), "/": () => this.search.focus() }[event.key];
+    const act = {
+      n: () => this.step(1),
+      p: () => this.step(-1),
+      f: () => this.opening && this.go(this.opening),
+      "/": () => this.search.focus(),
+    }[event.key];
     if (!act || event.target === this.search || event.ctrlKey || event.metaKey || event.altKey) return;
     act();
     event.preventDefault();

@@ -1,8 +1,11 @@
-// The story's table: time runs downward, and each event has a row. Rows come in blocks, and only the blocks near the view have elements. The others keep their measured or estimated height.
+// The story's table: time runs downward, and each event has a row. Rows come in blocks, and only the blocks near the view have elements.
+// The others keep their measured or estimated height.
 
-const BLOCK_ROWS = 50, ROW_HEIGHT = 20, RENDERED_BEYOND = 500;  // the last two in pixels
+const BLOCK_ROWS = 50,
+  ROW_HEIGHT = 20,
+  RENDERED_BEYOND = 500; // the last two in pixels
 const KNOWN_LISTED_MAX = 10;
-const TEXT_WIDTH_MIN = 270;  // a text covers further columns if its own is narrower
+const TEXT_WIDTH_MIN = 270; // a text covers further columns if its own is narrower
 
 class StoryRows {
   /** `moved` is told the first and the last time in view, and `chose` the event that the reader has clicked. */
@@ -11,20 +14,36 @@ class StoryRows {
     this.shows = { messages: false, heartbeats: false, onlyFound: false };
     this.hiddenColumns = new Set();
     this.head = h("div", { class: "story-row story-head" });
-    this.scroller = h("div", { class: "story-scroller", tabindex: 0, role: "region", "aria-label": "What happened, in the order of time", onscroll: () => this.fill() });
+    this.scroller = h("div", {
+      class: "story-scroller",
+      tabindex: 0,
+      role: "region",
+      "aria-label": "What happened, in the order of time",
+      onscroll: () => this.fill(),
+    });
     this.element = h("div", { class: "story-table" }, this.head, this.scroller);
   }
 
   /** Decides which events have rows. Messages count for the row before them. */
   layOut() {
-    const { shows, story } = this, rows = [];
-    let last = { event: {}, messages: 0 }, lastFold = null;
+    const { shows, story } = this,
+      rows = [];
+    let last = { event: {}, messages: 0 },
+      lastFold = null;
     for (const event of story.events) {
       if (event.silent || this.hiddenColumns.has(event.column) || (shows.onlyFound && !event.found && event.kind !== "round")) continue;
       if (event.message) {
         if (event.message.quiet && !shows.heartbeats && !event.found && event !== this.chosen) continue;
         last.messages++;
-        if (shows.messages || last.event.showsMessages || event.message.unfolded || event.message.carrier || event.found || event === this.chosen) rows.push({ event, messages: 0 });
+        if (
+          shows.messages ||
+          last.event.showsMessages ||
+          event.message.unfolded ||
+          event.message.carrier ||
+          event.found ||
+          event === this.chosen
+        )
+          rows.push({ event, messages: 0 });
       } else if (!event.fold || event.fold.open || event.found) {
         rows.push((last = { event, messages: 0 }));
       } else if (event.fold !== lastFold) {
@@ -47,9 +66,19 @@ class StoryRows {
 
   fillHead() {
     const toggle = (column) => this.change(() => this.hiddenColumns.delete(column) || this.hiddenColumns.add(column));
-    const name = (column) => h("button", { type: "button", title: "Hide this column", disabled: this.columns.length === 1, onclick: () => toggle(column) }, this.story.columns[column]);
+    const name = (column) =>
+      h(
+        "button",
+        { type: "button", title: "Hide this column", disabled: this.columns.length === 1, onclick: () => toggle(column) },
+        this.story.columns[column],
+      );
     const all = h("button", { type: "button", class: "link", onclick: () => this.change(() => this.hiddenColumns.clear()) }, "show all");
-    replace(this.head, h("span", {}, this.hiddenColumns.size ? all : "time"), h("span", { class: "sub" }, "messages"), this.columns.map(name));
+    replace(
+      this.head,
+      h("span", {}, this.hiddenColumns.size ? all : "time"),
+      h("span", { class: "sub" }, "messages"),
+      this.columns.map(name),
+    );
   }
 
   /** Changes what is shown. The row of `event`, or else one in view, stays where it is. */
@@ -67,7 +96,10 @@ class StoryRows {
     this.hiddenColumns.delete(event.column);
     if (event.fold && !event.found) event.fold.open = true;
     this.layOut();
-    this.scrollTo(event.i, this.scroller.clientHeight * (event.kind === "round" ? 0.05 : event.open ? (event.known?.catchUp?.lines.length ? 0 : 0.3) : 0.65));
+    this.scrollTo(
+      event.i,
+      this.scroller.clientHeight * (event.kind === "round" ? 0.05 : event.open ? (event.known?.catchUp?.lines.length ? 0 : 0.3) : 0.65),
+    );
   }
 
   goToTime(at) {
@@ -76,7 +108,8 @@ class StoryRows {
 
   /** Puts the first row from the i-th event on at this height of the view. */
   scrollTo(i, top) {
-    const found = this.rows.findIndex((row) => row.event.i >= i), place = found < 0 ? this.rows.length - 1 : found;
+    const found = this.rows.findIndex((row) => row.event.i >= i),
+      place = found < 0 ? this.rows.length - 1 : found;
     if (place < 0) return;
     const block = Math.floor(place / BLOCK_ROWS);
     for (const near of [block - 1, block, block + 1]) this.render(near);
@@ -88,19 +121,25 @@ class StoryRows {
     if (!this.blocks[i] || this.rendered.has(i)) return;
     this.rendered.add(i);
     this.blocks[i].style.height = "";
-    replace(this.blocks[i], this.rows.slice(i * BLOCK_ROWS, (i + 1) * BLOCK_ROWS).map((row) => (row.element = this.rowElement(row))));
+    replace(
+      this.blocks[i],
+      this.rows.slice(i * BLOCK_ROWS, (i + 1) * BLOCK_ROWS).map((row) => (row.element = this.rowElement(row))),
+    );
   }
 
   /** Renders the blocks near the view, and empties the others. */
   fill() {
-    const { scroller, blocks } = this, near = new Set();
+    const { scroller, blocks } = this,
+      near = new Set();
     let first = 0;
-    for (let step = 1 << 20; step > 0; step >>= 1) if (blocks[first + step]?.offsetTop <= scroller.scrollTop - RENDERED_BEYOND) first += step;
+    for (let step = 1 << 20; step > 0; step >>= 1)
+      if (blocks[first + step]?.offsetTop <= scroller.scrollTop - RENDERED_BEYOND) first += step;
     for (let i = first; blocks[i]?.offsetTop < scroller.scrollTop + scroller.clientHeight + RENDERED_BEYOND; i++) {
       const { offsetTop, offsetHeight } = blocks[i];
       near.add(i);
       this.render(i);
-      if (offsetTop + offsetHeight <= scroller.scrollTop && blocks[i].offsetHeight !== offsetHeight) scroller.scrollTop += blocks[i].offsetHeight - offsetHeight;
+      if (offsetTop + offsetHeight <= scroller.scrollTop && blocks[i].offsetHeight !== offsetHeight)
+        scroller.scrollTop += blocks[i].offsetHeight - offsetHeight;
     }
     for (const i of [...this.rendered].filter((one) => !near.has(one))) {
       blocks[i].style.height = `${blocks[i].offsetHeight}px`;
@@ -113,23 +152,57 @@ class StoryRows {
 
   inView() {
     const { scrollTop, clientHeight } = this.scroller;
-    return [...(this.rendered ?? [])].sort((a, b) => a - b).flatMap((i) => this.rows.slice(i * BLOCK_ROWS, (i + 1) * BLOCK_ROWS))
-      .map(({ event, element }) => ({ event, top: element.offsetTop - scrollTop })).filter(({ top }) => top >= 0 && top < clientHeight);
+    return [...(this.rendered ?? [])]
+      .sort((a, b) => a - b)
+      .flatMap((i) => this.rows.slice(i * BLOCK_ROWS, (i + 1) * BLOCK_ROWS))
+      .map(({ event, element }) => ({ event, top: element.offsetTop - scrollTop }))
+      .filter(({ top }) => top >= 0 && top < clientHeight);
   }
 
   rowElement({ event, messages }) {
-    const { story } = this, flags = ["marked", "unusual", "leads", "found", "exit", "loss", "open"].filter((flag) => event[flag]);
+    const { story } = this,
+      flags = ["marked", "unusual", "leads", "found", "exit", "loss", "open"].filter((flag) => event[flag]);
     if ((event.message ?? event).carrier || event.message?.unfolded) flags.push("followed");
     const placed = (element, first, span = 1) => ((element.style.gridColumn = `${first + 3} / span ${span}`), element);
     const toggle = (flag) => this.change(() => (event[flag] = !event[flag]), event);
-    const fold = messages > 0 && !this.shows.messages && !this.shows.onlyFound &&
-      h("button", { type: "button", class: "link story-fold", "aria-expanded": String(Boolean(event.showsMessages)), "aria-label": `${count(messages, "message")} after this`, title: `${count(messages, "message")} after this`, onclick: () => toggle("showsMessages") }, `${event.showsMessages ? "▾" : "▸"} ${grouped(messages)}`);
-    const row = h("div", { class: `story-row is-${event.kind} ${flags.map((flag) => "is-" + flag).join(" ")}`, "data-event": event.i, "aria-current": event === this.chosen ? "true" : null },
-      h("span", { class: "story-time" }, story.time(event.at)), fold,
-      this.columns.map((column, i) => placed(h("span", { class: `story-cell ${event.states[column]}` }), i)));
+    const fold =
+      messages > 0 &&
+      !this.shows.messages &&
+      !this.shows.onlyFound &&
+      h(
+        "button",
+        {
+          type: "button",
+          class: "link story-fold",
+          "aria-expanded": String(Boolean(event.showsMessages)),
+          "aria-label": `${count(messages, "message")} after this`,
+          title: `${count(messages, "message")} after this`,
+          onclick: () => toggle("showsMessages"),
+        },
+        `${event.showsMessages ? "▾" : "▸"} ${grouped(messages)}`,
+      );
+    const row = h(
+      "div",
+      {
+        class: `story-row is-${event.kind} ${flags.map((flag) => "is-" + flag).join(" ")}`,
+        "data-event": event.i,
+        "aria-current": event === this.chosen ? "true" : null,
+      },
+      h("span", { class: "story-time" }, story.time(event.at)),
+      fold,
+      this.columns.map((column, i) => placed(h("span", { class: `story-cell ${event.states[column]}` }), i)),
+    );
     if (event.kind === "fold") {
-      const label = (column) => `▸ ${column === 0 ? count(event.counts[0], "call or answer", "calls and answers") : count(event.counts[column], this.span > 1 ? "line" : "usual line")}`;
-      append(row, this.columns.map((column, i) => event.counts[column] > 0 && placed(h("button", { type: "button", class: "link story-text", onclick: () => toggle("open") }, label(column)), i)));
+      const label = (column) =>
+        `▸ ${column === 0 ? count(event.counts[0], "call or answer", "calls and answers") : count(event.counts[column], this.span > 1 ? "line" : "usual line")}`;
+      append(
+        row,
+        this.columns.map(
+          (column, i) =>
+            event.counts[column] > 0 &&
+            placed(h("button", { type: "button", class: "link story-text", onclick: () => toggle("open") }, label(column)), i),
+        ),
+      );
       return row;
     }
     // Only in very narrow columns does a text begin left of its own.
@@ -137,47 +210,133 @@ class StoryRows {
     const span = Math.min(this.columns.length - first, event.column === ALL_COLUMNS ? Infinity : event.message ? 2 * this.span : this.span);
     const open = () => getSelection().isCollapsed && ((this.chosen = event), toggle("open"), this.chose(event));
     const opens = event.message || event.kind === "log" || event.kind === "operation";
-    const text = h("span", { class: "story-text", ...(opens && { role: "button", tabindex: 0, "aria-expanded": String(Boolean(event.open)), onclick: open, onkeydown: (key) => key.key === "Enter" && open() }) },
-      this.prefixOf(event, this.span > 1), quoted(story.textOf(event)));
+    const text = h(
+      "span",
+      {
+        class: "story-text",
+        ...(opens && {
+          role: "button",
+          tabindex: 0,
+          "aria-expanded": String(Boolean(event.open)),
+          onclick: open,
+          onkeydown: (key) => key.key === "Enter" && open(),
+        }),
+      },
+      this.prefixOf(event, this.span > 1),
+      quoted(story.textOf(event)),
+    );
     text.classList.toggle("is-shifted", this.columns.indexOf(event.column) > first);
     append(row, [placed(text, first, span), event.open && this.wholeText(event)]);
     return row;
   }
 
   prefixOf(event, namesColumn) {
-    const { story } = this, { message } = event, tag = (text, kind = "") => [h("b", { class: kind }, text), " "];
+    const { story } = this,
+      { message } = event,
+      tag = (text, kind = "") => [h("b", { class: kind }, text), " "];
     const has = ({ carrier }) => carrier && tag(`has ${shown(carrier.value)}`, "story-tag");
     if (event.round) return tag(`Round ${event.round}`);
-    if (!message) return [namesColumn && event.column > 0 && tag(story.columns[event.column]), event.unusual > 0 && tag("unusual", "story-tag"), event.disagrees && tag("disagrees", "story-tag"), has(event)];
-    const fate = event.arrives ? `arrives, sent at ${story.time(message.sent)}` : message.from > 0 && message.to > 0 && story.fateOf(message);
+    if (!message)
+      return [
+        namesColumn && event.column > 0 && tag(story.columns[event.column]),
+        event.unusual > 0 && tag("unusual", "story-tag"),
+        event.disagrees && tag("disagrees", "story-tag"),
+        has(event),
+      ];
+    const fate = event.arrives
+      ? `arrives, sent at ${story.time(message.sent)}`
+      : message.from > 0 && message.to > 0 && story.fateOf(message);
     const kind = message.late || message.lost || !isFinite(message.arrived) ? "story-fate" : "story-arrival";
     return [tag(story.linkOf(message)), fate && tag(`(${fate})`, kind), has(message)];
   }
 
   /** What had reached the node when it answered, and what had not. */
   knownList({ known }) {
-    const { story } = this, node = story.columns[known.node + 1];
+    const { story } = this,
+      node = story.columns[known.node + 1];
     const item = (message) => h("li", {}, `${story.time(message.sent)} `, this.prefixOf({ message }), quoted(messageGist(message)));
     const list = (title, places) => [
-      h("p", {}, h("b", {}, title), places.length === 0 ? " nothing." : places.length > KNOWN_LISTED_MAX && ` the last ${KNOWN_LISTED_MAX} of ${grouped(places.length)}`),
-      h("ul", {}, places.slice(-KNOWN_LISTED_MAX).map((place) => item(story.messages[place])))];
-    const { catchUp } = known, line = (event) => event.message ? item(event.message) : h("li", {}, `${story.time(event.at)} `, this.prefixOf(event, true), quoted(story.textOf(event)));
-    return h("div", { class: "story-known" },
+      h(
+        "p",
+        {},
+        h("b", {}, title),
+        places.length === 0
+          ? " nothing."
+          : places.length > KNOWN_LISTED_MAX && ` the last ${KNOWN_LISTED_MAX} of ${grouped(places.length)}`,
+      ),
+      h(
+        "ul",
+        {},
+        places.slice(-KNOWN_LISTED_MAX).map((place) => item(story.messages[place])),
+      ),
+    ];
+    const { catchUp } = known,
+      line = (event) =>
+        event.message
+          ? item(event.message)
+          : h("li", {}, `${story.time(event.at)} `, this.prefixOf(event, true), quoted(story.textOf(event)));
+    return h(
+      "div",
+      { class: "story-known" },
       catchUp?.lines.length > 0 && [
-        h("p", {}, h("b", {}, `${node}'s first contact with ${story.columns[catchUp.node + 1]}, after that had acknowledged `, quoted(`“${requestWords(story.history, catchUp.operation)}”, without repeats:`))),
-        h("ul", {}, catchUp.lines.map((number) => line(story.byLine.get(number))))],
-      list(`${node} answered at ${story.time(story.at(known.at))}. It had got from other nodes since the call:`, known.reached), list("Still under way, or lost:", known.underWay));
+        h(
+          "p",
+          {},
+          h(
+            "b",
+            {},
+            `${node}'s first contact with ${story.columns[catchUp.node + 1]}, after that had acknowledged `,
+            quoted(`“${requestWords(story.history, catchUp.operation)}”, without repeats:`),
+          ),
+        ),
+        h(
+          "ul",
+          {},
+          catchUp.lines.map((number) => line(story.byLine.get(number))),
+        ),
+      ],
+      list(`${node} answered at ${story.time(story.at(known.at))}. It had got from other nodes since the call:`, known.reached),
+      list("Still under way, or lost:", known.underWay),
+    );
   }
 
   wholeText(event) {
-    const { story } = this, { message } = event;
-    if (event.kind === "operation") return h("div", { class: "story-whole" }, h("pre", { class: "body" }, story.operationText(event, Infinity)), h("p", { class: "sub" }, `${story.history.outcomeText(event.op)}; line ${story.history.line[event.op]} of ${shown(story.history.document.path)}`), event.known && this.knownList(event));
+    const { story } = this,
+      { message } = event;
+    if (event.kind === "operation")
+      return h(
+        "div",
+        { class: "story-whole" },
+        h("pre", { class: "body" }, story.operationText(event, Infinity)),
+        h(
+          "p",
+          { class: "sub" },
+          `${story.history.outcomeText(event.op)}; line ${story.history.line[event.op]} of ${shown(story.history.document.path)}`,
+        ),
+        event.known && this.knownList(event),
+      );
     if (!message) return h("div", { class: "story-whole" }, h("pre", { class: "body" }, readableText(event.raw)));
-    const fate = message.lost ? `lost: ${message.because}` : isFinite(message.arrived) ? `arrived at ${story.time(message.arrived)}` : "never arrived";
+    const fate = message.lost
+      ? `lost: ${message.because}`
+      : isFinite(message.arrived)
+        ? `arrived at ${story.time(message.arrived)}`
+        : "never arrived";
     const isCut = message.body.endsWith("…") && new TextEncoder().encode(message.body).length > 31990;
-    return h("div", { class: "story-whole" },
-      h("p", { class: "sub" }, quoted(shown(`${message.name}, sent at ${story.time(message.sent)}, ${fate}; line ${message.line} of the trace`))),
-      message.body ? h("pre", { class: "body" }, messageText(message)) : /byte/.test(message.name) || message.typed ? h("p", { class: "sub" }, "This page does not have its whole text.") : null,
-      isCut && h("p", { class: "note" }, `A page cuts a message after ${message.binary ? "16,000" : "32,000"} bytes. The trace has the rest.`));
+    return h(
+      "div",
+      { class: "story-whole" },
+      h(
+        "p",
+        { class: "sub" },
+        quoted(shown(`${message.name}, sent at ${story.time(message.sent)}, ${fate}; line ${message.line} of the trace`)),
+      ),
+      message.body
+        ? h("pre", { class: "body" }, messageText(message))
+        : /byte/.test(message.name) || message.typed
+          ? h("p", { class: "sub" }, "This page does not have its whole text.")
+          : null,
+      isCut &&
+        h("p", { class: "note" }, `A page cuts a message after ${message.binary ? "16,000" : "32,000"} bytes. The trace has the rest.`),
+    );
   }
 }

@@ -1,6 +1,10 @@
 // What failed, at the top of a run's story: a title, a sentence or two, and links to the events that it is about.
 
-const UNUSUAL_OPEN_MAX = 3, UNUSUAL_LISTED_MAX = 100, FAILURE_LINKS_MAX = 6, LOSSES_LINKED_MAX = 2, ALIKE_KEPT = 12;
+const UNUSUAL_OPEN_MAX = 3,
+  UNUSUAL_LISTED_MAX = 100,
+  FAILURE_LINKS_MAX = 6,
+  LOSSES_LINKED_MAX = 2,
+  ALIKE_KEPT = 12;
 
 function capitalised(text) {
   return text.charAt(0).toUpperCase() + text.slice(1);
@@ -8,7 +12,8 @@ function capitalised(text) {
 
 /** Puts the program's marks on the events. Returns the failures, each with the `events` that it is about, the most telling first. */
 function markFailures(story) {
-  const { history, marks, byLine } = story, callOf = (op) => story.calls[history.unit[op]];
+  const { history, marks, byLine } = story,
+    callOf = (op) => story.calls[history.unit[op]];
   for (const carrier of marks.carriers) {
     const event = byLine.get(carrier.line);
     (event.message ?? event).carrier ??= carrier;
@@ -16,9 +21,11 @@ function markFailures(story) {
   for (const known of marks.answers) callOf(known.operation).answer.known = known;
   for (const line of marks.disagreements.flatMap(({ lines }) => lines)) Object.assign(byLine.get(line), { marked: true, disagrees: true });
   return marks.failures.map(({ title, text, more, operations, lines, at }) => {
-    const calls = [...new Set(operations.map(callOf))], events = [...calls.map((call) => call.answer ?? call), ...lines.map((line) => byLine.get(line))];
+    const calls = [...new Set(operations.map(callOf))],
+      events = [...calls.map((call) => call.answer ?? call), ...lines.map((line) => byLine.get(line))];
     const said = operations.length > 0 ? text : capitalised(text);
-    if (at !== undefined) events.push(story.add({ kind: "finding", column: ALL_COLUMNS, at: story.at(at), line: Number.MAX_SAFE_INTEGER, text: said }));
+    if (at !== undefined)
+      events.push(story.add({ kind: "finding", column: ALL_COLUMNS, at: story.at(at), line: Number.MAX_SAFE_INTEGER, text: said }));
     for (const event of [...calls, ...events]) event.marked = true;
     return { title, text: said, more, events, opening: at === undefined ? events[0] : events.at(-1) };
   });
@@ -27,14 +34,22 @@ function markFailures(story) {
 /** The title of a run in which nothing has failed. */
 function calmTitle({ outcome, models }) {
   const ids = (test) => listed(models.filter(test).map((model) => model.id));
-  const holds = ids((model) => model.strongest) || ids((model) => model.verdict === "satisfied"), open = ids((model) => model.verdict === "unknown");
+  const holds = ids((model) => model.strongest) || ids((model) => model.verdict === "satisfied"),
+    open = ids((model) => model.verdict === "unknown");
   if (outcome) return [OUTCOME_CLASS[outcome.verdict], outcome.verdict];
   return holds && !open ? ["satisfied", `The history satisfies ${holds}`] : ["unknown", `Not decided: ${open || "any model"}`];
 }
 
 function eventLink(page, event, text) {
-  const { story } = page, where = event.column > 0 ? ` ${story.columns[event.column]}` : "";
-  return h("button", { type: "button", class: "link", onclick: () => page.lookInto(event) }, h("b", {}, story.time(event.at) + where), " ", quoted(text ?? story.textOf(event)));
+  const { story } = page,
+    where = event.column > 0 ? ` ${story.columns[event.column]}` : "";
+  return h(
+    "button",
+    { type: "button", class: "link", onclick: () => page.lookInto(event) },
+    h("b", {}, story.time(event.at) + where),
+    " ",
+    quoted(text ?? story.textOf(event)),
+  );
 }
 
 function comparedRuns({ survey, runs }) {
@@ -43,25 +58,58 @@ function comparedRuns({ survey, runs }) {
 
 function disagreeingLines(page) {
   const { marks, byLine, trace } = page.story;
-  return marks.disagreements.map(({ lines, rule }) => h("p", { class: "story-links story-disagreement" },
-    h("span", { class: "sub" }, "These disagree:"), lines.map((line) => eventLink(page, byLine.get(line))),
-    h("span", { class: "sub" }, `Such lines agreed in ${comparedRuns(trace.comparedWith)}. If they must, add `, h("code", {}, shown(`"agree": [${JSON.stringify(rule)}]`)))));
+  return marks.disagreements.map(({ lines, rule }) =>
+    h(
+      "p",
+      { class: "story-links story-disagreement" },
+      h("span", { class: "sub" }, "These disagree:"),
+      lines.map((line) => eventLink(page, byLine.get(line))),
+      h(
+        "span",
+        { class: "sub" },
+        `Such lines agreed in ${comparedRuns(trace.comparedWith)}. If they must, add `,
+        h("code", {}, shown(`"agree": [${JSON.stringify(rule)}]`)),
+      ),
+    ),
+  );
 }
 
 function unusualLines(page) {
-  const { story } = page, { comparedWith } = story.trace, patterns = new Map();
+  const { story } = page,
+    { comparedWith } = story.trace,
+    patterns = new Map();
   if (!comparedWith) return null;
   for (const event of story.events) if (event.unusual) push(patterns, event.unusual, event);
   const others = comparedRuns(comparedWith);
-  if (patterns.size === 0) return story.marks.disagreements.length === 0 && h("p", { class: "sub" }, `No log line is unusual: lines like them all came in ${others}.`);
-  return h("details", { class: "story-unusual", open: patterns.size <= UNUSUAL_OPEN_MAX },
+  if (patterns.size === 0)
+    return (
+      story.marks.disagreements.length === 0 && h("p", { class: "sub" }, `No log line is unusual: lines like them all came in ${others}.`)
+    );
+  return h(
+    "details",
+    { class: "story-unusual", open: patterns.size <= UNUSUAL_OPEN_MAX },
     h("summary", {}, `${count(patterns.size, "unusual kind of line", "unusual kinds of lines")}, not seen in ${others}`),
-    h("ul", {}, [...patterns.values()].slice(0, UNUSUAL_LISTED_MAX).map((alike) => h("li", {}, alike.length > 1 && h("span", { class: "sub" }, `${grouped(alike.length)} times, first at `), eventLink(page, alike[0])))));
+    h(
+      "ul",
+      {},
+      [...patterns.values()]
+        .slice(0, UNUSUAL_LISTED_MAX)
+        .map((alike) =>
+          h(
+            "li",
+            {},
+            alike.length > 1 && h("span", { class: "sub" }, `${grouped(alike.length)} times, first at `),
+            eventLink(page, alike[0]),
+          ),
+        ),
+    ),
+  );
 }
 
 /** The texts of operations. Long answers that begin alike are cut just before they differ. */
 function toldApart(texts) {
-  const answers = texts.map((text) => text.split(" → [")[1]).filter(Boolean), [first] = answers;
+  const answers = texts.map((text) => text.split(" → [")[1]).filter(Boolean),
+    [first] = answers;
   const alike = answers.length > 1 ? [...first].findIndex((letter, i) => answers.some((answer) => answer[i] !== letter)) : 0;
   const cut = alike > ALIKE_KEPT ? first.lastIndexOf(",", alike - ALIKE_KEPT) : -1;
   return cut < 0 ? texts : texts.map((text) => text.replace(` → [${first.slice(0, cut)}`, " → […"));
@@ -69,33 +117,82 @@ function toldApart(texts) {
 
 /** The nearest changes of leader and members before the failure, and what the disks lost last. */
 function causeLinks(page) {
-  const { marks, byLine } = page.story, lines = [...marks.turns.map(({ line }) => line), ...marks.before.slice(-LOSSES_LINKED_MAX)];
+  const { marks, byLine } = page.story,
+    lines = [...marks.turns.map(({ line }) => line), ...marks.before.slice(-LOSSES_LINKED_MAX)];
   const links = lines.sort((a, b) => a - b).map((line) => eventLink(page, byLine.get(line)));
-  return links.length > 0 && h("p", { class: "story-links story-losses" }, h("span", { class: "sub" }, "Before the failure showed:"), links);
+  return (
+    links.length > 0 && h("p", { class: "story-links story-losses" }, h("span", { class: "sub" }, "Before the failure showed:"), links)
+  );
 }
 
 function storyTop(page) {
-  const { document: data, failures } = page, [first, ...others] = failures, [kind, title] = first ? ["violated", first.title] : calmTitle(data);
+  const { document: data, failures } = page,
+    [first, ...others] = failures,
+    [kind, title] = first ? ["violated", first.title] : calmTitle(data);
   const links = (first?.events ?? []).filter((event) => !event.silent && event.kind !== "finding").slice(0, FAILURE_LINKS_MAX);
-  return h("header", { class: "story-top" },
-    h("h1", {}, h("span", { class: kind }, `${SIGN[kind]} `, quoted(shown(title))), " ", h("span", { class: "story-name" }, quoted(shown(data.title || data.path))), page.several && h("span", { class: "sub" }, otherRuns(page))),
-    first && h("p", {}, quoted(shown(first.text)), data.needs && h("span", { class: "sub" }, quoted(` (This run needs ${shown(data.needs)} to fail.)`))),
-    links.length > 0 && h("p", { class: "story-links" }, toldApart(links.map((event) => page.story.textOf(event))).map((text, i) => eventLink(page, links[i], text))),
+  return h(
+    "header",
+    { class: "story-top" },
+    h(
+      "h1",
+      {},
+      h("span", { class: kind }, `${SIGN[kind]} `, quoted(shown(title))),
+      " ",
+      h("span", { class: "story-name" }, quoted(shown(data.title || data.path))),
+      page.several && h("span", { class: "sub" }, otherRuns(page)),
+    ),
+    first &&
+      h(
+        "p",
+        {},
+        quoted(shown(first.text)),
+        data.needs && h("span", { class: "sub" }, quoted(` (This run needs ${shown(data.needs)} to fail.)`)),
+      ),
+    links.length > 0 &&
+      h(
+        "p",
+        { class: "story-links" },
+        toldApart(links.map((event) => page.story.textOf(event))).map((text, i) => eventLink(page, links[i], text)),
+      ),
     causeLinks(page),
     disagreeingLines(page),
     first?.more && h("details", {}, h("summary", {}, "More"), h("pre", { class: "body" }, readableText(first.more))),
-    others.length > 0 && h("details", { class: "story-unusual", open: others.length === 1 }, h("summary", {}, `${count(others.length, "further failure")} of this run`),
-      h("ul", {}, others.map(({ text, events }) => h("li", {}, events.length ? eventLink(page, events.at(-1), shown(text)) : quoted(shown(text)))))),
+    others.length > 0 &&
+      h(
+        "details",
+        { class: "story-unusual", open: others.length === 1 },
+        h("summary", {}, `${count(others.length, "further failure")} of this run`),
+        h(
+          "ul",
+          {},
+          others.map(({ text, events }) => h("li", {}, events.length ? eventLink(page, events.at(-1), shown(text)) : quoted(shown(text)))),
+        ),
+      ),
     unusualLines(page),
-    page.story.trace.gaps.length > 0 && h("p", { class: "note" }, "The trace is longer than a page holds. The table says where something is left out."));
+    page.story.trace.gaps.length > 0 &&
+      h("p", { class: "note" }, "The trace is longer than a page holds. The table says where something is left out."),
+  );
 }
 
 /** How to get the run again, and how to look inside it. */
 function replayPanel({ about, account, commands, capture, outcome }) {
-  return h("div", { class: "story-panel" },
+  return h(
+    "div",
+    { class: "story-panel" },
     account.map((line) => h("p", {}, quoted(shown(line)))),
     h("section", {}, h("h2", {}, "What was run"), h("pre", { class: "body" }, shown(outcome?.about ?? about))),
     commandsOf({ commands }),
-    capture && h("section", {}, h("h2", {}, "Wireshark"),
-      h("p", {}, h("a", { href: capture }, capture), " in this page's folder has all traffic of this run, the clients' too. Its times of day in UTC are this page's seconds. It holds secrets as they were sent.")));
+    capture &&
+      h(
+        "section",
+        {},
+        h("h2", {}, "Wireshark"),
+        h(
+          "p",
+          {},
+          h("a", { href: capture }, capture),
+          " in this page's folder has all traffic of this run, the clients' too. Its times of day in UTC are this page's seconds. It holds secrets as they were sent.",
+        ),
+      ),
+  );
 }

@@ -1,11 +1,20 @@
 // The timeline's canvas: what is visible of a layout, drawn anew for each frame that something changed in.
 //
-// A frame costs what is visible: a binary search a row, then the bars from there. Bars narrower than two pixels are not drawn but counted, pixel by pixel, and a row of them is one strip; so a frame draws
-// for each row at most half as many bars as it has pixels, and a strip, however many operations there are. Bars that matter (of the counterexample, chosen) are drawn over the strips, never narrower than three pixels.
+// A frame costs what is visible: a binary search a row, then the bars from there. Bars narrower than two pixels are not drawn but counted,
+// pixel by pixel, and a row of them is one strip; so a frame draws
+// for each row at most half as many bars as it has pixels, and a strip, however many operations there are. Bars that matter (of the
+// counterexample, chosen) are drawn over the strips, never narrower than three pixels.
 
-const AXIS = 24, GUTTER_LEAST = 44, GUTTER_MOST = 150, FONT = 12, ANNOTATION_ROWS = 4;
+const AXIS = 24,
+  GUTTER_LEAST = 44,
+  GUTTER_MOST = 150,
+  FONT = 12,
+  ANNOTATION_ROWS = 4;
 
-/** A row of bars that are narrower than two pixels, as a strip of one pixel's height: the darker, the more of a pixel's time is taken and the more of that by changes. */
+/**
+ * A row of bars that are narrower than two pixels, as a strip of one pixel's height: the darker, the more of a pixel's time is taken and
+ * the more of that by changes.
+ */
 class Crowd {
   constructor(width, colour) {
     this.width = width;
@@ -40,7 +49,7 @@ class Crowd {
       data[4 * at] = this.red;
       data[4 * at + 1] = this.green;
       data[4 * at + 2] = this.blue;
-      data[4 * at + 3] = taken === 0 ? 0 : 255 * Math.min(1, 0.22 + 0.38 * taken + (0.4 * this.changing[at]) / this.taken[at] * taken);
+      data[4 * at + 3] = taken === 0 ? 0 : 255 * Math.min(1, 0.22 + 0.38 * taken + ((0.4 * this.changing[at]) / this.taken[at]) * taken);
     }
     this.context.putImageData(this.image, 0, 0);
     context.imageSmoothingEnabled = false;
@@ -58,25 +67,51 @@ class Timeline {
     this.view = { low: 0, high: 1 };
     this.scroll = 0;
     this.tall = 1;
-    this.hover = null;       // { kind: "op" | "edge" | "message" | "fault" | "note", ... }
+    this.hover = null; // { kind: "op" | "edge" | "message" | "fault" | "note", ... }
     this.chosen = null;
-    this.edges = [];         // of the cycle: { from, to, relation, because, number }
+    this.edges = []; // of the cycle: { from, to, relation, because, number }
     this.edge = -1;
     this.marked = new Set(); // operations of the counterexample
     this.showsStaleness = true;
-    this.blamed = -1;        // the one that is most likely at fault
-    this.annotations = [];   // { from, until, text, row }
+    this.blamed = -1; // the one that is most likely at fault
+    this.annotations = []; // { from, until, text, row }
     this.annotationRows = 0;
-    this.tags = [];          // labels that can be chosen: { x, y, w, thing }
-    this.points = null;      // of the witness: { replay, times }
+    this.tags = []; // labels that can be chosen: { x, y, w, thing }
+    this.points = null; // of the witness: { replay, times }
     this.drawn = { bars: 0, runs: 0, messages: 0, logs: 0 };
     this.draw = eachFrame(() => this.paint());
     this.readColours();
   }
 
   readColours() {
-    const style = getComputedStyle(document.documentElement), colours = {};
-    for (const name of ["panel", "band", "ink", "muted", "faint", "line", "write", "write-ink", "read", "read-line", "read-ink", "failed", "violated", "satisfied", "accent", "fault", "late", "message", "session-order", "reads-from", "write-order", "anti-dependency", "real-time", "visibility"])
+    const style = getComputedStyle(document.documentElement),
+      colours = {};
+    for (const name of [
+      "panel",
+      "band",
+      "ink",
+      "muted",
+      "faint",
+      "line",
+      "write",
+      "write-ink",
+      "read",
+      "read-line",
+      "read-ink",
+      "failed",
+      "violated",
+      "satisfied",
+      "accent",
+      "fault",
+      "late",
+      "message",
+      "session-order",
+      "reads-from",
+      "write-order",
+      "anti-dependency",
+      "real-time",
+      "visibility",
+    ])
       colours[name] = style.getPropertyValue("--" + name).trim();
     this.colours = colours;
     this.font = `${FONT}px ${style.getPropertyValue("--mono")}`;
@@ -99,7 +134,8 @@ class Timeline {
   annotate(annotations, nearby) {
     const ends = [];
     this.annotations = annotations.map((annotation) => {
-      const free = nearby ? -1 : ends.findIndex((end) => end <= annotation.from), row = free < 0 ? Math.min(ends.length, ANNOTATION_ROWS - 1) : free;
+      const free = nearby ? -1 : ends.findIndex((end) => end <= annotation.from),
+        row = free < 0 ? Math.min(ends.length, ANNOTATION_ROWS - 1) : free;
       ends[row] = annotation.until;
       return { ...annotation, row, nearby };
     });
@@ -114,7 +150,8 @@ class Timeline {
   // Geometry
 
   arrange() {
-    const box = this.canvas.getBoundingClientRect(), ratio = window.devicePixelRatio || 1;
+    const box = this.canvas.getBoundingClientRect(),
+      ratio = window.devicePixelRatio || 1;
     this.width = Math.max(200, box.width);
     this.height = Math.max(80, box.height);
     this.canvas.width = Math.round(this.width * ratio);
@@ -124,19 +161,25 @@ class Timeline {
     const { laneList, rows } = this.layout;
     this.context.font = this.small;
     let gutter = GUTTER_LEAST;
-    for (const name of [...laneList.slice(0, 400).map((lane) => lane.name), ...(this.trace?.nodes ?? [])]) gutter = Math.max(gutter, Math.min(GUTTER_MOST, this.context.measureText(name).width + 20));
+    for (const name of [...laneList.slice(0, 400).map((lane) => lane.name), ...(this.trace?.nodes ?? [])])
+      gutter = Math.max(gutter, Math.min(GUTTER_MOST, this.context.measureText(name).width + 20));
     // Lanes share the height with the nodes' lines, and grow as far as they have room; an arrow within a row needs room above the first.
     const bow = (this.edges.length && rows.length <= 12 ? 32 : 0) + this.annotationRows * 14;
     this.faultRows = this.trace ? this.stackFaults() : 0;
     const strip = this.trace ? (this.diagram && !this.trace.named ? 30 : 18) + this.faultRows * 13 : 0;
     this.gap = laneList.length > 16 ? 2 : 6;
-    const free = this.height - AXIS - strip - laneList.length * this.gap - 14 - bow, parts = rows.length + (this.trace ? this.trace.nodes.length * 0.8 : 0);
+    const free = this.height - AXIS - strip - laneList.length * this.gap - 14 - bow,
+      parts = rows.length + (this.trace ? this.trace.nodes.length * 0.8 : 0);
     this.rowHeight = clamp(Math.floor(free / Math.max(1, parts)), 8, 84) * this.tall;
-    if (this.diagram) this.rowHeight = clamp(Math.floor(free / Math.max(1, parts)), this.layout.keep ? 16 : 8, this.edges.length && this.layout.keep ? 56 : 26) * this.tall;
+    if (this.diagram)
+      this.rowHeight =
+        clamp(Math.floor(free / Math.max(1, parts)), this.layout.keep ? 16 : 8, this.edges.length && this.layout.keep ? 56 : 26) *
+        this.tall;
     const [spaceLeast, spaceMost] = this.trace?.named || this.diagram ? [13, 180] : [26, 64];
-    const room = free - this.rowHeight * rows.length, nodes = this.trace?.nodes.length ?? 0;
+    const room = free - this.rowHeight * rows.length,
+      nodes = this.trace?.nodes.length ?? 0;
     this.nodeSpace = this.trace ? clamp(room / Math.max(1, nodes), spaceLeast, spaceMost) : 0;
-    this.nodeMargin = this.diagram ? Math.min(this.nodeSpace / 2, 14) : this.nodeSpace / 2;  // labels need the room between the lines
+    this.nodeMargin = this.diagram ? Math.min(this.nodeSpace / 2, 14) : this.nodeSpace / 2; // labels need the room between the lines
     if (this.diagram) this.nodeSpace = clamp((room - 2 * this.nodeMargin) / Math.max(1, nodes - 1), spaceLeast, spaceMost);
     const traceHeight = this.trace ? (nodes - 1) * this.nodeSpace + 2 * this.nodeMargin + strip : 0;
     this.gutter = gutter;
@@ -180,7 +223,7 @@ class Timeline {
     const times = this.trace?.named || this.diagram ? this.trace.span.concat(this.traceFocus?.at ?? []) : [];
     if (times.length) {
       const places = times.map((time) => this.layout.scale.to(time)).concat(this.layout.count ? [low, high] : []);
-      low = Math.min(...places), high = Math.max(...places, low + 1);
+      ((low = Math.min(...places)), (high = Math.max(...places, low + 1)));
     } else if (this.trace && this.traceFocus) {
       for (const i of this.traceFocus.messages) {
         const message = this.trace.messages[i];
@@ -188,7 +231,8 @@ class Timeline {
         if (isFinite(message.arrived)) high = Math.max(high, this.layout.scale.to(message.arrived));
       }
     }
-    for (const { from, until, nearby } of this.annotations) if (nearby) low = Math.min(low, this.layout.scale.to(isFinite(until) ? until : from));
+    for (const { from, until, nearby } of this.annotations)
+      if (nearby) low = Math.min(low, this.layout.scale.to(isFinite(until) ? until : from));
     const margin = this.diagram && this.layout.axis === "order" ? 50 : (high - low) * 0.025;
     return { low: low - margin, high: high + margin };
   }
@@ -197,7 +241,9 @@ class Timeline {
   }
 
   setView({ low, high }) {
-    const whole = this.extent(), most = (whole.high - whole.low) * 1.4, least = (whole.high - whole.low) * 1e-9 + 1e-6;
+    const whole = this.extent(),
+      most = (whole.high - whole.low) * 1.4,
+      least = (whole.high - whole.low) * 1e-9 + 1e-6;
     let span = clamp(high - low, least, most);
     const middle = (low + high) / 2;
     const slack = span / 2;
@@ -225,7 +271,10 @@ class Timeline {
     const bar = this.layout.bar(op);
     if (bar < 0) return;
     if (this.diagram) return this.inView(op) ? this.draw() : this.revealAll([op]);
-    const begin = this.layout.begin[bar], end = this.layout.end[bar], span = this.view.high - this.view.low, own = Math.max(end - begin, 1e-9);
+    const begin = this.layout.begin[bar],
+      end = this.layout.end[bar],
+      span = this.view.high - this.view.low,
+      own = Math.max(end - begin, 1e-9);
     if ((own / span) * this.plotWidth < least && this.layout.count > 60) {
       const wide = (own * this.plotWidth) / 90;
       this.setView({ low: (begin + end) / 2 - wide / 2, high: (begin + end) / 2 + wide / 2 });
@@ -234,35 +283,45 @@ class Timeline {
       this.setView({ low: (begin + end) / 2 - wide / 2, high: (begin + end) / 2 + wide / 2 });
     }
     const top = this.tops[this.layout.row[bar]];
-    if (top - this.scroll < AXIS || top + this.rowHeight - this.scroll > this.height) this.scroll = clamp(top - this.height / 2, 0, Math.max(0, this.content - this.height));
+    if (top - this.scroll < AXIS || top + this.rowHeight - this.scroll > this.height)
+      this.scroll = clamp(top - this.height / 2, 0, Math.max(0, this.content - this.height));
     this.draw();
   }
   /** Brings several operations into view together. */
   revealAll(ops) {
-    if (this.diagram) return (this.scroll = 0), this.lookAt(timesOf(this.layout.history, ops));
-    let low = Infinity, high = -Infinity, top = Infinity, bottom = -Infinity;
+    if (this.diagram) return ((this.scroll = 0), this.lookAt(timesOf(this.layout.history, ops)));
+    let low = Infinity,
+      high = -Infinity,
+      top = Infinity,
+      bottom = -Infinity;
     for (const op of ops) {
       const bar = this.layout.bar(op);
       if (bar < 0) continue;
-      low = Math.min(low, this.layout.begin[bar]), high = Math.max(high, this.layout.end[bar]);
-      top = Math.min(top, this.tops[this.layout.row[bar]]), bottom = Math.max(bottom, this.tops[this.layout.row[bar]] + this.rowHeight);
+      ((low = Math.min(low, this.layout.begin[bar])), (high = Math.max(high, this.layout.end[bar])));
+      ((top = Math.min(top, this.tops[this.layout.row[bar]])),
+        (bottom = Math.max(bottom, this.tops[this.layout.row[bar]] + this.rowHeight)));
     }
     if (high < low) return;
     const inside = low >= this.view.low && high <= this.view.high && (high - low) * 8 > this.view.high - this.view.low;
     const margin = Math.max((high - low) * 0.15, (this.layout.high - this.layout.low) * 1e-7);
     if (!inside) this.setView({ low: low - margin, high: high + margin });
-    if (top - this.scroll < AXIS || bottom - this.scroll > this.height) this.scroll = clamp((top + bottom - this.height) / 2, 0, Math.max(0, this.content - this.height));
+    if (top - this.scroll < AXIS || bottom - this.scroll > this.height)
+      this.scroll = clamp((top + bottom - this.height) / 2, 0, Math.max(0, this.content - this.height));
     this.draw();
   }
 
   /** Where an operation stands: its bar, or its share of the bar of its transaction. Bars that scroll out stand at the edge. */
   box(op) {
-    const { layout } = this, bar = layout.bar(op);
+    const { layout } = this,
+      bar = layout.bar(op);
     if (bar < 0) return null;
-    let x = this.x(layout.begin[bar]), w = Math.max(3, this.x(layout.end[bar]) - x);
-    const h = this.barHeight, y = this.rowTop(layout.row[bar]) + (this.rowHeight - h) / 2;
+    let x = this.x(layout.begin[bar]),
+      w = Math.max(3, this.x(layout.end[bar]) - x);
+    const h = this.barHeight,
+      y = this.rowTop(layout.row[bar]) + (this.rowHeight - h) / 2;
     if (!layout.single) {
-      const ops = layout.shownOps(bar), i = ops.indexOf(op);
+      const ops = layout.shownOps(bar),
+        i = ops.indexOf(op);
       if (i >= 0 && ops.length > 1) {
         const inner = w > ops.length * 8 ? 4 : 0;
         x += inner + ((w - 2 * inner) * i) / ops.length;
@@ -273,7 +332,9 @@ class Timeline {
   }
   /** Whether a box touches a bar. */
   coversBar(box) {
-    const low = this.placeAt(box.x - 5), high = this.placeAt(box.x + box.w + 3), inset = (this.rowHeight - this.barHeight) / 2 - 2;
+    const low = this.placeAt(box.x - 5),
+      high = this.placeAt(box.x + box.w + 3),
+      inset = (this.rowHeight - this.barHeight) / 2 - 2;
     return this.layout.rows.some(({ begins, ends }, row) => {
       const top = this.rowTop(row);
       return top + inset < box.y + box.h && box.y < top + this.rowHeight - inset && begins[lowerBound(ends, low)] <= high;
@@ -329,7 +390,8 @@ class Timeline {
   }
 
   ticks() {
-    const { layout, view } = this, ticks = [];
+    const { layout, view } = this,
+      ticks = [];
     if (layout.axis === "order" && this.diagram) return this.sparseTicks();
     if (layout.axis === "order") {
       const { places, times } = layout.scale;
@@ -342,9 +404,11 @@ class Timeline {
       }
       return ticks;
     }
-    const rough = ((view.high - view.low) / this.plotWidth) * 110, power = 10 ** Math.floor(Math.log10(rough));
+    const rough = ((view.high - view.low) / this.plotWidth) * 110,
+      power = 10 ** Math.floor(Math.log10(rough));
     const step = [1, 2, 5, 10].map((n) => n * power).find((one) => one >= rough);
-    for (let at = Math.ceil(view.low / step) * step; at <= view.high; at += step) ticks.push({ x: this.x(at), text: layout.history.time(at) });
+    for (let at = Math.ceil(view.low / step) * step; at <= view.high; at += step)
+      ticks.push({ x: this.x(at), text: layout.history.time(at) });
     return ticks;
   }
   paintGrid(ticks) {
@@ -368,7 +432,9 @@ class Timeline {
     c.fillStyle = this.colours.muted;
     c.font = this.small;
     c.textAlign = "center";
-    if (this.layout.history.timed) for (const tick of ticks) if (tick.text && tick.x > this.gutter + 12 && tick.x < this.width - 20) c.fillText(tick.text, tick.x, AXIS / 2);
+    if (this.layout.history.timed)
+      for (const tick of ticks)
+        if (tick.text && tick.x > this.gutter + 12 && tick.x < this.width - 20) c.fillText(tick.text, tick.x, AXIS / 2);
     c.fillStyle = this.colours.line;
     c.fillRect(0, AXIS - 1, this.width, 1);
     c.fillStyle = this.colours.muted;
@@ -384,7 +450,8 @@ class Timeline {
     c.fillStyle = this.colours.panel;
     c.fillRect(0, AXIS, this.gutter, this.height);
     this.layout.laneList.forEach((lane, i) => {
-      const top = lane.top - this.scroll, bottom = lane.bottom - this.scroll;
+      const top = lane.top - this.scroll,
+        bottom = lane.bottom - this.scroll;
       if (bottom < AXIS || top > this.height) return;
       if (i % 2 === 0) {
         c.fillStyle = this.colours.band;
@@ -407,22 +474,29 @@ class Timeline {
     c.restore();
     c.fillStyle = this.colours.line;
     c.fillRect(this.gutter - 1, AXIS, 1, this.height);
-    if (this.content > this.height) {  // how far the lanes are scrolled
-      const track = this.height - AXIS, share = (this.height - AXIS) / (this.content - AXIS);
+    if (this.content > this.height) {
+      // how far the lanes are scrolled
+      const track = this.height - AXIS,
+        share = (this.height - AXIS) / (this.content - AXIS);
       c.fillStyle = this.colours.faint;
       c.fillRect(this.width - 5, AXIS + (this.scroll / (this.content - AXIS)) * track, 4, Math.max(18, track * share));
     }
   }
 
   styleOf(op) {
-    const outcome = this.layout.history.outcome[op], observes = this.layout.history.observes(op);
+    const outcome = this.layout.history.outcome[op],
+      observes = this.layout.history.observes(op);
     if (outcome === "f") return "failed";
     return observes ? "read" : "write";
   }
 
   paintBars() {
-    const { layout, view } = this, c = this.context, scale = this.plotWidth / (view.high - view.low);
-    const h = this.barHeight, inset = (this.rowHeight - h) / 2, crowd = this.crowd();
+    const { layout, view } = this,
+      c = this.context,
+      scale = this.plotWidth / (view.high - view.low);
+    const h = this.barHeight,
+      inset = (this.rowHeight - h) / 2,
+      crowd = this.crowd();
     for (let r = 0; r < layout.rows.length; r++) {
       const y = this.rowTop(r) + inset;
       if (y + h < AXIS || y > this.height) continue;
@@ -430,7 +504,8 @@ class Timeline {
       let crowded = 0;
       const slim = { write: [], read: [], failed: [] };
       for (let i = lowerBound(ends, view.low), n = bars.length; i < n && begins[i] <= view.high; i++) {
-        const x0 = this.gutter + (begins[i] - view.low) * scale, x1 = this.gutter + (ends[i] - view.low) * scale;
+        const x0 = this.gutter + (begins[i] - view.low) * scale,
+          x1 = this.gutter + (ends[i] - view.low) * scale;
         if (x1 - x0 >= 7 || (x1 - x0 >= 2 && (layout.open[bars[i]] === 1 || !layout.single))) {
           this.paintBar(bars[i], x0, x1, y, h);
           continue;
@@ -442,7 +517,11 @@ class Timeline {
         if (crowded++ === 0) crowd.clear();
         crowd.add(x0 - this.gutter, x1 - x0, layout.history.observes(layout.first[bars[i]]));
       }
-      for (const [style, colour] of [["write", "write"], ["read", "read-line"], ["failed", "faint"]]) {
+      for (const [style, colour] of [
+        ["write", "write"],
+        ["read", "read-line"],
+        ["failed", "faint"],
+      ]) {
         c.fillStyle = this.colours[colour];
         for (let i = 0; i < slim[style].length; i += 2) c.fillRect(slim[style][i], y, slim[style][i + 1], h);
         this.drawn.bars += slim[style].length / 2;
@@ -455,19 +534,28 @@ class Timeline {
   }
 
   crowd() {
-    const width = Math.ceil(this.width - this.gutter), colour = this.colours.write;
+    const width = Math.ceil(this.width - this.gutter),
+      colour = this.colours.write;
     if (!this.crowded || this.crowded.width !== width || this.crowded.colour !== colour) this.crowded = new Crowd(width, colour);
     return this.crowded;
   }
 
   paintBar(bar, x0, x1, y, h) {
-    const { layout } = this, c = this.context, { history } = layout, op = layout.first[bar];
+    const { layout } = this,
+      c = this.context,
+      { history } = layout,
+      op = layout.first[bar];
     this.drawn.bars++;
-    const from = Math.max(x0, this.gutter - 20), to = Math.min(x1, this.width + 20), w = to - from;
-    const style = this.styleOf(op), open = layout.open[bar] === 1, transaction = !layout.single;
+    const from = Math.max(x0, this.gutter - 20),
+      to = Math.min(x1, this.width + 20),
+      w = to - from;
+    const style = this.styleOf(op),
+      open = layout.open[bar] === 1,
+      transaction = !layout.single;
     const round = w > 6 && h >= 10 && this.drawn.bars < 3000 ? Math.min(4, h / 3) : 0;
     const fillStyle = transaction ? this.colours.panel : this.colours[style];
-    if (open) {  // a tail without end: nobody knows when it took effect
+    if (open) {
+      // a tail without end: nobody knows when it took effect
       c.strokeStyle = this.colours[style === "read" ? "read-line" : "write"];
       c.globalAlpha = 0.55;
       c.setLineDash([2, 4]);
@@ -506,17 +594,20 @@ class Timeline {
       }
     }
     if (transaction) return this.paintParts(bar, x0, x1, y, h);
-    if (w > 7 && this.showsStaleness && history.stale.has(op)) {  // a corner for what is certainly stale
+    if (w > 7 && this.showsStaleness && history.stale.has(op)) {
+      // a corner for what is certainly stale
       c.fillStyle = this.colours.late;
       c.beginPath();
-      c.moveTo(to - 8, y), c.lineTo(to, y), c.lineTo(to, y + 8);
+      (c.moveTo(to - 8, y), c.lineTo(to, y), c.lineTo(to, y + 8));
       c.fill();
     }
-    if (history.final.has(op)) {  // a line below a final read
+    if (history.final.has(op)) {
+      // a line below a final read
       c.fillStyle = this.colours.accent;
       c.fillRect(from, y + h - Math.min(3, h), Math.max(w - 1, 2), Math.min(3, h));
     }
-    if (history.kind[op] === "C" && w > 10) {  // reads and writes at once
+    if (history.kind[op] === "C" && w > 10) {
+      // reads and writes at once
       c.fillStyle = this.colours["read-line"];
       c.fillRect(from + 2, y + 2, 3, h - 4);
     }
@@ -525,7 +616,10 @@ class Timeline {
 
   /** The operations of a transaction, in a frame. */
   paintParts(bar, x0, x1, y, h) {
-    const { layout } = this, c = this.context, ops = layout.shownOps(bar), space = x1 - x0;
+    const { layout } = this,
+      c = this.context,
+      ops = layout.shownOps(bar),
+      space = x1 - x0;
     if (space < ops.length * 3) {
       const writes = ops.filter((op) => !layout.history.observes(op)).length;
       c.fillStyle = writes > 0 ? this.colours.write : this.colours["read-line"];
@@ -537,7 +631,8 @@ class Timeline {
     for (const op of ops) {
       const box = this.box(op);
       if (box.x + box.w < this.gutter || box.x > this.width) continue;
-      const style = this.styleOf(op), inner = h > 12 ? 3 : 1;
+      const style = this.styleOf(op),
+        inner = h > 12 ? 3 : 1;
       c.fillStyle = this.colours[style];
       c.fillRect(box.x + 1, y + inner, Math.max(1, box.w - 2), h - 2 * inner);
       if (style === "read" && box.w > 6) {
@@ -551,14 +646,23 @@ class Timeline {
     }
   }
 
-  /** An operation's label in the middle of what is visible of its bar, smaller where it does not fit, then cut, and left out where too little would remain. */
+  /**
+   * An operation's label in the middle of what is visible of its bar, smaller where it does not fit, then cut, and left out where too
+   * little would remain.
+   */
   paintLabel(op, x, w, y, h) {
-    const c = this.context, from = Math.max(x, this.gutter), room = Math.min(x + w, this.width) - from - 8, least = this.letter * (10 / FONT);
+    const c = this.context,
+      from = Math.max(x, this.gutter),
+      room = Math.min(x + w, this.width) - from - 8,
+      least = this.letter * (10 / FONT);
     if (room < 4.5 * least) return;
-    const style = this.styleOf(op), text = this.layout.history.label(op), small = h < 14 || text.length * this.letter > room, letter = small ? least : this.letter;
+    const style = this.styleOf(op),
+      text = this.layout.history.label(op),
+      small = h < 14 || text.length * this.letter > room,
+      letter = small ? least : this.letter;
     if (c.font !== this.fontSet || small !== this.smallSet) {
       c.font = small ? this.font.replace(`${FONT}px`, "10px") : this.font;
-      (this.fontSet = c.font), (this.smallSet = small);
+      ((this.fontSet = c.font), (this.smallSet = small));
     }
     const fitting = fitted(c, text, room, letter);
     if (fitting.length < Math.min(6, text.length)) return;
@@ -590,7 +694,8 @@ class Timeline {
 
   /** A triangle that points at the operation. */
   paintBlamed() {
-    const box = this.blamed < 0 ? null : this.box(this.blamed), c = this.context;
+    const box = this.blamed < 0 ? null : this.box(this.blamed),
+      c = this.context;
     if (!box) return;
     const x = box.x + Math.min(9, box.w / 2);
     c.fillStyle = this.colours.violated;
@@ -603,14 +708,17 @@ class Timeline {
 
   /** A band over the lanes for each. One whose end is not known gets no band, only its label. */
   paintAnnotations() {
-    const c = this.context, { scale } = this.layout;
+    const c = this.context,
+      { scale } = this.layout;
     c.font = this.small.replace("11px", "10px");
     c.textAlign = "left";
     this.drawn.annotations = 0;
     for (const { from, until, text, row, nearby } of this.annotations) {
-      const x0 = Math.max(this.gutter, this.x(scale.to(from))), x1 = isFinite(until) ? Math.min(this.width, this.x(scale.to(until))) : this.width;
+      const x0 = Math.max(this.gutter, this.x(scale.to(from))),
+        x1 = isFinite(until) ? Math.min(this.width, this.x(scale.to(until))) : this.width;
       if (x1 < this.gutter || x0 >= this.width) continue;
-      const y = AXIS + 2 + row * 14, width = Math.max(2, x1 - x0);
+      const y = AXIS + 2 + row * 14,
+        width = Math.max(2, x1 - x0);
       this.drawn.annotations++;
       c.fillStyle = this.colours.fault;
       c.globalAlpha = 0.06;
@@ -627,7 +735,10 @@ class Timeline {
 
   paintChosen() {
     const c = this.context;
-    for (const [thing, wide] of [[this.hover, 1.5], [this.chosen, 3]]) {
+    for (const [thing, wide] of [
+      [this.hover, 1.5],
+      [this.chosen, 3],
+    ]) {
       if (!thing || thing.kind !== "op") continue;
       const box = this.box(thing.op);
       if (!box) continue;
@@ -644,11 +755,14 @@ class Timeline {
     if (this.layout.keep && this.edges.length && this.layout.count <= 60) this.paintAllSources();
     const thing = this.hover?.kind === "op" ? this.hover : this.chosen?.kind === "op" ? this.chosen : null;
     if (!thing) return;
-    const { history } = this.layout, from = history.source[thing.op], pairs = [];
+    const { history } = this.layout,
+      from = history.source[thing.op],
+      pairs = [];
     if (from >= 0) pairs.push([from, thing.op]);
     for (const reader of history.readers(thing.op).slice(0, 60)) pairs.push([thing.op, reader]);
     for (const [a, b] of pairs) {
-      const one = this.box(a), two = this.box(b);
+      const one = this.box(a),
+        two = this.box(b);
       if (!one || !two) continue;
       this.paintArrow(curve(anchor(one, 0.5), anchor(two, 0.5), one, two, 0), this.colours["reads-from"], 1.2, [3, 3]);
     }
@@ -656,11 +770,13 @@ class Timeline {
 
   /** In a counterexample: who read from whom, faintly, for most reasons speak of it. */
   paintAllSources() {
-    const { layout } = this, { history } = layout;
+    const { layout } = this,
+      { history } = layout;
     this.context.globalAlpha = 0.55;
     for (let bar = 0; bar < layout.count; bar++) {
       for (const op of layout.shownOps(bar)) {
-        const from = history.source[op], one = from >= 0 ? this.box(from) : null;
+        const from = history.source[op],
+          one = from >= 0 ? this.box(from) : null;
         if (!one || this.edges.some((edge) => edge.from === from && edge.to === op && edge.relation === "reads-from")) continue;
         const two = this.box(op);
         this.paintArrow(curve(anchor(one, 0.8), anchor(two, 0.2), one, two, 0), this.colours["reads-from"], 1, [2, 3]);
@@ -670,7 +786,8 @@ class Timeline {
   }
 
   paintArrow(points, colour, width, dash) {
-    const c = this.context, [p0, p1, p2, p3] = points;
+    const c = this.context,
+      [p0, p1, p2, p3] = points;
     c.strokeStyle = c.fillStyle = colour;
     c.lineWidth = width;
     c.setLineDash(dash || []);
@@ -679,7 +796,8 @@ class Timeline {
     c.bezierCurveTo(p1.x, p1.y, p2.x, p2.y, p3.x, p3.y);
     c.stroke();
     c.setLineDash([]);
-    const size = 5 + width * 1.6, angle = Math.atan2(p3.y - p2.y, p3.x - p2.x);
+    const size = 5 + width * 1.6,
+      angle = Math.atan2(p3.y - p2.y, p3.x - p2.x);
     c.beginPath();
     c.moveTo(p3.x, p3.y);
     c.lineTo(p3.x - size * Math.cos(angle - 0.42), p3.y - size * Math.sin(angle - 0.42));
@@ -699,7 +817,8 @@ function fitted(context, text, room, letter) {
 function ellipsis(context, text, room) {
   if (text.length > 400) text = text.slice(0, 400);
   if (context.measureText(text).width <= room) return text;
-  let low = 0, high = text.length;
+  let low = 0,
+    high = text.length;
   while (low < high) {
     const middle = (low + high + 1) >> 1;
     if (context.measureText(text.slice(0, middle) + "…").width <= room) low = middle;
