@@ -17,4 +17,5 @@ jobs:
           apt-get install -qq --no-install-recommends ca-certificates git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"  # the program names its commit
       - {uses: actions/checkout@v7, with: {persist-credentials: false, fetch-depth: 0}}
+      - {uses: mamba-org/setup-micromamba@v2, with: {init-shell: none}}  # for scripts/install-test-tools.sh
       - run: .ci/run

@@ -3,8 +3,6 @@
 #include <cstddef>
 #include <string_view>
 
-#include "adapters/text/digits.hpp"
-
 namespace clio {
 
 /// Goes over the words of a log line or a message. A decimal, a date and a time of day are one word each. It borrows the text.
@@ -31,6 +29,7 @@ class LineWords {
   [[nodiscard]] bool is_integer() const { return digits_ == end_ - begin_; }
 
  private:
+  static bool is_digit(char c) { return c >= '0' && c <= '9'; }
   static bool is_in_word(char c) { return is_digit(c) || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z') || c == '_'; }
   [[nodiscard]] bool joins_digits(std::size_t at) const {
     const bool is_sign = text_[at] == '.' || text_[at] == ':' || text_[at] == '-' || text_[at] == '/';

@@ -326,7 +326,8 @@ TEST_F(Gates, SayWhatWasLeftOutOfTheHistoryOfACommand) {
   const GateResult result = gate(R"({"clio_gate": 1, "seeds": {"count": 2}, "subjects": [{"name": "x", "keeps": ["linearizable"],
     "command": "printf 'client,op,value,colour,start,end\\n1,write,1,red,0,1\\n2,read,1,blue,2,3\\n' > {out}"}]})");
   EXPECT_EQ(exit_status_of(result), ExitStatus::holds);
-  ASSERT_EQ(result.cases[0].warnings.size(), 1u);
+  ASSERT_EQ(result.cases[0].warnings.size(), 2u);
+  EXPECT_EQ(result.cases[0].warnings[1].code, "unknown-word");
   EXPECT_NE(result.cases[0].warnings[0].text.find("the column 'colour' was left out"), std::string::npos);
   EXPECT_NE(text_report(result).find("when histories were read:\n  - x: the column 'colour'"), std::string::npos);
   const auto again = read_result(result_json(result));

@@ -52,7 +52,7 @@ TEST_F(Rejoining, PausesTheLeaderLast) {
     ASSERT_EQ(
         shell(std::string("\"$clio\" record --nodes 3 --clients 3 --ops 6 --read-ratio 0 --rejoin yes -o run.jsonl --trace trace.jsonl") +
               " --server '[ {id} = " + leader + " ] && echo became leader; " + store + "server {port} {folder}' --client '" + store +
-              "client {port}' >/dev/null 2>&1; grep -o 'pause n., so that' trace.jsonl | uniq | tr -dc 0-9"),
+              "client {port}' >/dev/null 2>&1; grep -o 'pause of n., so that' trace.jsonl | uniq | tr -dc 0-9"),
         0);
     EXPECT_EQ(said(), order);
   }

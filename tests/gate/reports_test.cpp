@@ -125,6 +125,7 @@ TEST(Headline, NamesOnlyTheModelOfThePicture) {
   failure.explanation = "Process 3 found no value.";
   EXPECT_EQ(headline_text(failure), "eventual is violated: lost write");
   failure.what += "; n0 exited";
+  failure.further = "n0 exited";
   EXPECT_EQ(headline_text(failure), "eventual is violated: lost write; n0 exited");
 }
 

@@ -67,6 +67,13 @@ TEST_F(GateOfTellingStore, TracesWhenANodeAnswered) {
   EXPECT_LT(completed["answered"], completed["at"]);
 }
 
+TEST_F(GateOfTellingStore, TracesALineBeforeAMessageThatItsThreadSendsLater) {
+  ASSERT_EQ(record("--trace trace.jsonl"), 0) << said();
+  const std::string trace = text_of(project_ / "trace.jsonl");
+  ASSERT_NE(trace.find("00ff6b"), std::string::npos);
+  EXPECT_LT(trace.find("write 1 is"), trace.find("00ff6b"));
+}
+
 TEST(UsualLines, MarkLinesThatDisagreeOnlyIfTheirPatternNeverDid) {
   UsualLines usual;
   const auto disagreements_after = [&](const char* second) {
@@ -104,12 +111,12 @@ TEST_F(GateOfTellingStore, MarksUnusualLinesAndTellsEachRunByItself) {
   EXPECT_TRUE(std::filesystem::exists(latest() / failed.folder / "smallest.pcapng"));
   const std::vector<json> runs = documents_of_page(text_of(latest() / failed.folder / "report.html"));
   ASSERT_EQ(runs.size(), 2U);
-  EXPECT_TRUE(failed.what.ends_with(runs[0]["story"]["failures"][0]["text"].get<std::string>())) << failed.what;
-  EXPECT_FALSE(failed.what.ends_with(runs[1]["story"]["failures"][0]["text"].get<std::string>())) << failed.what;
+  EXPECT_TRUE(failed.what.ends_with(runs[0]["story"]["failures"].back()["text"].get<std::string>())) << failed.what;
+  EXPECT_FALSE(failed.what.ends_with(runs[1]["story"]["failures"].back()["text"].get<std::string>())) << failed.what;
   for (const json& run : runs) {
     const std::set<std::string> quoted = lines_with(run["trace"], kQuoted), unusual = lines_with(run["trace"], kUnusual);
     ASSERT_EQ(quoted.size(), 1U);
-    EXPECT_TRUE(run["story"]["failures"][0]["text"].get<std::string>().ends_with(*quoted.begin()));
+    EXPECT_TRUE(run["story"]["failures"].back()["text"].get<std::string>().ends_with(*quoted.begin()));
     EXPECT_TRUE(unusual.contains("the index looks odd"));
     for (const std::string& line : unusual) EXPECT_TRUE(line.starts_with("cannot write") || line.ends_with("odd")) << line;
   }

@@ -285,7 +285,7 @@ class StoryRows {
           h(
             "b",
             {},
-            `${node}'s first contact with ${story.columns[catchUp.node + 1]}, after that had acknowledged `,
+            `From ${story.columns[catchUp.node + 1]}'s first message to ${node} after it acknowledged `,
             quoted(`“${requestWords(story.history, catchUp.operation)}”, without repeats:`),
           ),
         ),
