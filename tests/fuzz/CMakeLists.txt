@@ -18,6 +18,8 @@ set(clio_fuzzed_for_warnings ${PROJECT_SOURCE_DIR}/checker/engines/likelihood.cp
     ${PROJECT_SOURCE_DIR}/checker/explain/rounded_time.cpp)
 set_source_files_properties(${clio_fuzzed_for_warnings} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_sources(clio_fuzzed PRIVATE ${clio_fuzzed_for_warnings})
+set_source_files_properties(target/without_engines.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+target_sources(clio_fuzzed PRIVATE target/without_engines.cpp)
 target_include_directories(clio_fuzzed PUBLIC ${PROJECT_SOURCE_DIR})
 add_dependencies(clio_fuzzed clio_shipped_objects)
 target_include_directories(clio_fuzzed SYSTEM PUBLIC ${CLIO_LUA_HEADERS})
