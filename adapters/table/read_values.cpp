@@ -98,7 +98,10 @@ std::string TableReader::read_found(Operation& row, Field answer) {
   const bool is_joined = absent_.as_string() != nullptr && text.size() > 40;  // from many appends
   if (!given(answer) || outcome(text) || is_joined || names_.has_only_answers() || std::any_of(said_.begin(), said_.end(), explains))
     return {};
-  if (names::hints_at_error(text) || names::says_not_found(text)) doubt(row, columns_.of(answer), Doubt::Place::answer, true);
+  const std::string_view first_word = text.substr(0, text.find(' '));
+  const bool is_code = absent_.is_null() && first_word.size() > 3 &&
+                       first_word.find_first_not_of("-_ABCDEFGHIJKLMNOPQRSTUVWXYZ") == std::string_view::npos;  // WRONGTYPE
+  if (is_code || names::hints_at_error(text) || names::says_not_found(text)) doubt(row, columns_.of(answer), Doubt::Place::answer, true);
   if (ruled_answer_) row.value = builder_.value(*ruled_answer_);
   return {};
 }

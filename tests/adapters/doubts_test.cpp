@@ -69,6 +69,13 @@ TEST(UnknownWords, AreNoNumbersForTheirFirstCharacter) {
   EXPECT_TRUE(answer_to(log_with("result", "a,incr,1,1,2,-ERR full\nb,get,,3,4,0\n")).says("found '-ERR full'"));
 }
 
+TEST(UnknownWords, AreNoReadsFromThinAir) {
+  EXPECT_EQ(verdicts_of_readings(log_with("result", "b,get,,1,2,WRONGTYPE\n")), "asks: satisfied violated satisfied");
+  EXPECT_TRUE(answer_to("A: put x 1\nB: get x -> timeout\n").says("number the lines"));
+  EXPECT_EQ(answer_to("1. A: put x 1\n2. B: get x -> timeout\n").verdict, "satisfied");
+  EXPECT_EQ(answer_to("A: put x timeout\nB: get x -> timeout\n").verdict, "satisfied");
+}
+
 TEST(UnknownWords, OfOneColumnCanBeMappedAtOnce) {
   std::string rows = "a,put,1,1,2,\n";
   for (int i = 0; i < 50; ++i) rows += std::to_string(i) + ",get,,3,4,request " + std::to_string(i) + " was shed\n";

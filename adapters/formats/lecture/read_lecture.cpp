@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <limits>
+#include <set>
 #include <utility>
 
 #include "adapters/formats/lecture/call_lines.hpp"
@@ -10,10 +11,12 @@
 #include "adapters/formats/lecture/program.hpp"
 #include "adapters/formats/lecture/step_lines.hpp"
 #include "adapters/formats/native/native_header.hpp"
+#include "adapters/names/hints.hpp"
 #include "adapters/text/encoding.hpp"
 #include "adapters/text/plain_text.hpp"
 #include "adapters/text/refused.hpp"
 #include "adapters/text/utf8.hpp"
+#include "checker/history/parts.hpp"
 #include "checker/models/catalogue.hpp"
 
 // One pass over the lines reads the headers and collects a diagram (row.cpp). The headers stand above the first operation, since letters
@@ -167,8 +170,25 @@ HistoryOrErrors LectureReader::read(std::string_view text) {
   return refused(std::move(errors_), options_.errors_max);
 }
 
+/// The first read of a register whose answer sounds like an error, and that nobody has written.
+std::optional<InputError> error_as_answer(const History& history) {
+  std::set<ValueId> written;
+  for (const OpId op : all_operations(history)) written.insert(history.kind(op) == Kind::read ? history.initial(history.key(op)) : history.value(op));
+  for (const OpId op : all_operations(history)) {
+    if (history.object() != Object::register_ || history.status(op) != Status::ok || written.contains(history.value(op))) continue;
+    const Value answer = history.value_at(history.value(op));
+    if (answer.as_string() == nullptr || !(names::hints_at_error(*answer.as_string()) || names::says_not_found(*answer.as_string()))) continue;
+    return InputError{history.line(op), "found the answer " + answer.to_json() + ", which nobody writes and which may be an error; expected a value. "
+                                        "If each line is one step, number the lines: 1. 2."};
+  }
+  return std::nullopt;
+}
+
 HistoryOrErrors LectureReader::read_diagram_or_steps(std::string_view text) {
   HistoryOrErrors history = read(text);
+  if (history && lecture::lists_steps(text.substr(0, kBeginningBytes))) {
+    if (const std::optional<InputError> error = error_as_answer(*history)) return refused({*error}, options_.errors_max);
+  }
   if (history || !call_lines_.empty() || !lecture::lists_steps(text)) return history;
   const auto share_a_line = [](const lecture::Entry& a, const lecture::Entry& b) { return a.line == b.line; };
   if (std::adjacent_find(diagram_.entries.begin(), diagram_.entries.end(), share_a_line) != diagram_.entries.end()) return history;
