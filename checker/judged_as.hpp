@@ -1,5 +1,6 @@
 #pragma once
 
+#include "checker/history/final_reads.hpp"
 #include "checker/history/history.hpp"
 #include "checker/models/catalogue.hpp"
 
@@ -28,6 +29,11 @@ namespace clio {
 /// True if the row's order extends session order. Linearizable does so within each key.
 [[nodiscard]] inline bool keeps_sessions(const Model& model, const History& history) {
   return model.extends == Base::real_time ? !history.header().only_real_time : model.extends != Base::reads_from;
+}
+
+/// The same for two operations of one process.
+[[nodiscard]] inline bool keeps_sessions(const Model& model, const History& history, OpId a, OpId b) {
+  return model.extends == Base::real_time ? keeps_its_place(history, a) && keeps_its_place(history, b) : keeps_sessions(model, history);
 }
 
 /// True for the two session guarantees that are defined for counters.

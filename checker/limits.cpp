@@ -8,6 +8,7 @@ namespace clio {
 namespace {
 
 constexpr Budget::Clock::duration kBetweenMeasurements = std::chrono::milliseconds(4);
+constexpr std::uint64_t kStepsBetweenPolls = 256;
 constexpr std::size_t kNotableBytes = std::size_t{1} << 20;
 
 std::atomic<MemoryGauge> gauge_of_process{nullptr};
@@ -33,7 +34,7 @@ bool Budget::spent() {
   if (state_.load(std::memory_order_relaxed) != State::running) return true;
   const std::uint64_t call = calls_.fetch_add(1, std::memory_order_relaxed);
   if (call >= asks_max_) end(State::turn);
-  else if ((call & 255u) != 0) return false;
+  else if (call % kStepsBetweenPolls != 0) return false;
   return spent_now();
 }
 
@@ -45,6 +46,11 @@ bool Budget::spent_now() {
   }
   if (limits_.interrupted != nullptr && limits_.interrupted->load(std::memory_order_relaxed)) {
     end(State::interrupted);
+    return true;
+  }
+  if (limits_.search_steps != 0 && searching_.load(std::memory_order_relaxed) &&
+      search_steps_.fetch_add(kStepsBetweenPolls, std::memory_order_relaxed) >= limits_.search_steps) {
+    end(State::search_steps);
     return true;
   }
   const Clock::rep search_deadline = search_deadline_.load(std::memory_order_relaxed);
@@ -110,6 +116,7 @@ std::string Budget::reason() const {
   char text[96];
   switch (state_.load(std::memory_order_relaxed)) {
     case State::turn:
+    case State::search_steps:
     case State::running: return "the search was given up";
     case State::stopped: return "the search was stopped";
     case State::interrupted: return "interrupted";
@@ -137,6 +144,7 @@ std::optional<SpentLimit> Budget::limit() const {
   switch (state_.load(std::memory_order_relaxed)) {
     case State::running:
     case State::turn:
+    case State::search_steps:
     case State::stopped: break;
     case State::interrupted: return SpentLimit{.kind = SpentLimit::Kind::interrupt};
     case State::time: return SpentLimit{.kind = SpentLimit::Kind::time, .time = *allowed_};

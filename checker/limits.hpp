@@ -42,6 +42,8 @@ struct Limits {
   MemoryGauge gauge = nullptr;                   ///< null: that of set_memory_gauge(); its ceiling does not count where memory_bytes is higher
   /// A violation without a cycle gets a second of `explain_time`, or as long as its verdict took. Its counterexample may then stay large.
   bool explain_briefly = false;
+  /// For each attempt's search: about how many states it may visit; 0: no limit. With one job, the result does not depend on the machine.
+  std::uint64_t search_steps = 0;
 };
 
 /// The limit that has ended a decision.
@@ -98,7 +100,7 @@ class Budget {
   void advance(std::uint64_t done) const;
 
  private:
-  enum class State : std::uint8_t { running, time, memory, stopped, interrupted, search_time, search_memory, process_memory, turn };
+  enum class State : std::uint8_t { running, time, memory, stopped, interrupted, search_time, search_memory, process_memory, turn, search_steps };
   void end(State why) {
     State running = State::running;
     state_.compare_exchange_strong(running, why);
@@ -114,7 +116,7 @@ class Budget {
   std::atomic<bool> searching_{false};
   std::atomic<State> state_{State::running};
   std::atomic<std::size_t> held_{0};
-  std::atomic<std::uint64_t> calls_{0};
+  std::atomic<std::uint64_t> calls_{0}, search_steps_{0};
   std::atomic<Clock::rep> next_measurement_{0};
   std::atomic<std::size_t> used_at_first_{0};  ///< 0: not measured yet
 };

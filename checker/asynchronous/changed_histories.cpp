@@ -101,7 +101,7 @@ History with_earlier_reads(const History& history, Time bound) {
     const std::uint64_t room = static_cast<std::uint64_t>(calls[i]) - static_cast<std::uint64_t>(first);
     calls[i] = room < static_cast<std::uint64_t>(bound) ? first : calls[i] - bound;
   }
-  return changed_view(history, {.call = std::move(calls)}, history.header().clock_uncertainty);
+  return with_lagging_reads(history, std::move(calls));
 }
 
 History settled_history(const History& history, std::span<const OpId> final_reads) {

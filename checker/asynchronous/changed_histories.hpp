@@ -9,7 +9,7 @@
 namespace clio::asynchronous {
 
 /// For bounded-staleness: the call of every read is `bound` earlier, which also frees it from its process unless `bound` is 0.
-/// Precondition: the history is timed.
+/// A process's updates keep their order. Precondition: the history is timed.
 [[nodiscard]] History with_earlier_reads(const History& history, Time bound);
 
 /// For convergence: the final reads, and before them the ok updates in any order. Times only keep their order.

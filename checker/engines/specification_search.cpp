@@ -23,6 +23,7 @@ SpecificationSearch::SpecificationSearch(const BaseRelations& relations, std::sp
       budget_(&budget),
       keys_(keys.begin(), keys.end()),
       timed_(rules.real_time),
+      deadlines_(rules.deadlines),
       seen_(budget),
       reservation_(budget) {
   for (const KeyId key : keys_) {
@@ -217,6 +218,7 @@ void SpecificationSearch::list_moves(std::vector<std::uint32_t>& moves) {
   }
   std::sort(moves.begin() + begin, moves.end(), [&](std::uint32_t a, std::uint32_t b) {
     const OpId x = first(a), y = first(b);
+    if (!deadlines_.empty() && deadlines_[index(x)] != deadlines_[index(y)]) return deadlines_[index(x)] < deadlines_[index(y)];
     return h.timed() && h.call(x) != h.call(y) ? h.call(x) < h.call(y) : x < y;
   });
   for (std::uint32_t i = 0; i < optionals_.size(); ++i) {

@@ -22,6 +22,7 @@ namespace clio {
 struct OrderRules {
   bool sessions = true;  ///< each process's own order
   bool real_time = false;
+  std::span<const std::uint32_t> deadlines = {};  ///< borrowed, by operation: a hint to try the lower ones first; may be empty
 };
 
 /// Complete search for one order of whole transactions in which the objects' sequential specification gives the recorded results. A plain
@@ -86,6 +87,7 @@ class SpecificationSearch {
   Budget* budget_;
   std::vector<KeyId> keys_;
   bool timed_;
+  std::span<const std::uint32_t> deadlines_;
   std::vector<std::unique_ptr<ObjectSpace>> spaces_;  // by key
   std::vector<StateId> states_;                       // by key
   std::vector<OpId> operations_;

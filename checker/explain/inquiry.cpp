@@ -143,7 +143,7 @@ class Inquiry {
         const OpId first = case_.operations(a).front(), second = case_.operations(b).front();
         if (a == b || (model_.scope == Scope::per_key && h.key(first) != h.key(second))) continue;
         const bool timed = is_base(model_, Relation::real_time) && in_real_time_order(h, first, second);
-        if (keeps_sessions(model_, h) && in_session_order(h, first, second) && !(timed && model_.extends == Base::real_time))
+        if (keeps_sessions(model_, h, first, second) && in_session_order(h, first, second) && !(timed && model_.extends == Base::real_time))
           add({.from = a, .to = b, .relation = Relation::session_order});
         if (timed) add({.from = a, .to = b, .relation = Relation::real_time});
       }

@@ -7,14 +7,17 @@ namespace clio {
 Header bare_header(const History& history) {
   // The binding stops compiling if Header gets another member.
   const auto& [name, about, object, initial, initial_of, expect, clock_uncertainty, one_clock, cut_off, order_for_times, annotations, notes,
-               user, time_unit, staleness, coded_notes, typed, only_real_time, reads_in_time] = history.header();
-  return {name,  about, object,    initial,   initial_of,  expect, clock_uncertainty, one_clock,    cut_off, order_for_times, {},
-          notes, user,  time_unit, staleness, coded_notes, typed,  only_real_time,    reads_in_time};
+               user, time_unit, staleness, coded_notes, typed, only_real_time, reads_in_time, keeps_update_order] = history.header();
+  return {name,  about, object,    initial,   initial_of,  expect, clock_uncertainty, one_clock,     cut_off,           order_for_times, {},
+          notes, user,  time_unit, staleness, coded_notes, typed,  only_real_time,    reads_in_time, keeps_update_order};
 }
 
 Header timing_of(const History& history) {
   const Header& header = history.header();
-  return {.clock_uncertainty = header.clock_uncertainty, .only_real_time = header.only_real_time, .reads_in_time = header.reads_in_time};
+  return {.clock_uncertainty = header.clock_uncertainty,
+          .only_real_time = header.only_real_time,
+          .reads_in_time = header.reads_in_time,
+          .keeps_update_order = header.keeps_update_order};
 }
 
 SubHistory bare_part(const History& history, std::span<const OpId> operations) {

@@ -9,6 +9,11 @@ namespace clio {
 /// Whether the operation is a read by its name: `read`, `contains`, or one that a user's script lists in `reads`. All others are updates.
 [[nodiscard]] bool is_read(const History& history, OpId op);
 
+/// Whether linearizable keeps the operation's place in its process. That is so unless the history is a view with other calls.
+[[nodiscard]] inline bool keeps_its_place(const History& history, OpId op) {
+  return !history.header().only_real_time || (history.header().keeps_update_order && !is_read(history, op));
+}
+
 /// The ok operations that are marked final, sorted by id.
 ///
 /// A marked read is final if every ok write of its key precedes it in real time. Without times, no such write may follow it in its process.

@@ -54,6 +54,7 @@ void Footprints::order_sessions() {
       Unit& unit = units[session[rank]];
       Index& previous = last.try_emplace(options_.sessions_of_keys ? history.key(unit.first) : KeyId{}, kNone).first->second;
       unit.rank = rank;
+      if (!keeps_its_place(history, unit.first)) continue;
       unit.previous = previous;
       if (unit.ok) previous = session[rank];
     }
@@ -209,7 +210,8 @@ std::vector<OpId> Footprints::operations(Index unit) const {
 }
 
 bool Footprints::session_ordered(Index a, Index b) const {
-  return units[a].ok && process(a) == process(b) && units[a].rank < units[b].rank;
+  const bool are_bound = keeps_its_place(history, units[a].first) && keeps_its_place(history, units[b].first);
+  return are_bound && units[a].ok && process(a) == process(b) && units[a].rank < units[b].rank;
 }
 
 bool Footprints::real_time_ordered(Index a, Index b) const {
@@ -244,7 +246,7 @@ History reads_called_earlier(const History& history, Time bound) {
   for (std::size_t i = 0; i < calls.size(); ++i) {
     if (is_read(history, id_at<OpId>(i))) calls[i] = std::max(calls[i], std::numeric_limits<Time>::min() + bound) - bound;
   }
-  return changed_view(history, {.call = std::move(calls)}, history.header().clock_uncertainty);
+  return with_lagging_reads(history, std::move(calls));
 }
 
 }  // namespace clio

@@ -149,12 +149,19 @@ History changed_view(const History& history, HistoryColumns changed, Time clock_
   view.header_ = history.header_;
   view.header_.clock_uncertainty = clock_uncertainty;
   view.header_.only_real_time = history.header_.only_real_time || other_calls;
+  view.header_.keeps_update_order = history.header_.keeps_update_order && !other_calls;
   view.timed_ = !changed.call.empty();
   view.transactional_ = history.transactional_, view.has_scans_ = history.has_scans_;
   view.columns_ = std::move(changed);
   view.processes_ = history.processes_, view.keys_ = history.keys_, view.nodes_ = history.nodes_;
   view.initial_ = history.initial_;
   view.borrowed_values_ = &history.values();
+  return view;
+}
+
+History with_lagging_reads(const History& history, std::vector<Time> calls) {
+  History view = changed_view(history, {.call = std::move(calls)}, history.header_.clock_uncertainty);
+  view.header_.keeps_update_order = !history.header_.only_real_time || history.header_.keeps_update_order;
   return view;
 }
 

@@ -115,6 +115,7 @@ struct Header {
   Typed typed = {};
   bool only_real_time = false;                             ///< of a changed_view() with other calls: linearizable ignores processes; no format holds it
   bool reads_in_time = false;                              ///< no read has a source that was called after the read returned (checker/future_reads.hpp); no format holds it
+  bool keeps_update_order = false;                         ///< an exception to only_real_time: a process's updates of a key keep their order; no format holds it
 
   friend bool operator==(const Header&, const Header&) = default;
 };
@@ -221,6 +222,7 @@ class History {
   friend History with_final_marks(History history, std::span<const OpId> reads);
   friend History with_staleness(History history, Time bound);
   friend History with_reads_in_time(History history);
+  friend History with_lagging_reads(const History& history, std::vector<Time> calls);
   friend History changed_view(const History& history, HistoryColumns changed, Time clock_uncertainty);
   friend History rearranged(const History& history, HistoryColumns columns, std::span<const Value> processes, std::span<const std::pair<Value, ValueId>> keys);
   friend struct SubHistory sub_history(const History& history, std::span<const OpId> operations, std::span<const OpId> ids);
@@ -246,6 +248,8 @@ class History {
 /// The same operations under the same ids, with the kinds, flags, calls and responses that `changed` has; an empty column stays as it is.
 /// With other calls, operations of one process may overlap, so only real time orders them. Borrows `history`. Precondition: no transactions, or no change.
 [[nodiscard]] History changed_view(const History& history, HistoryColumns changed, Time clock_uncertainty);
+/// A changed_view() in which reads have these earlier calls. That frees the reads from their processes, but not the updates.
+[[nodiscard]] History with_lagging_reads(const History& history, std::vector<Time> calls);
 /// Other operations with the same names and values, and with more `processes` and `keys`, each key with its initial value. Operations of one
 /// process may overlap in it. Borrows `history`. Precondition: the columns are well-formed, and hold no scan.
 [[nodiscard]] History rearranged(const History& history, HistoryColumns columns, std::span<const Value> processes, std::span<const std::pair<Value, ValueId>> keys);

@@ -29,9 +29,9 @@ namespace {
 using namespace validate;
 
 /// Whether the row's definition speaks of the relation at all.
-bool knows(const History& history, const Model& model, Relation relation) {
-  switch (relation) {
-    case Relation::session_order: return keeps_sessions(model, history);
+bool knows(const History& history, const Model& model, const Edge& edge) {
+  switch (edge.relation) {
+    case Relation::session_order: return keeps_sessions(model, history, edge.from, edge.to);
     case Relation::real_time: return extends_real_time(model) || history.header().reads_in_time;
     case Relation::reads_from:
     case Relation::write_order: return true;
@@ -78,7 +78,7 @@ bool observes(const History& history, OpId op) {
 
 std::string wrong_edge(const History& history, const Model& model, const Edge& edge) {
   const std::string name = "the " + std::string(name_of(edge.relation)) + " edge from " + named(edge.from) + " to " + named(edge.to);
-  if (!knows(history, model, edge.relation)) return name + " is of a kind that " + std::string(model.id) + " does not know";
+  if (!knows(history, model, edge)) return name + " is of a kind that " + std::string(model.id) + " does not know";
   const bool same_key = history.key(edge.from) == history.key(edge.to);
   if (!same_key && (model.scope == Scope::per_key)) return name + " connects two keys";
   if (edge.key && (history.key(edge.from) != *edge.key || !same_key)) return name + " is not about its key";
@@ -162,7 +162,7 @@ bool observes_within(const History& history, OpId op) {
 
 std::string wrong_edge_of_transactions(const History& history, const Model& model, const Edge& edge) {
   const std::string name = "the " + std::string(name_of(edge.relation)) + " edge from " + named(edge.from) + " to " + named(edge.to);
-  if (!knows(history, model, edge.relation)) return name + " is of a kind that " + std::string(model.id) + " does not know";
+  if (!knows(history, model, edge)) return name + " is of a kind that " + std::string(model.id) + " does not know";
   if (together(history, edge.from, edge.to)) return name + " stays within one transaction";
   if (edge.key && (history.key(edge.from) != *edge.key || history.key(edge.to) != *edge.key)) return name + " is not about its key";
   const bool same = about_the_same(history, edge.from, edge.to);

@@ -62,7 +62,7 @@ class Search {
         if (a == b) continue;
         if (session_ordered(history, txns_[a].front(), txns_[b].front())) so_.add(a, b);
         const bool real = extends_real_time(model) && before_in_real_time(history, txns_[a].front(), txns_[b].front());
-        if (real || (keeps_sessions(model, history) && so_.has(a, b))) before_.add(a, b);
+        if (real || (so_.has(a, b) && keeps_sessions(model, history, txns_[a].front(), txns_[b].front()))) before_.add(a, b);
       }
     }
   }

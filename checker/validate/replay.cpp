@@ -17,6 +17,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/history/final_reads.hpp"
 #include "checker/validate/specification.hpp"
 #include "checker/validate/witness.hpp"
 
@@ -201,10 +202,10 @@ std::string wrong_order_of_keys(const History& history, const Model& model, std:
   if (!listed.wrong.empty()) return std::move(listed.wrong);
   if (model.extends == Base::real_time && !history.timed()) return "the history has no times";
   KeyWalk walk(history, model, witness, std::move(listed.begin), window);
-  if (std::string wrong = walk.wrong(); !wrong.empty() || !walk.may_break_sessions() || history.header().only_real_time) return wrong;
+  if (std::string wrong = walk.wrong(); !wrong.empty() || !walk.may_break_sessions()) return wrong;
   Sessions sessions(history, 1);
   for (const OpId op : witness) {
-    if (!sessions.in_order(op, static_cast<std::uint32_t>(history.key(op)))) return named(op) + " stands after an operation that follows it in its process";
+    if (keeps_its_place(history, op) && !sessions.in_order(op, static_cast<std::uint32_t>(history.key(op)))) return named(op) + " stands after an operation that follows it in its process";
   }
   return {};
 }

@@ -14,6 +14,7 @@
 #include <iterator>
 #include <queue>
 
+#include "checker/history/final_reads.hpp"
 #include "checker/support/limit_reached.hpp"
 
 namespace clio::certificate {
@@ -234,6 +235,7 @@ void Refinement::build_graph(Index view) {
   for (const Index u : units) {
     const KeyId key = facts_.row.per_key ? facts_.key(u) : KeyId{};
     by_key[key].push_back(u);
+    if (!keeps_its_place(facts_.history, facts_.units[u].first)) continue;
     Index& previous = last.try_emplace({facts_.process(u), key}, kNone).first->second;
     if (facts_.extends('s') && previous != kNone) add_step(previous, u, Why::session);
     if (facts_.units[u].ok) previous = u;

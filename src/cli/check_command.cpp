@@ -22,6 +22,7 @@
 #include "checker/support/ordered_work.hpp"
 #include "checker/textbook/textbook.hpp"
 #include "src/certificate/certificate.hpp"
+#include "src/certificate/migration.hpp"
 #include "src/cli/live_verdicts.hpp"
 #include "src/cli/longer_search.hpp"
 #include "src/cli/output_file.hpp"
@@ -399,7 +400,7 @@ class CheckCommand final : public Command {
       console.err << printable(judgement.path) << ": no certificate: " << certificate.error() << '\n';
       return;
     }
-    file.stream() << *certificate;
+    file.stream() << *certificate << certificate::kCurrentRules;
     file.commit();
   }
 

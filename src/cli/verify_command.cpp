@@ -7,6 +7,7 @@
 #include "adapters/input/input_text.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "adapters/table/doubts.hpp"
+#include "src/certificate/migration.hpp"
 #include "src/cli/command.hpp"
 #include "src/cli/options.hpp"
 #include "src/report/text.hpp"
@@ -52,6 +53,7 @@ class VerifyCommand final : public Command {
     if (report && answer.outcome == verify::Ruling::refused) {
       if (auto earlier = accepted_on_plain_etcd(certificate->text(), *loaded->format, std::move(reading))) answer = *std::move(earlier);
     }
+    if (answer.outcome == verify::Ruling::refused) answer = certificate::migrated(loaded->history, certificate->text(), std::move(answer));
     const InputError where{.line = answer.line, .message = answer.message};
     switch (answer.outcome) {
       case verify::Ruling::accepted: console.out << palette.good("accepted") << ": " << answer.message << '\n'; return ExitStatus::holds;

@@ -45,6 +45,7 @@ struct Row {
   enum { everyone, each_process, each_read } agreed = everyone;
   enum { operations, register_operations, either, transactions } judges = transactions;
   bool per_key = false;
+  bool first_rules = false;  ///< without the rules that came after version 0.5.0
   /// Whether the row judges transactions, of this history. A plain operation on a set or list is one.
   [[nodiscard]] bool over_transactions(const History& h) const { return judges == transactions || (judges == either && (h.transactional() || h.object() != Object::register_)); }
 };
@@ -58,11 +59,11 @@ struct Facts : Footprints {
   /// Whether the view's order holds the unit; the view that has to explain the reading.
   [[nodiscard]] bool ordered(Index view, Index unit) const;
   [[nodiscard]] Index view_of(Index reading) const { return row.agreed == Row::everyone ? 0 : row.agreed == Row::each_read ? reading : process(readings[reading].unit); }
-  [[nodiscard]] bool extends(char step) const { return row.base.find(step) != row.base.npos && !(step == 's' && history.header().only_real_time); }
+  [[nodiscard]] bool extends(char step) const { return row.base.find(step) != row.base.npos; }
   /// Session order and real time, as far as the row's order extends them.
   [[nodiscard]] bool precedes(Index a, Index b) const;
   /// Whether the row is a session guarantee, and the unit follows the reading in its session. Then it is no source.
-  [[nodiscard]] bool own_future(Index r, Index w) const { return row.judges == Row::either && row.base == "s" && w != kNone && session_ordered(readings[r].unit, w); }
+  [[nodiscard]] bool own_future(Index r, Index w) const { return !row.first_rules && row.judges == Row::either && row.base == "s" && w != kNone && session_ordered(readings[r].unit, w); }
   /// Whether the row is causal-convergent, and the reading's list shows the unit before its last appender. Then it has seen the unit.
   [[nodiscard]] bool sees_inner(Index r, Index u) const {
     return row.sees == "+" && !may_read(r, u) && std::any_of(readings[r].shown.begin(), readings[r].shown.end(), [&](OpId append) { return unit_of[index(append)] == u; });

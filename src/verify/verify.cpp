@@ -301,7 +301,7 @@ class Reader {
   Index last_read_ = kNone;
 };
 
-std::string checked(const History& history, std::string_view text, Steps& steps, std::size_t& line) {
+std::string checked(const History& history, std::string_view text, Steps& steps, std::size_t& line, Rules rules) {
   const auto field = [&](std::string_view name) {
     ++line;
     std::string_view words = take(text, '\n');
@@ -318,7 +318,8 @@ std::string checked(const History& history, std::string_view text, Steps& steps,
   const std::optional<Time> bound = model == "bounded-staleness" ? std::optional(number<Time>(field("staleness"))) : std::nullopt;
   require(!bound || (*bound >= 0 && *bound == history.header().staleness.value_or(*bound) && !history.transactional()), "this bound is not the history's");
   const History moved = bound ? reads_called_earlier(history, *bound) : History();
-  Reader reader(bound ? moved : history, *row, steps);
+  const Row first{row->id, row->sees, row->per_key && row->base == "srt" ? "rt" : row->base, row->agreed, row->judges, row->per_key, true};
+  Reader reader(bound ? moved : history, rules == Rules::first ? first : *row, steps);
   while (!text.empty() && reader.needs_lines()) {
     ++line;
     std::string_view words = take(text, '\n');
@@ -333,12 +334,12 @@ std::string checked(const History& history, std::string_view text, Steps& steps,
 
 }  // namespace
 
-Answer verify(const History& history, std::string_view certificate, std::uint64_t steps_max, const std::function<void()>& poll) {
+Answer verify(const History& history, std::string_view certificate, std::uint64_t steps_max, const std::function<void()>& poll, Rules rules) {
   if (history.has_scans()) return {Ruling::refused, 0, "the history has scans, which certificates cannot hold"};
   std::size_t line = 0;
   try {
     Steps steps{steps_max, poll};
-    return {Ruling::accepted, 0, checked(history, certificate, steps, line)};
+    return {Ruling::accepted, 0, checked(history, certificate, steps, line, rules)};
   } catch (const Answer& stopped) {
     return {stopped.outcome, line, stopped.message};
   } catch (const std::bad_alloc&) {

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <deque>
 #include <string>
 
 #include "checker/check.hpp"
@@ -21,7 +22,7 @@ Plan with_a_coarse_clock(Plan plan, Time tick) {
 }
 
 TEST(OwnOrder, IsKeptAsDefined) {
-  for (const Object object : {Object::register_, Object::counter, Object::set, Object::list, Object::queue, Object::mutex}) {
+  for (const Object object : {Object::register_, Object::counter, Object::set, Object::list, Object::queue, Object::stack, Object::mutex}) {
     Comparisons comparisons({.paths = 1, .evidence = 5});
     Dice dice(seed_of_share(0x0DE));
     for (std::uint64_t left = random_count(300, 10'000); left > 0; --left) {
@@ -31,6 +32,10 @@ TEST(OwnOrder, IsKeptAsDefined) {
       const History history = history_of(plan);
       if (const std::optional<bool> holds = asynchronous_verdict(history, kRegular)) {
         ASSERT_EQ(check(history, kRegular).answer, *holds ? Answer::satisfied : Answer::violated) << show(plan);
+      }
+      const History bounded = with_staleness(history_of(plan), static_cast<Time>(dice.between(1, 3)));
+      if (const std::optional<bool> holds = asynchronous_verdict(bounded, kBoundedStaleness)) {
+        ASSERT_EQ(check(bounded, kBoundedStaleness).answer, *holds ? Answer::satisfied : Answer::violated) << show(plan);
       }
     }
     EXPECT_EQ(comparisons.disagreements(), 0U) << name_of(object);
@@ -60,6 +65,52 @@ TEST(OwnOrder, ShowsAStaleReadWithinOneTickOfALongHistory) {
     EXPECT_EQ(verdict.counterexample->operations.size(), 3U);
     EXPECT_EQ(verdict.counterexample->degraded, "");
   }
+}
+
+/// A correct queue or stack, whose clients take random turns. The file lists one client after the other.
+Plan busy_container(Dice& dice, Object object, int clients, int count, int per_tick) {
+  Plan plan{.object = object, .timed = true};
+  const bool is_queue = object == Object::queue;
+  std::deque<int> inside;
+  for (int i = 0; i < count; ++i) {
+    Step step{.kind = is_queue ? Kind::enqueue : Kind::push,
+              .process = static_cast<int>(dice.between(0, clients - 1)),
+              .value = i + 1,
+              .call = i / per_tick,
+              .response = i / per_tick};
+    if (dice.between(0, 1) == 0) {
+      inside.push_back(i + 1);
+    } else {
+      step.kind = is_queue ? Kind::dequeue : Kind::pop;
+      step.value = inside.empty() ? 0 : is_queue ? inside.front() : inside.back();
+      if (!inside.empty()) is_queue ? inside.pop_front() : inside.pop_back();
+    }
+    plan.steps.push_back(step);
+  }
+  std::stable_sort(plan.steps.begin(), plan.steps.end(), [](const Step& a, const Step& b) { return a.process < b.process; });
+  return plan;
+}
+
+TEST(OwnOrder, OfALongQueueOrStackIsFoundInFewSteps) {
+  Dice dice(1);
+  for (const Object object : {Object::queue, Object::stack}) {
+    for (int round = 0; round < 10; ++round) {
+      const History history = history_of(busy_container(dice, object, 4, 600, 16));
+      EXPECT_EQ(check(history, kLinearizable, {.limits = {.search_steps = 200'000}}).answer, Answer::satisfied) << name_of(object) << round;
+    }
+  }
+}
+
+TEST(OwnOrder, OfAQueueOrStackIsJudgedAsDefined) {
+  Comparisons comparisons({.paths = 1, .evidence = 5});
+  Dice dice(seed_of_share(0xF1F0));
+  for (std::uint64_t left = random_count(400, 20'000); left > 0; --left) {
+    Plan plan = busy_container(dice, left % 2 == 0 ? Object::queue : Object::stack, 3, 7, 4);
+    Step &a = plan.steps[dice.between(0, 6)], &b = plan.steps[dice.between(0, 6)];
+    std::swap(a.kind, b.kind), std::swap(a.value, b.value);
+    comparisons.compare(plan);
+  }
+  EXPECT_EQ(comparisons.disagreements(), 0U);
 }
 
 }  // namespace

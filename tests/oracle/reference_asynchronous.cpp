@@ -110,7 +110,7 @@ bool holds_with_bound(const History& h, Wide bound) {
   return has_order(h, {.operations = operations_where(h, [&](OpId op) { return is_possible_update(h, op) || is_ok_read(h, op); }),
                        .before = [&](OpId a, OpId b) {
                          return returns_before(h, a, b, reads_by_name(h, b) ? bound : 0) ||
-                                (bound == 0 && is_earlier_in_its_process(h, a, b));
+                                (is_earlier_in_its_process(h, a, b) && (bound == 0 || !(reads_by_name(h, a) || reads_by_name(h, b))));
                        }});
 }
 

@@ -2,7 +2,8 @@
 // and c and d in another at the same instant, then a precedes d or c precedes b, but either may be the one.
 //
 // So the methods first judge by real time alone. A key whose order breaks a process's own gets a guess next: each operation ends where the
-// next of its process begins, and within one instant the order of the file counts. If that fails too, general searches decide the key.
+// next of its process begins, and within one instant the order of the file counts. If that fails too, searches decide the key. They start
+// from what the order by real time shows: which put a take belongs to, and how soon each operation is needed.
 //
 // Tested by tests/oracle/own_order_test.cpp.
 
@@ -10,15 +11,19 @@
 
 #include <algorithm>
 #include <array>
+#include <deque>
+#include <functional>
 #include <limits>
 #include <unordered_map>
 #include <utility>
 #include <vector>
 
 #include "checker/engines/linearizable/attempt.hpp"
+#include "checker/engines/linearizable/own_order_of_values.hpp"
 #include "checker/engines/specification_search.hpp"
 #include "checker/engines/stage.hpp"
 #include "checker/history/bare_part.hpp"
+#include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/support/name_list.hpp"
 
@@ -29,6 +34,7 @@ namespace {
 std::vector<std::pair<OpId, OpId>> touching_pairs(const BaseRelations& relations, KeyId key) {
   const History& history = relations.history();
   std::vector<OpId> operations(relations.on_key(key).begin(), relations.on_key(key).end());
+  std::erase_if(operations, [&](OpId op) { return !keeps_its_place(history, op); });
   const auto place = [&](OpId op) { return std::pair(history.process(op), relations.position(op)); };
   std::sort(operations.begin(), operations.end(), [&](OpId a, OpId b) { return place(a) < place(b); });
   std::vector<std::pair<OpId, OpId>> pairs;
@@ -43,34 +49,105 @@ std::vector<std::pair<OpId, OpId>> touching_pairs(const BaseRelations& relations
 bool keeps_own_order(const BaseRelations& relations, std::span<const OpId> order) {
   std::unordered_map<ProcessId, std::uint32_t> furthest;
   return std::all_of(order.begin(), order.end(), [&](OpId op) {
+    if (!keeps_its_place(relations.history(), op)) return true;
     std::uint32_t& position = furthest[relations.history().process(op)];
     position = std::max(position, relations.position(op));
     return position == relations.position(op) || relations.optional(op);
   });
 }
 
+/// By operation: the place in `order` of the first observer that cannot come before it. What has a low one should be tried first.
+std::vector<std::uint32_t> deadlines(const BaseRelations& relations, std::span<const OpId> order) {
+  const History& history = relations.history();
+  constexpr std::uint32_t kNone = std::numeric_limits<std::uint32_t>::max();
+  std::vector<std::uint32_t> deadline(history.size(), kNone), of_process(history.process_count(), kNone);
+  for (std::uint32_t place = 0; place < order.size(); ++place) {
+    if (ObjectSpace::only_observes(history, order[place])) deadline[index(order[place])] = place;
+  }
+  std::vector<OpId> by_call = participants_on(relations, std::array{KeyId{}});
+  std::stable_sort(by_call.begin(), by_call.end(), [&](OpId a, OpId b) { return history.call(a) < history.call(b); });
+  std::vector<std::uint32_t> from_here(by_call.size() + 1, kNone);
+  for (std::size_t i = by_call.size(); i-- > 0;) {
+    const OpId op = by_call[i];
+    const auto later = std::partition_point(by_call.begin(), by_call.end(), [&](OpId b) { return !relations.before_in_real_time(op, b); });
+    std::uint32_t& own = of_process[index(history.process(op))];
+    own = deadline[index(op)] = std::min({deadline[index(op)], own, from_here[static_cast<std::size_t>(later - by_call.begin())]});
+    from_here[i] = std::min(from_here[i + 1], own);
+  }
+  return deadline;
+}
+
+/// The history with its lagging reads in further processes. In each of these, real time orders the reads anyway.
+History with_reads_apart(const BaseRelations& relations) {
+  const History& history = relations.history();
+  std::vector<OpId> reads = all_operations(history);
+  std::erase_if(reads, [&](OpId op) { return keeps_its_place(history, op); });
+  std::stable_sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return history.call(a) < history.call(b); });
+  std::vector<ProcessId> processes(history.columns().process.all().begin(), history.columns().process.all().end());
+  std::vector<Value> names;  // a script may ask who reads
+  std::vector<std::deque<OpId>> latest(history.process_count());
+  for (const OpId read : reads) {
+    std::deque<OpId>& own = latest[index(history.process(read))];
+    if (!own.empty() && relations.before_in_real_time(own.front(), read)) {
+      processes[index(read)] = processes[index(own.front())];
+      own.pop_front();
+    } else {
+      processes[index(read)] = id_at<ProcessId>(history.process_count() + names.size());
+      names.push_back(history.process_name(history.process(read)));
+    }
+    own.push_back(read);
+  }
+  const HistoryColumns& all = history.columns();
+  const auto borrowed = []<class T>(const HistoryColumn<T>& column) { return HistoryColumn<T>(column.all()); };
+  return rearranged(history,
+                    {borrowed(all.kind), borrowed(all.flags), std::move(processes), borrowed(all.key), borrowed(all.value),
+                     borrowed(all.expected), borrowed(all.call), borrowed(all.response)},
+                    names, {});
+}
+
+Finding search_with_own_order(const BaseRelations& relations, std::span<const OpId> by_real_time, Budget& budget, bool is_brief) {
+  const History& history = relations.history();
+  const std::vector<std::uint32_t> deadline = deadlines(relations, by_real_time);
+  const OrderRules rules{.sessions = true, .real_time = true, .deadlines = deadline};
+  // The search by specification suits few processes, and the others suit distinct values. They take turns.
+  std::vector<std::function<Finding(Budget&)>> searches{
+      [&](Budget& turn) { return decide_by_specification(relations, std::array{KeyId{}}, rules, turn); }};
+  if (reads_have_sources(history.object())) {
+    searches.insert(sources_are_certain(relations) ? searches.begin() : searches.end(), [&](Budget& turn) {
+      return TransactionalEngine(relations, UnknownCas::found_expected).decide_from_sources(kStrictSerializable, turn);
+    });
+  } else if (history.object() == Object::queue || history.object() == Object::stack) {
+    searches.insert(searches.begin(), [&](Budget& turn) { return own_order_of_values(relations, by_real_time, turn); });
+  }
+  const bool is_endless = !is_brief && searches.size() == 1;
+  for (std::uint64_t steps = is_endless ? std::numeric_limits<std::uint64_t>::max() : short_turn(history.size());; steps *= 4) {
+    bool turn_over = false;
+    Finding finding;
+    for (const auto& search : searches) {
+      Budget turn(budget, steps);
+      finding = search(turn);
+      if (finding.answer != Answer::unknown) return finding;
+      turn_over = turn_over || turn.turn_over();
+    }
+    if (is_brief || !turn_over || budget.spent_now()) return finding;
+  }
+}
+
 /// Precondition: the history has one key.
-Finding decide_with_own_order(const BaseRelations& relations, Budget& budget, std::optional<Effort> effort) {
+Finding decide_with_own_order(const BaseRelations& relations, std::span<const OpId> by_real_time, Budget& budget,
+                              std::optional<Effort> effort) {
   const History& history = relations.history();
   const History guess = with_own_order_in_times(relations);
   Finding finding = attempt_linearizable(BaseRelations(guess), budget, effort.value_or(Effort::thorough));
   if (finding.answer == Answer::satisfied) return finding;
+  if (history.header().only_real_time) {
+    const History apart = with_reads_apart(relations);
+    return search_with_own_order(BaseRelations(apart), by_real_time, budget, effort.has_value());
+  }
   const bool has_sources = reads_have_sources(history.object());
   if (!has_sources) finding = decide_cache(relations, budget, Path::fast);  // its core need not be closed under real time
   if (!has_sources && finding.answer == Answer::violated) return Finding::violated(std::move(finding.engine), all_operations(history));
-  // The search by specification suits few processes, and the one from sources distinct values. They take turns.
-  const std::array<bool, 2> from_sources{sources_are_certain(relations), !sources_are_certain(relations)};
-  for (std::uint64_t steps = effort || has_sources ? short_turn(history.size()) : std::numeric_limits<std::uint64_t>::max();; steps *= 4) {
-    bool turn_over = false;
-    for (const bool sources : std::span(from_sources).first(has_sources ? 2 : 1)) {
-      Budget turn(budget, steps);
-      finding = sources ? TransactionalEngine(relations, UnknownCas::found_expected).decide_from_sources(kStrictSerializable, turn)
-                        : decide_by_specification(relations, std::array{KeyId{}}, {.sessions = true, .real_time = true}, turn);
-      if (finding.answer != Answer::unknown) return finding;
-      turn_over = turn_over || turn.turn_over();
-    }
-    if (effort || !turn_over || budget.spent_now()) return finding;
-  }
+  return search_with_own_order(relations, by_real_time, budget, effort.has_value());
 }
 
 }  // namespace
@@ -123,7 +200,11 @@ Finding keep_own_order(const BaseRelations& relations, Finding by_real_time, Bud
     }
     if (budget.spent_now()) return Finding::unknown(std::move(result.engine), budget.reason());
     const SubHistory part = bare_part(history, relations.on_key(key));
-    Finding finding = decide_with_own_order(BaseRelations(part.history), budget, effort);
+    std::vector<OpId> in_part;
+    for (const OpId op : order)
+      in_part.push_back(
+          id_at<OpId>(static_cast<std::size_t>(std::lower_bound(part.origin.begin(), part.origin.end(), op) - part.origin.begin())));
+    Finding finding = decide_with_own_order(BaseRelations(part.history), in_part, budget, effort);
     if (finding.answer == Answer::violated) return Finding::violated(std::move(finding.engine), in_whole(part, std::move(finding.core)));
     for (const OpId op : finding.witness) result.witness.push_back(part.origin[index(op)]);
     add_names(result.engine, finding.engine);

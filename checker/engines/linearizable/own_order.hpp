@@ -11,7 +11,8 @@ namespace clio::linearizable {
 
 /// True if real time may leave out some of that order. Cost: O(1).
 [[nodiscard]] inline bool own_order_may_matter(const BaseRelations& relations) {
-  return !relations.gaps() && !relations.history().header().only_real_time;
+  const Header& header = relations.history().header();
+  return !relations.gaps() && (!header.only_real_time || header.keeps_update_order);
 }
 
 /// True if real time leaves out some of that order on this key.

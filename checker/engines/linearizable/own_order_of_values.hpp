@@ -1,0 +1,14 @@
+#pragma once
+
+#include <span>
+
+#include "checker/engines/engine.hpp"
+
+namespace clio::linearizable {
+
+/// Looks for a linearization of one queue or stack that also keeps each process's order, starting from a linearization by real time alone.
+/// It decides the key if the values are distinct and no outcome is unknown. Otherwise it answers satisfied or unknown.
+/// Cost: O(n k) without backtracking, where k operations overlap each one. Memory: O(n * processes).
+[[nodiscard]] Finding own_order_of_values(const BaseRelations& relations, std::span<const OpId> by_real_time, Budget& budget);
+
+}  // namespace clio::linearizable

@@ -1,0 +1,52 @@
+// Certificates of right verdicts that only break a rule which came after version 0.5.0.
+#include "src/certificate/migration.hpp"
+
+#include <gtest/gtest.h>
+
+#include <string>
+
+#include "adapters/format.hpp"
+#include "checker/history/digest.hpp"
+
+namespace clio::certificate {
+namespace {
+
+/// The answer of `clio verify` to a certificate of "satisfied".
+verify::Answer ruling_on(const std::string& rows, const std::string& model, const std::string& lines) {
+  const History history = std::move(load_bytes("h.csv", "process,op,value,call,return\n" + rows).value().history);
+  const std::string text = "clio-certificate 1\nmodel " + model + "\nverdict satisfied\nhistory " + digest(history) + "\n" + lines;
+  const verify::Answer refusal = verify::verify(history, text);
+  EXPECT_EQ(refusal.outcome, verify::Ruling::refused) << text;
+  return migrated(history, text, refusal);
+}
+
+constexpr const char* kTouchingWrites = "a,write,1,0,1\na,write,2,1,2\n";
+
+TEST(Migration, AcceptsAnOrderThatSwapsTouchingOperationsIfAnotherKeepsThem) {
+  for (const auto& [model, bound] : {std::pair("linearizable", ""), {"bounded-staleness", "staleness 5\n"}}) {
+    const verify::Answer answer = ruling_on(kTouchingWrites, model, std::string(bound) + "order 0 1 0\n");
+    EXPECT_EQ(answer.outcome, verify::Ruling::accepted) << answer.message;
+    EXPECT_NE(answer.message.find("migrated"), std::string::npos) << answer.message;
+  }
+}
+
+TEST(Migration, AcceptsASourceInTheReadersFutureIfThereIsAnother) {
+  const verify::Answer answer = ruling_on("b,write,1,0,1\na,read,1,2,3\na,write,1,4,5\n", "read-your-writes", "source 1 2\norder 0 0 2\n");
+  EXPECT_EQ(answer.outcome, verify::Ruling::accepted) << answer.message;
+}
+
+TEST(Migration, RejectsAVerdictThatIsNowWrongAndSaysWhy) {
+  const verify::Answer answer = ruling_on(std::string(kTouchingWrites) + "b,read,1,7,8\n", "linearizable", "source 2 0\norder 0 1 0 2\n");
+  EXPECT_EQ(answer.outcome, verify::Ruling::refused);
+  EXPECT_NE(answer.message.find("linearizable is violated"), std::string::npos) << answer.message;
+}
+
+TEST(Migration, RejectsACertificateThatWasTamperedWithAlthoughItsVerdictIsRight) {
+  for (const std::string& lines :
+       {std::string("order 0 1\n"), std::string("order 0 1 0 1\n"), "order 0 1 0\n" + std::string(kCurrentRules)})
+    EXPECT_EQ(ruling_on(kTouchingWrites, "linearizable", lines).outcome, verify::Ruling::refused) << lines;
+  EXPECT_EQ(ruling_on("a,write,1,0,1\na,write,2,2,3\n", "linearizable", "order 0 1 0\n").outcome, verify::Ruling::refused);
+}
+
+}  // namespace
+}  // namespace clio::certificate
