@@ -56,11 +56,15 @@ struct ReadOptions {
     bool forbids_future_reads;
     bool explains;  ///< doubtful operations may be made unknown, so that no explanation rests on them
   };
-  /// A table is refused if its verdicts depend on an unknown word that suggests an outcome. With this, only these verdicts count, and a note names any other word that they rest on.
+  /// A table is refused if an unknown word has an evident meaning that changes a verdict. With this, only these verdicts count, and a note names any other word that they rest on.
   std::optional<Asked> asked = std::nullopt;
   std::vector<table::Doubt>* doubts = nullptr;           ///< borrowed; if set, unknown words are only listed there
   std::optional<Object> built_in = std::nullopt;         ///< for readers of tables; load() and read_text() set it if `object` names a built-in one
+  bool is_for_a_gate = false;                            ///< advice shows the JSON of a gate's subject instead of a command line
 };
+
+/// Begins each option in the message of a rejection. Any other line break in a message comes from the user's file.
+inline constexpr std::string_view kChoiceBegin = "\n  - ";
 
 /// What a writer may leave out.
 struct WriteOptions {

@@ -364,8 +364,8 @@ void Linter::look_at_sessions() {
     report("touching-operations", touching,
            subject + " called no later than the response before it in its process" +
                (uncertainty != 0 ? " plus the clock uncertainty" : "") + " (first: " + op_text(*touching.first) +
-               "): in real time they are concurrent, so linearizable keeps their order only if they are on one key",
-           subject + " concurrent with the process's previous one; a coarse clock?");
+               "): real time does not order them, so linearizable keeps the process's order only if they are on one key",
+           subject + " called as the process's previous one returns; a coarse clock?");
   }
   if (touching.count != 0 && history_.header().typed.as == Typed::As::diagram) {
     const std::string brief = "operations of one process share a column, so linearizable keeps their order only on one key";

@@ -2,7 +2,7 @@
 //
 // An unknown outcome allows all that the other outcomes allow. So a violation that stays when every doubtful operation is unknown stays
 // under every reading. For a model that holds there is no such single test, and the combinations are too many. Clio gives all words
-// the same meaning, and then changes one word at a time.
+// the same meaning, and then changes one word at a time. adapters/table/doubt_rules.cpp says which meanings can reject a file.
 // Tested by tests/adapters/doubts_test.cpp.
 #include "adapters/weighing.hpp"
 
@@ -80,7 +80,12 @@ class Weigher {
  private:
   [[nodiscard]] std::vector<Verdict> verdicts_on(const History& history, const std::vector<const Model*>& models) const {
     CheckOptions checking{.limits = asked_.limits, .explain = false, .keep_witnesses = false};
-    checking.limits.search_time = std::chrono::seconds(1);
+    // Steps instead of time, so that a file is accepted or rejected on every machine alike.
+    constexpr double kStepsASecond = 1 << 21, kSecondsMax = 1e9;
+    const double seconds = std::chrono::duration<double>(asked_.limits.time.value_or(std::chrono::seconds(1))).count();
+    checking.limits.search_steps = static_cast<std::uint64_t>(kStepsASecond * std::clamp(seconds, 1.0, kSecondsMax)) + 16 * history.size();
+    checking.limits.time = checking.limits.search_time = std::nullopt;
+    checking.limits.jobs = 1;
     if (asked_.forbids_future_reads) checking.future_reads = FutureReads::forbidden;
     const std::optional<History> part = asked_.part ? asked_.part(history) : std::nullopt;
     return models.empty() ? classify(part ? *part : history, checking) : check(part ? *part : history, models, checking);
@@ -123,17 +128,27 @@ LoadedOrErrors read_and_weigh(const ReadOptions& options, const std::function<Lo
   LoadedOrErrors loaded = read(listing);
   std::stable_sort(doubts.begin(), doubts.end(), [](const Doubt& a, const Doubt& b) { return a.rows < b.rows; });  // errors are rare
   const auto others = std::stable_partition(doubts.begin(), doubts.end(), [](const Doubt& doubt) { return doubt.suggests_outcome; });
-  const std::span<Doubt> suspects(doubts.data(), static_cast<std::size_t>(others - doubts.begin()));
-  if (options.asked ? doubts.empty() : suspects.empty()) return loaded;
+  std::vector<Doubt> suspects(doubts.begin(), others);  // with only the meanings that there is evidence for
+  for (Doubt& doubt : suspects) {
+    doubt.meanings = doubt.indicated;
+    doubt.meanings.insert({doubt.assumed(), Doubt::Meaning::unknown});
+  }
+  if (options.asked || !loaded ? doubts.empty() : suspects.empty()) return loaded;
 
-  const auto ask = [&] { return Unexpected(std::vector{table::question_about(doubts, options)}); };
+  const auto ask = [&] {
+    const auto is_first = [&](const Doubt& doubt) {
+      return doubt.line == suspects.front().line && doubt.column == suspects.front().column;
+    };
+    std::iter_swap(doubts.begin(), std::find_if(doubts.begin(), others, is_first));
+    return Unexpected(std::vector{table::question_about({doubts.data(), suspects.size()}, options)});
+  };
   Weigher weigher(options, read);
   if (!loaded) {  // perhaps only because a word for success was taken for an error
-    const table::Mapping successes = Weigher::mapping_for(suspects, Doubt::Meaning::ok);
+    const table::Mapping successes = Weigher::mapping_for(doubts, Doubt::Meaning::ok);
     if (successes.empty() || !weigher.read_with(successes)) return loaded;
     InputError error = table::question_about(doubts, options);
     const InputError& obstacle = loaded.error().front();
-    error.message += " . If it is an error, mend line " + std::to_string(obstacle.line) + " first: " + obstacle.message;
+    error.message += table::choice("If it is an error, correct line " + std::to_string(obstacle.line) + " first: " + obstacle.message);
     error.kind = obstacle.kind;
     return Unexpected(std::vector{error});
   }

@@ -8,6 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "adapters/format.hpp"
+
 namespace clio::names {
 namespace {
 
@@ -75,22 +77,56 @@ bool hints_at_effect(std::string_view column) {
 }
 
 bool hints_at_outcomes(std::string_view column) {
+  return hints_at_error(column) || hints_at_error_code(column) || has_part_among(parts_of(column), " status outcome result state reason ");
+}
+
+bool hints_at_error_code(std::string_view column) {
   const std::string plain = plain_word(column);
-  return hints_at_error(column) || plain.ends_with("code") || plain.ends_with("errno") || plain.ends_with("sqlstate") || plain == "state" ||
-         has_part_among(parts_of(column), " status outcome result reason rc exc ");
+  const std::vector<std::string> parts = parts_of(column);
+  return plain.ends_with("code") || plain.ends_with("errno") || plain.ends_with("sqlstate") ||
+         (!parts.empty() && has_part_among({parts.back()}, " rc err error exc exception "));
 }
 
 bool hints_at_error(std::string_view text) {
-  return tells_of_trouble(text) || says_no_answer(text) || has_part_among(parts_of(text), " err error nok denied rollback ");
+  constexpr std::string_view kOfRedis = " WRONGTYPE MOVED CLUSTERDOWN MASTERDOWN TRYAGAIN LOADING READONLY NOAUTH ";
+  const std::string_view first_word = text.substr(0, text.find(' ')).substr(text.starts_with('-') ? 1 : 0);
+  return tells_of_trouble(text) || says_no_answer(text) || has_part_among(parts_of(text), " err error nok denied rollback ") ||
+         has_part_among({" " + std::string(first_word) + " "}, kOfRedis);
 }
 
 bool says_no_answer(std::string_view text) {
   const std::string plain = plain_word(text);
   for (const char* part :
-       {"timeout", "timedout", "deadline", "connect", "econn", "refused", "brokenpipe", "cancel", "unavailable", "unreachable"}) {
+       {"timeout", "timedout", "deadline", "connectionreset", "connectionclosed", "connectionlos", "disconnect", "notconnect", "toconnect",
+        "econnreset", "econnaborted", "refused", "brokenpipe", "cancel", "unavailable", "unreachable"}) {
     if (plain.find(part) != std::string::npos) return true;
   }
   return has_part_among(parts_of(text), " eof ");
+}
+
+bool is_message(std::string_view text) {
+  const auto is_small = [](char c) { return c >= 'a' && c <= 'z'; };
+  const std::size_t blank = text.find(' ');
+  return blank != std::string_view::npos && text.front() != '{' && text.front() != '[' &&
+         std::any_of(text.begin(), text.begin() + blank, is_small) && std::any_of(text.begin() + blank, text.end(), is_small);
+}
+
+bool is_about_the_system(std::string_view text) {
+  constexpr std::string_view kSystem =
+      " host leader primary server replica peer member endpoint route shard region session connection pool reply response available ";
+  const std::vector<std::string> parts = parts_of(text);
+  return has_part_among(parts, kSystem) && !has_part_among(parts, " key ");
+}
+
+EventInName event_in(std::string_view name) {
+  static const Names kKnown{ReadOptions()};
+  EventInName found;
+  for (const std::string& part : parts_of(name)) {
+    const std::optional<Outcome> event = kKnown.outcome(part);
+    if (event) found.event = std::max(found.event.value_or(*event), *event);  // RequestDone is no request
+    if (!event) found.rest += plain_word(part);
+  }
+  return found;
 }
 
 bool says_no_error(std::string_view text) {

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <optional>
+#include <string>
 #include <string_view>
 
 #include "adapters/names/names.hpp"
@@ -17,8 +19,24 @@ namespace clio::names {
 /// Whether a column of this name may say that a write had an effect, such as applied or rows_affected.
 [[nodiscard]] bool hints_at_effect(std::string_view column);
 
-/// Whether a column of this name may say how operations ended, such as mysql_errno or pgcode.
+/// Whether a column of this name may say how operations ended, such as mysql_errno or commit_status.
 [[nodiscard]] bool hints_at_outcomes(std::string_view column);
+
+/// Whether the name ends like that of an error code, such as mysql_errno or pgcode, but not error_count.
+[[nodiscard]] bool hints_at_error_code(std::string_view column);
+
+/// Whether a text has several words in small letters, as a message has and a tag such as "INSERT 0 1" has not.
+[[nodiscard]] bool is_message(std::string_view text);
+
+/// Whether an error is about something else than a key, as in "no such host".
+[[nodiscard]] bool is_about_the_system(std::string_view text);
+
+struct EventInName {
+  std::optional<Outcome> event;
+  std::string rest;
+};
+/// Splits a name such as put_done or RequestSent into the event that its parts name, and its other parts.
+[[nodiscard]] EventInName event_in(std::string_view name);
 
 /// Whether a text sounds like an error, such as "deadlock detected" or ErrWrongLeader.
 [[nodiscard]] bool hints_at_error(std::string_view text);

@@ -8,6 +8,7 @@
 #include "adapters/names/names.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "adapters/rereading.hpp"
+#include "adapters/table/columns.hpp"
 #include "adapters/table/table.hpp"
 #include "adapters/text/plain_text.hpp"
 #include "adapters/text/shell_word.hpp"
@@ -32,8 +33,8 @@ std::string form_of(const ReadOptions& options, Mapping mapping) {
 
 /// What was found, without what was expected and without further advice.
 std::string obstacle_text(const InputError& error) {
-  const std::string found =
-      error.message.substr(0, std::min({error.message.find("; "), error.message.find(". "), error.message.find('\n')}));
+  const std::string& text = error.message;
+  const std::string found = text.substr(0, std::min({text.find("; "), text.find(". "), text.find(".\n"), text.find('\n')}));
   return " (the next obstacle" + (error.line == 0 ? "" : " is line " + std::to_string(error.line)) + ": " + found + ")";
 }
 
@@ -56,12 +57,11 @@ std::vector<Rereading::Outcome> outcomes_of(const ReadOptions& options, const st
 std::string offer(const ReadOptions& options, const std::vector<Reading>& readings) {
   const std::vector<Rereading::Outcome> outcomes = outcomes_of(options, readings);
   std::string text, last_obstacle;
-  bool has_command = false;
   for (std::size_t i = 0; i < readings.size(); ++i) {
     const auto& [works, error] = outcomes[i];
-    text += (i == 0 ? "If " : " ; if ") + readings[i].condition;
+    text += choice("If " + readings[i].condition);
     if (works) {
-      text += (std::exchange(has_command, true) ? ": " : ", type: ") + command(options, readings[i].mapping);
+      text += ": " + command(options, readings[i].mapping);
     } else {
       text += ", use " + form_of(options, readings[i].mapping);
       const std::string obstacle = error ? obstacle_text(*error) : "";
@@ -70,6 +70,12 @@ std::string offer(const ReadOptions& options, const std::vector<Reading>& readin
     }
   }
   return text;
+}
+
+Reading ignoring(const Columns& columns, const std::vector<std::size_t>& which) {
+  Reading reading{which.size() == 1 ? "it does not matter" : "none of them matters", {}};
+  for (const std::size_t column : which) reading.mapping.emplace_back("ignore", columns[column].name);
+  return reading;
 }
 
 std::string tried_option(const ReadOptions& options, const Mapping& mapping) {

@@ -17,8 +17,16 @@ struct Reading {
   Mapping mapping;
 };
 
-/// A sentence that asks which reading is right. It has a command for each with which the file was read (Rereading). For the others it
-/// has only the form of the option, such as key=COLUMN.
+class Columns;
+
+/// One option of a rejection, on a line of its own.
+[[nodiscard]] inline std::string choice(const std::string& text) { return std::string(kChoiceBegin) + text; }
+
+/// The reading in which these columns do not matter.
+[[nodiscard]] Reading ignoring(const Columns& columns, const std::vector<std::size_t>& which);
+
+/// A choice() for each reading; pass the most likely one first. It has a command if the file was read with it (Rereading), and otherwise
+/// only the form of the option, such as key=COLUMN.
 [[nodiscard]] std::string offer(const ReadOptions& options, const std::vector<Reading>& readings);
 
 /// The option with this mapping if the file was read with it, and otherwise only its form.

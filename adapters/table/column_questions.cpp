@@ -65,7 +65,7 @@ std::string Columns::ask_for(const std::vector<Field>& fields, const std::vector
   }
   const auto is_named = [](const auto& pair) { return !pair.second.empty(); };
   if (std::any_of(reading.mapping.begin(), reading.mapping.end(), is_named)) return offer(options_, {reading});
-  return "Say which with " + tried_option(options_, reading.mapping);
+  return choice("Say which with " + tried_option(options_, reading.mapping));
 }
 
 std::string Columns::missing() const {

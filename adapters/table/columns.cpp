@@ -139,7 +139,9 @@ bool Columns::all_outcomes(const Column& column) const {
 bool Columns::all_operations(const Column& column) const {
   const auto is_operation = [&](const std::string& word) { return names_.operation(word) || names::plain_word(word) == "scan"; };
   const auto is_statement = [&](const std::string& word) {
-    return is_operation(word) || Statements::boundary_named(names_.statement(word));
+    const std::vector<std::string>& ignored = names_.columns_of(Field::ignore);
+    return is_operation(word) || Statements::boundary_named(names_.statement(word)) ||
+           std::count(ignored.begin(), ignored.end(), word) != 0;
   };
   return all_words(column, is_statement) && std::any_of(column.words.begin(), column.words.end(), is_operation);
 }
@@ -264,7 +266,8 @@ bool Columns::return_may_be_answer() const {
 std::optional<Field> Columns::meaning_of(const Column& column) const {
   const std::optional<Field> field = names_.field(column.name);
   if (!field) {
-    const bool codes = all_words(column, [&](const std::string& word) { return names_.status(word).has_value(); });
+    const bool codes = all_words(
+        column, [&](const std::string& word) { return status(static_cast<std::size_t>(&column - columns_.data()), word).has_value(); });
     return names::plain_word(column.name) == "code" && codes ? std::optional(Field::status) : std::nullopt;
   }
   switch (*field) {
@@ -475,6 +478,16 @@ std::vector<std::size_t> Columns::unknown() const {
 bool Columns::says_the_same_everywhere(std::size_t c) const {
   const Column& column = columns_[c];
   return rows_ > 1 && column.filled == rows_ && column.words.size() == 1 && !names_.status(column.words.front());
+}
+
+std::optional<names::Outcome> Columns::status(std::size_t c, std::string_view word) const {
+  const std::optional<names::Outcome> said = names_.status(word);
+  if (said != names::Outcome::ok || names_.outcome(word)) return said;
+  const Column& column = columns_[c];
+  const auto is_usual = [](std::string_view code) { return code.starts_with("200") || code.starts_with("201") || code.starts_with("204"); };
+  const bool is_http = names::plain_word(column.name).find("http") != std::string::npos ||
+                       std::any_of(column.words.begin(), column.words.end(), is_usual) || (2 * column.filled > rows_ && !column.has_zero);
+  return is_http ? said : std::nullopt;
 }
 
 bool Columns::has_unique_name(std::size_t c) const {

@@ -82,6 +82,8 @@ class Columns {
   [[nodiscard]] std::vector<std::size_t> unknown() const;
   /// Whether one text that is no outcome stands in all of several rows, such as the name of the run.
   [[nodiscard]] bool says_the_same_everywhere(std::size_t column) const;
+  /// Names::status() of a word in this column. A code such as 251 is a success only in a column that looks like HTTP's.
+  [[nodiscard]] std::optional<names::Outcome> status(std::size_t column, std::string_view word) const;
   /// Whether the column that was taken for the returns has a name and numbers that fit answers as well.
   [[nodiscard]] bool return_may_be_answer() const;
   /// Whether a mapping can name the column.

@@ -29,6 +29,15 @@ std::string object_option(const ReadOptions& options) {
   return " --object " + shell_quoted(shipped && shipped->source() == options.object->source() ? name : name + ".lua");
 }
 
+std::string mapping_json(const Mapping& mapping) {
+  std::map<std::string, Value::Array> lists;
+  for (const auto& [clio, word] : mapping) lists[clio].emplace_back(word);
+  std::string json;
+  for (const auto& [clio, words] : lists)
+    json += (json.empty() ? "" : ",") + Value(clio).to_json() + ":" + (words.size() == 1 ? words.front() : Value(words)).to_json();
+  return "{" + json + "}";
+}
+
 }  // namespace
 
 std::string shown(std::string_view text) {
@@ -47,10 +56,12 @@ std::string columns_option(const ReadOptions& options, const std::vector<std::pa
   for (auto& [clio, word] : short_words) {
     if (word.size() > kShownInCommand) word = "WORD";  // nobody types that
   }
+  if (options.is_for_a_gate) return "\"columns\": " + mapping_json(with_earlier_answers(options, short_words));
   return "--columns " + shell_quoted(mapping_text(options, short_words)) + object_option(options);
 }
 
 std::string command(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more) {
+  if (options.is_for_a_gate) return "give the subject " + columns_option(options, more);
   const bool named = std::none_of(options.file.begin(), options.file.end(), is_control) && !options.file.empty() && options.file != "-" &&
                      options.file.size() <= kShownInCommand && !first_invalid_utf8(options.file);
   std::string kept;
@@ -69,20 +80,8 @@ std::string mapping_text(const ReadOptions& options, const std::vector<std::pair
   const auto needs_json = [](const auto& pair) {
     return std::any_of(pair.second.begin(), pair.second.end(), [](char c) { return c == ',' || c == '=' || is_control(c); });
   };
-  if (std::any_of(all.begin(), all.end(), needs_json)) {
-    std::map<std::string, std::vector<std::string>> lists;
-    for (const auto& [clio, word] : all) lists[clio].push_back(word);
-    for (const auto& [clio, words] : lists) {
-      mapping += (mapping.empty() ? "{" : ",") + Value(clio).to_json() + ":";
-      if (words.size() == 1)
-        mapping += Value(words.front()).to_json();
-      else
-        mapping += Value(Value::Array(words.begin(), words.end())).to_json();
-    }
-    mapping += "}";
-  } else {
-    for (const auto& [clio, word] : all) mapping += (mapping.empty() ? "" : ",") + clio + "=" + word;
-  }
+  if (std::any_of(all.begin(), all.end(), needs_json)) return mapping_json(all);
+  for (const auto& [clio, word] : all) mapping += (mapping.empty() ? "" : ",") + clio + "=" + word;
   return mapping;
 }
 

@@ -54,7 +54,9 @@ Mapping Doubt::mapping(Meaning meaning) const {
 InputError question_about(std::span<const Doubt> doubts, const ReadOptions& options) {
   const Doubt& doubt = doubts.front();
   std::vector<Reading> readings;
-  for (const Doubt::Meaning meaning : doubt.meanings) readings.push_back(reading_as(doubt, meaning));
+  std::vector<Doubt::Meaning> meanings(doubt.meanings.begin(), doubt.meanings.end());
+  std::stable_partition(meanings.begin(), meanings.end(), [&](Doubt::Meaning meaning) { return doubt.indicated.contains(meaning); });
+  for (const Doubt::Meaning meaning : meanings) readings.push_back(reading_as(doubt, meaning));
   if (doubt.place == Doubt::Place::other) readings.push_back({"the column does not matter", {{"ignore", doubt.column}}});
   const bool sounds_wrong = names::hints_at_error(doubt.word) || names::plain_word(doubt.word) == "false";
   if (doubt.place == Doubt::Place::result && !sounds_wrong)
@@ -64,7 +66,7 @@ InputError question_about(std::span<const Doubt> doubts, const ReadOptions& opti
     readings.push_back({"nobody knows after any such text", {{"unknown", doubt.column + ":" + std::string(WordRule::kAnyWord)}}});
   const std::vector<std::string> operations(doubt.operations.begin(), doubt.operations.end());
   return {doubt.line, "found " + word_and_column(doubt) + ", beside " + listed(operations) + ". Clio does not know what it means" +
-                          further_words(doubts) + ", and the verdict may depend on it. " + offer(options, readings)};
+                          further_words(doubts) + ", and the verdict may depend on it." + offer(options, readings)};
 }
 
 Warning warning_about(std::span<const Doubt> doubts, bool is_certain, const ReadOptions& options) {

@@ -21,16 +21,19 @@ struct Doubt {
   Place place = Place::other;
   std::string column, word;
   bool is_rest = false;           ///< it stands for the column's further words, and `word` is one of them
-  bool suggests_outcome = false;  ///< its word or its column's name does
+  bool suggests_outcome = false;  ///< `indicated` is not empty
   std::size_t line = 0, rows = 0;
   std::set<std::string, std::less<>> operations = {};  ///< beside which it stands, as rules name them
   std::set<Meaning> meanings = {};
   bool only_empty_reads = true;
+  /// The meanings for which there is evidence. A file is rejected only if one of these changes a verdict.
+  std::set<Meaning> indicated = {};
 
   /// What the reader took it for.
   [[nodiscard]] Meaning assumed() const { return place == Place::status || place == Place::error ? Meaning::unknown : Meaning::ok; }
   /// Whether only judging every reading can spare the user a question.
   [[nodiscard]] bool needs_proof() const { return suggests_outcome && place != Place::error; }
+  void indicate(Meaning meaning) { indicated.insert(meaning), meanings.insert(meaning), suggests_outcome = true; }
   /// The entries of a mapping that give it this meaning.
   [[nodiscard]] std::vector<std::pair<std::string, std::string>> mapping(Meaning meaning) const;
 };

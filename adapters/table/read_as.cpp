@@ -29,7 +29,8 @@ std::string TableReader::read_as() const {
     std::string clio(name_of(field));
     const bool by_digits = spans_ && (field == Field::call || field == Field::response) && !columns_[field].unit && !times_.dates();
     if (by_digits && times_.unit_since_1970()) clio += std::array{"_s", "_ms", "_us", "_ns"}.at(static_cast<std::size_t>(times_unit_ / 3));
-    add_column(clio, columns_.of(field));
+    // Once it is mapped, a null in that column overrides the value of a read.
+    if (field != Field::result || !columns_.has(Field::value) || results_.of_reads || calls_) add_column(clio, columns_.of(field));
   }
   for (const std::size_t column : columns_.errors()) {
     if (!names_.maps_field(columns_[column].name)) add_column("error", column);
@@ -52,7 +53,7 @@ std::string TableReader::read_as() const {
   };
   for (const Field field : {Field::type, Field::status}) {
     for (const std::string& word : columns_.has(field) ? columns_[field].words : std::vector<std::string>()) {
-      if (const std::optional<Outcome> said = names_.status(word)) add_outcome(std::string(name_of(*said)), word);
+      if (const std::optional<Outcome> said = columns_.status(columns_.of(field), word)) add_outcome(std::string(name_of(*said)), word);
     }
   }
   for (const auto& [clio, word] : meanings_) add_outcome(clio, word);

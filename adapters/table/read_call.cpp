@@ -6,6 +6,7 @@
 
 #include "adapters/names/hints.hpp"
 #include "adapters/table/advice.hpp"
+#include "adapters/table/doubt_rules.hpp"
 #include "adapters/table/table_reader.hpp"
 #include "checker/history/user_object.hpp"
 
@@ -124,7 +125,7 @@ std::string TableReader::read_call(Operation& row) {
   const std::string operation = *names_.call(cell(Field::op).text);  // read_kind() has seen that it has one
   if (const std::string_view result = cell(Field::result).text;
       acknowledges_ && row.status == Status::ok && !is_number(result) && names::hints_at_error(result) && !names_.has_only_answers())
-    doubt(row, columns_.of(Field::result), Doubt::Place::result, true);
+    doubt(row, columns_.of(Field::result), Doubt::Place::result, fact::error_text);
   Value::Members request;
   if (std::string wrong = read_members(request); !wrong.empty()) return wrong;
   const std::string_view answer = events::member_of(request, "result") != nullptr ? "result" : answer_member(operation);

@@ -6,7 +6,9 @@
 #include <algorithm>
 
 #include "adapters/names/hints.hpp"
+#include "adapters/objects/lua_tokens.hpp"
 #include "adapters/table/advice.hpp"
+#include "adapters/table/doubt_rules.hpp"
 #include "adapters/table/table_reader.hpp"
 #include "adapters/text/digits.hpp"
 #include "checker/history/user_object.hpp"
@@ -21,14 +23,6 @@ Status status_after(Outcome outcome) {
 
 /// The word for an outcome that can stand in the mapping.
 std::string mapped_as(Outcome outcome) { return std::string(name_of(status_after(outcome))); }
-
-/// Whether a text has several words in small letters, as a message has and a tag such as "INSERT 0 1" has not.
-bool is_message(std::string_view text) {
-  const auto is_small = [](char c) { return c >= 'a' && c <= 'z'; };
-  const std::size_t blank = text.find(' ');
-  return blank != std::string_view::npos && text.front() != '{' && text.front() != '[' &&
-         std::any_of(text.begin(), text.begin() + blank, is_small) && std::any_of(text.begin() + blank, text.end(), is_small);
-}
 
 }  // namespace
 
@@ -59,7 +53,7 @@ void TableReader::note_stored(const Cell& given) {
 
 /// Finds out from all rows whether the column of results also holds outcomes.
 std::string TableReader::survey_results() {
-  if (!columns_.has(Field::result) || !columns_[Field::result].letters) return {};
+  if (!columns_.has(Field::result) || (!columns_[Field::result].letters && !columns_.has(Field::value))) return {};
   std::set<std::string> beside_answers, all;
   std::map<std::string, bool, std::less<>> reading;  // by process: whether its last call reads, for answers that do not repeat it
   const std::string initial = options_.initial.value_or(builder_.header().initial).to_json();
@@ -79,7 +73,12 @@ std::string TableReader::survey_results() {
     for (const auto& [name, column] : members_) {
       if (column < cells_.size()) note_stored(cells_[column]);
     }
-    if (!outcome_in_result(read)) continue;
+    const bool may_be_outcome = outcome_in_result(read).has_value();
+    const bool has_answer = read && given(Field::result) && (!may_be_outcome || cell(Field::result).text == cell(Field::value).text);
+    results_.of_reads = results_.of_reads || has_answer;
+    results_.beside_values = results_.beside_values || (has_answer && given(Field::value));
+    results_.of_updates = results_.of_updates || (!read && given(Field::result));
+    if (!may_be_outcome || !columns_[Field::result].letters) continue;
     const std::string_view word = cell(Field::result).text;
     all.emplace(word);
     if (word == cell(Field::value).text) continue;
@@ -93,13 +92,17 @@ std::string TableReader::survey_results() {
   // A user's object gets every result as its answer, so the question is about the whole column.
   const Column& column = columns_[Field::result];
   const bool only_outcomes = !column.more && all.size() == column.words.size();
+  const lua::Tokens script(options_.object->source());  // without its comments
+  std::set<std::string_view> literals;
+  for (std::size_t i = 0; i < script.size(); ++i) literals.insert(script[i].as_written);
   for (const std::string& word : all) {
-    const auto in_script = [&](char quote) { return options_.object->source().find(quote + word + quote) != std::string_view::npos; };
-    if (!never_stored(word) || in_script('"') || in_script('\'') || (outcome(word) == Outcome::ok && !only_outcomes)) continue;
+    if (!never_stored(word) || literals.contains('"' + word + '"') || literals.contains("'" + word + "'") ||
+        (outcome(word) == Outcome::ok && !only_outcomes))
+      continue;
     std::vector<Reading> readings{{"the column holds answers", {{"answer", column.name}}}};
     if (only_outcomes) readings.push_back({"it holds outcomes", {{"status", column.name}}});
     return "found " + shown(word) + " in the column " + shown(column.name) + ", which may be an answer or say how the operation ended. " +
-           offer(options_, readings) + (only_outcomes ? "" : " ; outcomes need a column of their own, status");
+           offer(options_, readings) + (only_outcomes ? "" : choice("If it is an outcome, move the outcomes to a column 'status'"));
   }
   return {};
 }
@@ -144,10 +147,11 @@ std::string TableReader::read_outcome(Operation& row) {
   ruled_answer_.reset();
   if (given(Field::status)) {
     const Cell& text = cell(Field::status);
-    const std::optional<Outcome> said = statuses_.of(text.text, [&](std::string_view w) { return names_.status(w); });
+    const std::optional<Outcome> said =
+        statuses_.of(text.text, [&](std::string_view w) { return columns_.status(columns_.of(Field::status), w); });
     if (said) {
       row.status = status_after(*said);
-    } else if (doubt(row, columns_.of(Field::status), Doubt::Place::status, true)) {
+    } else if (doubt(row, columns_.of(Field::status), Doubt::Place::status, 0)) {
       row.status = Status::unknown;
       if (errors_said_++ == 0) an_error_ = text.text, column_of_error_ = columns_.of(Field::status);
     }
@@ -211,14 +215,16 @@ std::string TableReader::read_error(Operation& row, std::size_t column) {
     if (names::says_no_error(text) || outcome(text) == Outcome::ok) return {};
     if (row.status == Status::ok && names::plain_word(text).empty() && (errors.filled >= columns_[Field::op].filled || (read && answered)))
       return ask("which may be an error without words or no error");
-    const bool not_found = names::says_not_found(text);
+    Facts facts = facts_of_text(text, true);
     const bool is_clear = names_.status(text) || text == "{}" || names::plain_word(text) == "true" || names::says_no_answer(text);
     // Where the status tells of an error too, the text may still be a negative answer.
     const bool may_answer = (reads(row.kind) || row.kind == Kind::cas) && (!timed_ || row.response != kNever);
-    const bool is_confirmed = names_.maps_field(errors.name) && errors.filled < columns_.rows();
-    const bool suggests = (row.status == Status::ok || not_found) && !is_confirmed;
-    if ((!is_clear || not_found) && (row.status == Status::ok || may_answer) && !doubt(row, column, Doubt::Place::error, suggests))
-      return {};
+    const auto is_harmless = [&](const std::string& word) { return names::says_no_error(word) || outcome(word) == Outcome::ok; };
+    if (errors.filled == columns_.rows() && std::none_of(errors.words.begin(), errors.words.end(), is_harmless))
+      facts |= fact::in_every_row;
+    if (names_.maps_field(errors.name)) facts |= fact::is_mapped;
+    const bool is_doubtful = (!is_clear || (facts & fact::not_found) != 0) && (row.status == Status::ok || may_answer);
+    if (is_doubtful && !doubt(row, column, Doubt::Place::error, facts)) return {};
   }
   if (row.status == Status::fail) return {};
   row.status = Status::unknown;
@@ -229,22 +235,19 @@ std::string TableReader::read_error(Operation& row, std::size_t column) {
 /// Notes what an update was answered, and doubts a result that Clio leaves out.
 void TableReader::note_result(Operation& row, WriteResults::Sort sort) {
   if (!columns_.has(Field::result)) return;
-  if (is_message(cell(Field::value).text)) messages_written_.emplace(cell(Field::value).text);
+  if (names::is_message(cell(Field::value).text)) messages_written_.emplace(cell(Field::value).text);
   if (row.status != Status::ok || messages_written_.contains(cell(Field::result).text)) return;
   const std::string_view text = cell(Field::result).text;
   const bool is_other = sort == WriteResults::Sort::other;
-  const bool sounds_wrong = is_other && !is_number(text) && (names::hints_at_error(text) || names::plain_word(text) == "false");
-  if ((names_.has_only_answers() && !sounds_wrong) || (is_number(text) && row.kind != Kind::write)) return;  // a sum, a length or a count
   const std::optional<Statements::Boundary> boundary = boundary_of(cell(Field::op).text);
+  Facts facts = is_other && (boundary || !is_number(text)) ? facts_of_text(text, boundary.has_value()) : 0;
+  if (is_other && names::plain_word(text) == "false") facts |= fact::error_text;
+  const bool sounds_wrong = (facts & fact::error_text) != 0;
+  if ((names_.has_only_answers() && !sounds_wrong) || (is_number(text) && row.kind != Kind::write)) return;  // a sum, a length or a count
   if (boundary && boundary != Statements::Boundary::commit) return;
   if (row.kind == Kind::write || sort != WriteResults::Sort::null)
     write_results_.add(boundary ? "commit" : name_in_rules(row.kind), said_.empty() ? sort : WriteResults::Sort::ok, text, source_.line());
-  // A commit may answer with a position in a log, but five characters may be an SQLSTATE.
-  const bool may_be_error =
-      is_other &&
-      (is_message(text) || (boundary && (text.size() == 5 || !is_digit(text.front()) || text.find(' ') != std::string_view::npos)));
-  if (is_other || sort == WriteResults::Sort::null)
-    doubt(row, columns_.of(Field::result), Doubt::Place::result, sounds_wrong || may_be_error);
+  if (is_other || sort == WriteResults::Sort::null) doubt(row, columns_.of(Field::result), Doubt::Place::result, facts);
 }
 
 // After the rows.
@@ -273,11 +276,16 @@ void TableReader::look_at_results() {
     if (kind && reads(*kind) && given(Field::result)) explain(cell(Field::result).text, false);
   }
   std::set<std::string> differing;
-  for (const WriteResults::Doubt& doubt : write_results_.doubts()) differing.insert(doubt.results.begin(), doubt.results.end());
+  for (const WriteResults::Doubt& doubt : write_results_.doubts()) {  // a delete or an add may succeed in several ways
+    if (doubt.operation == "write" || doubt.operation == "commit") differing.insert(doubt.results.begin(), doubt.results.end());
+  }
   for (std::vector<Doubt>* doubts : lists) {
     const bool are_many = !doubts->empty() && doubts->back().is_rest;
-    for (Doubt& doubt : *doubts)
-      doubt.suggests_outcome = doubt.suggests_outcome || (doubt.is_rest ? !differing.empty() : differing.contains(doubt.word));
+    for (Doubt& doubt : *doubts) {
+      if (doubt.place != Doubt::Place::result || (doubt.is_rest ? differing.empty() : !differing.contains(doubt.word))) continue;
+      doubt.indicate(Doubt::Meaning::unknown);
+      doubt.indicate(Doubt::Meaning::fail);
+    }
     std::erase_if(*doubts, [&](const Doubt& doubt) {  // revisions, ids and previous values
       return !doubt.suggests_outcome && (are_many || is_number(doubt.word) || is_blank({Cell::Type::bare, doubt.word}));
     });

@@ -30,6 +30,7 @@ bool is_about_a_savepoint(std::string_view word) {
 
 std::string TableReader::read_row() {
   ++position_;
+  if (!names_.columns_of(Field::ignore).empty() && skips_row()) return {};
   if (says_nothing()) {
     if (rows_left_out_++ == 0) first_left_out_ = source_.line();
     std::string text;
@@ -41,6 +42,39 @@ std::string TableReader::read_row() {
   }
   if (std::string wrong = see_names(); !wrong.empty()) return wrong;
   return columns_.events() ? read_event() : read_operation();
+}
+
+/// Whether the mapping says to ignore this operation. One that Clio knows is never skipped, because it touches the data.
+bool TableReader::is_skipped(std::string_view operation) const {
+  const std::vector<std::string>& ignored = names_.columns_of(Field::ignore);
+  const bool is_known = calls_ ? names_.operation(operation) && !options_.object->operations().empty()
+                               : names_.operation(operation) || names::plain_word(operation) == "scan";
+  return std::count(ignored.begin(), ignored.end(), operation) != 0 && !is_known &&
+         !Statements::boundary_named(names_.statement(operation));
+}
+
+/// Counts the row if its operation is ignored. A response need not repeat the operation of its request.
+bool TableReader::skips_row() {
+  std::string operation(cell(Field::op).text);
+  if (!is_skipped(operation)) operation.clear();
+  if (columns_.events() && given(Field::process)) {
+    std::string& last = last_ignored_[std::string(cell(Field::process).text)];
+    const bool is_call = outcome(cell(Field::type).text) == Outcome::invoke;
+    if (!given(Field::op) && !is_call) return !std::exchange(last, {}).empty();
+    last = is_call ? operation : "";
+    if (!is_call) return !operation.empty();
+  }
+  if (!operation.empty()) ++ignored_[operation];
+  return !operation.empty();
+}
+
+/// With ties=concurrent, the order of a process's rows does not count where they begin and end at one time. All but the first get a
+/// process of their own.
+void TableReader::separate_ties(Operation& row) {
+  const bool needs_process = calls_ || row.kind == Kind::acquire || row.kind == Kind::release;
+  if (!timed_ || row.call != row.response || needs_process || statements_.in_use() || columns_.has(Field::txn)) return;
+  const std::size_t number = ++ties_[{row.process, row.call}];
+  if (number > 1) row.process = builder_.process(Value(std::string(cell(Field::process).text) + "#" + std::to_string(number)));
 }
 
 /// Whether the row has nothing of an operation, such as a program's other messages in its log.
@@ -88,7 +122,7 @@ std::string TableReader::ask_what_words_mean(Field field) const {
   std::erase_if(words, [&](const std::string& word) {
     if (field != Field::op) return names_.outcome(word).has_value();
     return names_.operation(word) || Statements::boundary_named(names_.statement(word)) || names::plain_word(word) == "scan" ||
-           is_about_a_savepoint(word);
+           is_about_a_savepoint(word) || is_skipped(word);
   });
   words.resize(std::min(words.size(), kMappedMax));
   Reading reading;
@@ -99,11 +133,18 @@ std::string TableReader::ask_what_words_mean(Field field) const {
     all.push_back(shown(word));
     if (!meaning.empty()) meanings.push_back(shown(word) + " means " + meaning);
   }
+  Reading skipping{listed(all) + (all.size() == 1 ? " does" : " do") + " not touch the data", {}};
+  for (const std::string& word : words) skipping.mapping.emplace_back("ignore", word);
   if (meanings.size() == all.size()) return offer(options_, {{listed(meanings), reading.mapping}});
   const bool has_queues = names::plain_word(columns_[Field::key].name).starts_with("queue");
   const Mapping form = field == Field::op ? Mapping{{has_queues ? "enqueue" : "read", ""}, {has_queues ? "dequeue" : "write", ""}}
                                           : Mapping{{"invoke", ""}, {"ok", ""}};
-  return "Say what " + listed(all) + (all.size() == 1 ? " means" : " mean") + ", as in " + tried_option(options_, form);
+  const std::string say =
+      choice("Say what " + listed(all) + (all.size() == 1 ? " means" : " mean") + ", as in " + tried_option(options_, form));
+  if (field != Field::op) return say;
+  const std::string skip = words.size() < columns_[field].words.size() ? offer(options_, {skipping}) : "";
+  return (given(Field::key) || given(Field::value) ? say + skip : skip + say) +
+         choice("If this is another kind of object, describe it in Lua (docs/objects.md) and pass --object FILE.lua");
 }
 
 std::string TableReader::read_kind(Operation& row) {
@@ -115,7 +156,8 @@ std::string TableReader::read_kind(Operation& row) {
   if (!kind && !calls_ && is_about_a_savepoint(word)) {
     return "found " + shown(word) + ", and Clio does not judge savepoints; remove their rows, and the statements that they undid";
   }
-  if (!kind && calls_) return unknown_operation(*options_.object, word);
+  if (!kind && calls_)
+    return unknown_operation(*options_.object, word) + offer(options_, {{"it does not touch the data", {{"ignore", std::string(word)}}}});
   if (!kind)
     return "found the operation " + shown(word) + "; expected read, write, cas, delete or one of another object. " +
            ask_what_words_mean(Field::op);
@@ -180,6 +222,7 @@ std::string TableReader::read_operation() {
   }
   if (row.status == Status::unknown) row.response = kNever;
   if (row.status == Status::fail && timed_ && row.response == kNever) row.response = row.call;
+  if (separates_ties_) separate_ties(row);
   return add(row);
 }
 
@@ -240,7 +283,13 @@ std::string TableReader::read_point() {
   if (!read_name(cell(Field::process), process).empty()) return {};
   const std::size_t slot = index(builder_.process(process));
   if (slot >= last_point_.size()) last_point_.resize(slot + 1, std::numeric_limits<Time>::min());
-  if (*now < last_point_[slot]) return "found an earlier time than in the process's row before; expected rows in the order of their times";
+  if (*now < last_point_[slot]) {
+    const std::string& name = columns_[*point_].name;
+    return "found an earlier time than in the process's row before, " + shown(cell(*point_).text) + " in the column " + shown(name) +
+           "; expected rows in the order of their times." +
+           offer(options_, {{"the column holds something else, such as a duration, and the rows are in order", {{"ignore", name}}}}) +
+           choice("Otherwise sort the rows by " + shown(name));
+  }
   last_point_[slot] = *now;
   return {};
 }
@@ -306,8 +355,20 @@ std::string TableReader::read_given(Operation& row) {
   return value(Field::value, Spellings::Use::stored, row.value);
 }
 
+/// Whether the read's result is null although it has a value, which then only says what the test expected. An empty cell may also be a
+/// column that this row does not use, so it needs more evidence.
+bool TableReader::has_null_result() const {
+  const Cell& result = cell(Field::result);
+  if (result.type == Cell::Type::missing || result.type == Cell::Type::string || given(Field::result) || results_.beside_answers)
+    return false;
+  const bool is_mapped = !names_.columns_of(Field::result).empty();
+  if (!result.text.empty()) return results_.of_reads || (is_mapped && (!names_.has_only_answers() || !results_.of_updates));
+  return results_.beside_values || (is_mapped && !results_.of_updates && !results_.of_reads);
+}
+
 /// Where the answer of a read stands. Where neither field holds anything, a string of JSON such as "None" or "" is still a value.
 Field TableReader::field_of_answer() const {
+  if (given(Field::value) && has_null_result()) return Field::result;
   const auto rank = [&](Field field) {
     const Cell& text = cell(field);
     return given(field) ? 3 : text.type == Cell::Type::string && !text.text.empty() ? 2 : text.type == Cell::Type::missing ? 0 : 1;
@@ -336,10 +397,12 @@ std::string TableReader::read_answer(Operation& row) {
       !results_.stored.contains(cell(Field::result).text))
     row.status = Status::fail;
   if (said && row.status == Status::ok && *said != Outcome::ok) row.status = *said == Outcome::fail ? Status::fail : Status::unknown;
-  if (!said && row.status == Status::ok && in_value && in_result && cell(Field::value).text != cell(Field::result).text) {
+  if (!said && row.status == Status::ok && in_value && in_result && cell(Field::value).text != cell(Field::result).text &&
+      !names_.has_only_answers()) {
     return "found the value " + shown(cell(Field::value).text) + " and the result " + shown(cell(Field::result).text) + " of one " +
            std::string(name_of(row.kind)) + "; expected one answer. " +
-           offer(options_, {{"the results say how operations ended", {{"status", ""}}}});
+           offer(options_, {{"the result is the answer, and the value only what was expected", {{"answer", columns_[Field::result].name}}},
+                            {"the results say how operations ended", {{"status", ""}}}});
   }
   const Field answer = said ? Field::value : field_of_answer();
   if (row.status == Status::ok) {
@@ -348,6 +411,7 @@ std::string TableReader::read_answer(Operation& row) {
              (unknown_.empty() ? std::string("expected one, value or result") : "Clio does not know " + columns_.with_values(unknown_)) +
              ". " + columns_.ask_for({said ? Field::value : Field::result}, unknown_);
     }
+    if (in_value && !in_result && answer == Field::result && null_results_ == 0) null_results_ = source_.line();
     note_unknown(row.kind == Kind::scan ? Kind::read : row.kind, given(answer));
   }
   if (row.kind == Kind::scan) return read_rows(row, cell(answer));

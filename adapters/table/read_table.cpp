@@ -39,7 +39,17 @@ HistoryOrErrors TableReader::read() {
   if (first && columns_.rows() == 0) return Unexpected(std::vector<InputError>{*std::move(first)});
   const InputError end{source_.line(), source_.fault()};
   if (any || !source_.names().empty()) {
-    if (const std::string wrong = prepare(); !wrong.empty()) {
+    if (columns_.rows() == 0) columns_.look(source_.names(), {});
+    std::string wrong = columns_.settle();
+    if (const Mapping events = wrong.empty() ? events_in_operations() : Mapping(); !events.empty()) {
+      const ReadOptions paired = with_mapping(options_, events);
+      builder_.header().notes.push_back("the column " + shown(columns_[Field::op].name) +
+                                        " names requests and responses, which were paired");
+      source_.restart();
+      return TableReader(source_, paired, builder_.header(), object_known_).read();
+    }
+    if (wrong.empty()) wrong = prepare();
+    if (!wrong.empty()) {
       errors_.push_back(end.message.empty() ? InputError{source_.names_line(), wrong}
                                             : end);  // where the text breaks off, columns may be missing for that
       return finish();
@@ -70,8 +80,11 @@ HistoryOrErrors TableReader::finish() {
   if (!history) {
     std::vector<InputError> errors = std::move(history).error();
     if (const std::string advice = way_on(errors.front().line); !advice.empty()) {
-      std::replace(errors.front().message.begin(), errors.front().message.end(), '\n', ' ');
-      errors.front().message += advice;
+      std::string& message = errors.front().message;
+      for (std::size_t at = message.find('\n'); at != std::string::npos; at = message.find('\n', at + 1)) {
+        if (message.compare(at, kChoiceBegin.size(), kChoiceBegin) != 0) message[at] = ' ';
+      }
+      message += advice;
       errors.front().kind = InputError::Kind::unknown_format;  // which is printed with its line breaks
     }
     return Unexpected(std::move(errors));
@@ -105,8 +118,6 @@ std::string TableReader::way_on(std::size_t line) {
 }
 
 std::string TableReader::prepare() {
-  if (columns_.rows() == 0) columns_.look(source_.names(), {});
-  if (std::string wrong = columns_.settle(); !wrong.empty()) return wrong;
   if (std::string wrong = join_columns(); !wrong.empty()) return wrong;
   find_marks();
   unknown_ = columns_.unknown();
@@ -117,6 +128,8 @@ std::string TableReader::prepare() {
   find_other_columns();
   foresee_object();
   group_spellings();
+  if (std::string wrong = look_for_pairs(); !wrong.empty()) return wrong;
+  separates_ties_ = options_.columns.contains("ties") && options_.columns.at("ties") == "concurrent";
   if (std::string wrong = look_at_returns(); !wrong.empty()) return wrong;
   if (std::string wrong = survey_results(); !wrong.empty()) return wrong;
   if (calls_) survey_answers();
@@ -347,17 +360,26 @@ std::string TableReader::look_for_keys() const {
                  [&](std::size_t c) { return !names_.field(columns_[c].name) && !names_.part_of_scan(columns_[c].name); });
     if (open.size() < 2) return {};  // that is where the values are
     return "found no columns for the key and the value; the others are " + columns_.with_values(open) + ". " +
-           columns_.ask_for({Field::key, Field::value}, open) + " ; ignore=COLUMN skips what says nothing of the operations";
+           columns_.ask_for({Field::key, Field::value}, open) +
+           choice("To skip a column that says nothing of the operations, add ignore=COLUMN");
   }
-  for (const std::size_t c : unknown_) {
+  std::vector<std::size_t> suspects;
+  std::copy_if(unknown_.begin(), unknown_.end(), std::back_inserter(suspects), [&](std::size_t c) {
     const Column& column = columns_[c];
     const bool all_rows = column.filled >= columns_[Field::op].filled, several = column.more || column.words.size() > 1;
-    if (!all_rows || !several || !column.repeats || names_.field(column.name) || names_.part_of_scan(column.name)) continue;
-    const std::string name = columns_.hinted(Field::key, {c});
-    return "found no column for the key, and one that Clio does not know, " + columns_.with_values({c}) + ". " +
-           offer(options_, {{"it holds the keys", {{"key", name}}}, {"it says nothing of the operations", {{"ignore", name}}}});
-  }
-  return {};
+    return all_rows && several && column.repeats && !names_.field(column.name) && !names_.part_of_scan(column.name);
+  });
+  if (suspects.empty()) return {};
+  const std::string name = columns_.hinted(Field::key, suspects);
+  const bool is_one = suspects.size() == 1;
+  return std::string("found no column for the key, and ") + (is_one ? "one" : "some") + " that Clio does not know, " +
+         columns_.with_values(suspects) + "." +
+         offer(options_, {{(is_one         ? "it"
+                            : name.empty() ? "one"
+                                           : shown(name)) +
+                               " holds the keys",
+                           {{"key", name}}},
+                          ignoring(columns_, suspects)});
 }
 
 // After them.
@@ -489,6 +511,15 @@ void TableReader::write_notes() {
   if (rows_left_out_ != 0) {
     header.notes.push_back(std::to_string(rows_left_out_) + (rows_left_out_ == 1 ? " row was" : " rows were") +
                            " left out, as no operation stands there (first: line " + std::to_string(first_left_out_) + ")");
+  }
+  std::vector<std::string> skipped;
+  for (const auto& [word, count] : ignored_)
+    skipped.push_back(std::to_string(count) + (count == 1 ? " operation " : " operations ") + shown(word));
+  if (!skipped.empty()) add_note(header, {"skipped-operations", "skipped " + listed(skipped) + ", as the mapping says"});
+  if (null_results_ != 0) {
+    const std::string what = "a read with a value and a null result found nothing (first: line " + std::to_string(null_results_) + ")";
+    add_note(header, {"null-results", what + "; if the value is its result, add " +
+                                          columns_option(options_, {{"read.result", columns_[Field::value].name}})});
   }
   if (results_left_out_ != 0) {
     const std::string what = "the results of updates were not checked, such as " + shown(a_result_);

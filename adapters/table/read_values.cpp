@@ -5,6 +5,7 @@
 #include "adapters/names/hints.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "adapters/table/advice.hpp"
+#include "adapters/table/doubt_rules.hpp"
 #include "adapters/table/table_reader.hpp"
 #include "checker/history/user_object.hpp"
 
@@ -100,8 +101,8 @@ std::string TableReader::read_found(Operation& row, Field answer) {
     return {};
   const std::string_view first_word = text.substr(0, text.find(' '));
   const bool is_code = absent_.is_null() && first_word.size() > 3 &&
-                       first_word.find_first_not_of("-_ABCDEFGHIJKLMNOPQRSTUVWXYZ") == std::string_view::npos;  // WRONGTYPE
-  if (is_code || names::hints_at_error(text) || names::says_not_found(text)) doubt(row, columns_.of(answer), Doubt::Place::answer, true);
+                       first_word.find_first_not_of("-_ABCDEFGHIJKLMNOPQRSTUVWXYZ") == std::string_view::npos;  // NOSCRIPT
+  if (const Facts facts = facts_of_text(text, false); is_code || facts != 0) doubt(row, columns_.of(answer), Doubt::Place::answer, facts);
   if (ruled_answer_) row.value = builder_.value(*ruled_answer_);
   return {};
 }
@@ -130,26 +131,39 @@ void TableReader::look_at_answers() {
     return;
   }
   for (const auto& [kind, columns] : beside_) {
+    if (reads(kind) && !names_.columns_of(Field::result).empty() && !results_.of_updates) continue;  // the user has said where they are
+    const std::string operation(name_of(kind));
+    const bool is_taken = reads(kind) ? columns_[Field::result].filled != 0 : columns_[Field::value].filled != 0;
+    const std::string field = (is_taken ? operation + "." : "") + (reads(kind) ? "result" : "value");
+    std::vector<std::size_t> suspects;
     for (std::size_t i = 0; i < unknown_.size(); ++i) {
       const Column& column = columns_[unknown_[i]];
-      const std::string name = columns_.hinted(reads(kind) ? Field::result : Field::value, {unknown_[i]});
-      const bool is_doubted = name.empty() && doubts_.contains({unknown_[i], Doubt::Place::other, true});
-      const bool is_everywhere = !reads(kind) && name.empty() && kinds_with_values_ != 0 && column.filled == columns_.rows();
+      const bool is_hinted = !columns_.hinted(reads(kind) ? Field::result : Field::value, {unknown_[i]}).empty();
+      const bool is_doubted = !is_hinted && doubts_.contains({unknown_[i], Doubt::Place::other, true});
+      const bool is_everywhere = !reads(kind) && !is_hinted && kinds_with_values_ != 0 && column.filled == columns_.rows();
       if (columns[i].nothing == 0 || columns[i].value != 0 || (column.used && unknown_[i] != new_values_) || is_doubted || is_everywhere)
         continue;
-      const std::string operation(name_of(kind));
-      const bool is_taken = reads(kind) ? columns_[Field::result].filled != 0 : columns_[Field::value].filled != 0;
-      const std::string field = (is_taken ? operation + "." : "") + (reads(kind) ? "result" : "value");
-      errors_.push_back({0, "found " +
-                                (reads(kind)           ? "reads without an answer"
-                                 : kind == Kind::write ? "writes without a value"
-                                                       : operation + " without a value") +
-                                ", and in their rows the column " + columns_.with_values({unknown_[i]}) + ", which Clio does not know. " +
-                                offer(options_, {{reads(kind) ? "it holds the answers" : "it holds the values", {{field, name}}},
-                                                 {"it says what went wrong", {{"error", ""}}},
-                                                 {"it does not matter", {{"ignore", ""}}}})});
-      return;
+      const bool is_incidental = reads(kind) && (scalar_read_ || arrays_);  // the other reads show where answers stand
+      if (!is_hinted && (is_incidental || columns_.says_the_same_everywhere(unknown_[i]))) continue;
+      suspects.push_back(unknown_[i]);
     }
+    if (suspects.empty()) continue;
+    const std::string what = reads(kind)           ? "reads without an answer"
+                             : kind == Kind::write ? "writes without a value"
+                                                   : operation + " without a value";
+    const std::string holds = reads(kind) ? " holds the answers" : " holds the values";
+    const std::string hinted = columns_.hinted(reads(kind) ? Field::result : Field::value, suspects);
+    const bool is_one = suspects.size() == 1;
+    errors_.push_back({0, "found " + what + ", and in their rows the column" + (is_one ? " " : "s ") + columns_.with_values(suspects) +
+                              ", which Clio does not know." +
+                              offer(options_, {{(!hinted.empty() ? shown(hinted)
+                                                 : is_one        ? "it"
+                                                                 : "one") +
+                                                    holds,
+                                                {{field, hinted}}},
+                                               {is_one ? "it says what went wrong" : "one says what went wrong", {{"error", ""}}},
+                                               ignoring(columns_, suspects)})});
+    return;
   }
 }
 

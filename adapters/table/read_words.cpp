@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "adapters/names/hints.hpp"
+#include "adapters/table/doubt_rules.hpp"
 #include "adapters/table/table_reader.hpp"
 #include "checker/history/user_object.hpp"
 
@@ -59,8 +60,9 @@ void TableReader::obey(const WordRule& rule, Operation& row) {
   }
 }
 
-/// Records that the row's cell in this column is not understood. Returns false if a rule for all such words explains it.
-bool TableReader::doubt(Operation& row, std::size_t column, Doubt::Place place, bool suggests_outcome) {
+/// Records that the row's cell in this column is not understood. The caller passes the facts about its text and its column.
+/// Returns false if a rule for all such words explains it.
+bool TableReader::doubt(Operation& row, std::size_t column, Doubt::Place place, Facts facts) {
   constexpr std::size_t kTypedBytesMax = 80;
   for (const WordRule& rule : columns_.rules().words) {
     if (rule.column != column || rule.word != WordRule::kAnyWord || !(rule.operation.empty() || rule.operation == operation_)) continue;
@@ -68,47 +70,70 @@ bool TableReader::doubt(Operation& row, std::size_t column, Doubt::Place place, 
     columns_.use(column);
     return false;
   }
+  const std::string operation = given(Field::op) ? named_operation() : std::string(name_in_rules(row.kind));
+  const Cell& answer = cell(field_of_answer());
+  const bool is_read = reads(row.kind) || (calls_ && options_.object->only_reads(operation));
+  const bool is_empty = is_read && is_blank(answer) && answer.type != Cell::Type::string;
+  facts |= facts_of(place);
+  if (is_read) facts |= fact::read;
+  if (row.kind == Kind::cas) facts |= fact::cas;
+  if (row.status != Status::ok) facts |= fact::not_ok;
+  if (is_empty) facts |= fact::no_result;
+  if (is_read && !is_empty &&
+      (is_blank(answer) || answer.text == "0" || answer.text == "-1" || outcome(answer.text) ||
+       (!is_number(answer.text) && names::says_not_found(answer.text))))
+    facts |= fact::placeholder_result;
+
   const std::string_view word = cells_[column].text;
-  std::vector<Doubt>& known = doubts_[{column, place, suggests_outcome}];
+  std::vector<Doubt>& known = doubts_[{column, place, is_evidence(facts)}];
   auto found = std::find_if(known.begin(), known.end(), [&](const Doubt& one) { return one.word == word; });
   const bool is_rest = known.size() >= kFewWords || word.size() > kTypedBytesMax || word.find_first_of("\r\n") != std::string_view::npos;
   if (found == known.end() && is_rest) found = std::find_if(known.begin(), known.end(), [](const Doubt& one) { return one.is_rest; });
-  if (found == known.end())
-    found = known.insert(found, {place, columns_[column].name, std::string(word), is_rest, suggests_outcome, source_.line()});
+  if (found == known.end()) found = known.insert(found, {place, columns_[column].name, std::string(word), is_rest, false, source_.line()});
+  if (is_empty ? found->meanings.contains(Doubt::Meaning::fail) : !is_read && found->rows != 0 && found->only_empty_reads)
+    facts |= fact::shared_word;
   ++found->rows;
-  const std::string operation = given(Field::op) ? named_operation() : std::string(name_in_rules(row.kind));
   found->operations.insert(operation.empty() ? std::string(cell(Field::op).text) : operation);
-
-  const Cell& answer = cell(field_of_answer());
-  const bool is_read = reads(row.kind) || (calls_ && options_.object->only_reads(operation));
-  const bool is_empty = is_blank(answer) && answer.type != Cell::Type::string;
-  const bool is_filler = is_read && (is_blank(answer) || answer.text == "0" || answer.text == "-1" || outcome(answer.text) ||
-                                     names::says_not_found(answer.text));
-  const bool may_be_nothing = (is_filler && !is_empty) || place == Doubt::Place::answer || row.status != Status::ok;
-  const bool is_error = place == Doubt::Place::error && ((!is_read && names::tells_of_trouble(word)) || row.status != Status::ok);
-  const bool had_only_empty_reads = found->rows > 1 && found->only_empty_reads;
-  found->only_empty_reads = found->only_empty_reads && is_read && is_empty;
-  found->meanings.insert(Doubt::Meaning::unknown);
-  if (!is_error) found->meanings.insert(Doubt::Meaning::ok);
-  if (!is_read) found->meanings.insert(Doubt::Meaning::fail);
-  const bool is_mixed = found->meanings.contains(Doubt::Meaning::fail) && (is_read ? is_blank(answer) : had_only_empty_reads);
-  if (row.kind == Kind::cas || (is_read && may_be_nothing) || is_mixed) found->meanings.insert(Doubt::Meaning::no);
+  found->only_empty_reads = found->only_empty_reads && is_empty;
+  add_meanings(facts, *found);
   return true;
 }
 
 /// A read that ended in an error may still have an answer, if its result or another column says that nothing was there.
 void TableReader::look_for_nothing_found(Operation& row) {
   for (std::size_t c = 0; c < cells_.size() && (!timed_ || row.response != kNever); ++c) {
+    const std::string_view text = cells_[c].text;
     if (c != columns_.of(Field::result) && std::count(unknown_.begin(), unknown_.end(), c) == 0) continue;
-    if (names::says_not_found(cells_[c].text) && !names_.maps_outcome(cells_[c].text)) doubt(row, c, Doubt::Place::error, true);
+    const bool may_be_of_a_cache = c != columns_.of(Field::result) && names::plain_word(text).ends_with("miss");
+    const bool may_be_data = is_number(text) && c != columns_.of(Field::result) && !names::hints_at_outcomes(columns_[c].name);
+    if (names::says_not_found(text) && !names_.maps_outcome(text) && !may_be_of_a_cache && !may_be_data)
+      doubt(row, c, Doubt::Place::error, fact::not_found);
   }
+}
+
+/// What the row's cell in a column that Clio does not know says, or nothing if it means success.
+std::optional<Facts> TableReader::facts_of_other(const OtherColumn& other) const {
+  const Column& column = columns_[other.column];
+  const std::string_view word = cells_[other.column].text;
+  const std::optional<bool> flag = is_number(word) ? std::nullopt : truth_of(cells_[other.column]);
+  const bool tells_of_success = other.counts_effects || (other.holds_outcomes && !names::hints_at_error(column.name));
+  const auto is_success = [&](std::string_view text) {
+    return columns_.status(other.column, text) == Outcome::ok ||
+           (other.holds_outcomes && !other.counts_effects && names::says_no_error(text));
+  };
+  if (flag && tells_of_success) return *flag ? std::nullopt : std::optional<Facts>(fact::no_effect);
+  if (other.counts_effects && word.front() >= '1' && word.front() <= '9') return std::nullopt;
+  if (is_success(word) || (column.levels && names::level_of(word))) return std::nullopt;
+  if (other.counts_effects && word == "0") return fact::no_effect;
+  const bool is_exception = column.filled < columns_.rows() || std::any_of(column.words.begin(), column.words.end(), is_success);
+  const bool is_code = is_exception && (other.holds_codes || (flag == true && names::hints_at_error(column.name)));
+  return facts_of_text(word, is_exception || other.holds_codes) | (is_code ? Facts{fact::is_error_code} : 0);
 }
 
 /// Doubts what the row has in columns that Clio does not know. `told`: other columns say how operations ended.
 void TableReader::read_other_cells(Operation& row, bool told) {
   const std::optional<Statements::Boundary> boundary = boundary_of(cell(Field::op).text);
   if (boundary && boundary != Statements::Boundary::commit) return;
-  const bool is_read = reads(row.kind), is_answered = is_read && given(field_of_answer());
   for (OtherColumn& other : other_columns_) {
     const std::size_t c = other.column;
     if (c >= cells_.size() || is_blank(cells_[c]) || columns_.holds_a_field(c) || c == new_values_) continue;
@@ -120,22 +145,14 @@ void TableReader::read_other_cells(Operation& row, bool told) {
       continue;
     }
     if (other.is_data) {
-      if (!told && columns_[c].letters && names::hints_at_error(text)) doubt(row, c, Doubt::Place::other, true);
+      if (!told && columns_[c].letters && names::hints_at_error(text)) doubt(row, c, Doubt::Place::other, fact::error_text);
       continue;
     }
-    const std::optional<bool>& sounds_wrong = other.sounds_wrong.of(text, [&](std::string_view word) -> std::optional<bool> {
-      const bool counts_rows = other.counts_effects && word.front() >= '1' && word.front() <= '9';
-      const bool is_flag = !is_number(word) && truth_of(cells_[c]).has_value() && !names::hints_at_error(columns_[c].name);
-      const bool is_success = is_flag ? truth_of(cells_[c]) == true && (other.counts_effects || other.holds_outcomes)
-                                      : other.holds_outcomes && !other.counts_effects && names::says_no_error(word);
-      if (counts_rows || is_success || names_.status(word) == Outcome::ok || (columns_[c].levels && names::level_of(word))) return {};
-      return (!told && names::hints_at_error(word)) || Statements::boundary_named(word) == Statements::Boundary::rollback;
-    });
-    if (!sounds_wrong || (is_read && other.counts_effects)) continue;
-    const bool denies = (boundary && names::plain_word(text) == "false") ||
-                        (other.counts_effects && row.kind == Kind::write && truth_of(cells_[c]) == false);
-    const bool looks_like_zero = cell(field_of_answer()).text == "0";  // what typed languages return beside an error
-    doubt(row, c, Doubt::Place::other, *sounds_wrong || denies || (other.holds_outcomes && (!is_answered || looks_like_zero)));
+    std::optional<Facts> facts = other.facts.of(text, [&](std::string_view) { return facts_of_other(other); });
+    if (!facts || (reads(row.kind) && other.counts_effects)) continue;
+    // A delete or an add may change nothing and still succeed. A flag such as result_cached says nothing about a write.
+    if ((*facts & fact::error_text) == 0 && (other.counts_effects ? row.kind != Kind::write : !boundary)) *facts &= ~Facts{fact::no_effect};
+    doubt(row, c, Doubt::Place::other, *facts | (told ? Facts{fact::has_outcome} : 0));
   }
 }
 
@@ -144,12 +161,12 @@ void TableReader::find_other_columns() {
     const Column& column = columns_[c];
     const bool is_level = column.levels && !names_.maps_field(column.name) && !columns_.has(Field::status) && columns_.errors().empty();
     if ((!is_level && std::count(unknown_.begin(), unknown_.end(), c) == 0) || names_.part_of_scan(column.name)) continue;
-    OtherColumn other{.column = c, .counts_effects = names::hints_at_effect(column.name)};
-    other.holds_outcomes = names::hints_at_outcomes(column.name);
+    OtherColumn other{c, names::hints_at_effect(column.name), names::hints_at_outcomes(column.name),
+                      names::hints_at_error_code(column.name)};
     const bool has_many_words = column.words.size() > kFewWords && (2 * column.filled > columns_.rows() || column.more);
     const bool is_measure = !column.letters && !column.repeats && column.filled == columns_.rows();
-    const bool is_label = columns_.says_the_same_everywhere(c) && !(other.holds_outcomes && is_number(column.words.front()));
-    other.is_data = !other.counts_effects && (is_label || ((has_many_words || is_measure) && !other.holds_outcomes));
+    const bool is_label = columns_.rows() > 1 && column.filled == columns_.rows() && column.words.size() == 1;
+    other.is_data = !other.counts_effects && (is_label || ((has_many_words || is_measure) && !other.holds_codes));
     if (!other.is_data || column.letters) other_columns_.push_back(std::move(other));
   }
 }
@@ -157,10 +174,17 @@ void TableReader::find_other_columns() {
 /// Hands the doubts to the caller, or asks at once if nobody will weigh them.
 void TableReader::report_doubts() {
   for (auto& [kind, doubts] : doubts_) {
+    std::size_t empty_reads = 0;
+    for (const Doubt& doubt : doubts) empty_reads += doubt.place == Doubt::Place::other && doubt.only_empty_reads ? doubt.rows : 0;
     for (Doubt& doubt : doubts) {
+      const bool is_only_with_empty_reads = empty_reads == columns_[std::get<0>(kind)].filled && !names::says_not_found(doubt.word);
       const bool is_flag = doubt.place == Doubt::Place::other && doubt.only_empty_reads && doubts.size() == 2 &&
                            truth_of({Cell::Type::bare, doubt.word}) == true;  // up just where reads have no answer
-      doubt.suggests_outcome = doubt.suggests_outcome || is_flag;
+      if (is_only_with_empty_reads || (is_flag && !columns_.has(Field::status) && columns_.errors().empty()))
+        doubt.indicate(Doubt::Meaning::unknown);
+      const bool ok_means_no = doubt.only_empty_reads && doubt.meanings.contains(Doubt::Meaning::ok);
+      if (ok_means_no && doubt.meanings.erase(Doubt::Meaning::no) != 0 && doubt.indicated.erase(Doubt::Meaning::no) != 0)
+        doubt.indicate(Doubt::Meaning::ok);
       if (options_.doubts != nullptr) {
         options_.doubts->push_back(doubt);
       } else if (errors_.empty() && (doubt.needs_proof() || (doubt.suggests_outcome && doubt.only_empty_reads))) {

@@ -85,13 +85,16 @@ class TableReader {
   /// A column that Clio does not know, or levels that it does not need.
   struct OtherColumn {
     std::size_t column = 0;
-    bool counts_effects = false, holds_outcomes = false;  ///< by its name
-    bool is_data = false;                                 ///< by its words, which are many or one
-    Memo<bool> sounds_wrong = {};                         ///< nothing for a word that means success
+    bool counts_effects = false, holds_outcomes = false, holds_codes = false;  ///< by its name
+    bool is_data = false;                                                      ///< by its words, which are many or one
+    Memo<std::uint32_t> facts = {};                                            ///< of each word; nothing if it means success
   };
 
   // Before the rows.
   std::string prepare();
+  [[nodiscard]] bool may_be_events() const;
+  [[nodiscard]] std::vector<std::pair<std::string, std::string>> events_in_operations() const;
+  std::string look_for_pairs();
   std::string join_columns();
   void join_days();
   std::string join_places();
@@ -113,6 +116,9 @@ class TableReader {
   bool next_row();
   std::string read_row();
   [[nodiscard]] bool says_nothing() const;
+  [[nodiscard]] bool is_skipped(std::string_view operation) const;
+  bool skips_row();
+  void separate_ties(Operation& row);
   [[nodiscard]] bool is_marked() const;
   std::string read_operation();
   std::string read_event();
@@ -126,7 +132,8 @@ class TableReader {
   std::string named_operation();
   void apply_rules();
   void obey(const WordRule& rule, Operation& row);
-  bool doubt(Operation& row, std::size_t column, Doubt::Place place, bool suggests_outcome);
+  bool doubt(Operation& row, std::size_t column, Doubt::Place place, std::uint32_t facts);
+  [[nodiscard]] std::optional<std::uint32_t> facts_of_other(const OtherColumn& other) const;
   void read_other_cells(Operation& row, bool told);
   [[nodiscard]] Cell as_text_if_needed(const Cell& text) const;
   void look_for_nothing_found(Operation& row);
@@ -138,6 +145,7 @@ class TableReader {
   std::string read_result_outcome(const Operation& row, std::optional<Outcome>& said);
   std::optional<Outcome> outcome_in_result(bool read);
   [[nodiscard]] Field field_of_answer() const;
+  [[nodiscard]] bool has_null_result() const;
   std::string see_names();
   std::string read_given(Operation& row);
   [[nodiscard]] std::size_t first_part_of_scan() const;
@@ -224,6 +232,8 @@ class TableReader {
   struct Results {
     std::set<std::string, std::less<>> stored;  ///< those that some operation gives as a value
     bool mixed = false;                         ///< one stands beside an operation that reads nothing
+    bool of_reads = false, of_updates = false;  ///< some have a result; that of a read is no outcome
+    bool beside_values = false;                 ///< such a read has a value too
     bool beside_answers = false;                ///< one that is never stored stands beside the value of a read
   } results_;
   std::vector<std::pair<std::string, std::string>> meanings_;  ///< the outcomes among the results: Clio's word and the file's
@@ -295,6 +305,11 @@ class TableReader {
   std::map<Kind, std::size_t> only_results_;             ///< the first line in which an update has a result but no value
   std::vector<bool> stored_;                             ///< by value: an update has had it so far
   std::size_t rows_left_out_ = 0, first_left_out_ = 0;   ///< those that says_nothing(), and the line of the first
+  std::size_t null_results_ = 0;                         ///< the first line in which a null result overrides a read's value
+  std::map<std::string, std::size_t> ignored_;           ///< the number of skipped rows, by operation
+  std::map<std::string, std::string> last_ignored_;      ///< by process, if its last call was skipped
+  bool separates_ties_ = false;
+  std::map<std::pair<ProcessId, Time>, std::size_t> ties_;  ///< how many operations began and ended then
 };
 
 }  // namespace clio::table

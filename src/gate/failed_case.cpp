@@ -6,6 +6,7 @@
 #include <set>
 #include <sstream>
 
+#include "adapters/format.hpp"
 #include "src/gate/known_entries.hpp"
 #include "src/gate/report_words.hpp"
 #include "src/run/fault_table.hpp"
@@ -103,7 +104,10 @@ std::string bug_text(const GateResult& result, const CaseResult& one, Failure fa
   const bool is_in_title = failure.model != nullptr && failure.what.starts_with(std::string(failure.model->id) + " is violated");
   text += paragraph(failure.explanation);
   if (!picture_text(failure).empty()) text += "\n" + indented(printable_lines(picture_text(failure)), "      ") + "\n\n";
-  text += paragraph(!is_in_title ? failure.what : failure.further.empty() ? "" : "also: " + failure.further);
+  const std::size_t choices =
+      failure.grade == Grade::not_run ? std::min(failure.what.find(kChoiceBegin), failure.what.size()) : failure.what.size();
+  text += paragraph(!is_in_title ? failure.what.substr(0, choices) : failure.further.empty() ? "" : "also: " + failure.further);
+  if (choices < failure.what.size()) text += indented(printable_text(failure.what.substr(choices + 1)), kIndent) + "\n";  // to be copied
   text += output_text(failure);
   failure.meanwhile.clear();
   if (one.source != Source::simulated) failure.cause.clear();  // it lists the faults

@@ -17,6 +17,7 @@
 #include "checker/validate/validate.hpp"
 #include "src/judgement/advice.hpp"
 #include "src/judgement/asynchrony.hpp"
+#include "src/judgement/equal_times.hpp"
 #include "src/judgement/exercises.hpp"
 #include "src/judgement/leniency.hpp"
 #include "src/judgement/out_of_memory.hpp"
@@ -80,6 +81,7 @@ void warn(Judgement& judgement, const Question& question, const std::vector<Lint
   }
   if (!question.warn) return;
   for (Warning& warning : warnings_on_leniency(judgement.verdicts, !judgement.classified)) judgement.warnings.push_back(std::move(warning));
+  if (std::optional<Warning> warning = warning_on_equal_times(judgement)) judgement.warnings.push_back(*std::move(warning));
   for (Warning& warning : warnings_beside_eventual(judgement)) judgement.warnings.push_back(std::move(warning));
   for (Warning& warning : warnings_on_an_exercise(judgement, question.options.limits)) judgement.warnings.push_back(std::move(warning));
 }

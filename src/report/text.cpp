@@ -207,8 +207,15 @@ std::string advice_text(const Advice& advice, const TextOptions& options) {
 }  // namespace
 
 std::string error_text(const std::string& path, const InputError& error) {
-  const bool several_lines = error.kind == InputError::Kind::unknown_format;  // in other messages, a line break comes from the user's file
-  return printable(path) + (error.line == 0 ? "" : ":" + std::to_string(error.line)) + ": " + (several_lines ? printable_text(error.message) : printable(error.message));
+  std::string text = printable(path) + (error.line == 0 ? "" : ":" + std::to_string(error.line)) + ": ";
+  std::string_view rest = error.message;
+  for (;; text += kChoiceBegin) {
+    const std::size_t end = rest.find(kChoiceBegin);
+    const std::string_view part = rest.substr(0, rest.substr(0, end).find_last_not_of(' ') + 1);
+    text += error.kind == InputError::Kind::unknown_format ? printable_text(part) : printable(part);
+    if (end == std::string_view::npos) return text;
+    rest.remove_prefix(end + kChoiceBegin.size());
+  }
 }
 
 std::string head_text(const Judgement& judgement, const TextOptions& options) {

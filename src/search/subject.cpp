@@ -17,6 +17,7 @@ RunRecord Subject::stored(const std::filesystem::path& history, const Reading& r
   options.columns = reading.columns;
   options.object = reading.object;
   options.asked = ReadOptions::Asked();
+  options.is_for_a_gate = true;
   if (!reading.staleness.empty()) options.staleness = duration_of(reading.staleness).value();
   if (!reading.settled_after.empty()) options.settled_after = duration_of(reading.settled_after).value();
   try {
@@ -27,8 +28,11 @@ RunRecord Subject::stored(const std::filesystem::path& history, const Reading& r
       return record;
     }
     const InputError& error = loaded.error().front();
+    std::size_t end = error.message.find('\n');  // the options stay, but not the samples of formats
+    while (end != std::string::npos && error.message.compare(end, kChoiceBegin.size(), kChoiceBegin) == 0)
+      end = error.message.find('\n', end + 1);
     return unreadable("its history cannot be read: " + (error.line > 0 ? "line " + std::to_string(error.line) + ": " : "") +
-                      error.message.substr(0, error.message.find('\n')));
+                      error.message.substr(0, end));
   } catch (const std::exception& failure) {
     return unreadable(std::string("it cannot be judged: ") + failure.what());
   }
