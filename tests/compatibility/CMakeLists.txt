@@ -1,0 +1,5 @@
+find_package(Python3 3.8 COMPONENTS Interpreter)
+if(Python3_Interpreter_FOUND)
+  add_test(NAME OrdinaryLogs.GetTheirVerdicts COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/ordinary_logs_test.py $<TARGET_FILE:clio>)
+  set_tests_properties(OrdinaryLogs.GetTheirVerdicts PROPERTIES LABELS compatibility TIMEOUT 1800)
+endif()
