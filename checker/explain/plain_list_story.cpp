@@ -6,6 +6,7 @@
 #include "checker/explain/plain_list_story.hpp"
 
 #include <algorithm>
+#include <map>
 #include <string>
 #include <utility>
 #include <vector>
@@ -20,6 +21,37 @@
 
 namespace clio {
 namespace {
+
+/// A cycle of two steps, if two reads of `cycle` show two appends in opposite orders. Otherwise it is empty.
+std::vector<ListStep> opposite_orders(const History& history, const std::vector<ListStep>& cycle, Budget& budget) {
+  std::map<std::pair<KeyId, Value>, OpId> appends;
+  std::map<OpId, std::vector<OpId>> shown;  // by read: the appends of the cycle, in its order
+  for (const ListStep& step : cycle) {
+    if (step.by != ListStep::By::order) continue;
+    shown[step.read];
+    for (const OpId op : {step.from, step.to}) appends[{history.key(op), history.value_at(history.value(op))}] = op;
+  }
+  for (auto& [read, order] : shown) {
+    for (const Value& element : *history.values().entry(history.value(read)).as_array()) {
+      if (const auto append = appends.find({history.key(read), element}); append != appends.end()) order.push_back(append->second);
+    }
+  }
+  for (const auto& [read, order] : shown) {
+    std::map<OpId, std::size_t> position;
+    for (const OpId append : order) position.emplace(append, position.size());
+    for (const auto& [other, other_order] : shown) {
+      stop_if_spent(&budget);
+      OpId previous = kNoOp;
+      for (const OpId append : other_order) {
+        if (!position.contains(append)) continue;
+        if (previous != kNoOp && position[append] < position[previous])
+          return {{append, previous, ListStep::By::order, read}, {previous, append, ListStep::By::order, other}};
+        previous = append;
+      }
+    }
+  }
+  return {};
+}
 
 class PlainListTeller {
  public:
@@ -42,6 +74,7 @@ class PlainListTeller {
 
  private:
   using By = ListStep::By;
+  static constexpr std::size_t kClaimsMax = 4;  // in one sentence
 
   [[nodiscard]] Edge edge_of(const ListStep& step) const {
     const auto [from, to, by, read] = step;
@@ -88,11 +121,21 @@ class PlainListTeller {
       return make_story(shown.size() == 1 ? Anomaly::future_read : Anomaly::circular_causality, edge_of(first).because + late, first.to,
                         {});
     }
-    const std::string rest = cycle_.size() == 2 ? "both" : "these and what lies between them";
-    return make_story(
-        Anomaly::divergence,
-        edge_of(orders.front()).because + ", but " + edge_of(orders.back()).because + ". No single order of the appends allows " + rest,
-        std::max(orders.front().read, orders.back().read), {});
+    std::vector<std::string> claims;  // they contradict each other only all together
+    for (std::size_t i = 0; i < orders.size(); ++i) {
+      ListStep order = orders[i];
+      while (i + 1 < orders.size() && orders[i + 1].read == order.read && orders[i + 1].from == order.to) order.to = orders[++i].to;
+      claims.push_back(edge_of(order).because);
+      const OpId next = orders[(i + 1) % orders.size()].from;
+      if (next != order.to) claims.push_back(append(order.to) + " came before " + append(next));
+    }
+    const std::string all = claims.size() == 2 ? claims.front() + ", but " + claims.back()
+                            : claims.size() <= kClaimsMax
+                                ? listed(claims)
+                                : claims.front() + ", but " + how_many(claims.size() - 1, "other constraint") + " imply the opposite order";
+    return make_story(Anomaly::divergence,
+                      all + ". No single order of the appends allows " + (claims.size() == 2 ? "both" : "all of these"),
+                      std::max(orders.front().read, orders.back().read), {});
   }
 
   const History& history_;
@@ -112,6 +155,7 @@ std::optional<Story> story_of_plain_lists(const History& history, const Model& m
   for (ListStep& step : found.cycle) {
     for (OpId* op : {&step.from, &step.to, &step.read}) *op = *op == kNoOp ? kNoOp : part.origin[index(*op)];
   }
+  if (std::vector<ListStep> pair = opposite_orders(history, found.cycle, budget); !pair.empty()) found.cycle = std::move(pair);
   return PlainListTeller(history, model, operations, std::move(found.cycle)).tell(part.origin[index(found.read)]);
 } catch (const LimitReached&) {
   return std::nullopt;

@@ -247,6 +247,28 @@ TEST(StoriesOfObjects, AreFoundWhereTheClockUncertaintyReachesTheEndOfTime) {
   }
 }
 
+TEST(StoriesOfObjects, AValueThatMayStillBeInsideIsNotCalledLost) {
+  const auto anomaly = [](const char* text) { return explained(test::history_of(text), kLinearizable).anomaly; };
+  EXPECT_EQ(anomaly("A: enq(1) enq(2) deq(2)"), Anomaly::order_violation);
+  EXPECT_EQ(anomaly("A: enq(1) enq(2) enq(3) deq(3) deq(2)"), Anomaly::order_violation);
+  EXPECT_EQ(anomaly("A: push(1) push(2) push(3) pop(2) pop(1)"), Anomaly::order_violation);
+  EXPECT_EQ(anomaly("A: enq(1) enq(2) deq(2) deq()null"), Anomaly::lost_write);
+}
+
+TEST(StoriesOfObjects, ADivergenceOfListsNamesOrdersThatContradictEachOther) {
+  const auto explanation = [](const std::string& rows) {
+    return explained(test::history_of("# object: list\n# untimed\n" + rows), kCausalConvergent).explanation;
+  };
+  EXPECT_EQ(explanation("a: A(l)1 A(l)2 R(l)[1,2,3,4]\nb: A(l)3 A(l)4 R(l)[3,4,1,2]"),
+            "a found 1 before 4, but b found 4 before 1. No single order of the appends allows both.");
+  EXPECT_EQ(explanation("a: A(l)1\nb: A(l)2\nc: A(l)3\nd: R(l)[1,2]\ne: R(l)[2,3]\nf: R(l)[3,1]"),
+            "e found 2 before 3 (line 7), f found 3 before 1 (line 8) and d found 1 before 2 (line 6). No single order of the appends "
+            "allows all of these.");
+  EXPECT_EQ(explanation("a: A(x)1 A(y)2\nb: A(y)3 A(x)4\nc: R(x)[4,1]\nd: R(y)[2,3]"),
+            "d found 2 before 3 in y, b's append of 3 to y came before b's append of 4 to x, c found 4 before 1 in x and a's append of 1 "
+            "to x came before a's append of 2 to y. No single order of the appends allows all of these.");
+}
+
 /// A story claims a fault that is certain. So a teller that is shown a correct history must find none.
 TEST(StoriesOfObjects, AreToldOnlyOfViolations) {
   oracle::Dice dice(37);

@@ -32,6 +32,7 @@ class QueueTeller : public KeyTeller {
 
  private:
   static constexpr std::size_t kSmallCoreMax = 64, kValuesListedMax = 5;
+  static constexpr std::size_t kLaterTakesOfALoss = 4;  // so many more must pass over a value before it counts as lost
   using Copies = QueueLedger::Copies;
   using Skip = QueueLedger::Skip;
 
@@ -133,11 +134,13 @@ class QueueTeller : public KeyTeller {
 
   // ---- a value did not come out when it had to
 
-  /// A stack may simply not have been emptied. Its value counts as lost only if the pops went on, or found nothing.
+  /// A value that never came out may still be inside. It counts as lost only if the object was emptied, or many more takes followed.
   [[nodiscard]] bool lost(const Skip& skip) const {
     if (skip.taken_later) return false;
-    const bool went_on = !queue() && whole_.copies(skip.skipped).takes.size() == 0 && !whole_.takes().after(skip.take).empty();
-    return went_on || whole_.left_behind(skip.skipped);
+    const std::span<const OpId> later = whole_.takes().after(skip.take);
+    const auto empties = [&](OpId take) { return value(take) == kNull || history_.marked_final(take); };
+    if (later.size() < kLaterTakesOfALoss && !empties(skip.take) && std::none_of(later.begin(), later.end(), empties)) return false;
+    return (!queue() && whole_.copies(skip.skipped).takes.size() == 0 && !later.empty()) || whole_.left_behind(skip.skipped);
   }
 
   [[nodiscard]] Story skipped(const Skip& skip) const {
