@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <iterator>
 #include <limits>
 #include <map>
 #include <string>
@@ -135,12 +136,21 @@ class Detective {
     }
     // In a diagram a read may stand left of its write by accident. Only a 0 suggests an initial value.
     if (is_typed(history_)) std::erase_if(early, [&](OpId op) { return observed(op) != Value(0); });
-    if (std::none_of(early.begin(), early.end(),
-                     [&](OpId op) { return overwritten_before(op); })) {  // else times are wrong, which explains them all
-      first.insert(first.end(), early.begin(), early.end());
-      std::sort(first.begin(), first.end());
+    std::vector<OpId> with_early = first;
+    std::copy_if(early.begin(), early.end(), std::back_inserter(with_early), [&](OpId op) { return !overwritten_before(op); });
+    const bool after_write = with_early.size() < first.size() + early.size();
+    for (std::vector<OpId>* reads : {&first, &with_early})
+      std::erase_if(*reads, [&](OpId op) { return observed(op).is_null(); });  // finding nothing is no data from elsewhere
+    // An early read after a write is a stale read of the initial value if the first reads agree. Otherwise the times are wrong.
+    if (!after_write || (agree(with_early) && !some_key_was_empty())) first = std::move(with_early);
+    if (first.empty() && !started_by_clio(history_) && history_.header().initial.is_null() && !some_key_was_empty()) {
+      for (const std::vector<OpId>* reads : {&unwritten, &early}) {  // a 0 suggests the initial value even after a write
+        std::copy_if(reads->begin(), reads->end(), std::back_inserter(first),
+                     [&](OpId op) { return observed(op) == Value(0) && !held(history_.key(op), Value("0")); });
+      }
+      if (!early.empty() && !agree(early)) first.clear();
     }
-    std::erase_if(first, [&](OpId op) { return observed(op).is_null(); });  // finding nothing is no data from elsewhere
+    std::sort(first.begin(), first.end());
     found_.too_early = std::move(early);
     const bool alike = agree(first) && !some_key_was_empty();
     for (const OpId op : unwritten) {

@@ -44,6 +44,8 @@ TEST(Lint, NamesWhatMakesAVerdictWeakerThanItLooks) {
       {"a cas found a value nobody wrote, before any write", "P1: C(x)7>8 R(x)8", "unwritten-values at 0 x1\ninitial-value at 0 x1\n"},
       {"first reads agree on what is written later", "# initial: null\nP1: R(x)0 W(x)0\nP2: R(y)0 W(y)1", "unwritten-values at 2 x1\ninitial-value at 0 x2\nreads-from-the-future at 0 x1\n"},
       {"what is written twice later", "P1: R(x)0 W(x)0 W(x)0", "initial-value at 0 x1\nrepeated-values at 2 x1\nreads-from-the-future at 0 x1\n"},
+      {"a first read and a stale read of what is written later", "P1: R(x)0 W(x)3 R(x)0 W(x)0", "initial-value at 0 x1\nreads-from-the-future at 0 x2\n"},
+      {"an unwritten 0 after a write", "# initial: null\nP1: W(x)3 R(x)0", "unwritten-values at 1 x1\ninitial-value at 1 x1\n"},
       {"one key was empty, so that no initial value explains the other", "P1: R(x)7 R(y)-", "unwritten-values at 0 x1\nearlier-data at 0 x1\n"},
       {"first reads differ", "P1: R(x)7 R(y)8", "unwritten-values at 0 x2\nearlier-data at 0 x2\n"},
       {"once a key is written, neither explains a read", "P1: W(x)1 R(x)7", "unwritten-values at 1 x1\n"},
