@@ -9,6 +9,7 @@
 #include "adapters/events/answers.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -24,6 +25,7 @@ namespace clio::events {
 namespace {
 
 constexpr std::string_view kValueMember = "value", kResultMember = "result";
+constexpr std::size_t kReplayedMax = 1000;  // operations that are run to find out what one of them returns
 
 std::optional<Value> take_member(Value::Members& members, std::string_view name) {
   const auto found = std::find_if(members.begin(), members.end(), [&](const auto& member) { return member.first == name; });
@@ -63,6 +65,8 @@ class ValueSorter {
   }
 
   std::vector<InputError> sort(std::span<const Operation> rows, std::span<Call> calls) && {
+    rows_ = rows;
+    calls_ = calls;
     for (const auto step : {&ValueSorter::take_what_is_plain, &ValueSorter::take_nil_or_repeat}) {
       for (std::size_t i = 0; i < rows.size() && errors_.empty(); ++i) {
         if (rows[i].status == Status::ok) (this->*step)(rows[i], calls[i]);
@@ -87,13 +91,33 @@ class ValueSorter {
     bool unanswered = false;                     ///< the script has answers, and the file has none
   };
 
-  Trial trial_of(const Operation& row, const Call& call, const Value* value = nullptr) {
+  static Value::Members arguments_of(const Call& call, const Value* value) {
     Value::Members arguments = call.asked;
     for (const auto& [name, told] : call.told) {
       if (name != kValueMember && name != kResultMember && member_of(arguments, name) == nullptr) arguments.emplace_back(name, told);
     }
     if (value != nullptr) set_member(arguments, kValueMember, *value);
-    return trials_.of(call.operation, std::move(arguments), builder_.process_name(row.process));
+    return arguments;
+  }
+
+  Trial trial_of(const Operation& row, const Call& call, const Value* value = nullptr) {
+    return trials_.of(call.operation, arguments_of(call, value), builder_.process_name(row.process));
+  }
+
+  /// Whether the operation of `call` ever returns a value. Runs the file's first operations in order, with the values of its completions
+  /// as arguments, and then `call` again.
+  bool returns_values(const Operation& row, const Call& call, const Value& value) {
+    Trials::States states;
+    const auto returns = [&](const Operation& by, const Call& one, const Value* late) {
+      const Trial trial = trials_.next(states, one.operation, arguments_of(one, late), builder_.process_name(by.process));
+      return one.operation == call.operation && std::any_of(trial.answers.begin(), trial.answers.end(), std::not_fn(&Value::is_null));
+    };
+    for (std::size_t i = 0; i < std::min(rows_.size(), kReplayedMax); ++i) {
+      Call& one = calls_[i];
+      const Value* const late = &one == &call ? &value : one.operation == call.operation ? member_of(one.told, kValueMember) : nullptr;
+      if (rows_[i].status != Status::fail && returns(rows_[i], one, late != nullptr && !late->is_null() ? late : nullptr)) return true;
+    }
+    return returns(row, call, &value);
   }
 
   Blank blank_of(const Operation& row, const Call& call) {
@@ -105,7 +129,7 @@ class ValueSorter {
     std::optional<bool>& takes = habits_[call.operation].takes_late_value;
     if (!takes) {
       const Trial with = trial_of(row, call, &value), without = trial_of(row, call);
-      const bool needs = !without.runs || with.key != without.key || (with != without && blank_of(row, call) == Blank::nothing);
+      const bool needs = !without.runs || with.key != without.key || (with != without && !returns_values(row, call, value));
       takes = call.invoked ? with.runs && needs : with != without;
     }
     return *takes;
@@ -179,6 +203,8 @@ class ValueSorter {
   const ReadOptions& options_;
   HistoryBuilder& builder_;
   Trials trials_;
+  std::span<const Operation> rows_;
+  std::span<Call> calls_;
   bool all_are_answers_ = false, repeats_are_none_ = false;  ///< as --columns says
   std::map<std::string, Habit> habits_;
   std::vector<InputError> errors_;

@@ -36,6 +36,10 @@ class Trials {
 
   [[nodiscard]] Trial of(const std::string& operation, Value::Members arguments, const Value& process);
 
+  using States = std::map<Value, std::string>;  ///< by key
+  /// Runs the request after those that led to `states`, and updates them. If the script has a choice, it takes the first.
+  Trial next(States& states, const std::string& operation, Value::Members arguments, const Value& process);
+
   /// The first request of a name decides.
   [[nodiscard]] Blank blank_of(const std::string& operation, const Value::Members& arguments, const Value& process);
 

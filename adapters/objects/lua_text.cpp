@@ -13,6 +13,7 @@
 #include <charconv>
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "adapters/objects/lua_tokens.hpp"
 
@@ -176,6 +177,27 @@ bool may_read_member(std::string_view text, std::string_view name) {
     if (t[i] == "pairs" && t[i + 2] == "op" && t[i + 3] == ")") return true;
   }
   return false;
+}
+
+bool may_return_value(std::string_view text, std::string_view function) {
+  const Tokens t(text);
+  const auto ends_block = [&](std::size_t i) {
+    return t[i] == "end" || t[i] == "else" || t[i] == "elseif" || t[i] == "until" || t[i] == ";";
+  };
+  std::vector<std::size_t> blocks;  // for each open block, the token that begins its function
+  std::size_t definitions = 0;
+  const auto defines = [&](std::size_t i) {
+    return t[i] == "function" && t[i + 1] == function && t[i + 2] == "(" && !(t[i - 1] == "local");
+  };
+  for (std::size_t i = 0; i < t.size(); ++i) {
+    definitions += defines(i) ? 1 : 0;
+    if (t[i] == "function" || t[i] == "if" || t[i] == "do" || t[i] == "repeat")
+      blocks.push_back(t[i] == "function" || blocks.empty() ? i : blocks.back());
+    if (blocks.empty()) continue;
+    if (t[i] == "return" && defines(blocks.back()) && !ends_block(t[i + 1] == "blocked" ? i + 2 : i + 1)) return true;
+    if (t[i] == "end" || t[i] == "until") blocks.pop_back();
+  }
+  return definitions != 1;
 }
 
 bool reads_member_of_op(std::string_view text, std::string_view name) {

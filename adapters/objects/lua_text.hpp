@@ -16,6 +16,8 @@ namespace clio::lua {
 [[nodiscard]] bool may_read_member(std::string_view text, std::string_view name);
 /// Whether they certainly do: the text has `op.name` outside its workload and its describe().
 [[nodiscard]] bool reads_member_of_op(std::string_view text, std::string_view name);
+/// False only if the global function of this name has no `return` with a value other than `blocked`.
+[[nodiscard]] bool may_return_value(std::string_view text, std::string_view function);
 /// Whether the function on these lines changes no table: it calls nothing and assigns only to variables.
 [[nodiscard]] bool changes_no_table(std::string_view text, int first_line, int last_line);
 /// Whether it has an integer from 2^63 to 2^64 - 1 in digits, which Lua rounds to a float.

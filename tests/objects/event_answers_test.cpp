@@ -115,6 +115,34 @@ TEST(EventAnswers, TheStoreMayChooseWhatIsWritten) {
   EXPECT_EQ(calls_text(read_events("jepsen-edn", as_edn({{"write", "", "9"}}), waiting_cell())), R"({"op":"write","value":9})");
 }
 
+std::string with_script(const std::string& script, const std::vector<Exchange>& operations) {
+  return calls_text(read_events("jepsen-edn", as_edn(operations), lua_object("own.lua", script).value()));
+}
+
+TEST(EventAnswers, RunningTheScriptShowsThatAValueIsAnArgument) {
+  for (const char* script : {"function stamp(state, op)\n-- does not return a number\nstate.last = op.value end",
+                             "function stamp(state, op) state.last = op.value return nil end",
+                             "local function set(s, v) s.last = v end\nfunction stamp(state, op) return set(state, op.value) end",
+                             "operations = { stamp = function(state, op) state.last = op.value end }"})
+    EXPECT_EQ(with_script(script, {{"stamp", "", "5"}, {"stamp", "", "9"}}), R"({"op":"stamp","value":5} {"op":"stamp","value":9})")
+        << script;
+  const std::string answers_later = "function claim(state, op) if state.owner then return state.owner end state.owner = op.value or 1 end";
+  EXPECT_EQ(with_script(answers_later, {{"claim", "", ""}, {"claim", "", "7"}}), R"({"op":"claim"}->null {"op":"claim"}->7)");
+}
+
+TEST(EventAnswers, NilIsAnAnswerIfTheOperationReturnsAValueInSomeState) {
+  const std::string check = "function check(state) if state.stale then return 'stale' end end\n";
+  EXPECT_EQ(with_script(check, {{"check", "", ""}}), R"({"op":"check"}->null)");
+  EXPECT_EQ(with_script("function check(state) return blocked and nil end", {{"check", "", ""}}), R"({"op":"check"}->null)");
+  EXPECT_EQ(with_script("function wait(state) --[[ no return value ]] if not state.open then return blocked; end end", {{"wait", "", ""}}),
+            R"({"op":"wait"})");
+}
+
+TEST(EventAnswers, ACommentDoesNotSplitTheValueOfACas) {
+  EXPECT_EQ(with_script("-- op.expected is not used\nfunction cas(state, op) state.value = op.value[2] end", {{"cas", "[1 2]", "[1 2]"}}),
+            R"({"op":"cas","value":[1,2]})");
+}
+
 TEST(EventAnswers, AnAnswerMayEqualWhatWasGiven) {
   EXPECT_EQ(from_both("tally", {{"add", "1", "1"}, {"add", "1", "2"}}), R"({"op":"add","value":1}->1 {"op":"add","value":1}->2)");
   EXPECT_EQ(from_edn("versioned-register", {{"put", "1", "1"}, {"put", "2", ":conflict"}}),

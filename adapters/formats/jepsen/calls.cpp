@@ -14,6 +14,7 @@
 #include "adapters/formats/jepsen/times.hpp"
 #include "adapters/names/names.hpp"
 #include "adapters/objects/call_rows.hpp"
+#include "adapters/objects/lua_tokens.hpp"
 
 namespace clio::jepsen {
 namespace {
@@ -58,6 +59,15 @@ void give_argument(events::Call& call, const std::string& name, Value value) {
   if (!value.is_null()) call.asked.emplace_back(name, std::move(value));
 }
 
+/// Whether the script's code, not a comment, has the field `expected`.
+bool names_expected(std::string_view script) {
+  const lua::Tokens tokens(script);
+  for (std::size_t i = 0; i < tokens.size(); ++i) {
+    if (tokens[i] == "." && tokens[i + 1] == "expected") return true;
+  }
+  return false;
+}
+
 class CallReader {
  public:
   CallReader(std::string_view text, edn::Syntax syntax, Dialect dialect, const ReadOptions& options)
@@ -67,7 +77,7 @@ class CallReader {
         names_(options),
         lexer_({}, syntax),
         trials_(*options.object, options.initial.value_or(Value())),
-        takes_expected_(options.object->source().find(".expected") != std::string::npos) {}
+        takes_expected_(names_expected(options.object->source())) {}
 
   HistoryOrErrors read(Log log) && {
     Header& header = builder_.header();
