@@ -71,7 +71,8 @@ TEST(UnknownWords, AreNoNumbersForTheirFirstCharacter) {
 
 TEST(UnknownWords, AreNoReadsFromThinAir) {
   EXPECT_EQ(verdicts_of_readings(log_with("result", "b,get,,1,2,WRONGTYPE\n")), "asks: satisfied violated satisfied");
-  EXPECT_TRUE(answer_to("A: put x 1\nB: get x -> timeout\n").says("number the lines"));
+  EXPECT_TRUE(answer_to("A: W(x)1\nB: get x -> timeout\n").says("number the lines"));
+  EXPECT_EQ(answer_to("A: put x 1\nB: get x -> timeout\n").verdict, "satisfied");
   EXPECT_EQ(answer_to("1. A: put x 1\n2. B: get x -> timeout\n").verdict, "satisfied");
   EXPECT_EQ(answer_to("A: put x timeout\nB: get x -> timeout\n").verdict, "satisfied");
 }

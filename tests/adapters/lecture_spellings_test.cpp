@@ -59,6 +59,14 @@ TEST(LectureSpellings, OneLineInManySpellings) {
                            "P1: ---W(x)a-----R(x)a--->",
                            "P1: ___W(x)a____R(x)a___",
                            "P1: ──W(x)a──R(x)a──▶",
+                           "P1: W(x)a ---------- R(x)a",
+                           "P1: W(x)a-----R(x)a",
+                           "P1: W(x)a ---> R(x)a",
+                           "P1: W(x)a — R(x)a",
+                           "P1: W(x)a──►R(x)a",
+                           "P1: W(x)a____R(x)a____",
+                           "P1: ....W(x)a....R(x)a....",
+                           "P1: - - W(x)a - - - R(x)a",
                            "P1: |--Wxa--|--Rxa--|",
                            "P1: [--W(x)a--] |-- R(x)=a --|",
                            "P1: ├──W(x)a──┤ <--R(x)a-->",
@@ -109,6 +117,63 @@ TEST(LectureSpellings, TheLayoutSaysWhatRealTimeIs) {
     ASSERT_TRUE(history) << text;
     ASSERT_EQ(history->header().notes.size(), std::string_view(text).starts_with("w1") ? 2U : 1U) << text;  // that may be a schedule
     EXPECT_NE(history->header().notes.front().find("real time was read"), std::string::npos);
+  }
+}
+
+/// The warning about an ambiguous line, or an empty string.
+std::string spelled_ambiguity(const std::string& text) {
+  const History history = test::history_of(text);
+  for (const Warning& note : history.header().coded_notes) {
+    if (note.code == "ambiguous-line") return note.text;
+  }
+  return {};
+}
+
+TEST(LectureSpellings, ADrawnLineIsNotADuration) {
+  for (const char* text : {"A: W(x)7--------------\nB: ---------R(x)7-----", "A: W(x)7─────────────▶\nB: ─────────R(x)7────▶",
+                           "A: W(x)7______________\nB: _________R(x)7_____", "A: W(x)7..............\nB: .........R(x)7.....",
+                           "A: W(x)7 -------------\nB:          R(x)7", "A: write(7)-----------\nB: -----------read(7)---"}) {
+    EXPECT_EQ(spelled_real_time(text), "0<1") << text;
+    EXPECT_NE(spelled_ambiguity(text).find("was not read as the duration"), std::string::npos) << text;
+  }
+  EXPECT_EQ(spelled_real_time("A: W(x)7------------W(x)8\nB:         R(x)7"), "0<2 2<1");
+  EXPECT_EQ(spelled_real_time("A:     ---W(x)7----------\nAlice: ----------R(x)7---"), "0<1");
+  EXPECT_TRUE(spelled_ambiguity("A: W(x)1\nB: R(x)1 ------ R(x)1\nC:         R(x)1").starts_with("line 2, column 10:"));
+  EXPECT_EQ(spelled_ambiguity("A: W(x)7 ------ W(x)8\nB: R(x)7 ------ R(x)8"), "") << "both readings give the same order";
+}
+
+TEST(LectureSpellings, DashesAreADurationInARowThatIsNotOnALine) {
+  const std::string own_notation = "A: W(x)7--------------\nB:          R(x)7-----";
+  EXPECT_EQ(spelled_real_time(own_notation), "");
+  EXPECT_EQ(spelled_ambiguity(own_notation), "");
+  for (const char* text : {"A:      W(x)7---------\nB: ------------R(x)7--", "A: W(x)7------------->\nB:          R(x)7",
+                           "A: W(x)7--------- W(x)8\nB: ---------read(x) = 7-------"}) {
+    EXPECT_EQ(spelled_real_time(text), "") << text;
+    EXPECT_NE(spelled_ambiguity(text).find("were read as the duration"), std::string::npos) << text;
+  }
+}
+
+TEST(LectureSpellings, ShortLinesAndPossibleIntervalsGiveNoRealTime) {
+  for (const char* text :
+       {"A: W(x)1 — W(x)2\nB: R(x)2 — R(x)1", "A: W(x)1 ---> W(x)2\nB: R(x)2", "A: ---W(x)1------\nB:          ---R(x)1---"})
+    EXPECT_EQ(spelled_real_time(text), "untimed") << text;
+  EXPECT_FALSE(read_lecture("A: W(x)1-----   -----R(x)1----"));
+}
+
+TEST(LectureSpellings, WordsAreValuesIfNoOperationHasAKey) {
+  EXPECT_EQ(spelled_operations("A: enq(p) enq(r) deq():r deq(p) deq():empty"), "A E()p; A E()r; A Q()r; A Q()p; A Q()null");
+  EXPECT_EQ(spelled_operations("A: push(a)---pop() -> a"), "A U()a; A O()a");
+  EXPECT_EQ(spelled_operations("A: write(a) read():a"), "A W()a; A R()a");
+  EXPECT_NE(spelled_operations("A: write(x) read(x)").find("x was read as the key"), std::string::npos);
+  EXPECT_NE(spelled_operations("A: enq(a) deq(q)").find("may be the key"), std::string::npos);
+  EXPECT_NE(spelled_operations("A: enq(q,a) deq(q)").find("others have a key"), std::string::npos);
+}
+
+TEST(LectureSpellings, AValueThatLooksLikeALineOrAnEmptyQueueSurvivesWriting) {
+  for (const char* text : {"A: W(x)\"a___\"", "# object: queue\nA: Q(q)\"empty\""}) {
+    std::ostringstream out;
+    ASSERT_TRUE(write_lecture(test::history_of(text), out).empty());
+    EXPECT_EQ(spelled_operations(out.str()), spelled_operations(text));
   }
 }
 

@@ -45,10 +45,51 @@ TEST(StepLines, TheLinesAreRealTimeUnlessTheyAreADiagram) {
   const History steps = load_bytes("report.txt", "1. A: put x 1\n2. B: get x -> nil").value().history;
   EXPECT_LT(steps.response(OpId{0}), steps.call(OpId{1}));
   EXPECT_EQ(lint(steps).at(0).rule, "order-for-times");
-  const History rows = load_bytes("report.txt", "A: put x 1\nB: get x -> nil").value().history;
-  EXPECT_EQ(rows.call(OpId{0}), rows.call(OpId{1}));
+  for (const char* diagram :
+       {"A: W(x)1\nB: R(x)0", "A: w(x,1)\nB: r(x)=0", "A: W(x)1\nB: read(x)=0", "A: |--put x 1--|\nB: |--get x -> nil--|"}) {
+    const History rows = load_bytes("report.txt", diagram).value().history;
+    EXPECT_EQ(rows.call(OpId{0}), rows.call(OpId{1})) << diagram;
+  }
   EXPECT_TRUE(report_is_refused("A: W(x)1\nA:   W(x)2", "number the lines"));
   EXPECT_TRUE(report_is_refused("A: W(x)1 W(x)2\nA: W(x)3", "# untimed"));
+}
+
+std::string step_warning(const std::string& text, std::string_view code) {
+  const History history = load_bytes("report.txt", text).value().history;
+  for (const Warning& note : history.header().coded_notes) {
+    if (note.code == code) return note.text;
+  }
+  return {};
+}
+
+TEST(StepLines, EachClientMayHaveOnlyOne) {
+  for (const char* text :
+       {"Client A: put x 1 -> OK\nClient B: get x -> nil", "Alice: write(x,1)\nBob:   read(x) = 0", "A: enq(p)\nB: deq() -> empty"}) {
+    const History steps = load_bytes("report.txt", text).value().history;
+    EXPECT_LT(steps.response(OpId{0}), steps.call(OpId{1})) << text;
+    EXPECT_NE(step_warning(text, "steps-or-diagram"), "") << text;
+  }
+  EXPECT_FALSE(load_bytes("report.txt", "# untimed\nA: put x 1\nB: get x -> nil").value().history.timed());
+}
+
+TEST(StepLines, ReadsCanBeFinal) {
+  for (const std::string read : {"get x -> a:final", "get x -> a (final)", "final get x -> a", "R(x)a:final"}) {
+    const History steps = load_bytes("report.txt", "1. A: put x a\n2. B: get x -> a\n3. B: " + read).value().history;
+    EXPECT_FALSE(steps.marked_final(OpId{1})) << read;
+    EXPECT_TRUE(steps.marked_final(OpId{2})) << read;
+    EXPECT_EQ(steps.value(OpId{2}), steps.value(OpId{0})) << read;
+  }
+}
+
+TEST(StepLines, NamesBeforeADotAreObjectsOnlyIfTheirReadsFitTheirOwnWrites) {
+  EXPECT_EQ(reported_steps("x.write(4)\ny.write(9)\nx.read() -> 4"), "client W(x)4; client W(y)9; client R(x)4");
+  for (const char* text : {"x.write(4)\ny.read() -> nil", "a.write(4)\nb.write(9)\na.read() -> 4\nb.read() -> 9",
+                           "x.add(1)\ny.add(5)\nx.add(2)\nx.read() -> 3"})
+    EXPECT_NE(step_warning(text, "object-or-client").find("read as objects"), std::string::npos) << text;
+  for (const char* text : {"x.write(4)\ny.read() -> 4", "A.write(4)\nB.read() -> nil", "A.write(4)\nB.write(9)\nA.read() -> 4",
+                           "c1.write(4)\nc2.write(9)\nc1.read() -> 4\nc2.read() -> 9"})
+    EXPECT_NE(step_warning(text, "object-or-client").find("read as clients"), std::string::npos) << text;
+  EXPECT_EQ(step_warning("1. x: write(4)\n2. y: write(9)\n3. x: read() -> 4", "object-or-client"), "");
 }
 
 TEST(StepLines, WhatIsNotUnderstoodIsRefusedWithAWayOn) {

@@ -134,6 +134,7 @@ bool needs_initial_header(const History& history) {
     for (const Value* one : {&value, &expected}) {
       if (one->as_string() != nullptr && is_nil_word(*one->as_string())) return true;
     }
+    if (says_empty(history.kind(op), value)) return true;
     const bool refused = history.kind(op) == Kind::cas && !history.success(op);
     if (value == Value(0) && !refused) (history.kind(op) == Kind::read ? zero_read : zero_written).insert(history.key(op));
     if (expected == Value(0)) zero_read.insert(history.key(op));

@@ -127,13 +127,25 @@ bool take_word(Cursor& cursor, std::initializer_list<std::string_view> words) {
 }
 
 bool take_arrow(Cursor& cursor) {
-  return take_any(cursor, {"->", "-->", "=>", "==>", "–>", "—>", "−>", "→", "⇒", "⟶", "⟹", "↦", "➔", "➜", "➝", "➞"});
+  return take_any(cursor,
+                  {"->", "-->", "=>", "==>", "–>", "—>", "−>", "→", "⇒", "⟶", "⟹", "↦", "➔", "➜", "➝", "➞", "➡", "⇨", "⇢", "⇝", "⟼"});
 }
 
 std::size_t take_rule(Cursor& cursor) {
   std::size_t count = 0;
   while (take_any(cursor, {"-", "_", "=", "─", "━", "═", "‐", "‑", "‒", "–", "—", "―", "−"})) ++count;
   return count;
+}
+
+std::size_t take_line(Cursor& cursor) {
+  const std::size_t begin = cursor.column();
+  if (cursor.rest().starts_with("....")) {
+    while (cursor.peek() == '.') cursor.advance();
+  } else if (take_rule(cursor) == 1) {
+    while (cursor.peek(2) != '-' && take_any(cursor, {" -"})) continue;
+  }
+  if (!take_arrow(cursor)) take_any(cursor, {">", "▶", "►"});
+  return cursor.column() - begin;
 }
 
 bool take_pipe(Cursor& cursor) { return take_any(cursor, {"|", "│", "┃", "║"}); }

@@ -48,6 +48,8 @@ bool take_word(Cursor& cursor, std::initializer_list<std::string_view> words);
 bool take_arrow(Cursor& cursor);
 /// Goes over the characters that lines are drawn with, such as "-", "_" and "─". Returns their number.
 std::size_t take_rule(Cursor& cursor);
+/// Skips a solid, dashed or dotted line with its arrowhead, such as "----", "- - -", "...." or "──▶". Returns its length in columns.
+std::size_t take_line(Cursor& cursor);
 /// Goes over a vertical line.
 bool take_pipe(Cursor& cursor);
 

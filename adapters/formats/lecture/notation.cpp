@@ -37,7 +37,7 @@ bool is_odd_blank(char32_t c) {
 bool is_literal_name(std::string_view word) { return word == "null" || word == "true" || word == "false"; }
 
 bool is_bare_word(std::string_view text) {
-  if (text.empty() || is_literal_name(text) || text.back() == '.') return false;
+  if (text.empty() || is_literal_name(text) || text.back() == '.' || text.ends_with("___")) return false;
   for (std::size_t at = 0; at < text.size();) {
     const CodePoint c = code_point_at(text, at);
     if (!(at == 0 ? starts_word(c.value) : continues_word(c.value)) || is_drawn(c.value)) return false;

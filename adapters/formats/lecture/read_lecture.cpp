@@ -94,6 +94,11 @@ std::optional<std::string> initial_sentence(std::string_view line) {
   return content.empty() ? std::nullopt : std::optional(std::string(trimmed(content)));
 }
 
+bool has_keyless_read(std::string_view text) {
+  const auto has = [&](std::string_view read) { return text.substr(0, kBeginningBytes).find(read) != std::string_view::npos; };
+  return has(" read()") || has("-read()") || has(" Read()") || has(" get()");
+}
+
 class LectureReader {
  public:
   explicit LectureReader(const ReadOptions& options, std::vector<OperationPlace>* places = nullptr) : options_(options), places_(places) {
@@ -103,6 +108,7 @@ class LectureReader {
 
   HistoryOrErrors read(std::string_view text);
   HistoryOrErrors read_diagram_or_steps(std::string_view text);
+  [[nodiscard]] bool may_be_steps() const;
   Result<lecture::Program, std::vector<InputError>> read_program(std::string_view text);
   [[nodiscard]] bool plain() const { return diagram_.plain; }
 
@@ -119,6 +125,7 @@ class LectureReader {
   void read_call_line(std::string_view line);
   void read_step(std::string_view line);
   void finish_steps();
+  void settle_keyless();
   void finish_diagram();
   void add(const lecture::Entry& entry);
 
@@ -148,6 +155,7 @@ class LectureReader {
 
 HistoryOrErrors LectureReader::read(std::string_view text) {
   if (text.substr(0, kByteOrderMark.size()) == kByteOrderMark) text.remove_prefix(kByteOrderMark.size());
+  diagram_.keyless_words = has_keyless_read(text);
   if (!diagram_.program) call_lines_ = lecture::call_lines(text);
   while (!text.empty() && !full()) {
     ++line_number_;
@@ -184,18 +192,35 @@ std::optional<InputError> error_as_answer(const History& history) {
   return std::nullopt;
 }
 
+/// Whether a valid diagram is more likely a list of steps: nothing is written as W(x)1, or indented by tabs, or declared untimed.
+bool LectureReader::may_be_steps() const {
+  const auto drawn = [&](const lecture::Entry& entry) { return entry.operations.front().plain || entry.tabs != diagram_.entries.front().tabs; };
+  return std::none_of(diagram_.entries.begin(), diagram_.entries.end(), drawn) &&
+         std::find(seen_headers_.begin(), seen_headers_.end(), "untimed") == seen_headers_.end();
+}
+
 HistoryOrErrors LectureReader::read_diagram_or_steps(std::string_view text) {
   HistoryOrErrors history = read(text);
-  if (history && lecture::lists_steps(text.substr(0, kBeginningBytes))) {
-    if (const std::optional<InputError> error = error_as_answer(*history)) return refused({*error}, options_.errors_max);
-  }
-  if (history || !call_lines_.empty() || !lecture::lists_steps(text)) return history;
+  if (!lecture::lists_steps(history ? text.substr(0, kBeginningBytes) : text)) return history;
   const auto share_a_line = [](const lecture::Entry& a, const lecture::Entry& b) { return a.line == b.line; };
-  if (std::adjacent_find(diagram_.entries.begin(), diagram_.entries.end(), share_a_line) != diagram_.entries.end()) return history;
-  if (places_ != nullptr) places_->clear();
-  LectureReader reader(options_, places_);
-  reader.steps_.emplace(reader.diagram_, reader.builder_.header());
-  return reader.read(text);
+  const bool one_a_line = std::adjacent_find(diagram_.entries.begin(), diagram_.entries.end(), share_a_line) == diagram_.entries.end();
+  if (call_lines_.empty() && one_a_line && (!history || may_be_steps())) {
+    std::vector<OperationPlace> places;
+    LectureReader reader(options_, places_ != nullptr ? &places : nullptr);
+    reader.steps_.emplace(reader.diagram_, reader.builder_.header());
+    if (history) {
+      add_note(reader.diagram_, {"steps-or-diagram",
+                                 "each client has one line, and the lines were read as steps from top to bottom; if the operations are "
+                                 "concurrent, draw them as in \"A: W(x)1\" or \"A: |--put x 1--|\"",
+                                 "the lines were read as steps in order; for concurrent ones, write \"A: |--put x 1--|\""});
+    }
+    if (HistoryOrErrors steps = reader.read(text); steps || !history) {
+      if (places_ != nullptr) *places_ = std::move(places);
+      return steps;
+    }
+  }
+  if (const std::optional<InputError> error = history ? error_as_answer(*history) : std::nullopt) return refused({*error}, options_.errors_max);
+  return history;
 }
 
 void LectureReader::read_step(std::string_view line) {
@@ -300,7 +325,7 @@ void LectureReader::read_header(std::string_view name, std::string_view content)
     builder_.header().object = *object;
   } else {
     object_known_ = false;
-    fail("found the object \"" + std::string(content) + "\"; expected register, counter, set, queue, stack, list, mutex or text");
+    fail("found the object \"" + std::string(content) + "\"; expected register, counter, set, queue, stack, list, mutex or text; for another object, write native lines and pass --object (docs/objects.md)");
   }
 }
 
@@ -404,7 +429,33 @@ void LectureReader::read_row(std::string_view line) {
   }
 }
 
+/// Checks the operations whose parentheses contain a value instead of a key, such as write(1) and enq(a).
+void LectureReader::settle_keyless() {
+  auto& entries = diagram_.entries;
+  const auto keyless = std::find_if(entries.begin(), entries.end(), [](const lecture::Entry& entry) { return entry.operations.front().keyless; });
+  if (keyless == entries.end()) return;
+  const auto reject = [&](const lecture::Entry& entry, const std::string& why) {
+    errors_.push_back({entry.line, "column " + std::to_string(entry.in_file.begin) + ": found an operation with only " +
+                                       shortened(lecture::text_of(entry.operations.front().value.value), 40) + why +
+                                       "; expected a key and a value, as in \"" + example_line(diagram_.object) + '"'});
+  };
+  std::set<Value> inserted;
+  for (lecture::Entry& entry : entries) {
+    lecture::SpelledOperation& operation = entry.operations.front();
+    if (operation.value.form == lecture::SpelledValue::Form::dash && operation.key.as_int() != nullptr && entry.trail.begin != 0)  // read(1)----
+      operation.value = {lecture::SpelledValue::Form::literal, std::exchange(operation.key, Value())};
+    if (!operation.key.is_null()) return reject(*keyless, ", but others have a key");
+    if (lecture::operand_of(operation.kind) != lecture::Operand::result) inserted.insert(operation.value.value);
+  }
+  for (const lecture::Entry& entry : entries) {
+    const lecture::SpelledOperation& operation = entry.operations.front();
+    const bool word = operation.value.form == lecture::SpelledValue::Form::literal && operation.value.value.as_string() != nullptr;
+    if (operation.keyless && word && !inserted.contains(operation.value.value)) return reject(entry, ", which nobody writes or inserts and which may be the key");
+  }
+}
+
 void LectureReader::finish_diagram() {
+  settle_keyless();
   Header& header = builder_.header();
   if (!diagram_.entries.empty()) header.object = diagram_.object;
   header.notes = std::move(diagram_.notes);
@@ -415,17 +466,12 @@ void LectureReader::finish_diagram() {
     const lecture::Timing timing = call_lines_.empty() && !steps_ ? lecture::assign_times(diagram_) : by_lines;
     builder_.set_timed(timing.timed);
     if (!timing.note.empty()) header.notes.push_back(timing.note);
+    if (!timing.ambiguity.text.empty()) add_note(header, timing.ambiguity);
     if (timing.by_text && header.object == Object::register_ && !diagram_.program) header.notes.emplace_back("the numbers name processes; if they name transactions, add --format schedule");
     if (header.staleness && !timing.columns) errors_.push_back({0, "found \"# staleness:\", which counts columns; expected a diagram whose columns are time"});
   }
   for (const Value& process : diagram_.processes) (void)builder_.process(process);
-  const auto& entries = diagram_.entries;
-  const auto keyless = std::find_if(entries.begin(), entries.end(), [](const lecture::Entry& entry) { return entry.operations.front().keyless; });
-  if (keyless != entries.end() && std::any_of(entries.begin(), entries.end(), [](const lecture::Entry& entry) { return !entry.operations.front().key.is_null(); })) {
-    errors_.push_back({keyless->line, "column " + std::to_string(keyless->in_file.begin) + ": found an operation with only a number; expected a key and a value, as in \"" +
-                                          example_line(header.object) + '"'});
-  }
-  for (const lecture::Entry& entry : entries) add(entry);
+  for (const lecture::Entry& entry : diagram_.entries) add(entry);
 }
 
 void LectureReader::add(const lecture::Entry& entry) {
@@ -499,7 +545,7 @@ bool lecture::is_plain_lecture(std::string_view text) {
 bool lecture::resembles_lecture(std::string_view beginning) {
   if (lists_steps(beginning)) return true;
   constexpr int kLines = 4;
-  Diagram diagram{.program = true};
+  Diagram diagram{.program = true, .keyless_words = has_keyless_read(beginning)};
   for (int lines = 0; lines < kLines && !beginning.empty() && diagram.entries.empty();) {
     const std::string_view line = take_trimmed_line(beginning);
     if (first_invalid_utf8(line)) return false;

@@ -17,6 +17,8 @@ namespace {
 
 constexpr std::size_t kIndentColumns = 3;  // so many spaces are no accident
 constexpr std::size_t kLabelWordsMax = 3;
+constexpr std::size_t kLineColumnsMin = 3;       // anything shorter may be a bullet
+constexpr std::size_t kSeparatorColumnsMax = 5;  // a longer line is drawn to scale
 
 /// Goes behind the bracket that closes a transaction, from somewhere within it.
 void skip_transaction(Cursor& cursor) {
@@ -236,6 +238,8 @@ class RowReader {
       cursor_.skip_blanks();
       indented_ = cursor_.column() - before >= kIndentColumns;
       if (cursor_.at_end()) return;
+      const std::size_t column = line_.on_screen(cursor_.column());
+      if (diagram_.leftmost == 0 || column < diagram_.leftmost) diagram_.leftmost = column;
       if (take_any(cursor_, {"#", "//", "%"})) {
         diagram_.plain = false;
         return;
@@ -268,35 +272,63 @@ class RowReader {
         fail("dashes in the bar of an interval, as in |--W(x)1--|, or cells that line up");
     }
     if (has_entries() && cell_ == 0 && cursor_.rest().starts_with("||")) fail("a line for each process, and bars or columns for time");
-    if (has_entries() && cursor_.rest().starts_with("....")) diagram_.empty_bars = true;
     if (take_cell()) return true;
-    if (has_entries() && !on_rule_ && (take_any(cursor_, {",", ";"}) || take_arrow(cursor_))) {
+    if (has_entries() && !on_rule_ && take_any(cursor_, {",", ";"})) {
       diagram_.listed = true;
-    } else if (!(has_entries() && take_any(cursor_, {".", "…"})) && !take_time_line() && !take_next_label()) {
+    } else if (has_entries() && !on_rule_ && take_arrow(cursor_)) {
+      diagram_.connected = true;
+    } else if (!take_time_line() && !(has_entries() && take_any(cursor_, {".", "…"})) && !take_next_label()) {
       return false;
     }
     diagram_.plain = false;
     return true;
   }
 
-  /// The line on which a process's operations stand, as in "---W(x)1---R(x)1--->", or a dash in an empty cell.
+  /// The line on which a process's operations stand, as in "---W(x)1---R(x)1--->", a line between two, or a dash in an empty cell.
   bool take_time_line() {
     Cursor at = cursor_;
-    const bool rule = take_rule(at) > 0;
-    if (!(at.take('>') || take_arrow(at) || take_any(at, {"▶", "►"})) && !rule) return false;
+    const std::size_t length = take_line(at);
+    if (length == 0) return false;
     Cursor next = at;
     next.skip_blanks();
     const bool empty_cell = cell_ > 0 && (take_pipe(next) || next.peek() == '&' || next.at_end());
+    const bool between = has_entries() && !on_rule_ && !diagram_.bars;
     if (!empty_cell && !diagram_.bars) {
-      if (has_entries() && !on_rule_) return false;
       // A line with gaps may be meant as intervals.
-      if (indented_ || (next.byte() != at.byte() && take_rule(next) > 0)) {
+      const bool gap_before = between ? at_entry(at) && (indented_ || stretched_) : indented_ && (on_rule_ || has_entries());
+      if (indented_ && !between) diagram_.indented_line = std::max(diagram_.indented_line, line_.on_screen(cursor_.column()));
+      if (gap_before || (next.byte() != at.byte() && take_rule(next) > 0)) {
         fail("bars around each interval, as in |--W(x)1--|, or one line without gaps");
       }
+      if (!between && length >= kLineColumnsMin) {
+        diagram_.time_lines.insert(number_);
+        diagram_.to_scale = true;
+      }
     }
-    on_rule_ = on_rule_ || !empty_cell;
+    on_rule_ = on_rule_ || !(empty_cell || between);
     cursor_ = at;
     return true;
+  }
+
+  [[nodiscard]] bool at_entry(const Cursor& at) const { return at.peek() == '[' || at_operation(at); }
+
+  /// Records the dashes or the line after the last entry, whose text ends at `at`. The cursor is after the dashes that stretch it.
+  /// Returns true if the line leads directly to the next entry.
+  bool note_trail(Cursor at) {
+    const bool touches = at.peek() != ' ';
+    at.skip_blanks();
+    Cursor begin = at;
+    const std::size_t length = is_ascii_letter(at.peek()) ? 0 : take_line(at);
+    const bool joins = length > 0 && at_entry(at);
+    stretched_ = touches && length > 0 && at.byte() == cursor_.byte() && !joins;
+    if (length >= kLineColumnsMin) diagram_.entries.back().trail = {line_.on_screen(begin.column()), line_.on_screen(at.column())};
+    if (length == 0 || stretched_) return false;
+    diagram_.plain = false;
+    diagram_.connected = true;
+    diagram_.to_scale = diagram_.to_scale || length > kSeparatorColumnsMax;
+    diagram_.dotted = diagram_.dotted || (touches && begin.peek() == '.');
+    if (joins && length >= kLineColumnsMin && !take_arrow(begin)) diagram_.time_lines.insert(number_);
+    return joins;
   }
 
   /// "P1: W(x)1; P2: R(x)1", or the same without colons.
@@ -358,15 +390,16 @@ class RowReader {
     entry.status = take_status(cursor_);
     if (entry.status == Status::ok && !without_result.empty()) return errors_.push_back(without_result);
     if (on_rule_ && entry.operations.size() == 1) entry.transaction = false;  // a box on the line
+    const Cursor text_end = cursor_;
     for (Cursor at = cursor_; !on_rule_ && !take_arrow(at); at = cursor_) {
       if (cursor_.take('-')) continue;
       if (!take_any(cursor_, {"–", "—", "−", "─"})) break;
       diagram_.plain = false;
     }
     add(std::move(entry), begin);
+    const bool joined = !on_rule_ && note_trail(text_end) && cursor_.byte() != text_end.byte();
     Cursor at = cursor_;
-    if (!(at.at_end() || take_any(at, {" ", "\t", ",", ";", ".", "…", "&"}) || take_pipe(at) || take_arrow(at) ||
-          (on_rule_ && take_rule(at) > 0))) {
+    if (!(joined || at.at_end() || take_any(at, {" ", "\t", ",", ";", ".", "…", "&"}) || take_pipe(at) || take_line(at) > 0)) {
       fail("a blank between operations");
     }
   }
@@ -405,6 +438,7 @@ class RowReader {
     if (!std::exchange(diagram_.object_fixed, true)) diagram_.object = object_implied(cursor_).value_or(diagram_.object);
     context.object = diagram_.object;
     context.program = diagram_.program;
+    context.keyless_words = diagram_.keyless_words;
     Result<SpelledOperation, std::string> read = read_operation(cursor_, context);
     if (!read) {
       fail_at(line_.in_file(cursor_.column()), read.error());
@@ -495,7 +529,8 @@ class RowReader {
   Value label_;  // null: none
   std::size_t cell_ = 0, tabs_ = 0, label_cell_ = 0, label_tabs_ = 0;
   bool colon_ = false;
-  bool on_rule_ = false;  // the operations stand on a drawn line, so dashes do not stretch them
+  bool on_rule_ = false;    // the operations stand on a drawn line, so dashes do not stretch them
+  bool stretched_ = false;  // the last entry has the dashes of a duration
   bool after_tab_ = false;
   bool indented_ = false;
 };

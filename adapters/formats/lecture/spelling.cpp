@@ -229,6 +229,10 @@ class OperationSpelling {
                          take_word(ack, {"ok", "ack", "void"})) {
       return read_without_operand();  // write(1) -> ok
     }
+    if (Cursor line = at; !linked && result_.kind != Kind::read && key_may_be_value()) {  // write(1)----
+      const std::size_t length = take_line(line);
+      if (length > 0 && (starts_operation(line, context_.object) || (length > 1 && !starts_value(line)))) return read_without_operand();
+    }
     Cursor word = at;
     take_letters(word);
     take_subscript(word);
@@ -262,6 +266,13 @@ class OperationSpelling {
     return fail("the value that was returned; 'clio outcomes' lists the possible answers of reads that have none");
   }
 
+  /// write(1) or enq(a). The word in write(x) is usually a key whose value is missing.
+  [[nodiscard]] bool key_may_be_value() const {
+    const bool words = context_.keyless_words || context_.object == Object::queue || context_.object == Object::stack;
+    return (result_.key.as_int() != nullptr || (words && result_.key.as_string() != nullptr)) && operand() != Operand::expected_and_new &&
+           !context_.in_transaction;
+  }
+
   bool read_without_operand() {
     const bool result = operand() == Operand::result;
     Cursor mark = cursor_;
@@ -272,13 +283,17 @@ class OperationSpelling {
       return true;
     }
     if (result && context_.in_transaction && (cursor_.peek() == ' ' || cursor_.peek() == ']')) return true;
-    if (result_.key.as_int() != nullptr && operand() != Operand::expected_and_new && !context_.in_transaction) {
-      result_.value = {ValueForm::literal, std::exchange(result_.key, Value())};
+    if (key_may_be_value()) {
+      const bool nil =
+          result_.key.as_string() != nullptr && (is_nil_word(*result_.key.as_string()) || says_empty(result_.kind, result_.key));
+      result_.value = {nil ? ValueForm::nil : ValueForm::literal, std::exchange(result_.key, Value())};
       result_.keyless = true;
       result_.plain = false;
       return true;
     }
-    return result ? fail_without_answer() : fail("a value: an integer, a word or a JSON literal");
+    if (result) return fail_without_answer();
+    return fail(result_.plain || result_.key.is_null() ? "a value: an integer, a word or a JSON literal"
+                                                       : "a value, since " + text_of(result_.key) + " was read as the key");
   }
 
   bool read_operands() {
@@ -328,18 +343,19 @@ class OperationSpelling {
       error_ = value.error();
       return false;
     }
-    const bool nil = word && (value->is_null() || (value->as_string() != nullptr && is_nil_word(*value->as_string())));
+    const bool nil = word && (value->is_null() || (value->as_string() != nullptr && is_nil_word(*value->as_string())) ||
+                              says_empty(result_.kind, *value));
     into = {nil ? ValueForm::nil : ValueForm::literal, *std::move(value)};
     return true;
   }
 
-  /// Behind the digits of an integer with a full stop; otherwise the cursor.
+  /// Behind the digits of an integer with a full stop or an underscore; otherwise the cursor.
   [[nodiscard]] Cursor end_of_integer() const {
     Cursor at = cursor_;
     at.take('-');
     if (!at.at_digit()) return cursor_;
     while (at.at_digit()) at.advance();
-    return at.peek() == '.' && !at.at_digit(1) ? at : cursor_;
+    return (at.peek() == '.' || at.peek() == '_') && !at.at_digit(1) ? at : cursor_;
   }
 
   /// A word ends before the full stops, rules and arrows that follow it. They stay in it if more letters follow them.
@@ -348,11 +364,13 @@ class OperationSpelling {
     const bool whole = object == Object::register_ || object == Object::queue || object == Object::stack;
     Cursor at = cursor_;
     at.advance();
+    bool line = false;
     for (Cursor end = at;;) {
       const char32_t c = next_character(at);
       if (!continues_word(c) || (end.byte() != at.byte() && (at.peek(1) == '(' || !result_.plain) && starts_operation(at, object)))
         return end;
-      const bool mark = (whole && (c == '.' || is_drawn(c))) || (context_.on_rule && (c == '_' || is_drawn(c)));
+      line = (line && (c == '_' || c == '.')) || (cursor_.peek() != '_' && at.rest().starts_with("___")) || at.rest().starts_with("....");
+      const bool mark = line || (whole && (c == '.' || is_drawn(c))) || (context_.on_rule && (c == '_' || is_drawn(c)));
       at.advance();
       if (!mark) end = at;
     }
@@ -409,6 +427,10 @@ std::optional<Kind> kind_spelled(std::string_view name, Object object) {
   if (name.size() == 1) return kind_of(object, name[0] >= 'a' ? static_cast<char>(name[0] - 'a' + 'A') : name[0]);
   const std::optional<Kind> kind = kind_of_word(name);
   return kind && letter_of(object, *kind) ? kind : std::nullopt;
+}
+
+bool says_empty(Kind kind, const Value& result) {
+  return (kind == Kind::dequeue || kind == Kind::pop) && result.as_string() != nullptr && equal_but_for_case(*result.as_string(), "empty");
 }
 
 bool take_acknowledgement(Cursor& cursor) {

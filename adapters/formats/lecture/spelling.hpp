@@ -40,12 +40,15 @@ struct SpellingContext {
   bool program = false;         ///< reads may lack their answers
   bool in_transaction = false;  ///< a read may lack its result, if the transaction turns out to be unknown or failed
   bool on_rule = false;         ///< it stands on a drawn line, so a dash behind it is no operand
+  bool keyless_words = false;   ///< the word in write(a) is a value, as it always is in enq(a) and push(a)
 };
 
 /// The operation that a word such as "put" names, in any object.
 [[nodiscard]] std::optional<Kind> kind_of_word(std::string_view word);
 /// The operation of this object that a letter or a word names.
 [[nodiscard]] std::optional<Kind> kind_spelled(std::string_view name, Object object);
+/// True for the word "empty" as the result of a dequeue or pop. Like NIL, it means that nothing was found, unless somebody inserts it.
+[[nodiscard]] bool says_empty(Kind kind, const Value& result);
 /// Goes over an answer that only says that an update is done, such as OK or "".
 bool take_acknowledgement(Cursor& cursor);
 /// The end of a message that names the object that judges what such an update returns. Empty if there is none.

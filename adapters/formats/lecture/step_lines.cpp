@@ -1,6 +1,6 @@
 // A step is one line:
 //
-//     [BULLET | NUMBER] CLIENT [":"] [KEY "."] NAME ARGUMENT... [ARROW ANSWER]
+//     [BULLET | NUMBER] CLIENT [":"] ["final"] [KEY "."] NAME ARGUMENT... [ARROW ANSWER] [":final"]
 //
 // The grammar differs from a diagram's (spelling.cpp), because a report is closer to prose: "nil!" is no failed read, and "error" is no
 // value. Every word of a step must have a meaning, or the step is refused.
@@ -9,6 +9,7 @@
 #include "adapters/formats/lecture/step_lines.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "adapters/formats/lecture/marks.hpp"
@@ -100,6 +101,8 @@ struct StepHead {
   std::string_view client, key, name;
   std::optional<Kind> kind;
   std::size_t column = 0, gap = 0;  ///< where the operation begins, and the spaces before it
+  bool final = false;
+  bool dotted = false;  ///< a dot joins the client to the operation, as in x.write(4)
 };
 
 StepHead take_step_head(Cursor& cursor, Object object) {
@@ -113,6 +116,9 @@ StepHead take_step_head(Cursor& cursor, Object object) {
   cursor.skip_blanks();
   head.column = cursor.column();
   head.gap = head.column - behind_client;
+  head.dotted = cursor.peek() == '.' && head.client.data() + head.client.size() == cursor.rest().data() &&
+                head.client.find(' ') == std::string_view::npos;
+  head.final = take_any(cursor, {"final ", "Final "});
   head.name = take_step_name(cursor);
   if (cursor.take('.')) head.key = std::exchange(head.name, take_step_name(cursor));
   head.kind = head.name.size() == 1 ? kind_spelled(head.name, object) : kind_of_word(head.name);
@@ -174,7 +180,8 @@ std::string read_step_answer(std::string_view answer, Entry& entry, std::vector<
     } else if (!cursor.at_end()) {
       return step_error(answer, "one value, and a # before any other text; or " + std::string(kStepOutcomes));
     } else if (result) {
-      arguments.push_back(*result);
+      arguments.push_back(result->bare && says_empty(operation.kind, result->value) ? SpelledValue{SpelledValue::Form::nil, result->value}
+                                                                                    : *result);
     } else if (arguments.empty() || (arguments.size() == 1 && arguments.front().value.as_int() == nullptr)) {
       return R"(found a step without its answer; expected "-> VALUE" in the same line, )" + std::string(kStepOutcomes);
     }
@@ -213,6 +220,54 @@ Object object_of_steps(const std::vector<Entry>& entries) {
     if (std::all_of(entries.begin(), entries.end(), fits)) return object;
   }
   return Object::register_;
+}
+
+/// Removes a mark such as ":final" from the end of a step. Returns true if there was one.
+bool remove_final_mark(std::string& text) {
+  for (const std::string_view mark : {kFinalMark, std::string_view(" (final)"), std::string_view(" (final read)")}) {
+    if (!text.ends_with(mark)) continue;
+    text.resize(text.size() - mark.size());
+    return true;
+  }
+  return false;
+}
+
+/// Whether the names in steps such as x.write(4) are objects rather than clients. Every read must return the initial value or what was
+/// written under its own name. Clients can do that too, so unless the names are the usual ones of objects, each must also read, and
+/// only values that no other name writes.
+bool names_are_objects(const std::vector<Entry>& entries, const Header& header, Object object) {
+  std::map<Value, std::set<Value>> writers;  // by value
+  std::map<Value, Value> totals;             // by name: the sum of a counter, or the whole text
+  std::set<Value> names, readers;
+  bool exclusive = true;
+  for (const Entry& entry : entries) {
+    const SpelledOperation& operation = entry.operations.front();
+    const Value& value = operation.value.value;
+    names.insert(entry.process);
+    if (operand_of(operation.kind) == Operand::given || operation.kind == Kind::cas) {
+      Value& total = totals[entry.process];
+      if (object == Object::counter && total.as_int() != nullptr && value.as_int() != nullptr) {
+        total = static_cast<std::int64_t>(static_cast<std::uint64_t>(*total.as_int()) + static_cast<std::uint64_t>(*value.as_int()));
+      } else {
+        total =
+            object == Object::text && operation.kind == Kind::append && !total.is_null() ? Value(unquoted(total) + unquoted(value)) : value;
+      }
+      writers[total].insert(entry.process);
+    }
+    if (operand_of(operation.kind) != Operand::result || entry.status != Status::ok) continue;
+    readers.insert(entry.process);
+    for (const Value& part : value.as_array() != nullptr && object != Object::register_ ? *value.as_array() : Value::Array(1, value)) {
+      const bool own = writers[part].contains(entry.process);
+      if (!own && !part.is_null() && part != Value(0) && part != header.initial) return false;
+      exclusive = exclusive && own && writers[part].size() == 1;
+    }
+  }
+  const auto starts_with_one_of = [](std::string_view letters) {
+    return [letters](const Value& name) { return letters.find(unquoted(name).front()) != std::string_view::npos; };
+  };
+  const auto numbered_client = [&](const Value& name) { return is_digit(unquoted(name).back()) && starts_with_one_of("cCpPtTnN")(name); };
+  if (std::all_of(names.begin(), names.end(), starts_with_one_of("xyzXYZqr"))) return true;
+  return exclusive && readers == names && std::none_of(names.begin(), names.end(), numbered_client);
 }
 
 /// Tells the values that were written from words such as "ErrNoKey".
@@ -270,8 +325,9 @@ bool lists_steps(std::string_view text) {
 }
 
 std::string StepLines::add(std::string_view line, std::size_t number) {
-  const std::string text = step_text(line);
+  std::string text = step_text(line);
   if (text.empty()) return {};
+  const bool marked_final = remove_final_mark(text);
   Cursor cursor(text);
   const StepHead head = take_step_head(cursor, header_.object);
   std::optional<std::vector<SpelledValue>> arguments = take_step_arguments(cursor);
@@ -283,8 +339,10 @@ std::string StepLines::add(std::string_view line, std::size_t number) {
   Entry entry;
   SpelledOperation& operation = entry.operations.emplace_back();
   operation.kind = *head.kind;
+  operation.final = head.final || marked_final;
   if (std::string wrong = read_step_answer(trimmed(cursor.rest()), entry, *arguments); !wrong.empty()) return wrong;
   if (!assign_step_arguments(*std::move(arguments), operation)) return step_error(trimmed(text), kStepForm);
+  all_dotted_ = all_dotted_ && head.dotted && operation.key.is_null();
   entry.process = std::string(head.client);
   entry.line = number;
   entry.call = entry.response = static_cast<Time>(number);
@@ -294,8 +352,24 @@ std::string StepLines::add(std::string_view line, std::size_t number) {
   return {};
 }
 
+void StepLines::settle_dotted_names() {
+  std::vector<Entry>& entries = diagram_.entries;
+  const auto differs = [&](const Entry& entry) { return entry.process != entries.front().process; };
+  const auto other = std::find_if(entries.begin(), entries.end(), differs);
+  if (other == entries.end()) return;
+  const std::string first = shortened(unquoted(entries.front().process), kStepQuotedMax);
+  const std::string names = first + " and " + shortened(unquoted(other->process), kStepQuotedMax) + " were read as ";
+  if (!names_are_objects(entries, header_, diagram_.object)) {
+    return add_note(diagram_,
+                    {"object-or-client", names + "clients of one object; if they are objects, write \"A: " + first + ".read()\""});
+  }
+  for (Entry& entry : entries) entry.operations.front().key = std::exchange(entry.process, Value("client"));
+  add_note(diagram_, {"object-or-client", names + "objects of one client; if they are clients, write \"" + first + ": read()\""});
+}
+
 std::vector<InputError> StepLines::finish() {
   diagram_.object = diagram_.object_fixed ? header_.object : object_of_steps(diagram_.entries);
+  if (all_dotted_) settle_dotted_names();
   WrittenInSteps written;
   written.add(header_.initial);
   for (const auto& [key, value] : header_.initial_of) written.add(value);

@@ -23,9 +23,12 @@ class StepLines {
   [[nodiscard]] std::vector<InputError> finish();
 
  private:
+  void settle_dotted_names();
+
   Diagram& diagram_;
   const Header& header_;
   std::int64_t last_number_ = -1;
+  bool all_dotted_ = true;  ///< every step has the form x.write(4): one name, and no other client or key
 };
 
 }  // namespace clio::lecture

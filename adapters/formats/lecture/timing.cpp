@@ -4,6 +4,8 @@
 // Tested by tests/adapters/lecture_spellings_test.cpp.
 #include <algorithm>
 #include <map>
+#include <set>
+#include <vector>
 
 #include "adapters/formats/lecture/diagram.hpp"
 
@@ -52,6 +54,45 @@ Timing without_times(const std::string& why) {
   return {.timed = false, .columns = false, .note = "no real time was read, since " + why + "; bars or columns give times"};
 }
 
+/// If some row is drawn on a time line, so is every row without a gap. Its dashes are then not durations.
+void shorten_on_time_lines(Diagram& diagram) {
+  if (diagram.time_lines.empty() || diagram.bars) return;
+  std::set<std::size_t> with_gaps;
+  const Entry* previous = nullptr;
+  for (const Entry& entry : diagram.entries) {
+    const bool after_duration = previous != nullptr && previous->line == entry.line && previous->trail.end == previous->on_screen.end;
+    if (after_duration || (entry.indented && entry.on_screen.begin > diagram.leftmost + 2)) with_gaps.insert(entry.line);
+    previous = &entry;
+  }
+  for (Entry& entry : diagram.entries) {
+    if (entry.trail.begin != 0 && (diagram.time_lines.contains(entry.line) || !with_gaps.contains(entry.line)))
+      entry.response = std::min(entry.response, static_cast<Time>(entry.trail.begin) - 1);
+  }
+}
+
+/// Reports the first line that could be either a duration or a separator, if another operation begins within its columns.
+Warning ambiguous_line(const Diagram& diagram) {
+  if (!diagram.connected && diagram.time_lines.empty()) return {};
+  std::set<std::size_t> calls;
+  for (const Entry& entry : diagram.entries) calls.insert(entry.on_screen.begin);
+  for (const Entry& entry : diagram.entries) {
+    const auto call = calls.lower_bound(entry.trail.begin);
+    if (entry.status == Status::unknown || call == calls.end() || *call >= entry.trail.end) continue;
+    const std::string place = "line " + std::to_string(entry.line) + ", column " + std::to_string(entry.trail.begin) + ": ";
+    if (entry.response >= static_cast<Time>(entry.trail.begin)) {
+      return {
+          "ambiguous-line",
+          place +
+              "the dashes were read as the duration of the operation before them; if they are only a drawn line, replace them with spaces",
+          place + "the dashes were read as a duration; if they are only a line, use spaces"};
+    }
+    return {"ambiguous-line",
+            place + "the drawn line was not read as the duration of the operation before it; to draw a duration, use a bar: |--W(x)1--|",
+            place + "the drawn line was not read as a duration; for that, write |--W(x)1--|"};
+  }
+  return {};
+}
+
 }  // namespace
 
 Timing assign_times(Diagram& diagram) {
@@ -64,7 +105,7 @@ Timing assign_times(Diagram& diagram) {
   const auto all = [&](auto condition) { return std::all_of(entries.begin(), entries.end(), condition); };
   const bool cells = diagram.framed || !all([&](const Entry& entry) { return entry.cell == entries.front().cell; });
   if (diagram.shared_line) return without_times("several processes share a line");
-  if (diagram.empty_bars) {
+  if (diagram.empty_bars || (diagram.dotted && diagram.time_lines.empty())) {
     return {.timed = false, .columns = false, .note = "no real time was read, since a bar has no operation in it; write |--W(x)1--|"};
   }
   if (diagram.by_head) {
@@ -87,12 +128,18 @@ Timing assign_times(Diagram& diagram) {
     return timing;
   }
   const bool by_tabs = !diagram.bars && all([](const Entry& entry) { return entry.after_tab; });
-  if (diagram.listed && !diagram.bars && !is_staggered(entries, by_tabs)) return without_times("the lines are lists");
+  const bool listed = diagram.listed || (diagram.connected && !diagram.to_scale);
+  if (listed && !diagram.bars && !is_staggered(entries, by_tabs)) return without_times("the lines are lists");
   if (by_tabs)
     return by_steps(entries, "the tabs: operations behind equally many are concurrent", [](const Entry& entry) { return entry.tabs; });
-  if (diagram.tabs) return {.note = "real time was read from the columns, with a tab stop every 8"};
-  if (diagram.bars) return {.note = "real time was read from the bars: operations whose bars share a column are concurrent"};
-  return {.note = "real time was read from the columns: operations that share one are concurrent"};
+  if (diagram.indented_line != 0 &&
+      (diagram.indented_line > diagram.leftmost + 2 || !all([&](const Entry& entry) { return diagram.time_lines.contains(entry.line); })))
+    return without_times("a line that starts after a gap may be an interval, as in |--W(x)1--|");
+  shorten_on_time_lines(diagram);
+  const char* const how = diagram.tabs   ? "the columns, with a tab stop every 8"
+                          : diagram.bars ? "the bars: operations whose bars share a column are concurrent"
+                                         : "the columns: operations that share one are concurrent";
+  return {.note = std::string("real time was read from ") + how, .ambiguity = ambiguous_line(diagram)};
 }
 
 }  // namespace clio::lecture
