@@ -60,6 +60,10 @@ std::string why_not_eventual(const History& history) {
   if (finals.reads.empty() && first_operation(history, [&](OpId op) { return history.marked_final(op); }) != kNoOp) {
     return "none of the final reads was answered";
   }
+  if (finals.reads.empty() && history.header().typed.as == Typed::As::diagram) {
+    return queue ? "the queue was never drained: write :final after the results of the drain, as in Q(q)1:final"
+                 : "the history has no final read: write :final after the result of each, as in R(x)1:final or get x -> 1:final";
+  }
   if (finals.reads.empty()) {
     return queue ? "the queue was never drained: mark the dequeues of the drain with \"final\":true"
                  : "the history has no final read: read every key after the store has settled, and mark these reads with "
