@@ -243,11 +243,14 @@ std::vector<InputError> fill_rows(std::span<Operation> rows, std::span<Call> cal
                                   HistoryBuilder& builder) {
   const std::vector<std::string>& known = options.object->operations();
   std::vector<InputError> errors;
+  std::string skippable;  // the first unknown operation
   const auto full = [&] { return options.errors_max != 0 && errors.size() >= options.errors_max; };
   for (std::size_t i = 0; i < rows.size() && !known.empty() && !full(); ++i) {
     if (!std::binary_search(known.begin(), known.end(), calls[i].operation))
       errors.push_back({rows[i].line, unknown_operation(*options.object, calls[i].operation)});
+    if (errors.size() == 1 && skippable.empty()) skippable = calls[i].operation;
   }
+  if (!skippable.empty()) errors.front().message += ". " + table::offer(options, {{"it does not touch the data", {{"ignore", skippable}}}});
   if (errors.empty()) errors = ValueSorter(field, options, builder).sort(rows, calls);
   if (!errors.empty()) return errors;
   CallRows filler(options.object);

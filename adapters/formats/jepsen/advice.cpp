@@ -5,13 +5,17 @@
 #include <set>
 
 #include "adapters/formats/jepsen/values.hpp"
+#include "adapters/names/hints.hpp"
 #include "adapters/names/names.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "adapters/table/advice.hpp"
 #include "adapters/table/table.hpp"
+#include "checker/support/listed.hpp"
 
 namespace clio::jepsen {
 namespace {
+
+constexpr std::size_t kSkippableMax = 8;  // operations that one option names
 
 /// A keyword, string or symbol without its colon or quotes.
 std::string word_of_function(const Recorded& recorded, std::string_view text, edn::Lexer& lexer) {
@@ -30,6 +34,29 @@ std::string shipped_object_for(const Log& log, std::string_view text, edn::Lexer
     if (std::includes(known.begin(), known.end(), words.begin(), words.end())) return std::string(shipped.name);
   }
   return {};
+}
+
+std::string options_for_unknown(const Recorded& unknown, const Log& log, std::string_view text, edn::Lexer& lexer,
+                                const ReadOptions& options) {
+  const std::string word = word_of_function(unknown, text, lexer), meaning(names::hinted_operation(word));
+  std::set<std::string> skippable{word};
+  bool some_known = false;
+  for (const Recorded& recorded : log.operations) {
+    if (recorded.function != Function::other && recorded.function != Function::call) {
+      some_known = true;
+    } else if (std::string other = word_of_function(recorded, text, lexer);
+               skippable.size() < kSkippableMax && names::hinted_operation(other).empty()) {
+      skippable.insert(std::move(other));
+    }
+  }
+  table::Reading skip{
+      listed(std::vector(skippable.begin(), skippable.end())) + (skippable.size() == 1 ? " does" : " do") + " not touch the data", {}};
+  for (const std::string& name : skippable) skip.mapping.emplace_back("ignore", name);
+  std::vector<table::Reading> readings{meaning.empty()
+                                           ? table::Reading{"it is another word for one of them, such as write", {{"write", ""}}}
+                                           : table::Reading{"it means " + meaning, {{meaning, word}}}};
+  if (some_known) readings.insert(meaning.empty() ? readings.begin() : readings.end(), std::move(skip));
+  return table::offer(options, readings) + std::string(kOwnObjectOption);
 }
 
 std::optional<InputError> writes_that_may_add(const Log& log, const Form& form, std::string_view text, edn::Lexer& lexer,

@@ -15,6 +15,14 @@ namespace clio::jepsen {
 /// The name of a shipped object that has all operations of the file, or an empty string.
 [[nodiscard]] std::string shipped_object_for(const Log& log, std::string_view text, edn::Lexer& lexer);
 
+/// The last option of a rejection, for a file that fits no built-in object.
+inline constexpr std::string_view kOwnObjectOption =
+    "\n  - If this is another kind of object, describe it in Lua (docs/objects.md) and pass --object FILE.lua";
+
+/// The options for an operation that Clio does not know: to map it, to skip it, or to describe the object.
+[[nodiscard]] std::string options_for_unknown(const Recorded& unknown, const Log& log, std::string_view text, edn::Lexer& lexer,
+                                              const ReadOptions& options);
+
 /// An error if single values are written and all reads answer vectors: a :write may then add an element to a set.
 [[nodiscard]] std::optional<InputError> writes_that_may_add(const Log& log, const Form& form, std::string_view text, edn::Lexer& lexer,
                                                             const ReadOptions& options);

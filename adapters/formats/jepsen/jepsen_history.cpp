@@ -92,6 +92,10 @@ class HistoryReader {
     return parts.as_array() && std::all_of(parts.as_array()->begin(), parts.as_array()->end(), [](const Value& part) { return part.is_null(); });
   }
   [[nodiscard]] bool tuples() const { return form_.keys == Form::Keys::tuples; }
+  /// Only the first error gets options, because finding them takes a pass over the file.
+  std::string options_for(const Recorded& unknown) { return errors_.empty() ? ". " + jepsen::options_for_unknown(unknown, log_, text_, lexer_, options_) : ""; }
+  /// For an error that suggests that the operations' names led to the wrong object.
+  [[nodiscard]] std::string own_object_option() const { return std::string(errors_.empty() && dialect_ != Dialect::porcupine ? jepsen::kOwnObjectOption : ""); }
   bool says_no_value(const Span& span, Kind kind);
   bool seek(const Span& span, bool element = false) { return jepsen::seek_value(lexer_, span, text_, tuples() && !element); }
 
@@ -136,6 +140,13 @@ HistoryOrErrors HistoryReader::read(jepsen::Log log) {
       for (const Operation& row : rows_) builder_.add(row);
     }
   }
+  if (!errors_.empty() && !form_.transactional) {  // an unknown operation can spoil the form, and so cause an error above it
+    const auto unknown = std::find_if(log_.operations.begin(), log_.operations.end(), [](const Recorded& r) { return r.function == Function::other; });
+    if (Operation row; unknown != log_.operations.end() && unknown->line > errors_.back().line) {
+      errors_.clear();
+      kind_of(*unknown, row);
+    }
+  }
   if (errors_.empty()) {
     for (const std::string& message : values_.spelling_errors()) wrong(0, message);
   }
@@ -146,7 +157,12 @@ HistoryOrErrors HistoryReader::read(jepsen::Log log) {
       builder_.header().notes.push_back(std::to_string(rewritten_) + (rewritten_ == 1 ? " operation was" : " operations were") + " completed with another value than called with" +
                                         (rewritten_line_ == 0 ? "" : " (first in line " + std::to_string(rewritten_line_) + ")") + ": the completion says what was done");
     }
-    return std::move(builder_).build(options_.errors_max);
+    HistoryOrErrors history = std::move(builder_).build(options_.errors_max);
+    const auto of_register = [](const Recorded& r) { return r.function >= Function::read && r.function <= Function::erase; };
+    if (history || form_.transactional || std::all_of(log_.operations.begin(), log_.operations.end(), of_register)) return history;
+    std::vector<InputError> errors = std::move(history).error();  // of operations or values that the object does not have
+    errors.front().message += own_object_option();
+    return Unexpected(std::move(errors));
   }
   return refused(std::move(errors_), options_.errors_max);
 }
@@ -232,9 +248,7 @@ bool HistoryReader::kind_of(const Recorded& recorded, Operation& row) {
   if (!shipped_->empty()) {
     return wrong(recorded.line, field_text("f") + " is " + name_of(recorded) + ", which no built-in object has; the shipped object " + *shipped_ + " has all operations of this file: add --object " + *shipped_);
   }
-  const std::string_view name = recorded.name.of(text_);
-  return wrong(recorded.line, field_text("f") + " is " + name_of(recorded) + "; expected one of " + std::string(kFunctions) + ". " +
-                                  table::offer_for_operation(options_, std::string(name.substr(name.starts_with(':') ? 1 : 0))));
+  return wrong(recorded.line, field_text("f") + " is " + name_of(recorded) + "; expected one of " + std::string(kFunctions) + options_for(recorded));
 }
 
 bool HistoryReader::key_of(const Recorded& recorded, Operation& row) {
@@ -334,7 +348,7 @@ bool HistoryReader::completed(const Recorded& recorded, bool asked, Operation& r
   if (asked && (done.value != row.value || done.expected != row.expected)) {
     const Value before = builder_.value_at(row.value);
     if (object() != Object::register_ && !before.is_null()) {
-      return wrong(recorded.line_completed, "found the value " + jepsen::shown(recorded.answered.of(text_)) + "; expected that of the invocation in line " + std::to_string(recorded.line));
+      return wrong(recorded.line_completed, "found the value " + jepsen::shown(recorded.answered.of(text_)) + "; expected that of the invocation in line " + std::to_string(recorded.line) + own_object_option());
     }
     const Value::Array* const parts = before.as_array();
     const bool open = before.is_null() || (parts && std::any_of(parts->begin(), parts->end(), [](const Value& part) { return part.is_null(); }));
@@ -367,8 +381,9 @@ bool HistoryReader::amount(const Recorded& recorded, Operation& row) {
 bool HistoryReader::answer(const Recorded& recorded, Operation& row) {
   const bool says = seek(recorded.answered, recorded.element) && lexer_.token() != Token::nil;
   if (says) {
+    const bool several = lexer_.token() == Token::open && lexer_.bracket() != '{';
     const std::optional<ValueId> value = row.kind == Kind::read && collections() ? values_.collection(lexer_) : values_.value(lexer_);
-    if (!value) return wrong(recorded.line_completed, "as the answer of " + name_of(recorded) + " " + values_.message());
+    if (!value) return wrong(recorded.line_completed, "as the answer of " + name_of(recorded) + " " + values_.message() + (collections() && !several ? own_object_option() : ""));
     row.value = *value;
     if (!form_.versioned || !says_nothing(*value)) return true;
   }
@@ -439,7 +454,7 @@ void HistoryReader::add(const Recorded& recorded) {
 
 void HistoryReader::add_transaction(const Recorded& recorded) {
   if (!transactions_.read(recorded, rows_)) {
-    wrong(recorded.outcome == Outcome::ok ? recorded.line_completed : recorded.line, transactions_.message());
+    wrong(recorded.outcome == Outcome::ok ? recorded.line_completed : recorded.line, transactions_.message() + (recorded.function == Function::other ? options_for(recorded) : ""));
     return;
   }
   if (rows_.empty()) return;

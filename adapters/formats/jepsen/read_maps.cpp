@@ -111,6 +111,7 @@ class MapReader {
     }
     if (log && !unknown_.empty()) log->notes.push_back(about_unknown());
     if (log && !result_left_out_.empty()) log->notes.push_back(result_left_out_);
+    if (Warning skipped = words_.skipped(); log && !skipped.text.empty()) add_note(*log, std::move(skipped));
     if (log) words_.report(options_);
     if (log) log->time_unit = time_unit();
     return log;
@@ -329,9 +330,12 @@ bool MapReader::read_event() {
     if (unknown && value == Token::boolean && !lexer_.truth()) denial_ = name;
     if (value == Token::fault || !read_field(counts(place, name) ? place.field : Field::other)) return fault();
   }
-  take_result();
-  take_success();
-  if (is_remark_of_logger()) {
+  const bool skipped = mapped_ && words_.skips(event_.name.of(text_), event_);
+  if (!skipped) {
+    take_result();
+    take_success();
+  }
+  if (skipped || is_remark_of_logger()) {
     log_.pass();
     return true;
   }

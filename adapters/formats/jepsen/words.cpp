@@ -5,7 +5,9 @@
 #include <vector>
 
 #include "adapters/format.hpp"
+#include "adapters/lint_tally.hpp"
 #include "adapters/table/table.hpp"
+#include "checker/support/listed.hpp"
 
 namespace clio::jepsen {
 namespace {
@@ -36,7 +38,7 @@ Function function_of(Kind kind) {
 
 }  // namespace
 
-Words::Words(const ReadOptions& options) : names_(options), mapped_(!options.columns.empty()) {}
+Words::Words(const ReadOptions& options) : names_(options), mapped_(!options.columns.empty()), has_object_(options.object != nullptr) {}
 
 Function Words::function(std::string_view word) {
   const Function own = function_named(word);
@@ -93,6 +95,25 @@ void Words::report(const ReadOptions& options) const {
   auto mapping = meanings_;
   std::erase_if(mapping, [](const auto& pair) { return pair.first.empty(); });
   if (options.read_as != nullptr && !mapping.empty()) *options.read_as = table::mapping_text(options, mapping);
+}
+
+bool Words::skips(std::string_view name, const Event& event) {
+  const std::vector<std::string>& ignored = names_.columns_of(names::Field::ignore);
+  if (ignored.empty() || name.empty()) return false;
+  const std::string word(name.front() == '"' ? name.substr(1, name.size() - 2) : name.substr(name.front() == ':' ? 1 : 0));
+  if (std::find(ignored.begin(), ignored.end(), word) == ignored.end()) return false;
+  const bool known = has_object_ ? names_.call(word).has_value() : event.function != Function::other && event.function != Function::call;
+  if (known || event.who.find("nemesis") != std::string::npos) return false;
+  Skipped& skipped = skipped_[word];
+  ++(event.type == Type::invoke ? skipped.invocations : skipped.completions);
+  return true;
+}
+
+Warning Words::skipped() const {
+  std::vector<std::string> counts;
+  for (const auto& [word, skipped] : skipped_)
+    counts.push_back(counted(std::max(skipped.invocations, skipped.completions), "operation", "operations") + " " + table::shown(word));
+  return {"skipped-operations", counts.empty() ? "" : "skipped " + listed(counts) + ", as the mapping says"};
 }
 
 std::string Words::without_effect() const {

@@ -20,6 +20,11 @@ class Words {
   [[nodiscard]] const names::Names& names() const { return names_; }
   [[nodiscard]] Function function(std::string_view word);
   [[nodiscard]] std::optional<Type> type(std::string_view word) const;
+  /// Whether --columns ignore=OPERATION skips an event with this :f, given as written, and counts it if so. An operation that Clio knows is
+  /// never skipped, because it touches the data.
+  [[nodiscard]] bool skips(std::string_view name, const Event& event);
+  /// The note on the skipped operations. Its text is empty if there are none.
+  [[nodiscard]] Warning skipped() const;
   /// Why what --columns says of members has no effect, or an empty string. To be asked behind the last event.
   [[nodiscard]] std::string without_effect() const;
   /// The field that a member which is none of Jepsen's stands for.
@@ -34,6 +39,11 @@ class Words {
  private:
   names::Names names_;
   bool mapped_;
+  bool has_object_;
+  struct Skipped {
+    std::size_t invocations = 0, completions = 0;
+  };
+  std::map<std::string, Skipped> skipped_;
   mutable std::vector<std::pair<std::string, std::string>> meanings_;  ///< Clio's word, which is empty after a doubt, and the file's
   std::map<std::string, Function, std::less<>> functions_;             ///< that were looked up
   std::map<std::string, std::optional<names::Field>, std::less<>> fields_;

@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "adapters/formats/jepsen/advice.hpp"
 #include "adapters/formats/jepsen/calls.hpp"
 #include "adapters/formats/jepsen/times.hpp"
 #include "adapters/objects/shipped.hpp"
@@ -209,12 +210,24 @@ Result<std::optional<Workload>, InputError> find_workload(const Log& log, std::s
   const bool ids = only_generates(log, text);
   const Recorded* const sign = ids ? nullptr : first_sign_of_bank(log, text);
   if (dialect == Dialect::porcupine || (!ids && sign == nullptr)) return std::optional<Workload>();
+  const auto has = [&](auto property) { return std::any_of(log.operations.begin(), log.operations.end(), property); };
+  const bool transfers = has([](const Recorded& r) { return r.function == Function::transfer; });
+  const bool others = has([](const Recorded& r) { return r.function != Function::read && r.function != Function::transfer; });
+  const auto not_a_bank = [&] {
+    return Unexpected(
+        InputError{sign->line_completed, "found a read that returns a map, which no built-in object does" + std::string(kOwnObjectOption)});
+  };
+  if (!ids && !transfers && others) {
+    if (!has([](const Recorded& r) { return r.function == Function::other; })) return not_a_bank();
+    return std::optional<Workload>();  // the unknown operation is reported
+  }
   ReadOptions chosen = options;
   chosen.object = shipped_object(ids ? "ids" : "bank");
   if (ids) return std::optional(Workload{std::move(chosen), "this is a history of unique ids, judged with --object ids"});
   if (options.initial) return std::optional(Workload{std::move(chosen), "this is a history of bank accounts, judged with --object bank"});
   Result<Workload, std::string> bank = BankHistory(log, text, syntax, dialect).workload(std::move(chosen));
-  if (!bank) return Unexpected(InputError{sign->line, std::move(bank).error()});
+  if (!bank && !transfers) return not_a_bank();
+  if (!bank) return Unexpected(InputError{sign->line, std::move(bank).error() + std::string(others ? kOwnObjectOption : "")});
   return std::optional(*std::move(bank));
 }
 

@@ -69,6 +69,7 @@ class LogReader {
     auto log = std::move(log_).finish();
     if (!log) return Unexpected(std::move(log).error());
     words_.report(options_);
+    if (Warning skipped = words_.skipped(); !skipped.text.empty()) add_note(*log, std::move(skipped));
     if (cut_short_ != 0) {
       log->notes.push_back("the last line has no line break: if the text was cut off there, the value in line " +
                            std::to_string(cut_short_) + " may have been longer");
@@ -110,7 +111,7 @@ class LogReader {
     remark_ = event.has_error;  // which may go on for several lines
     without_value_ = event.value.absent() && !remark_;
     if (!ended && found->cut_short) cut_short_ = number;
-    log_.take(event);
+    words_.skips(event.name.of(text_), event) ? log_.pass() : log_.take(event);
   }
 
   std::string_view text_;
