@@ -13,6 +13,12 @@ mutant(NAME linearizable_reorders_a_process FILE checker/engines/linearizable/ow
 mutant(NAME own_order_takes_its_guess_for_a_proof FILE checker/engines/linearizable/own_order.cpp
   FIND "if (finding.answer == Answer::satisfied) return finding;" REPLACE "if (finding.answer != Answer::unknown) return finding;"
   CAUGHT_BY "Definitions.*:OwnOrder.*")
+mutant(NAME staleness_reorders_the_updates_of_a_process FILE checker/engines/linearizable/own_order.cpp
+  FIND "if (!keeps_its_place(relations.history(), op)) return true;" REPLACE "if (relations.history().header().only_real_time) return true;"
+  CAUGHT_BY "OwnOrder.*")
+mutant(NAME stacks_let_stays_cross FILE checker/engines/linearizable/own_order_of_values.cpp
+  FIND "if (a_is_put_first && overlap) return order(b.take, a.take);" REPLACE "if (a_is_put_first && overlap) return true;"
+  CAUGHT_BY "OwnOrder.*")
 mutant(NAME lists_show_only_their_last_appender FILE ${folder}/list_accesses.cpp
   FIND "next < position[index(read.source)]" REPLACE "false"
   CAUGHT_BY "Definitions.*")

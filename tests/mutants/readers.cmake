@@ -23,3 +23,6 @@ mutant(NAME readers_join_without_a_file_of_unknown_format TESTS clio_adapters_te
 mutant(NAME readers_name_no_word_that_a_verdict_rests_on TESTS clio_adapters_tests FILE adapters/weighing.cpp
   FIND "loaded && dependence != Dependence::none" REPLACE "false"
   CAUGHT_BY "UnknownWords.NeverChangeAVerdictWithoutBeingNamed")
+mutant(NAME readers_reject_without_evidence TESTS clio_adapters_tests FILE adapters/weighing.cpp
+  FIND "doubt.meanings = doubt.indicated;" REPLACE ""
+  CAUGHT_BY "UnknownWords.*")
