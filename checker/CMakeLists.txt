@@ -12,7 +12,7 @@ clio_tiered_library(clio_checker SOURCES ${clio_checker_sources}
   HOT "asynchronous/(changed_histories|sweep)" "along_times/(beam|moves)" sequential/key_clusters
       "engines/(merged_order|specification_search|state_set)"
       "causal/(arbitration_order|causal_past|events|process_order|replicas|session_guarantees|sources)"
-      "linearizable/(chains|eager|insertion|lifo_search|object_search|object_system|own_order_of_values|register_[a-z]+|time_order|zones)"
+      "linearizable/(chains|eager|insertion|lifo_search|object_search|object_system|own_order_of_[a-z]+|register_[a-z]+|time_order|zones)"
       "transactional/(causal_past|list_accesses|order_graph|orders|read_atomic|read_committed|register_accesses)"
       "transactional/(session_guarantees|transactional|transactions)"
       "explain/(first_wrong|removal|removal_sources)" "scans/(expansion|objections|timed_order)" objects/certain_order "history/(final_reads|history|value|value_bytes)" checker/limits

@@ -13,6 +13,7 @@
 #include "checker/asynchronous/queues.hpp"
 #include "checker/engines/late_sources.hpp"
 #include "checker/engines/linearizable/own_order.hpp"
+#include "checker/engines/stage.hpp"
 #include "checker/explain/describe.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/user_object.hpp"
@@ -115,7 +116,8 @@ class Decision {
 
   void bounded_staleness() {
     const History view = with_earlier_reads(history_, *history_.header().staleness);
-    Finding finding = linearization_of(view, budget_, path_);
+    Finding finding = linearizable::own_order_may_matter(relations_) && path_ == Path::automatic ? by_turns(view) : Finding();
+    if (finding.answer == Answer::unknown) finding = linearization_of(view, budget_, path_);
     if (options_.witness || options_.keep_witnesses) verdict_.witness = std::move(finding.witness);
     conclude(view, finding);
   }
@@ -146,6 +148,23 @@ class Decision {
   }
 
  private:
+  /// With a coarse clock, lagging reads can make the search much harder. So it takes turns with one in which they do not lag, until that
+  /// is refuted. Its order is one of the view too.
+  Finding by_turns(const History& view) {
+    Limits limits = options_.limits;
+    limits.jobs = 1;
+    for (std::uint64_t steps = short_turn(view.size()); options_.limits.search_steps == 0; steps *= 4) {
+      for (const History* const history : {&view, &history_}) {
+        limits.search_steps = history == &view ? steps : 64 * steps;  // its steps are much cheaper
+        Budget turn(limits, budget_.time_left());
+        Finding finding = linearization_of(*history, turn);
+        if (finding.answer == Answer::satisfied || (finding.answer == Answer::violated && history == &view)) return finding;
+        if (finding.answer == Answer::violated || turn.limit() || !turn.spent_now()) return {};
+      }
+    }
+    return {};
+  }
+
   void conclude(const History& view, const Finding& finding) {
     if (finding.answer == Answer::violated) {
       verdict_.counterexample =

@@ -34,7 +34,8 @@ std::string no_order(const History& history, const Model& model, std::size_t ans
     case Base::real_time:
       keeping = " that keeps real time";
       if (!linearizable::own_order_may_matter(BaseRelations(history))) break;
-      [[fallthrough]];
+      keeping += history.header().only_real_time ? " and the order of each process's updates" : " and each process's own order";
+      break;
     case Base::causal_and_real_time: keeping = " that keeps real time and each process's own order"; break;
     case Base::causal: keeping = all_before ? " that keeps each process's own order" : " that keeps causes before effects"; break;
     case Base::session_order: keeping = " that keeps each process's own order"; break;

@@ -263,7 +263,7 @@ class Explainer {
     try {
       const Words words(history_, operations);
       std::optional<Story> story = story_of_object(history_, model_, operations, words, telling);
-      if (story || model_ != kLinearizable || !linearizable::own_order_may_matter(BaseRelations(history_))) return story;
+      if (story || model_ != kLinearizable || history_.header().only_real_time || !linearizable::own_order_may_matter(BaseRelations(history_))) return story;
       return story_of_object(history_, kCache, operations, words, telling);  // by the own order of the processes
     } catch (const LimitReached&) {
       return std::nullopt;

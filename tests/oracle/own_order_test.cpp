@@ -95,7 +95,11 @@ TEST(OwnOrder, OfALongQueueOrStackIsFoundInFewSteps) {
   Dice dice(1);
   for (const Object object : {Object::queue, Object::stack}) {
     for (int round = 0; round < 10; ++round) {
-      const History history = history_of(busy_container(dice, object, 4, 600, 16));
+      Plan plan = busy_container(dice, object, 4, 600, 16);
+      for (Step& step : plan.steps) {
+        if (object == Object::queue && round % 2 == 0 && step.value != 0) step.value = 1 + step.value % 5;
+      }
+      const History history = history_of(plan);
       EXPECT_EQ(check(history, kLinearizable, {.limits = {.search_steps = 200'000}}).answer, Answer::satisfied) << name_of(object) << round;
     }
   }
@@ -108,6 +112,10 @@ TEST(OwnOrder, OfAQueueOrStackIsJudgedAsDefined) {
     Plan plan = busy_container(dice, left % 2 == 0 ? Object::queue : Object::stack, 3, 7, 4);
     Step &a = plan.steps[dice.between(0, 6)], &b = plan.steps[dice.between(0, 6)];
     std::swap(a.kind, b.kind), std::swap(a.value, b.value);
+    for (Step& step : plan.steps) {
+      if (left % 3 == 0 && step.value != 0) step.value = 1 + step.value % 2;
+      if (left % 5 == 0 && dice.between(0, 4) == 0) step.status = Status::unknown;
+    }
     comparisons.compare(plan);
   }
   EXPECT_EQ(comparisons.disagreements(), 0U);

@@ -56,6 +56,30 @@ bool keeps_own_order(const BaseRelations& relations, std::span<const OpId> order
   });
 }
 
+/// By operation: about when it happened, if the calls and returns of a process spread evenly over each tick of the clock.
+std::vector<std::uint32_t> likely_times(const BaseRelations& relations) {
+  const History& history = relations.history();
+  std::vector<Time> ticks;
+  for (const OpId op : relations.on_key(KeyId{})) ticks.insert(ticks.end(), {history.call(op), history.response(op)});
+  std::sort(ticks.begin(), ticks.end());
+  ticks.erase(std::unique(ticks.begin(), ticks.end()), ticks.end());
+  const std::size_t parts = std::numeric_limits<std::int32_t>::max() / (ticks.size() + 1);
+  std::vector<std::uint32_t> likely(history.size());
+  for (std::size_t p = 0; p < relations.session_count(); ++p) {
+    const std::span<const OpId> session = relations.session(id_at<ProcessId>(p));
+    std::vector<Time> times;
+    for (const OpId op : session)
+      times.insert(times.end(), {history.call(op), relations.optional(op) ? history.call(op) : history.response(op)});
+    for (std::size_t first = 0, end = 0; first < times.size(); first = end) {
+      while (end < times.size() && times[end] == times[first]) ++end;
+      const auto tick = static_cast<std::size_t>(std::lower_bound(ticks.begin(), ticks.end(), times[first]) - ticks.begin());
+      for (std::size_t i = first; i < end; ++i)
+        likely[index(session[i / 2])] += static_cast<std::uint32_t>(tick * parts + (i - first + 1) * parts / (end - first + 1));
+    }
+  }
+  return likely;
+}
+
 /// By operation: the place in `order` of the first observer that cannot come before it. What has a low one should be tried first.
 std::vector<std::uint32_t> deadlines(const BaseRelations& relations, std::span<const OpId> order) {
   const History& history = relations.history();
@@ -107,20 +131,23 @@ History with_reads_apart(const BaseRelations& relations) {
 
 Finding search_with_own_order(const BaseRelations& relations, std::span<const OpId> by_real_time, Budget& budget, bool is_brief) {
   const History& history = relations.history();
-  const std::vector<std::uint32_t> deadline = deadlines(relations, by_real_time);
-  const OrderRules rules{.sessions = true, .real_time = true, .deadlines = deadline};
+  const std::vector<std::uint32_t> likely = likely_times(relations), deadline = deadlines(relations, by_real_time);
   // The search by specification suits few processes, and the others suit distinct values. They take turns.
-  std::vector<std::function<Finding(Budget&)>> searches{
-      [&](Budget& turn) { return decide_by_specification(relations, std::array{KeyId{}}, rules, turn); }};
+  std::vector<std::function<Finding(Budget&)>> searches;
+  for (const std::vector<std::uint32_t>* const hint : {&deadline, &likely}) {
+    const OrderRules rules{.sessions = true, .real_time = true, .deadlines = *hint};
+    searches.emplace_back([&, rules](Budget& turn) { return decide_by_specification(relations, std::array{KeyId{}}, rules, turn); });
+  }
   if (reads_have_sources(history.object())) {
     searches.insert(sources_are_certain(relations) ? searches.begin() : searches.end(), [&](Budget& turn) {
       return TransactionalEngine(relations, UnknownCas::found_expected).decide_from_sources(kStrictSerializable, turn);
     });
   } else if (history.object() == Object::queue || history.object() == Object::stack) {
+    if (history.object() == Object::queue)
+      searches.insert(searches.begin(), [&](Budget& turn) { return own_order_of_pairs(relations, likely, turn); });
     searches.insert(searches.begin(), [&](Budget& turn) { return own_order_of_values(relations, by_real_time, turn); });
   }
-  const bool is_endless = !is_brief && searches.size() == 1;
-  for (std::uint64_t steps = is_endless ? std::numeric_limits<std::uint64_t>::max() : short_turn(history.size());; steps *= 4) {
+  for (std::uint64_t steps = short_turn(history.size()) / 16;; steps *= 4) {
     bool turn_over = false;
     Finding finding;
     for (const auto& search : searches) {
@@ -129,7 +156,7 @@ Finding search_with_own_order(const BaseRelations& relations, std::span<const Op
       if (finding.answer != Answer::unknown) return finding;
       turn_over = turn_over || turn.turn_over();
     }
-    if (is_brief || !turn_over || budget.spent_now()) return finding;
+    if ((is_brief && steps > short_turn(history.size()) / 2) || !turn_over || budget.spent_now()) return finding;
   }
 }
 
