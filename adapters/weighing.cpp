@@ -100,7 +100,8 @@ class Weigher {
     if (!is_new || gave_up_) return entry->second;
     const LoadedOrErrors other = read_with(mapping);
     // An error is no success if the log contradicts that, as a rollback after the commit does.
-    if (!other) return entry->second = meaning == Doubt::Meaning::ok && doubts.size() == 1 ? Dependence::none : Dependence::possible;
+    const bool is_refuted = meaning == Doubt::Meaning::ok && doubts.size() == 1 && !doubts.front().only_empty_reads;
+    if (!other) return entry->second = is_refuted ? Dependence::none : Dependence::possible;
     for (const Verdict& verdict : verdicts_on(other->history, models)) {
       if (verdict.answer == (excuses ? Answer::satisfied : Answer::violated) || !verdict.applies)
         return entry->second = Dependence::certain;
@@ -140,7 +141,8 @@ LoadedOrErrors read_and_weigh(const ReadOptions& options, const std::function<Lo
       return doubt.line == suspects.front().line && doubt.column == suspects.front().column;
     };
     std::iter_swap(doubts.begin(), std::find_if(doubts.begin(), others, is_first));
-    return Unexpected(std::vector{table::question_about({doubts.data(), suspects.size()}, options)});
+    const auto end = std::stable_partition(others, doubts.end(), [&](const Doubt& doubt) { return doubt.column == doubts.front().column; });
+    return Unexpected(std::vector{table::question_about(std::span(doubts).first(static_cast<std::size_t>(end - doubts.begin())), options)});
   };
   Weigher weigher(options, read);
   if (!loaded) {  // perhaps only because a word for success was taken for an error

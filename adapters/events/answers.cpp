@@ -192,7 +192,7 @@ class ValueSorter {
   }
 
   void ask(const Operation& row, const Call& call, const std::string& value, const std::string& doubt) {
-    errors_.push_back({row.line, "found that " + call.operation + " is always completed with " + value + ", " + doubt + ". " +
+    errors_.push_back({row.line, "found that " + call.operation + " is always completed with " + value + ", " + doubt + "." +
                                      table::offer(options_, {{"these values are answers", {{"result", std::string(field_.name)}}},
                                                              {"they are not", {{"ignore", "result"}}}})});
   }
@@ -250,7 +250,7 @@ std::vector<InputError> fill_rows(std::span<Operation> rows, std::span<Call> cal
       errors.push_back({rows[i].line, unknown_operation(*options.object, calls[i].operation)});
     if (errors.size() == 1 && skippable.empty()) skippable = calls[i].operation;
   }
-  if (!skippable.empty()) errors.front().message += ". " + table::offer(options, {{"it does not touch the data", {{"ignore", skippable}}}});
+  if (!skippable.empty()) errors.front().message += "." + table::offer(options, {{"it does not touch the data", {{"ignore", skippable}}}});
   if (errors.empty()) errors = ValueSorter(field, options, builder).sort(rows, calls);
   if (!errors.empty()) return errors;
   CallRows filler(options.object);

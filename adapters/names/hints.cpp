@@ -112,10 +112,13 @@ bool is_message(std::string_view text) {
 }
 
 bool is_about_the_system(std::string_view text) {
+  constexpr std::string_view kData = " key keys value item record row rows document entry element object 404 ";
   constexpr std::string_view kSystem =
-      " host leader primary server replica peer member endpoint route shard region session connection pool reply response available ";
+      " host leader primary server replica peer member endpoint route shard region session connection pool reply response available table "
+      "column database relation bucket container file process device method ";
   const std::vector<std::string> parts = parts_of(text);
-  return has_part_among(parts, kSystem) && !has_part_among(parts, " key ");
+  const bool names_a_node = plain_word(text).find("nosuchnode") != std::string::npos;  // ZooKeeper's NoNode is a key
+  return (names_a_node || has_part_among(parts, kSystem)) && !has_part_among(parts, kData);
 }
 
 EventInName event_in(std::string_view name) {
@@ -123,6 +126,7 @@ EventInName event_in(std::string_view name) {
   EventInName found;
   for (const std::string& part : parts_of(name)) {
     const std::optional<Outcome> event = kKnown.outcome(part);
+    if (part == " not ") return {};
     if (event) found.event = std::max(found.event.value_or(*event), *event);  // RequestDone is no request
     if (!event) found.rest += plain_word(part);
   }

@@ -264,8 +264,8 @@ bool tells_of_trouble(std::string_view text) {
 
 bool says_not_found(std::string_view text) {
   const std::string plain = plain_word(text);
-  for (const std::string_view part :
-       {"notfound", "nosuch", "nokey", "nonode", "notexist", "keyerror", "enoent", "redisnil", "norows", "cachemiss", "empty"}) {
+  for (const std::string_view part : {"notfound", "nosuch", "nokey", "nonode", "notexist", "keyerror", "enoent", "redisnil", "norows",
+                                      "cachemiss", "empty", "absent", "keymissing", "missingkey", "nonexist", "unknownkey"}) {
     if (plain.find(part) != std::string::npos) return !is_about_the_system(text);
   }
   return plain == "404" || plain == "miss" || plain == "missing";

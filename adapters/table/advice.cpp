@@ -26,7 +26,7 @@ std::string form_of(const ReadOptions& options, Mapping mapping) {
   for (auto& [clio, word] : mapping) {
     const bool is_column = names::is_field_name(clio.substr(clio.find('.') + 1)) || is_member_of_scan(clio) || clio == "answer" ||
                            clio == "exact" || clio == "loose";
-    if (clio != "ties") word = is_column ? "COLUMN" : "WORD";
+    if (clio != "ties" && (clio != "ignore" || word.empty())) word = is_column ? "COLUMN" : "WORD";
   }
   return columns_option(options, mapping);
 }

@@ -89,7 +89,7 @@ std::string Columns::missing() const {
     return "found no row with the names of the columns; expected one above the others, such as process,op,key,value,call,return";
   std::vector<std::size_t> all(columns_.size());
   std::iota(all.begin(), all.end(), 0);
-  return text + "; the columns are " + (all.empty() ? "none" : with_values(all)) + ". " + ask_for(fields, unknown());
+  return text + "; the columns are " + (all.empty() ? "none" : with_values(all)) + "." + ask_for(fields, unknown());
 }
 
 /// Calls and answers taken for operations would be judged as what nobody did, so words for them that nobody knows are asked for.
@@ -108,7 +108,7 @@ std::string Columns::perhaps_events() const {
       if (!named && !names_.outcome(word)) events.emplace_back("ignore", word);
     }
     return "found the column " + with_values({c}) +
-           ", which may say of each row whether it is a call or an answer, in words that Clio does not know. " +
+           ", which may say of each row whether it is a call or an answer, in words that Clio does not know." +
            offer(options_, {{"it does", events}, {"it does not", {{"ignore", named ? "" : column.name}}}});
   }
   return {};
@@ -127,7 +127,7 @@ std::string Columns::conditions() const {
     if (!names::hints_at_condition(name) && std::none_of(columns_[c].words.begin(), columns_[c].words.end(), has_condition)) continue;
     return "found the condition " + with_values({c}) +
            ", which Clio does not judge by itself. If it is the value that a write needs, map write.expected=COLUMN; for versions and "
-           "ETags see adapters/table/README.md, \"Fields of one operation\". " +
+           "ETags see adapters/table/README.md, \"Fields of one operation\"." +
            offer(options_, {{"the writes are to be judged without it", {{"ignore", name}}}});
   }
   return {};
@@ -142,7 +142,7 @@ std::string Columns::misspelt() const {
          {Field::value, Field::expected, Field::success, Field::response, Field::status, Field::result, Field::error, Field::key}) {
       const std::string own(name_of(field));
       if (name.size() < 3 || (own.size() == 3 && name.size() == 3) || !nearly(name, own)) continue;
-      return "found the column " + shown(column) + ", which Clio does not know. " +
+      return "found the column " + shown(column) + ", which Clio does not know." +
              offer(options_, {{"it holds the " + own, {{own, column}}}, {"it does not matter", {{"ignore", column}}}});
     }
   }

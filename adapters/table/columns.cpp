@@ -359,7 +359,7 @@ std::string Columns::take_known_names() {
       std::vector<Reading> readings;
       for (std::size_t i = 0; i < std::min(columns.size(), kListedMax); ++i)
         readings.push_back({"it is " + shown(columns_[columns[i]].name), {{std::string(name_of(field)), columns_[columns[i]].name}}});
-      return "found the columns " + list(columns) + ", each of which may be the " + std::string(name_of(field)) + ". " +
+      return "found the columns " + list(columns) + ", each of which may be the " + std::string(name_of(field)) + "." +
              offer(options_, readings);
     }
   }
@@ -403,7 +403,7 @@ std::string Columns::find_status() {
     return !names_.maps_outcome(word) && kVague.find(" " + names::plain_word(word) + " ") != std::string_view::npos;
   });
   if (vague) {
-    return "found the column " + shown(column.name) + ", which may say how operations ended. " +
+    return "found the column " + shown(column.name) + ", which may say how operations ended." +
            offer(options_, {{"it does", {{"status", column.name}}}, {"it does not", {{"ignore", column.name}}}});
   }
   take(Field::status, found.front());
@@ -484,9 +484,9 @@ std::optional<names::Outcome> Columns::status(std::size_t c, std::string_view wo
   const std::optional<names::Outcome> said = names_.status(word);
   if (said != names::Outcome::ok || names_.outcome(word)) return said;
   const Column& column = columns_[c];
-  const auto is_usual = [](std::string_view code) { return code.starts_with("200") || code.starts_with("201") || code.starts_with("204"); };
-  const bool is_http = names::plain_word(column.name).find("http") != std::string::npos ||
-                       std::any_of(column.words.begin(), column.words.end(), is_usual) || (2 * column.filled > rows_ && !column.has_zero);
+  const auto is_word = [&](const std::string& other) { return other == "0" || names_.outcome(other) == names::Outcome::ok; };
+  const bool is_http = word.starts_with("20") || names::plain_word(column.name).find("http") != std::string::npos ||
+                       (2 * column.filled > rows_ && std::none_of(column.words.begin(), column.words.end(), is_word));
   return is_http ? said : std::nullopt;
 }
 

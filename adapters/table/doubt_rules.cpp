@@ -62,7 +62,8 @@ Facts facts_of_text(std::string_view text, bool may_be_code) {
     return may_be_code && text.size() == 5 && codes.find(" " + std::string(text) + " ") != std::string_view::npos;
   };
   if (text == kNoData) return fact::not_found;
-  if (is_among(kRolledBack) || Statements::boundary_named(text) == Statements::Boundary::rollback)
+  if (is_among(kRolledBack) || Statements::boundary_named(text) == Statements::Boundary::rollback ||
+      names::plain_word(text) == "rolledback")
     return fact::no_effect | fact::error_text;
   if (names::says_not_found(text)) return fact::not_found;
   return is_among(kOutcomeUnknown) || names::hints_at_error(text) ? Facts{fact::error_text} : 0;

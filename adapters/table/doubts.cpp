@@ -14,7 +14,7 @@ namespace clio::table {
 namespace {
 
 std::string word_and_column(const Doubt& doubt) {
-  return (doubt.is_rest ? "texts such as " : "") + shown(doubt.word) + " in the column " + shown(doubt.column);
+  return (doubt.is_rest ? "a text such as " : "") + shown(doubt.word) + " in the column " + shown(doubt.column);
 }
 
 std::string further_words(std::span<const Doubt> doubts) {
@@ -55,7 +55,13 @@ InputError question_about(std::span<const Doubt> doubts, const ReadOptions& opti
   const Doubt& doubt = doubts.front();
   std::vector<Reading> readings;
   std::vector<Doubt::Meaning> meanings(doubt.meanings.begin(), doubt.meanings.end());
-  std::stable_partition(meanings.begin(), meanings.end(), [&](Doubt::Meaning meaning) { return doubt.indicated.contains(meaning); });
+  const auto rank = [&](Doubt::Meaning meaning) {
+    const bool found_nothing = meaning == Doubt::Meaning::no || (meaning == Doubt::Meaning::ok && doubt.only_empty_reads);
+    const bool is_said =
+        found_nothing ? names::says_not_found(doubt.word) : meaning == Doubt::Meaning::fail && doubt.place == Doubt::Place::other;
+    return std::pair(!doubt.indicated.contains(meaning), !(is_said && doubt.indicated.contains(meaning)));
+  };
+  std::stable_sort(meanings.begin(), meanings.end(), [&](Doubt::Meaning a, Doubt::Meaning b) { return rank(a) < rank(b); });
   for (const Doubt::Meaning meaning : meanings) readings.push_back(reading_as(doubt, meaning));
   if (doubt.place == Doubt::Place::other) readings.push_back({"the column does not matter", {{"ignore", doubt.column}}});
   const bool sounds_wrong = names::hints_at_error(doubt.word) || names::plain_word(doubt.word) == "false";
@@ -71,8 +77,8 @@ InputError question_about(std::span<const Doubt> doubts, const ReadOptions& opti
 
 Warning warning_about(std::span<const Doubt> doubts, bool is_certain, const ReadOptions& options) {
   const Doubt& doubt = doubts.front();
-  const std::string what = std::string("the verdict ") + (is_certain ? "rests" : "may rest") + " on taking " + word_and_column(doubt) +
-                           (doubt.assumed() == Doubt::Meaning::ok ? " for no error" : " for no answer");
+  const std::string what = std::string("the verdict ") + (is_certain ? "assumes that " : "may assume that ") + word_and_column(doubt) +
+                           (doubt.assumed() == Doubt::Meaning::ok ? " is not an error" : " leaves the outcome unknown");
   const Mapping confirmed = doubt.place == Doubt::Place::other ? Mapping{{"ignore", doubt.column}} : doubt.mapping(doubt.assumed());
   std::vector<std::string> others;
   for (const Doubt::Meaning meaning : doubt.meanings) {

@@ -116,7 +116,7 @@ std::string TableReader::read_empty_result(const Operation& row, const std::stri
   is_null = names_.has_only_answers();
   if (!names_.columns_of(Field::result).empty()) return {};
   const std::string& name = columns_[Field::result].name;
-  return "found an empty result of " + operation + ", which may be null or an answer that was not recorded. " +
+  return "found an empty result of " + operation + ", which may be null or an answer that was not recorded." +
          offer(options_, {{"it is null", {{"answer", name}}}, {"it was not recorded", {{"result", name}}}});
 }
 

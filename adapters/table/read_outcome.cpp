@@ -74,10 +74,16 @@ std::string TableReader::survey_results() {
       if (column < cells_.size()) note_stored(cells_[column]);
     }
     const bool may_be_outcome = outcome_in_result(read).has_value();
-    const bool has_answer = read && given(Field::result) && (!may_be_outcome || cell(Field::result).text == cell(Field::value).text);
+    const auto is_error = [&](std::size_t c) { return c < cells_.size() && !is_blank(cells_[c]) && !columns_[c].levels; };
+    const auto says_ok = [&](Field field) { return !given(field) || names_.status(cell(field).text) == Outcome::ok; };
+    const bool has_answer =
+        read && given(Field::result) && !results_.beside_values &&
+        (cell(Field::result).text == cell(Field::value).text || (!may_be_outcome && facts_of_text(cell(Field::result).text, false) == 0)) &&
+        says_ok(Field::status) && says_ok(Field::type) && std::none_of(columns_.errors().begin(), columns_.errors().end(), is_error);
     results_.of_reads = results_.of_reads || has_answer;
     results_.beside_values = results_.beside_values || (has_answer && given(Field::value));
     results_.of_updates = results_.of_updates || (!read && given(Field::result));
+    results_.has_update_data = results_.has_update_data || (!read && given(Field::result) && !may_be_outcome);
     if (!may_be_outcome || !columns_[Field::result].letters) continue;
     const std::string_view word = cell(Field::result).text;
     all.emplace(word);
@@ -101,7 +107,7 @@ std::string TableReader::survey_results() {
       continue;
     std::vector<Reading> readings{{"the column holds answers", {{"answer", column.name}}}};
     if (only_outcomes) readings.push_back({"it holds outcomes", {{"status", column.name}}});
-    return "found " + shown(word) + " in the column " + shown(column.name) + ", which may be an answer or say how the operation ended. " +
+    return "found " + shown(word) + " in the column " + shown(column.name) + ", which may be an answer or say how the operation ended." +
            offer(options_, readings) + (only_outcomes ? "" : choice("If it is an outcome, move the outcomes to a column 'status'"));
   }
   return {};
@@ -136,7 +142,7 @@ std::string TableReader::read_result_outcome(const Operation& row, std::optional
     note_meaning(mapped_as(*said), word);
   } else {
     return "found " + shown(word) + " in the column " + shown(columns_[Field::result].name) + ", which may be the answer of " +
-           std::string(name_of(row.kind)) + " or say how it ended. " +
+           std::string(name_of(row.kind)) + " or say how it ended." +
            offer(options_, {{"it is the answer", {{"answer", columns_[Field::result].name}}},
                             {"it is the outcome", {{mapped_as(*said), std::string(word)}}}});
   }
@@ -179,7 +185,7 @@ std::string TableReader::look_for_success() const {
   for (const std::size_t column : unknown_) {
     if (columns_.has(Field::success) || column >= cells_.size() || names::plain_word(cells_[column].text) != "false") continue;
     const std::string& name = columns_[column].name;
-    return "found " + shown(cells_[column].text) + " beside a cas in the column " + shown(name) + ", which Clio does not know. " +
+    return "found " + shown(cells_[column].text) + " beside a cas in the column " + shown(name) + ", which Clio does not know." +
            offer(options_, {{"it says whether the cas succeeded", {{"success", name}}}, {"it does not matter", {{"ignore", name}}}});
   }
   return {};
@@ -196,7 +202,7 @@ std::string TableReader::read_error(Operation& row, std::size_t column) {
   const auto ask = [&](const std::string& what) {
     const std::vector<Reading> readings{{"the operation went well", {{"ok", std::string(text)}}},
                                         {"nobody knows", {{"unknown", std::string(text)}}}};
-    return "found " + shown(text) + " in the column " + shown(errors.name) + ", " + what + ". " + offer(options_, readings);
+    return "found " + shown(text) + " in the column " + shown(errors.name) + ", " + what + "." + offer(options_, readings);
   };
   const bool read = reads(row.kind) && row.status == Status::ok, answered = given(Field::value) || given(Field::result);
   if (errors.levels) {

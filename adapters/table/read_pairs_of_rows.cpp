@@ -30,80 +30,78 @@ std::vector<std::pair<std::string, std::string>> TableReader::events_in_operatio
   return events.contains(Outcome::invoke) && events.size() > 1 ? mapping : Mapping();
 }
 
-/// Asks if the rows of each process alternate between a request and its response. The evidence is a column with words such as RequestSent
-/// and ReplyReceived, or rows without an operation that contain what the read before them may have returned.
+/// Tries each column that may tell requests from responses, and then the rows without an operation as responses.
 std::string TableReader::look_for_pairs() {
   if (!may_be_events()) return {};
-  const auto event_of = [](std::string_view word) { return names::event_in(word).event; };
-  const auto names_events = [&](std::size_t c) {
+  for (const std::size_t c : unknown_) {
     const std::vector<std::string>& words = columns_[c].words;
-    const auto has = [&](Outcome event) {
-      return std::any_of(words.begin(), words.end(), [&](const auto& word) { return event_of(word) == event; });
-    };
-    return words.size() <= kFewWords && columns_[c].filled >= columns_[Field::op].filled && has(Outcome::invoke) && has(Outcome::ok);
-  };
-  const auto named = std::find_if(unknown_.begin(), unknown_.end(), names_events);
-  if (named == unknown_.end() && (unknown_.empty() || columns_[Field::op].filled == columns_.rows())) return {};
+    if (words.size() < 2 || words.size() > kFewWords || columns_[c].filled < columns_[Field::op].filled) continue;
+    if (std::string question = ask_about_pairs(c); !question.empty()) return question;
+  }
+  return unknown_.empty() || columns_[Field::op].filled == columns_.rows() ? "" : ask_about_pairs(Columns::kNone);
+}
 
-  struct Cells {
-    std::set<std::string> of_requests, of_responses, of_reads;  // the last: of the responses to reads
-  };
-  std::map<std::size_t, Cells> seen;  // by unknown column
-  std::map<std::string, bool> open;   // by process: whether its request is a read
+/// Asks if each process alternates between requests and responses. Unless the column has a word such as RequestSent, its first word marks
+/// requests, and the results of reads must appear only in the responses.
+std::string TableReader::ask_about_pairs(std::size_t column) {
+  const bool has_column = column != Columns::kNone;
+  std::map<std::string, Outcome, std::less<>> events;  // by word of the column
+  for (const std::string& word : has_column ? columns_[column].words : std::vector<std::string>())
+    events[word] = names::event_in(word).event.value_or(Outcome::ok);
+  const bool is_named = std::any_of(events.begin(), events.end(), [](const auto& entry) { return entry.second == Outcome::invoke; });
+  if (has_column && !is_named) events[columns_[column].words.front()] = Outcome::invoke;
+
+  std::map<std::string, std::string> open;            // by process: the operation of its request
+  std::map<std::size_t, std::set<std::string>> read;  // by column: what it has in the responses to reads
+  std::set<std::size_t> elsewhere;                    // columns that are filled in requests, or contradict a write
+  std::map<std::string, std::string> argument;        // by process
   std::set<std::string> written;
   std::size_t requests = 0, responses = 0, strays = 0, line = 0;
   source_.restart();
-  while (next_row()) {
-    if (!source_.fault().empty() || !given(Field::process)) continue;
-    const std::optional<Outcome> event = named == unknown_.end()  ? (given(Field::op) ? Outcome::invoke : Outcome::ok)
-                                         : *named < cells_.size() ? event_of(cells_[*named].text)
-                                                                  : std::nullopt;
-    const std::string process(cell(Field::process).text);
-    const bool is_request = event == Outcome::invoke, is_response = event && !is_request && open.contains(process);
-    for (const std::size_t c : unknown_) {
-      if (c >= cells_.size() || is_blank(cells_[c]) || (!is_request && !is_response)) continue;
-      (is_request ? seen[c].of_requests : seen[c].of_responses).emplace(cells_[c].text);
-      if (is_response && open[process]) seen[c].of_reads.emplace(cells_[c].text);
-    }
-    if (is_request) {
-      ++requests;
-      const std::optional<Kind> kind = kind_of(cell(Field::op).text);
-      open[process] = kind && reads(*kind);
-      if (!open[process]) written.emplace(cell(Field::value).text);
-    } else if (is_response) {
-      if (responses++ == 0) line = source_.line();
-      open.erase(process);
-    } else if (event) {
+  while (next_row() && strays <= kFewWords + responses) {
+    const auto event = has_column && column < cells_.size() ? events.find(cells_[column].text) : events.end();
+    if (!source_.fault().empty() || !given(Field::process) || (has_column && event == events.end())) continue;
+    const bool is_request = has_column ? event->second == Outcome::invoke : given(Field::op);
+    const std::string process(cell(Field::process).text), operation(cell(Field::op).text);
+    if (!is_request && (!open.contains(process) || (!operation.empty() && operation != open[process]))) {
       ++strays;
+      continue;
     }
+    const std::optional<Kind> kind = kind_of(is_request ? operation : open[process]);
+    const bool is_read = kind && reads(*kind);
+    if (is_request && !is_read) written.insert(argument[process] = cell(Field::value).text);
+    for (std::size_t c = 0; c < cells_.size(); ++c) {
+      const std::string text(cells_[c].text);
+      if (is_blank(cells_[c])) continue;
+      if (is_read && !is_request) read[c].insert(text);
+      if (is_read ? is_request : !is_request && text != argument[process] && is_number(text)) elsewhere.insert(c);
+    }
+    if (is_request) open[process] = operation, ++requests;
+    if (!is_request && (open.erase(process), responses++ == 0)) line = source_.line();
   }
   if (2 * responses <= requests || 4 * strays > responses) return {};
 
-  Mapping events, ignored;
-  for (const auto& [c, cells] : seen) {
-    const auto is_written = [&](const std::string& word) { return written.contains(word); };
-    const auto is_of_requests = [&requested = cells.of_requests](const std::string& word) { return requested.contains(word); };
-    const auto stored = static_cast<std::size_t>(std::count_if(cells.of_reads.begin(), cells.of_reads.end(), is_written));
-    const bool has_results = cells.of_requests.empty() && stored != 0 && stored + 1 >= cells.of_reads.size();
-    const bool tells_apart = columns_[c].filled >= requests + responses && columns_[c].words.size() <= kFewWords &&
-                             std::none_of(cells.of_responses.begin(), cells.of_responses.end(), is_of_requests);
-    if (named != unknown_.end() ? c == *named : tells_apart && cells.of_requests.size() == 1) {
-      events.emplace_back("type", columns_[c].name);
-      for (const std::string& word : cells.of_requests) events.emplace_back("invoke", word);
-      for (const std::string& word : cells.of_responses) events.emplace_back(name_of(event_of(word).value_or(Outcome::ok)), word);
-      if (named != unknown_.end()) ignored.emplace_back("ignore", columns_[c].name);
-    } else if (has_results) {
-      events.emplace_back("result", columns_[c].name);
-      ignored.emplace_back("ignore", columns_[c].name);
-    }
+  const auto has_results = [&](const auto& entry) {
+    const auto stored = std::count_if(entry.second.begin(), entry.second.end(), [&](const auto& word) { return written.contains(word); });
+    return entry.first != column && !elsewhere.contains(entry.first) && stored != 0 && stored + 1 >= std::ssize(entry.second);
+  };
+  const auto results = std::find_if(read.begin(), read.end(), has_results);
+  if (!is_named && results == read.end()) return {};
+  Reading paired{"each row is a call or an answer", {}}, whole{"each row with an operation is complete", {}};
+  if (has_column) paired.mapping = {{"type", columns_[column].name}}, whole.mapping = {{"ignore", columns_[column].name}};
+  for (const auto& [word, event] : events) paired.mapping.emplace_back(name_of(event), word);
+  if (results != read.end() && !columns_[results->first].used) {
+    // Other messages of a client may contain a written value by chance, as in seconds=1.
+    const bool is_constant = columns_[results->first].words.size() == 1 && columns_[results->first].filled == responses;
+    if (!is_named && is_constant && !names::hints_at(columns_[results->first].name, Field::result)) return {};
+    paired.mapping.emplace_back("result", columns_[results->first].name);
+    whole.mapping.emplace_back("ignore", columns_[results->first].name);
   }
-  if (ignored.empty()) return {};
+  if (whole.mapping.empty()) return {};  // such a row is rejected when it is read
   const std::string found = "found rows that look like requests and their responses (first response: line " + std::to_string(line) + ").";
-  const Reading whole{"each row with an operation is complete", ignored};
-  if (std::none_of(events.begin(), events.end(), [](const auto& pair) { return pair.first == "type"; }))
-    return found + choice("If they are, add a column 'type' that says invoke in each request and ok in each response") +
-           offer(options_, {whole});
-  return found + offer(options_, {{"each row is a call or an answer", events}, whole});
+  if (has_column) return found + offer(options_, {paired, whole});
+  return found + choice("If they are, add a column 'type' that says invoke in each request and ok in each response") +
+         offer(options_, {whole});
 }
 
 }  // namespace clio::table

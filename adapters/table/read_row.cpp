@@ -133,8 +133,6 @@ std::string TableReader::ask_what_words_mean(Field field) const {
     all.push_back(shown(word));
     if (!meaning.empty()) meanings.push_back(shown(word) + " means " + meaning);
   }
-  Reading skipping{listed(all) + (all.size() == 1 ? " does" : " do") + " not touch the data", {}};
-  for (const std::string& word : words) skipping.mapping.emplace_back("ignore", word);
   if (meanings.size() == all.size()) return offer(options_, {{listed(meanings), reading.mapping}});
   const bool has_queues = names::plain_word(columns_[Field::key].name).starts_with("queue");
   const Mapping form = field == Field::op ? Mapping{{has_queues ? "enqueue" : "read", ""}, {has_queues ? "dequeue" : "write", ""}}
@@ -142,9 +140,12 @@ std::string TableReader::ask_what_words_mean(Field field) const {
   const std::string say =
       choice("Say what " + listed(all) + (all.size() == 1 ? " means" : " mean") + ", as in " + tried_option(options_, form));
   if (field != Field::op) return say;
-  const std::string skip = words.size() < columns_[field].words.size() ? offer(options_, {skipping}) : "";
+  const std::string word(cell(field).text);
+  const bool may_be_aside = words.size() < columns_[field].words.size() && word.find(' ') == std::string::npos;
+  const std::string skip = may_be_aside ? offer(options_, {{shown(word) + " does not touch the data", {{"ignore", word}}}}) : "";
   return (given(Field::key) || given(Field::value) ? say + skip : skip + say) +
-         choice("If this is another kind of object, describe it in Lua (docs/objects.md) and pass --object FILE.lua");
+         choice("If this is another kind of object, describe it in Lua (docs/objects.md) and " +
+                std::string(options_.is_for_a_gate ? R"(give the subject "object": "FILE.lua")" : "pass --object FILE.lua"));
 }
 
 std::string TableReader::read_kind(Operation& row) {
@@ -159,7 +160,7 @@ std::string TableReader::read_kind(Operation& row) {
   if (!kind && calls_)
     return unknown_operation(*options_.object, word) + offer(options_, {{"it does not touch the data", {{"ignore", std::string(word)}}}});
   if (!kind)
-    return "found the operation " + shown(word) + "; expected read, write, cas, delete or one of another object. " +
+    return "found the operation " + shown(word) + "; expected read, write, cas, delete or one of another object." +
            ask_what_words_mean(Field::op);
   row.kind = *kind == Kind::remove && remove_is_delete_ ? Kind::erase : *kind;
   return {};
@@ -335,12 +336,12 @@ std::string TableReader::read_given(Operation& row) {
   }
   if (!columns_.has(Field::value)) {
     return "found no column for the value of " + std::string(name_of(row.kind)) + "; the others are " +
-           (unknown_.empty() ? "known" : columns_.with_values(unknown_)) + ". " + columns_.ask_for({Field::value}, unknown_);
+           (unknown_.empty() ? "known" : columns_.with_values(unknown_)) + "." + columns_.ask_for({Field::value}, unknown_);
   }
   if (increments && !names_.maps_operation(cell(Field::op).text) && !columns_.has(Field::result) && !columns_.events() &&
       text.text != "1" && text.text != "1.0") {
     return "found the value " + shown(text.text) + " of " + shown(cell(Field::op).text) +
-           ", which may be what was added or what came out. " +
+           ", which may be what was added or what came out." +
            offer(options_, {{"it was added", {{"add", std::string(cell(Field::op).text)}}},
                             {"it came out", {{"result", columns_[Field::value].name}}}});
   }
@@ -362,7 +363,8 @@ bool TableReader::has_null_result() const {
   if (result.type == Cell::Type::missing || result.type == Cell::Type::string || given(Field::result) || results_.beside_answers)
     return false;
   const bool is_mapped = !names_.columns_of(Field::result).empty();
-  if (!result.text.empty()) return results_.of_reads || (is_mapped && (!names_.has_only_answers() || !results_.of_updates));
+  if (!result.text.empty())
+    return results_.of_reads || (is_mapped && !(names_.has_only_answers() ? results_.of_updates : results_.has_update_data));
   return results_.beside_values || (is_mapped && !results_.of_updates && !results_.of_reads);
 }
 
@@ -400,7 +402,7 @@ std::string TableReader::read_answer(Operation& row) {
   if (!said && row.status == Status::ok && in_value && in_result && cell(Field::value).text != cell(Field::result).text &&
       !names_.has_only_answers()) {
     return "found the value " + shown(cell(Field::value).text) + " and the result " + shown(cell(Field::result).text) + " of one " +
-           std::string(name_of(row.kind)) + "; expected one answer. " +
+           std::string(name_of(row.kind)) + "; expected one answer." +
            offer(options_, {{"the result is the answer, and the value only what was expected", {{"answer", columns_[Field::result].name}}},
                             {"the results say how operations ended", {{"status", ""}}}});
   }
@@ -409,10 +411,11 @@ std::string TableReader::read_answer(Operation& row) {
     if ((said || !columns_.has(Field::result)) && !columns_.has(Field::value)) {
       return "found no column for what was read; " +
              (unknown_.empty() ? std::string("expected one, value or result") : "Clio does not know " + columns_.with_values(unknown_)) +
-             ". " + columns_.ask_for({said ? Field::value : Field::result}, unknown_);
+             "." + columns_.ask_for({said ? Field::value : Field::result}, unknown_);
     }
     if (in_value && !in_result && answer == Field::result && null_results_ == 0) null_results_ = source_.line();
-    note_unknown(row.kind == Kind::scan ? Kind::read : row.kind, given(answer));
+    const bool is_explained = !given(answer) && (!said_.empty() || names::says_not_found(cell(Field::status).text));
+    if (!is_explained) note_unknown(row.kind == Kind::scan ? Kind::read : row.kind, given(answer));
   }
   if (row.kind == Kind::scan) return read_rows(row, cell(answer));
   array_ = false;
@@ -455,7 +458,7 @@ std::string TableReader::read_success(Operation& row) {
     return Mapping{{"status", columns_[Field::success].name}, {"ok", word_for_true()}, {outcome, std::string(text.text)}};
   };
   return "found the success " + shown(text.text) + " of " + std::string(name_of(row.kind)) +
-         ", which says true or false of cas and contains only. " +
+         ", which says true or false of cas and contains only." +
          offer(options_, {{"nobody knows whether such operations took effect", as("unknown")}, {"they did not", as("fail")}});
 }
 
@@ -544,7 +547,7 @@ std::string TableReader::look_at_id(const Operation& row) const {
       statements_.is_enclosed(row.process))
     return {};
   return "found the transaction " + shown(id) + " in the column " + shown(ids.name) +
-         ", which may mean none; if so, leave these cells empty. " + offer(options_, {{"it is one", {{"txn", ids.name}}}});
+         ", which may mean none; if so, leave these cells empty." + offer(options_, {{"it is one", {{"txn", ids.name}}}});
 }
 
 /// An operation of that name is no boundary.
@@ -575,7 +578,7 @@ std::string TableReader::read_event() {
   const std::optional<Outcome> type_read = outcome(cell(Field::type).text);
   if (!type_read) {
     return "found the event " + shown(cell(Field::type).text) + " in the column " + shown(columns_[Field::type].name) +
-           "; expected a call (invoke) or how it ended (ok, fail, unknown). " + ask_what_words_mean(Field::type);
+           "; expected a call (invoke) or how it ended (ok, fail, unknown)." + ask_what_words_mean(Field::type);
   }
   Time now = position_;
   if (point_) {

@@ -145,7 +145,7 @@ std::string TableReader::prepare() {
              "Without " +
              typed("return", columns_[Field::response].name) + " everything is judged that needs no real time";
     }
-    return "found a column " + shown(columns_[Field::response].name) + " without one for the call; expected both or none. " +
+    return "found a column " + shown(columns_[Field::response].name) + " without one for the call; expected both or none." +
            offer(options_, {{"it holds the answers", {{"result", columns_[Field::response].name}}}});
   }
   if (columns_.events()) {
@@ -219,7 +219,7 @@ std::string TableReader::look_at_returns() {
   columns_.select({});
   if (!columns_.has(Field::duration) && (answers_elsewhere || !of_reads)) return {};
   const std::string& name = columns_[Field::response].name;
-  return "found numbers in the column " + shown(name) + ", which may be answers or the times of returns. " +
+  return "found numbers in the column " + shown(name) + ", which may be answers or the times of returns." +
          offer(options_, {{"they are answers", {{"result", name}}}, {"they are times", {{"return", name}}}});
 }
 
@@ -275,7 +275,7 @@ std::string TableReader::join_places() {
   }
   const std::string& name = columns_[process].name;
   if (apart == Columns::kNone) return {};
-  return "found one " + shown(name) + " beside several values of the column " + shown(columns_[apart].name) + ". " +
+  return "found one " + shown(name) + " beside several values of the column " + shown(columns_[apart].name) + "." +
          offer(options_, {{"these are different clients", {{"process", columns_[apart].name}, {"process", name}}},
                           {"it is one client that asked several servers", {{"process", name}}}});
 }
@@ -320,18 +320,18 @@ std::string TableReader::look_at_durations() {
   const std::optional<int> of_times = named ? named : times_.unit_since_1970();
   if (!of_durations && (times_.dates() || (!named && of_times))) {
     return "found durations without their unit in the column " + shown(duration) +
-           "; expected duration_s, duration_ms, duration_us or duration_ns. " +
+           "; expected duration_s, duration_ms, duration_us or duration_ns." +
            offer(options_, {{"they are milliseconds", {{"duration_ms", duration}}}});
   }
   const std::string time(names::name_of(field));
   if (of_durations && !of_times && !times_.dates()) {
     return "found times without their unit in the column " + shown(name) + ", and durations with theirs in " + shown(duration) +
-           "; expected " + time + "_s, " + time + "_ms and so on. " + offer(options_, {{"they are milliseconds", {{time + "_ms", name}}}});
+           "; expected " + time + "_s, " + time + "_ms and so on." + offer(options_, {{"they are milliseconds", {{time + "_ms", name}}}});
   }
   if (!of_durations && names_.columns_of(Field::duration).empty()) {
     const Reading other = named ? Reading{"they are, say, milliseconds", {{"duration_ms", duration}}}
                                 : Reading{"they are, say, milliseconds beside seconds", {{time + "_s", name}, {"duration_ms", duration}}};
-    return "found durations without their unit in the column " + shown(duration) + ". " +
+    return "found durations without their unit in the column " + shown(duration) + "." +
            offer(options_, {{"they have the unit of " + shown(name), {{"duration", duration}}}, other});
   }
   times_unit_ = of_times.value_or(0);  // a duration that the mapping names without a unit has that of the times
@@ -359,7 +359,7 @@ std::string TableReader::look_for_keys() const {
     std::copy_if(unknown_.begin(), unknown_.end(), std::back_inserter(open),
                  [&](std::size_t c) { return !names_.field(columns_[c].name) && !names_.part_of_scan(columns_[c].name); });
     if (open.size() < 2) return {};  // that is where the values are
-    return "found no columns for the key and the value; the others are " + columns_.with_values(open) + ". " +
+    return "found no columns for the key and the value; the others are " + columns_.with_values(open) + "." +
            columns_.ask_for({Field::key, Field::value}, open) +
            choice("To skip a column that says nothing of the operations, add ignore=COLUMN");
   }
@@ -416,7 +416,7 @@ void TableReader::add_events() {
       two_processes = *before.time == *moment.time && (two_processes || before.process != moment.process);
     }
     if (both_kinds && two_processes) {
-      errors_.push_back({0, "found times that go back, as in joined logs, and a call and an answer of two processes at one time. " +
+      errors_.push_back({0, "found times that go back, as in joined logs, and a call and an answer of two processes at one time." +
                                 offer(options_, {{"nobody knows which came first", {{"ties", "concurrent"}}},
                                                  {"the rows stand in that order", {{"ties", "ordered"}}}})});
       return;
@@ -445,7 +445,7 @@ void TableReader::look_for_late_ids() {
   if (line == 0) return;
   errors_.push_back({line,
                      "found a read without a transaction right before one that begins with a write, as if ids came only with the first "
-                     "write; if so, give the read that id, or add rows begin. " +
+                     "write; if so, give the read that id, or add rows begin." +
                          offer(options_, {{"such a read stands alone", {{"txn", columns_[Field::txn].name}}}})});
 }
 
@@ -478,7 +478,7 @@ void TableReader::look_at_object() {
   if (builder_.header().object != Object::stack || !columns_.has(Field::key) || std::any_of(words.begin(), words.end(), mapped) ||
       !names::plain_word(columns_[Field::key].name).starts_with("queue"))
     return;
-  errors_.push_back({0, "found push and pop, which are a stack's, and the column " + shown(columns_[Field::key].name) + ". " +
+  errors_.push_back({0, "found push and pop, which are a stack's, and the column " + shown(columns_[Field::key].name) + "." +
                             offer(options_, {{"it is a queue", {{"enqueue", "push"}, {"dequeue", "pop"}}},
                                              {"it is a stack", {{"push", "push"}, {"pop", "pop"}}}})});
 }
@@ -497,7 +497,8 @@ void TableReader::write_notes() {
       ignored.emplace_back("ignore", columns_[left_out[i]].name);
     }
     add_note(header, {"unknown-columns",
-                      what + ", as Clio does not need or know " + (one ? "it" : "them") + ": --columns says what a column holds, such as " +
+                      what + ", as Clio does not need or know " + (one ? "it" : "them") + ": " +
+                          (options_.is_for_a_gate ? "to confirm that, " : "--columns says what a column holds, such as ") +
                           command(options_, {{"ignore", first}}),
                       what + "; to confirm that, add " + columns_option(options_, ignored)});
   }

@@ -61,7 +61,7 @@ std::string TableReader::value_in(std::size_t column, Spellings::Use use, ValueI
                                                                        : "value";
     if (text.text.find("\"value\"") == std::string_view::npos)
       return wrong + ". Name its member, as in --columns " + typed(field, name + ".MEMBER");
-    return wrong + ". " + offer(options_, {{"its member 'value' holds it", {{field, name + ".value"}}}});
+    return wrong + "." + offer(options_, {{"its member 'value' holds it", {{field, name + ".value"}}}});
   }
   if (use == Spellings::Use::stored && out > kNull) {
     if (place_in_table(out) >= stored_.size()) stored_.resize(2 * place_in_table(out));
@@ -77,7 +77,7 @@ std::string TableReader::read_condition(Operation& row) {
     const std::string& name = columns_[rule.column].name;
     if (rule.operation == "write") row.kind = Kind::cas;
     if (columns_.holds_a_field(rule.column)) continue;
-    return "found a write with a condition in the column " + shown(name) + ". " +
+    return "found a write with a condition in the column " + shown(name) + "." +
            offer(options_, {{"it needs that value", {{"write.expected", name}}}});
   }
   return {};
@@ -126,7 +126,7 @@ void TableReader::look_at_answers() {
     if ((kinds_with_values_ >> static_cast<unsigned>(kind) & 1U) != 0) continue;
     const std::string operation(name_of(kind)), other = columns_[Field::result].name;
     errors_.push_back({line, "found no " + operation + " with a value in the column " + shown(columns_[Field::value].name) +
-                                 "; expected one, or null. " +
+                                 "; expected one, or null." +
                                  offer(options_, {{"it stands in " + shown(other), {{operation + ".value", other}}}})});
     return;
   }

@@ -68,7 +68,7 @@ std::optional<InputError> SkippedLines::refusal(const History& history) const {
   if (first == nullptr) return std::nullopt;
   const std::string beside = first->neighbour.empty() ? "" : " beside " + shown(first->neighbour);
   return InputError{first->line, "found " + shown(first->operation) + beside +
-                                     ", which may be an operation; expected it written like the others. " +
+                                     ", which may be an operation; expected it written like the others." +
                                      offer(options_, {{"lines with this word are no operations", {{"ignore", first->operation}}}})};
 }
 

@@ -126,8 +126,7 @@ std::optional<InputError> Spellings::similar_names(const History& history) const
       std::size_t op = 0;
       while (op + 1 < history.size() && (keys ? index(history.key(id_at<OpId>(op))) : index(history.process(id_at<OpId>(op)))) != i) ++op;
       return InputError{history.line(id_at<OpId>(op)), "found " + name(i).to_json() + " and " + name(other).to_json() + " in the column " +
-                                                           shown(columns_[columns.front()].name) + "; expected one spelling. " +
-                                                           ask(group)};
+                                                           shown(columns_[columns.front()].name) + "; expected one spelling." + ask(group)};
     }
   }
   return std::nullopt;
@@ -139,11 +138,11 @@ std::string Spellings::compare(Group group, std::size_t column, const Cell& cell
   std::string_view spelling = spelling_of(cell);
   if (usual == kNullSpelling && use == Use::stored && spelling != "<nil>") {  // Go prints that for nil, and nobody stores it as a string
     return "found " + shown(spelling) + " in the column " + shown(columns_[column].name) +
-           " as a value that was given, so it may be a string or null. " + ask(group, "it is a string", "it is null");
+           " as a value that was given, so it may be a string or null." + ask(group, "it is a string", "it is null");
   }
   if (usual && may_have_lost_digits(cell.text, *usual)) {
     return "found the number " + shown(spelling) + " in the column " + shown(columns_[column].name) +
-           ", which may have lost its last digits as a floating-point number; expected an integer. " +
+           ", which may have lost its last digits as a floating-point number; expected an integer." +
            ask(group, "such cells are strings", "they are numbers");
   }
   if (group == Group::values && !usual && is_blank(cell)) spelling = kNullSpelling;
@@ -154,7 +153,7 @@ std::string Spellings::compare(Group group, std::size_t column, const Cell& cell
   if (added || first->second.spelling == spelling) return {};
   const std::string other = first->second.spelling == kNullSpelling ? "null or an empty cell" : shown(first->second.spelling);
   return "found " + shown(spelling_of(cell)) + " in the column " + shown(columns_[column].name) + " and " + other + " in line " +
-         std::to_string(first->second.line) + ", which may or may not be the same. " + ask(group);
+         std::to_string(first->second.line) + ", which may or may not be the same." + ask(group);
 }
 
 }  // namespace clio::table

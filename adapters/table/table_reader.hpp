@@ -95,6 +95,7 @@ class TableReader {
   [[nodiscard]] bool may_be_events() const;
   [[nodiscard]] std::vector<std::pair<std::string, std::string>> events_in_operations() const;
   std::string look_for_pairs();
+  std::string ask_about_pairs(std::size_t column);
   std::string join_columns();
   void join_days();
   std::string join_places();
@@ -233,6 +234,7 @@ class TableReader {
     std::set<std::string, std::less<>> stored;  ///< those that some operation gives as a value
     bool mixed = false;                         ///< one stands beside an operation that reads nothing
     bool of_reads = false, of_updates = false;  ///< some have a result; that of a read is no outcome
+    bool has_update_data = false;               ///< that of an update is no outcome, but a revision, say
     bool beside_values = false;                 ///< such a read has a value too
     bool beside_answers = false;                ///< one that is never stored stands beside the value of a read
   } results_;

@@ -18,6 +18,7 @@
 #include "adapters/formats/native/native.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "checker/check.hpp"
+#include "checker/explain/phrases.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/support/ordered_work.hpp"
@@ -29,6 +30,7 @@
 #include "src/judgement/annotations.hpp"
 #include "src/judgement/judgement.hpp"
 #include "src/judgement/violations.hpp"
+#include "src/judgement/equal_times.hpp"
 #include "src/report/json.hpp"
 #include "src/search/second_run.hpp"
 #include "src/search/shortfalls.hpp"
@@ -283,6 +285,7 @@ class Investigation {
     const Verdict verdict = check(*history_, *about_, options_to_explain(kept_));
     if (!verdict.counterexample) return;
     explain_failure(*history_, *verdict.counterexample, failure_);
+    if (const auto warning = subject_.traits().repeats ? std::nullopt : warning_on_equal_times(*history_, verdict)) failure_.remarks.push_back(with_capital(warning->text) + ".");
     core_ = verdict.counterexample->operations;
     std::vector<run::Time> moments;
     for (const OpId op : rounds_.empty() ? std::vector<OpId>() : verdict.counterexample->shown) moments.push_back(history_->call(op));

@@ -7,12 +7,14 @@
 #include <algorithm>
 #include <set>
 
+#include "adapters/format.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "adapters/text/utf8.hpp"
 #include "src/gate/known_entries.hpp"
 #include "src/run/time_units.hpp"
 #include "src/search/shortfalls.hpp"
 #include "src/text/joined.hpp"
+#include "src/text/replace_all.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::gate {
@@ -297,7 +299,11 @@ std::string shrinking_text(const Failure& failure) {
 }
 
 std::string headline_text(const Failure& failure) {
-  if (failure.explanation.empty() || failure.model == nullptr) return failure.what;
+  if (failure.explanation.empty() || failure.model == nullptr) {
+    std::string line = failure.what;
+    replace_all(line, kChoiceBegin, " - ");
+    return line;
+  }
   const std::string violated = std::string(failure.model->id) + " is violated";
   const std::string title = !failure.title.empty() ? failure.title : violated + (failure.anomaly.empty() ? "" : ": " + failure.anomaly);
   if (failure.what.empty()) return title;

@@ -28,27 +28,23 @@ bool holds_if_swapped(const History& history, const Model& model, std::span<cons
 
 }  // namespace
 
-std::optional<Warning> warning_on_equal_times(const Judgement& judgement) {
+std::optional<Warning> warning_on_equal_times(const History& history, const Verdict& verdict) {
   constexpr std::size_t kOperationsMax = 24;
-  const History& history = judgement.history();
-  if (!has_a_clock(history) || history.transactional() || history.has_scans()) return std::nullopt;
-  for (const Verdict& verdict : judgement.verdicts) {
-    if (!verdict.counterexample || verdict.counterexample->operations.size() > kOperationsMax) continue;
-    std::vector<OpId> operations = verdict.counterexample->operations;
-    std::sort(operations.begin(), operations.end());
-    for (const OpId a : operations) {
-      for (const OpId b : operations) {
-        const bool are_tied = a < b && history.process(a) == history.process(b) && history.call(a) == history.call(b) &&
-                              history.response(a) == history.response(b) && history.line(a) != history.line(b);
-        if (!are_tied || !holds_if_swapped(history, *verdict.model, operations, a, b)) continue;
-        const std::string lines = std::to_string(history.line(a)) + " and " + std::to_string(history.line(b));
-        return Warning{"equal-times",
-                       "the violation of " + std::string(verdict.model->id) + " depends on the order of the lines " + lines +
-                           ", which have the same process and the same times. Clio takes the file's order for the process's. If the file "
-                           "was sorted afterwards, use the original, or for a table add --columns ties=concurrent",
-                       "this depends on the order of the lines " + lines +
-                           ", whose times are equal; if they were sorted, add --columns ties=concurrent"};
-      }
+  if (!verdict.counterexample || verdict.counterexample->operations.size() > kOperationsMax) return std::nullopt;
+  if (history.transactional() || history.has_scans() || !has_a_clock(history)) return std::nullopt;
+  std::vector<OpId> operations = verdict.counterexample->operations;
+  std::sort(operations.begin(), operations.end());
+  for (const OpId a : operations) {
+    for (const OpId b : operations) {
+      const bool are_tied = a < b && history.process(a) == history.process(b) && history.call(a) == history.call(b) &&
+                            history.response(a) == history.response(b) && history.line(a) != history.line(b);
+      if (!are_tied || !holds_if_swapped(history, *verdict.model, operations, a, b)) continue;
+      const std::string what = "the violation shown depends on the order of the lines " + std::to_string(history.line(a)) + " and " +
+                               std::to_string(history.line(b));
+      return Warning{"equal-times",
+                     what + ", which have the same process and the same times. If the file was sorted afterwards, use the original. " +
+                         "For a table with one row for each operation, the mapping ties=concurrent disregards that order",
+                     what + ", at equal times"};
     }
   }
   return std::nullopt;

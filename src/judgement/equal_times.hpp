@@ -7,6 +7,6 @@
 namespace clio {
 
 /// Warns if a violation depends on the order of two lines of one process that have the same times. Sorting a log may have swapped them.
-[[nodiscard]] std::optional<Warning> warning_on_equal_times(const Judgement& judgement);
+[[nodiscard]] std::optional<Warning> warning_on_equal_times(const History& history, const Verdict& verdict);
 
 }  // namespace clio

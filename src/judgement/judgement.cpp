@@ -81,7 +81,10 @@ void warn(Judgement& judgement, const Question& question, const std::vector<Lint
   }
   if (!question.warn) return;
   for (Warning& warning : warnings_on_leniency(judgement.verdicts, !judgement.classified)) judgement.warnings.push_back(std::move(warning));
-  if (std::optional<Warning> warning = warning_on_equal_times(judgement)) judgement.warnings.push_back(*std::move(warning));
+  for (const Verdict& verdict : judgement.verdicts) {
+    const std::optional<Warning> warning = warning_on_equal_times(judgement.history(), verdict);
+    if (warning && std::count(judgement.warnings.begin(), judgement.warnings.end(), *warning) == 0) judgement.warnings.push_back(*warning);
+  }
   for (Warning& warning : warnings_beside_eventual(judgement)) judgement.warnings.push_back(std::move(warning));
   for (Warning& warning : warnings_on_an_exercise(judgement, question.options.limits)) judgement.warnings.push_back(std::move(warning));
 }

@@ -44,8 +44,8 @@ struct Row {
   std::string_view id, sees, base;
   enum { everyone, each_process, each_read } agreed = everyone;
   enum { operations, register_operations, either, transactions } judges = transactions;
-  bool per_key = false;
-  bool first_rules = false;  ///< without the rules that came after version 0.5.0
+  bool per_key = false, first_rules = false;  ///< first_rules: without those that came after version 0.5.0
+  [[nodiscard]] bool guards_sessions() const { return !first_rules && judges == either && base == "s"; }
   /// Whether the row judges transactions, of this history. A plain operation on a set or list is one.
   [[nodiscard]] bool over_transactions(const History& h) const { return judges == transactions || (judges == either && (h.transactional() || h.object() != Object::register_)); }
 };
@@ -63,7 +63,7 @@ struct Facts : Footprints {
   /// Session order and real time, as far as the row's order extends them.
   [[nodiscard]] bool precedes(Index a, Index b) const;
   /// Whether the row is a session guarantee, and the unit follows the reading in its session. Then it is no source.
-  [[nodiscard]] bool own_future(Index r, Index w) const { return !row.first_rules && row.judges == Row::either && row.base == "s" && w != kNone && session_ordered(readings[r].unit, w); }
+  [[nodiscard]] bool own_future(Index r, Index w) const { return row.guards_sessions() && w != kNone && session_ordered(readings[r].unit, w); }
   /// Whether the row is causal-convergent, and the reading's list shows the unit before its last appender. Then it has seen the unit.
   [[nodiscard]] bool sees_inner(Index r, Index u) const {
     return row.sees == "+" && !may_read(r, u) && std::any_of(readings[r].shown.begin(), readings[r].shown.end(), [&](OpId append) { return unit_of[index(append)] == u; });

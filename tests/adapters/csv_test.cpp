@@ -158,8 +158,7 @@ TEST(Csv, TakesNumbersAsPeopleTypeThem) {
       << "in full width";
   EXPECT_EQ(csv("process,op,key,value\n0,write,x,\"1,200\"\n1,read,x,\"1,200\"\n").size(), 2u) << "one spelling is one value";
   EXPECT_EQ(csv_complaint("process,op,key,value\n0,write,x,\"1,200\"\n1,read,x,1200\n"),
-            "found '1200' in the column 'value' and '1,200' in line 2, which may or may not be the same. If they differ, type: clio check "
-            "--columns exact=value FILE ; if they are the same: clio check --columns loose=value FILE");
+            "found '1200' in the column 'value' and '1,200' in line 2, which may or may not be the same.\n  - If they differ: clio check --columns exact=value FILE\n  - If they are the same: clio check --columns loose=value FILE");
   EXPECT_EQ(written_native(csv(std::string_view("process,op,key,value\n0\0,write,x,ann\0\n", 37))),
             written_native(csv("process,op,key,value\n0,write,x,ann\n")))
       << "fields of a fixed width";

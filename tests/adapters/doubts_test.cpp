@@ -20,30 +20,42 @@ std::string skew_with(const std::string& column, const std::string& word) {
 }
 
 TEST(UnknownWords, AreAskedAboutOnlyIfTheVerdictDependsOnThem) {
-  for (const std::string column : {"err", "status", "sqlstate", "vendor_code"}) {
-    const std::string asked = verdicts_of_readings(log_with(column, "a,put,1,1,2,\nb,get,,3,4,Z7\n"));
-    EXPECT_TRUE(asked.starts_with("asks: satisfied violated")) << column << " " << asked;
-    EXPECT_EQ(verdicts_of_readings(log_with(column, "b,get,,1,2,Z7\na,put,1,3,4,\n")), "satisfied") << column;
+  for (const auto& [column, word] : {std::pair("err", "ErrNoKey"), {"status", "Z7"}, {"sqlstate", "02000"}, {"vendor_code", "Z7"}}) {
+    const std::string asked = verdicts_of_readings(log_with(column, "a,put,1,1,2,\nb,get,,3,4," + std::string(word) + "\n"));
+    EXPECT_TRUE(asked.starts_with("asks: satisfied violated") || asked == "asks: violated satisfied") << column << " " << asked;
+    EXPECT_EQ(verdicts_of_readings(log_with(column, "b,get,,1,2," + std::string(word) + "\na,put,1,3,4,\n")), "satisfied") << column;
   }
   EXPECT_EQ(verdicts_of_readings(log_with("err", "a,put,1,1,2,\nb,get,,3,4,connection reset\n")), "satisfied");
 }
 
+TEST(UnknownWords, InAColumnOfErrorsLeaveTheOutcomeUnknownAndAreNamed) {
+  for (const std::string word : {"Z7", "node is not the leader", "leader not found", "no such table: kv"}) {
+    const TableAnswer answer = answer_to(log_with("err", "a,put,1,1,2,\nb,get,,3,4," + word + "\n"));
+    EXPECT_EQ(answer.verdict, "satisfied") << word;
+    EXPECT_TRUE(answer.says("the verdict assumes that '" + word + "'")) << answer.said;
+  }
+}
+
+TEST(UnknownWords, RejectAFileOnlyForTheMeaningThatTheyIndicate) {
+  EXPECT_EQ(verdicts_of_readings(log_with("timeout_ms", "a,put,1,1,2,500\nb,get,1,3,4,500\n")), "satisfied");
+  EXPECT_EQ(verdicts_of_readings(log_with("error_count", "a,put,1,1,2,1\nb,get,1,3,4,0\nb,get,,5,6,2\n")), "violated");
+  EXPECT_EQ(verdicts_of_readings(log_with("note", "a,put,1,1,2,retried after a timeout\nb,get,1,3,4,\n")), "satisfied");
+  EXPECT_TRUE(verdicts_of_readings(log_with("sqlstate", "a,put,1,1,2,40001\nb,get,1,3,4,\n")).starts_with("asks: violated"));
+}
+
 TEST(UnknownWords, BesideACommitHaveEveryReading) {
-  for (const auto& [column, word] : {std::pair("db_errno", "1205"),
-                                     {"pgcode", "40003"},
-                                     {"note", "deadlock found"},
-                                     {"result", "retry"},
-                                     {"result", "1205 (HY000)"},
-                                     {"commit_status", "false"}})
+  for (const auto& [column, word] : {std::pair("db_errno", "1205"), {"pgcode", "40003"}, {"note", "deadlock found"}})
     EXPECT_EQ(verdicts_of_readings(skew_with(column, word), kSerializable), "asks: satisfied violated satisfied violated") << column;
+  for (const auto& [column, word] : {std::pair("result", "retry"), {"result", "1205 (HY000)"}, {"commit_status", "false"}})
+    EXPECT_EQ(verdicts_of_readings(skew_with(column, word), kSerializable), "asks: satisfied satisfied violated violated") << column;
 }
 
 TEST(UnknownWords, ThatSuggestNoOutcomeAreNamedBesideTheVerdict) {
   const TableAnswer answer = answer_to(skew_with("colour", "teal"), {}, kSerializable);
   EXPECT_EQ(answer.verdict, "violated");
-  EXPECT_TRUE(answer.says("the verdict rests on taking 'teal' in the column 'colour' for no error")) << answer.said;
-  EXPECT_FALSE(answer_to(skew_with("colour", "teal"), {}, kSnapshotIsolation).says("rest"));
-  EXPECT_FALSE(answer_to(skew_with("colour", "teal"), typed_options("ignore=colour"), kSerializable).says("rest"));
+  EXPECT_TRUE(answer.says("the verdict assumes that 'teal' in the column 'colour' is not an error")) << answer.said;
+  EXPECT_FALSE(answer_to(skew_with("colour", "teal"), {}, kSnapshotIsolation).says("assume"));
+  EXPECT_FALSE(answer_to(skew_with("colour", "teal"), typed_options("ignore=colour"), kSerializable).says("assume"));
 }
 
 TEST(UnknownWords, StayOutOfTheExplanationOfAnotherViolation) {
@@ -53,16 +65,19 @@ TEST(UnknownWords, StayOutOfTheExplanationOfAnotherViolation) {
 }
 
 TEST(UnknownWords, MayHideBehindAStatusOrAmongTheAnswers) {
-  EXPECT_EQ(verdicts_of_readings(log_with("status,err", "a,put,1,1,2,ok,\nb,get,,3,4,error,NoSuchKey\n")), "asks: satisfied violated");
-  EXPECT_EQ(verdicts_of_readings(log_with("result", "b,get,,1,2,NOT_FOUND\n")), "asks: satisfied violated satisfied");
+  EXPECT_EQ(verdicts_of_readings(log_with("status,err", "a,put,1,1,2,ok,\nb,get,,3,4,error,NoSuchKey\n")), "asks: violated satisfied");
+  EXPECT_EQ(verdicts_of_readings(log_with("result", "b,get,,1,2,NOT_FOUND\n")), "asks: satisfied satisfied violated");
   EXPECT_EQ(verdicts_of_readings(log_with("result", "b,get,,1,2,NOT_FOUND\na,put,NOT_FOUND,3,4,\n")), "violated");
 }
 
 TEST(UnknownWords, MayMeanNothingFoundWhateverStandsBesideThem) {
   for (const std::string columns : {"result,err", "status,reason"})
-    EXPECT_TRUE(verdicts_of_readings(log_with(columns, "a,put,1,1,2,ok,\nb,get,,3,4,error,NoSuchKey\n")).ends_with(" violated")) << columns;
-  EXPECT_EQ(verdicts_of_readings(R"({"client":1,"op":"get","value":"","start":0,"end":1,"err":"ErrAbsent"})"),
-            "asks: satisfied violated satisfied");
+    EXPECT_TRUE(verdicts_of_readings(log_with(columns, "a,put,1,1,2,ok,\nb,get,,3,4,error,NoSuchKey\n")).starts_with("asks: violated"))
+        << columns;
+  EXPECT_EQ(verdicts_of_readings(R"({"client":1,"op":"get","value":"","start":0,"end":1,"err":"ErrAbsent"})"
+                                 "\n"
+                                 R"({"client":1,"op":"put","value":1,"start":-2,"end":-1})"),
+            "asks: violated satisfied violated");
 }
 
 TEST(UnknownWords, AreNoNumbersForTheirFirstCharacter) {
@@ -79,7 +94,7 @@ TEST(UnknownWords, AreNoReadsFromThinAir) {
 
 TEST(UnknownWords, OfOneColumnCanBeMappedAtOnce) {
   std::string rows = "a,put,1,1,2,\n";
-  for (int i = 0; i < 50; ++i) rows += std::to_string(i) + ",get,,3,4,request " + std::to_string(i) + " was shed\n";
+  for (int i = 0; i < 50; ++i) rows += std::to_string(i) + ",get,,3,4,key " + std::to_string(i) + " not found\n";
   EXPECT_TRUE(answer_to(log_with("err", rows)).says("unknown=err:*"));
   EXPECT_EQ(answer_to(log_with("err", rows), typed_options("unknown=err:*")).verdict, "satisfied");
   EXPECT_EQ(answer_to(log_with("err", rows), typed_options("no=err:*")).verdict, "violated");

@@ -49,7 +49,7 @@ TEST(Json, TakesWhatAnObjectAroundTheOperationsSays) {
             "what stands beside the operations was left out: 'faults'");
   EXPECT_TRUE(json(R"([{"client":0,"txn":[{"op":"put","key":"x","value":1}]}])").transactional());
   EXPECT_TRUE(json_complaint(R"([{"client":0,"ops":[{"op":"put","key":"x","value":1}]}])")
-                  .ends_with("call the field operations. If it is a transaction, type: clio check --columns txn=ops FILE"));
+                  .ends_with("call the field operations.\n  - If it is a transaction: clio check --columns txn=ops FILE"));
   EXPECT_TRUE(json(R"([{"client":0,"ops":[{"op":"put","key":"x","value":1}]}])", {.columns = {{"txn", "ops"}}}).transactional());
 }
 

@@ -26,6 +26,8 @@ TEST(NullResults, CountIfOtherReadsUseTheColumnOrItIsMapped) {
 }
 
 TEST(NullResults, DoNotCountIfTheValuesAreTheAnswers) {
+  const std::string rows = "client,op,value,prev,status,start,end\na,put,1,7,ok,0,1\nb,get,1,null,ok,2,3\nb,get,0,it broke,fail,4,5\n";
+  EXPECT_EQ(answer_to(rows, typed_options("result=prev")).verdict, "satisfied");
   EXPECT_EQ(answer_to(put_and_get("null")).verdict, "satisfied");
   EXPECT_EQ(answer_to(put_and_get("\"ok\"")).verdict, "satisfied");
   const std::string read_as = load_bytes("t", put_and_get("null")).value().read_as;
@@ -39,8 +41,17 @@ TEST(PairsOfRows, AreAskedAboutIfAColumnOrTheirContentsShowThem) {
       return "1," + request + "," + operation + ",\n1," + response + ",,,," + content + "\n";
     };
     const std::string rows = "thread,stage,op,key,value,content\n" + pair("write,x,1", "") + pair("write,x,2", "") + pair("read,x,2", "1");
-    EXPECT_EQ(verdicts_of_readings(rows, kSequential), "asks: violated satisfied") << rows;
+    EXPECT_EQ(verdicts_of_readings(rows, kSequential), "asks: violated") << rows;
   }
+}
+
+TEST(PairsOfRows, AreAskedAboutIfResponsesRepeatTheOperation) {
+  const auto log = [](const std::string& request, const std::string& response) {
+    return "client,op,value,dir\na,put,1," + request + "\na,put,1," + response + "\na,get,," + request + "\na,get,1," + response + "\n";
+  };
+  for (const std::string& rows : {log("call", "ret"), log("before", "after")})
+    EXPECT_EQ(verdicts_of_readings(rows, kSequential), "asks: satisfied violated") << rows;
+  EXPECT_EQ(answer_to("client,op,value,step\na,put,1,start\na,get,1,done_reading\n", {}, kSequential).verdict, "satisfied");
 }
 
 TEST(PairsOfRows, AreNotSeenInOtherMessagesOfAClient) {

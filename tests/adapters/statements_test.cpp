@@ -43,7 +43,8 @@ TEST(StatementLogs, TakeTheOutcomeOfTheEnd) {
   EXPECT_EQ(status_in_log("a,1,write,x,1,ok\na,1,rollback,,,ok\na,1,write,x,2,ok\na,1,commit,,,ok\n"), Status::fail);
   const std::string refused = "a,begin,,,\na,write,x,1,\na,commit,,,false\n";
   EXPECT_EQ(test::history_of(read_csv, "session,op,key,value,success\n" + refused, {}).status(OpId{}), Status::fail);
-  EXPECT_TRUE(error_in_log("session,op,key,value,stuck\n" + refused).starts_with("found 'false' in the column 'stuck'"));
+  EXPECT_TRUE(error_in_log("session,op,key,value,applied\n" + refused).starts_with("found 'false' in the column 'applied'"));
+  EXPECT_EQ(error_in_log("session,op,key,value,read_only\n" + refused), "");
   EXPECT_EQ(status_in_log("a,1,write,x,1,ok\na,2,write,x,2,ok\na,2,commit,,,ok\n"), Status::unknown);
   EXPECT_EQ(status_in_log("a,1,write,x,1,ok\na,1,write,y,1,fail\n"), Status::unknown);
   EXPECT_EQ(test::history_of(read_csv, "session,op,key,value,result\na,begin,,,\na,write,x,1,\na,commit,,,ROLLBACK\n", {}).status(OpId{}),
@@ -53,7 +54,9 @@ TEST(StatementLogs, TakeTheOutcomeOfTheEnd) {
 TEST(StatementLogs, RefuseWhatCouldChangeTheVerdict) {
   const std::string begun = "session,txn,op,key,value,result\na,0,begin,,,\na,0,write,x,1,\n";
   for (const char* result : {"could not serialize access", "40001", "retry"}) {
-    EXPECT_NE(error_in_log(begun + "a,0,commit,,," + result + "\n").find("Clio does not know what it means"), std::string::npos) << result;
+    EXPECT_NE(error_in_log(begun + "a,0,commit,,," + result + "\nb,1,begin,,,\nb,1,commit,,,\n").find("Clio does not know what it means"),
+              std::string::npos)
+        << result;
   }
   EXPECT_EQ(error_in_log(begun + "a,0,commit,,,8812734\n"), "");
   EXPECT_NE(error_in_log(begun + "a,0,write,y,1,disk is full\n").find("Clio does not know what it means"), std::string::npos);

@@ -5,6 +5,7 @@
 #include "adapters/format.hpp"
 #include "adapters/lint.hpp"
 #include "checker/explain/describe.hpp"
+#include "tests/adapters/asked_tables.hpp"
 
 namespace clio {
 namespace {
@@ -146,6 +147,14 @@ TEST(LookAlikes, ArePointedOutInRecordingsToo) {
 TEST(LookAlikes, IncludeKeysThatCountVersions) {
   EXPECT_TRUE(similar_names_in("r1(y4) r2(y4) w1(y5) w2(y6)").starts_with("y4 and y5 are judged as two keys"));
   EXPECT_EQ(similar_names_in("r1(y4) r2(y5) w1(y5) w2(y4)"), "");
+}
+
+TEST(StepLines, KeepClientsAndDiagramsThatOnlyResembleObjectsAndSteps) {
+  for (const char* text : {"replica1.put(4)\nreplica2.get() -> nil\n", "A.write(4)\nB.write(5)\nA.read() -> 4\nB.read() -> 5\n"})
+    EXPECT_EQ(test::answer_to(text).verdict, "violated") << text;
+  for (const char* text : {"P1: read(x)=1\nP2: write(x,1)\n", "P1: Write(x)1\nP2: Read(x)0\n"})
+    EXPECT_EQ(test::answer_to(text).verdict, "satisfied") << text;
+  EXPECT_TRUE(test::answer_to("A: put x 1\nB: put x 2\nFinal read: x = 5\n").says("To mark a final read"));
 }
 
 }  // namespace

@@ -174,10 +174,10 @@ TEST(TableGuesses, ErrorsAndLevels) {
   };
   expect_readings({
       {write_and_read("", R"(,"error":{})"), {"write 1; read null?"}},
-      {write_and_read("", R"(,"error":{"Op":"dial"})"), {"write 1; read null?", "write 1; read null"}},
+      {write_and_read("", R"(,"error":{"Op":"dial"})"), {"write 1; read null?"}},
       {write_and_read(R"(,"error":{})", R"(,"error":{})"), {"write 1; read null", "write 1?; read null?"}},
       {write_and_read(R"(,"errors":[])", R"(,"errors":[])"), {"write 1; read null"}},
-      {write_and_read("", R"(,"error":"key not found")"), {"write 1; read null?", "write 1; read null"}},
+      {write_and_read("", R"(,"error":"key not found")"), {"write 1; read null", "write 1; read null?"}},
       {write_and_read(R"(,"level":50)", R"(,"level":30)"), {"write 1?; read null"}},
       {write_and_read(R"(,"level":40)", R"(,"level":20)"), {"write 1; read null", "write 1?; read null"}},
       {write_and_read(R"(,"level":"info")", R"(,"level":"warn")"), {"write 1; read null", "write 1; read null?"}},
@@ -187,7 +187,7 @@ TEST(TableGuesses, ErrorsAndLevels) {
       {write_and_read(R"(,"level":"warn")", R"(,"level":"info")"), {"write 1; read null", "write 1?; read null"}},
       {write_and_read(R"(,"level":"warn")", R"(,"level":"warn","value":1)"), {"write 1; read 1"}},
       {write_and_read(R"(,"level":"warn","err":"reset")", R"(,"level":"eror")"), {"write 1?; read null?"}},
-      {"client,op,value,error\na,put,1,NA\na,get,2,NA\n", {"write 1?; read 2?", "write 1; read 2", "write 1!; read 2!"}},
+      {"client,op,value,error\na,put,1,NA\na,get,2,NA\n", {"write 1; read 2", "write 1?; read 2?", "write 1!; read 2!"}},
       {"client,op,value,was\na,put,failed,done\na,put,done,failed\n",
        {R"(write "failed"; write "done"?)", R"(write "failed"; write "done")", R"(write "failed"; write "done"!)",
         R"(write "failed"; write "done")"}},

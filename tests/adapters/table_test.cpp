@@ -33,19 +33,19 @@ TEST(Table, TakesNamesWithOneMeaning) {
 
 TEST(Table, AsksWhereANameIsMissingOrCouldMeanTwoThings) {
   EXPECT_EQ(read("who,what,key\nann,get,x\n", {.file = "my log.csv"}),
-            "found no column for the process and no column for the op; the columns are 'who' (with 'ann'), 'what' (with 'get') and 'key'. "
-            "If 'who' holds the process and 'what' holds the op, type: clio check --columns process=who,op=what 'my log.csv'");
+            "found no column for the process and no column for the op; the columns are 'who' (with 'ann'), 'what' (with 'get') and "
+            "'key'.\n  - If 'who' holds the process and 'what' holds the op: clio check --columns process=who,op=what 'my log.csv'");
   EXPECT_EQ(read("client,thread,op\n1,2,get\n"),
-            "found the columns 'client' and 'thread', each of which may be the process. If it is 'client', type: clio check --columns "
-            "process=client FILE ; if it is 'thread': clio check --columns process=thread FILE");
+            "found the columns 'client' and 'thread', each of which may be the process.\n  - If it is 'client': clio check --columns "
+            "process=client FILE\n  - If it is 'thread': clio check --columns process=thread FILE");
   EXPECT_EQ(read("client,op,item,value\n1,put,a,1\n1,put,b,2\n2,get,a,1\n"),
-            "found no column for the key, and one that Clio does not know, 'item' (with 'a', 'b'). If it holds the keys, type: clio check "
-            "--columns key=item FILE ; if it says nothing of the operations: clio check --columns ignore=item FILE");
+            "found no column for the key, and one that Clio does not know, 'item' (with 'a', 'b').\n  - If it holds the keys: clio check "
+            "--columns key=item FILE\n  - If it does not matter: clio check --columns ignore=item FILE");
   EXPECT_EQ(read("client,op,value,staus\n1,put,1,fail\n"),
-            "found the column 'staus', which Clio does not know. If it holds the status, type: clio check --columns status=staus FILE ; if "
-            "it does not matter: clio check --columns ignore=staus FILE");
+            "found the column 'staus', which Clio does not know.\n  - If it holds the status: clio check --columns status=staus FILE\n  - "
+            "If it does not matter: clio check --columns ignore=staus FILE");
   EXPECT_EQ(read("a,op,\"b,c\"\n1,upsert,1\n", {.columns = {{"process", "a"}, {"value", "b,c"}}}),
-            "found the operation 'upsert'; expected read, write, cas, delete or one of another object. If 'upsert' means write, type: clio "
+            "found the operation 'upsert'; expected read, write, cas, delete or one of another object.\n  - If 'upsert' means write: clio "
             "check --columns '{\"process\":\"a\",\"value\":\"b,c\",\"write\":\"upsert\"}' FILE");
   EXPECT_EQ(read("0,write,x,1\n1,read,x,1\n"),
             "found no row with the names of the columns; expected one above the others, such as process,op,key,value,call,return");
@@ -61,14 +61,14 @@ TEST(Table, TakesAnAnswerFromItsOwnColumn) {
             "{\"process\":0,\"op\":\"write\",\"value\":1}\n{\"process\":1,\"op\":\"read\",\"value\":1}\n{\"process\":1,\"op\":\"read\","
             "\"status\":\"unknown\"}\n");
   EXPECT_TRUE(read("process,op,value,got\n0,write,1,\n1,read,,1\n")
-                  .starts_with("found reads without an answer, and in their rows the column 'got' (with '1'), which Clio does not know. If "
-                               "it holds the answers, type: "));
+                  .starts_with("found reads without an answer, and in their rows the column 'got' (with '1'), which Clio does not know.\n  "
+                               "- If 'got' holds the answers: "));
   EXPECT_TRUE(read("process,op,payload,value\n0,write,1,\n1,read,,1\n")
                   .starts_with("found writes without a value, and in their rows the column 'payload'"));
   EXPECT_EQ(read("process,op,value,result\n0,write,1,denied\n"),
-            "found 'denied' in the column 'result', beside write. Clio does not know what it means, and the verdict may depend on it. If "
-            "nobody knows how the operation ended, type: clio check --columns write.unknown=result:denied FILE ; if it succeeded: clio "
-            "check --columns write.ok=result:denied FILE ; if it had no effect: clio check --columns write.fail=result:denied FILE");
+            "found 'denied' in the column 'result', beside write. Clio does not know what it means, and the verdict may depend on it.\n  - "
+            "If nobody knows how the operation ended: clio check --columns write.unknown=result:denied FILE\n  - If it succeeded: clio "
+            "check --columns write.ok=result:denied FILE\n  - If it had no effect: clio check --columns write.fail=result:denied FILE");
 }
 
 TEST(Table, KnowsTheCodesOfHttpInAColumnOfOutcomes) {
@@ -76,7 +76,8 @@ TEST(Table, KnowsTheCodesOfHttpInAColumnOfOutcomes) {
       "{\"process\":0,\"op\":\"write\",\"value\":1}\n{\"process\":0,\"op\":\"write\",\"value\":2,\"status\":\"unknown\"}\n";
   for (const char* name : {"status", "Status Code", "http_status", "code"})
     EXPECT_EQ(read("process,op,value," + std::string(name) + "\n0,write,1,201\n0,write,2,503\n"), expected) << name;
-  EXPECT_TRUE(read("process,op,value,status\n0,read,,404\n").ends_with("if it found nothing: clio check --columns ok=status:404 FILE"));
+  EXPECT_NE(read("process,op,value,status\n0,read,,404\n").find(".\n  - If it found nothing: clio check --columns ok=status:404 FILE"),
+            std::string::npos);
   EXPECT_EQ(read("process,op,value,result\n0,write,503,\n0,read,,503\n"),
             "{\"process\":0,\"op\":\"write\",\"value\":503}\n{\"process\":0,\"op\":\"read\",\"value\":503}\n");
 }
@@ -92,11 +93,11 @@ TEST(Table, AddsUpATimeAndADuration) {
   EXPECT_EQ(read("process,op,value,start,took\n0,write,1,1970-01-01T00:00:00Z,2\n", {.columns = {{"duration_us", "took"}}}),
             "{\"process\":0,\"op\":\"write\",\"value\":1,\"call\":0,\"return\":2000}\n");
   EXPECT_EQ(read("process,op,value,start,took\n0,write,1,1766045701,2\n"),
-            "found durations without their unit in the column 'took'; expected duration_s, duration_ms, duration_us or duration_ns. If "
-            "they are milliseconds, type: clio check --columns duration_ms=took FILE");
+            "found durations without their unit in the column 'took'; expected duration_s, duration_ms, duration_us or duration_ns.\n  - "
+            "If they are milliseconds: clio check --columns duration_ms=took FILE");
   EXPECT_EQ(read("process,op,value,start,took_ms\n0,write,1,5,2\n"),
             "found times without their unit in the column 'start', and durations with theirs in 'took_ms'; expected call_s, call_ms and so "
-            "on. If they are milliseconds, type: clio check --columns call_ms=start FILE");
+            "on.\n  - If they are milliseconds: clio check --columns call_ms=start FILE");
   EXPECT_TRUE(
       notes("process,op,value,ts,latency\n0,write,1,5,2\n").front().ends_with("add --columns return=ts (as logs have it), or call=COLUMN"));
 }
@@ -145,7 +146,7 @@ TEST(Table, TakesATextInErrorForAnUnknownOutcome) {
 TEST(Table, AsksWhatFalseSaysOfAWrite) {
   EXPECT_EQ(read("process,op,value,ok\n0,write,1,true\n"), "{\"process\":0,\"op\":\"write\",\"value\":1}\n");
   EXPECT_TRUE(read("process,op,value,ok\n0,write,1,false\n")
-                  .ends_with("clio check --columns status=ok,ok=true,unknown=false FILE ; if they did not: clio check --columns "
+                  .ends_with("clio check --columns status=ok,ok=true,unknown=false FILE\n  - If they did not: clio check --columns "
                              "status=ok,ok=true,fail=false FILE"));
   EXPECT_EQ(read("process,op,value,ok\n0,write,1,false\n", {.columns = {{"status", "ok"}, {"ok", "true"}, {"unknown", "false"}}}),
             "{\"process\":0,\"op\":\"write\",\"value\":1,\"status\":\"unknown\"}\n");
@@ -161,13 +162,14 @@ TEST(Table, SuggestsMappingsThatKeepTheUsers) {
 
 TEST(Table, SuggestsNoColumnForItsPlaceOrForBeingLeftOver) {
   EXPECT_EQ(read("app,op,key,value\na,read,x,1\nb,write,x,1\n"),
-            "found no column for the process; the columns are 'app' (with 'a', 'b'), 'op', 'key' and 'value'. Say which with --columns "
-            "process=COLUMN");
+            "found no column for the process; the columns are 'app' (with 'a', 'b'), 'op', 'key' and 'value'.\n  - Say which with "
+            "--columns process=COLUMN");
   for (const char* text :
        {"process,op,left,right\na,write,x,5\nb,read,x,7\n", "process,op,value,lane\na,write,5,x\nb,read,5,x\nb,read,5,y\n",
         "process,op,key,other\na,write,x,5\n", "process,op,value,other\na,write,5,\nb,read,,5\n", "process,op,value\na,P1,5\n",
         "process,op,value\na,put_if_absent,5\n", "process,op,value\na,getAndSet,5\n"})
-    EXPECT_TRUE(read(text).starts_with("found ") && read(text).find("clio check") == std::string::npos) << read(text);
+    EXPECT_TRUE(read(text).starts_with("found ") && read(text).find("clio check") == read(text).find("clio check --columns ignore="))
+        << read(text);
 }
 
 TEST(Table, NamesWhatItLeavesOut) {
@@ -181,7 +183,9 @@ TEST(Table, NamesWhatItLeavesOut) {
   EXPECT_TRUE(notes("process,op,value\n0,write,1\n").front().ends_with("name them with --columns call=COLUMN,return=COLUMN"));
   EXPECT_EQ(read("time,process,op\n2,0,read\n1,0,read\n", {.columns = {{"value", "time"}}}).substr(0, 5), "{\"pro");
   EXPECT_EQ(read("time,process,op,value\n2,0,read,\n1,0,read,\n"),
-            "found an earlier time than in the process's row before; expected rows in the order of their times");
+            "found an earlier time than in the process's row before, '1' in the column 'time'; expected rows in the order of their times.\n"
+            "  - If the column holds something else, such as a duration, and the rows are in order: clio check --columns ignore=time FILE\n"
+            "  - Otherwise sort the rows by 'time'");
 }
 
 TEST(Table, PairsEvents) {
@@ -197,17 +201,16 @@ TEST(Table, PairsEvents) {
             "found 'ok' of the process 'b', which has called nothing; expected its call first");
   EXPECT_EQ(read("type,process,op,value\ninvoke,a,write,1\nok,a,read,1\n"),
             "found the answer of read, unlike its call in line 2; expected the same");
-  EXPECT_EQ(
-      read("type,process,op,value\ninvoke,a,write,1\ndenied,a,write,1\n"),
-      "found the event 'denied' in the column 'type'; expected a call (invoke) or how it ended (ok, fail, unknown). If 'denied' means "
-      "unknown, type: clio check --columns unknown=denied FILE");
+  EXPECT_EQ(read("type,process,op,value\ninvoke,a,write,1\ndenied,a,write,1\n"),
+            "found the event 'denied' in the column 'type'; expected a call (invoke) or how it ended (ok, fail, unknown).\n  - If 'denied' "
+            "means unknown: clio check --columns unknown=denied FILE");
 }
 
 TEST(Table, AsksForWordsThatMaySayWhatIsACall) {
   const char* text = "ts,worker,event,action,key,value\n1,a,went,put,x,1\n2,a,came,put,x,1\n";
   EXPECT_EQ(read(text),
             "found the column 'event' (with 'went', 'came'), which may say of each row whether it is a call or an answer, in words that "
-            "Clio does not know. If it does, use --columns invoke=WORD,ok=WORD ; if it does not, use --columns ignore=COLUMN");
+            "Clio does not know.\n  - If it does, use --columns invoke=WORD,ok=WORD\n  - If it does not, use --columns ignore=COLUMN");
   EXPECT_EQ(read(text, {.columns = {{"invoke", "went"}, {"ok", "came"}}}),
             "{\"process\":\"a\",\"op\":\"write\",\"key\":\"x\",\"value\":1,\"call\":1,\"return\":2}\n");
 }
@@ -238,9 +241,10 @@ TEST(Table, TakesWhatALogCallsAnErrorForUnknownWhereNothingElseSaysHowItEnded) {
 
 TEST(Table, TellsThreadsOfSeveralMachinesApart) {
   const std::string expected = "{\"process\":\"a/1\",\"op\":\"write\",\"value\":1}\n{\"process\":\"b/1\",\"op\":\"read\",\"value\":1}\n";
-  EXPECT_EQ(read("host,thread,op,value\na,1,write,1\nb,1,read,1\n"),
-            "found one 'thread' beside several values of the column 'host'. If these are different clients, type: clio check --columns "
-            "process=host,process=thread FILE ; if it is one client that asked several servers: clio check --columns process=thread FILE");
+  EXPECT_EQ(
+      read("host,thread,op,value\na,1,write,1\nb,1,read,1\n"),
+      "found one 'thread' beside several values of the column 'host'.\n  - If these are different clients: clio check --columns "
+      "process=host,process=thread FILE\n  - If it is one client that asked several servers: clio check --columns process=thread FILE");
   EXPECT_EQ(read("node_name,client,op,value\na,1,write,1\nb,1,read,1\n", {.columns = {{"process", "node_name\nclient"}}}), expected);
   EXPECT_EQ(read("host,thread,op,value\na,1,write,1\nb,2,read,1\n"),
             "{\"process\":1,\"op\":\"write\",\"value\":1}\n{\"process\":2,\"op\":\"read\",\"value\":1}\n")
@@ -269,7 +273,7 @@ TEST(Table, SuggestsMappingsThatDoNotMislead) {
   EXPECT_EQ(suggested("client,op,path,body\n1,put,/x,1\n1,put,/x,2\n1,get,/x,2\n"), "key=path,value=body");
   EXPECT_EQ(suggested("client,is_write,key,value\n1,true,x,1\n1,false,x,1\n"), "op=is_write");
   EXPECT_EQ(read("client,is_write,key,value\n1,true,x,1\n", {.columns = {{"op", "is_write"}}}),
-            "found the operation 'true'; expected read, write, cas, delete or one of another object. If 'true' means write, type: clio "
+            "found the operation 'true'; expected read, write, cas, delete or one of another object.\n  - If 'true' means write: clio "
             "check --columns op=is_write,write=true FILE");
 }
 

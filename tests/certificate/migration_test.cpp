@@ -31,7 +31,7 @@ TEST(Migration, AcceptsAnOrderThatSwapsTouchingOperationsIfAnotherKeepsThem) {
 }
 
 TEST(Migration, AcceptsASourceInTheReadersFutureIfThereIsAnother) {
-  const verify::Answer answer = ruling_on("b,write,1,0,1\na,read,1,2,3\na,write,1,4,5\n", "read-your-writes", "source 1 2\norder 0 0 2\n");
+  const verify::Answer answer = ruling_on("b,write,1,0,1\na,read,1,2,3\na,write,1,4,5\n", "read-your-writes", "source 1 2\norder 1 0 2\n");
   EXPECT_EQ(answer.outcome, verify::Ruling::accepted) << answer.message;
 }
 

@@ -81,7 +81,7 @@ std::optional<InputError> writes_that_may_add(const Log& log, const Form& form, 
   const std::string word = word_of_function(*write, text, lexer);
   if (names::Names(options).maps_operation(word)) return std::nullopt;
   return InputError{read->line_completed, "found the answer " + shown(read->answered.of(text)) +
-                                              ": all reads answer several values, but only single ones are written. " +
+                                              ": all reads answer several values, but only single ones are written." +
                                               table::offer(options, {{"a write adds an element to a set", {{"add", word}}},
                                                                      {"it replaces the value of a register", {{"write", word}}}})};
 }

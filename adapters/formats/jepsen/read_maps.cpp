@@ -100,7 +100,7 @@ class MapReader {
     if (log_.positions() != 0 && !clients_ && !unknown_.empty() && log_.error_count() == 0) {
       const std::string name = names::hints_at(unknown_.front(), names::Field::process) ? unknown_.front() : "";
       log_.error(unknown_line_,
-                 "found no " + field_text("process") + ", and a field that is not known, " + shown(field_text(unknown_.front())) + ". " +
+                 "found no " + field_text("process") + ", and a field that is not known, " + shown(field_text(unknown_.front())) + "." +
                      table::offer(options_, {{"it names the client", {{"process", name}}}, {"it does not", {{"ignore", name}}}}));
     }
     Result<Log, std::vector<InputError>> log = std::move(log_).finish();
@@ -255,7 +255,7 @@ void MapReader::note_unknown(std::string_view name) {
   if (unknown_.empty()) unknown_line_ = event_.line;
   unknown_.emplace_back(name);
   if (options_.object || !names::hints_at_condition(name)) return;
-  error("found the condition " + shown(field_text(name)) + ", which Clio does not judge; expected such a write as a cas. " +
+  error("found the condition " + shown(field_text(name)) + ", which Clio does not judge; expected such a write as a cas." +
         table::offer(options_, {{"the writes are to be judged without it", {{"ignore", std::string(name)}}}}));
 }
 
@@ -379,7 +379,7 @@ void MapReader::take_result() {
   if (reads ? words_.names().outcome(result) != names::Outcome::ok : event_.function == Function::cas && result == "false") {
     const std::string& name = members_[static_cast<std::size_t>(Field::result)].name;
     error("found the answer " + shown(result) + " in " + field_text(name) + " beside " + shown(value) + " in " + field_text("value") +
-          "; expected the answer in one of them. " + table::offer(options_, {{field_text(name) + " does not matter", {{"ignore", name}}}}));
+          "; expected the answer in one of them." + table::offer(options_, {{field_text(name) + " does not matter", {{"ignore", name}}}}));
   } else if (!reads && result_left_out_.empty() && !words_.names().outcome(result.substr(result.starts_with(':') ? 1 : 0))) {
     result_left_out_ = "what updates answered in " + field_text(members_[static_cast<std::size_t>(Field::result)].name) +
                        " was left out, such as " + shown(result);
@@ -399,7 +399,7 @@ void MapReader::take_success() {
     std::vector<table::Reading> readings{{"it does not matter", {{"ignore", name}}}};
     if (cas) readings.insert(readings.begin(), {"it says whether the cas succeeded", {{"success", name}}});
     error("found " + field_text(name) + " false beside " + field_text("ok") + "; expected " + field_text("fail") +
-          " if the operation did not happen. " + table::offer(options_, readings));
+          " if the operation did not happen." + table::offer(options_, readings));
   }
 }
 

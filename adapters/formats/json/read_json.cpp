@@ -306,7 +306,7 @@ class JsonSource : public table::Source {
       transaction_column_ = called_transaction ? outer_.inner_column : column_of("txn", outer_.inner_column).value_or(outer_.inner_column);
     } else if (outer_.operation && !names_a_list(name)) {
       return refuse("found objects in the field " + table::shown(name) +
-                    ", which may be a transaction or operations one after the other; in that case call the field operations. " +
+                    ", which may be a transaction or operations one after the other; in that case call the field operations." +
                     table::offer(options_, {{"it is a transaction", {{"txn", name}}}}));
     }
     description_.clear();

@@ -156,7 +156,7 @@ class PairsSource : public table::Source {
       const std::optional<names::Spelling> said = known_.spelling_of(pair.name);
       if (is_data(pair.name) && operation && !said) {
         return "found " + table::shown(pair.words) + " behind " + table::shown(std::string(pair.name) + "=") +
-               "; expected quotes around a value with spaces. " +
+               "; expected quotes around a value with spaces." +
                table::offer(options_, {{"all these words are the value", {{"exact", std::string(pair.name)}}},
                                        {"only the first is", {{"loose", std::string(pair.name)}}}});
       }

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <cctype>
 #include <limits>
 #include <set>
 #include <utility>
@@ -108,7 +109,7 @@ class LectureReader {
 
   HistoryOrErrors read(std::string_view text);
   HistoryOrErrors read_diagram_or_steps(std::string_view text);
-  [[nodiscard]] bool may_be_steps() const;
+  [[nodiscard]] bool may_be_steps(std::string_view text) const;
   Result<lecture::Program, std::vector<InputError>> read_program(std::string_view text);
   [[nodiscard]] bool plain() const { return diagram_.plain; }
 
@@ -192,8 +193,19 @@ std::optional<InputError> error_as_answer(const History& history) {
   return std::nullopt;
 }
 
-/// Whether a valid diagram is more likely a list of steps: nothing is written as W(x)1, or indented by tabs, or declared untimed.
-bool LectureReader::may_be_steps() const {
+/// Whether a valid diagram is more likely a list of steps: nothing is written as W(x)1, or indented by tabs, or declared untimed,
+/// and no read returns what only a later line writes.
+bool LectureReader::may_be_steps(std::string_view text) const {
+  for (std::size_t at = text.find(')'); at != std::string_view::npos && at + 1 < text.size(); at = text.find(')', at + 1)) {
+    if (std::isalnum(static_cast<unsigned char>(text[at + 1])) != 0) return false;  // Write(x)1
+  }
+  std::set<Value> written, read_early;
+  for (const lecture::Entry& entry : diagram_.entries) {
+    const lecture::SpelledOperation& operation = entry.operations.front();
+    const bool reads = lecture::operand_of(operation.kind) == lecture::Operand::result;
+    if (!reads && read_early.contains(operation.value.value)) return false;
+    if (!written.contains(operation.value.value)) (reads ? read_early : written).insert(operation.value.value);
+  }
   const auto drawn = [&](const lecture::Entry& entry) { return entry.operations.front().plain || entry.tabs != diagram_.entries.front().tabs; };
   return std::none_of(diagram_.entries.begin(), diagram_.entries.end(), drawn) &&
          std::find(seen_headers_.begin(), seen_headers_.end(), "untimed") == seen_headers_.end();
@@ -204,7 +216,7 @@ HistoryOrErrors LectureReader::read_diagram_or_steps(std::string_view text) {
   if (!lecture::lists_steps(history ? text.substr(0, kBeginningBytes) : text)) return history;
   const auto share_a_line = [](const lecture::Entry& a, const lecture::Entry& b) { return a.line == b.line; };
   const bool one_a_line = std::adjacent_find(diagram_.entries.begin(), diagram_.entries.end(), share_a_line) == diagram_.entries.end();
-  if (call_lines_.empty() && one_a_line && (!history || may_be_steps())) {
+  if (call_lines_.empty() && one_a_line && (!history || may_be_steps(text))) {
     std::vector<OperationPlace> places;
     LectureReader reader(options_, places_ != nullptr ? &places : nullptr);
     reader.steps_.emplace(reader.diagram_, reader.builder_.header());
@@ -482,7 +494,7 @@ void LectureReader::add(const lecture::Entry& entry) {
     operation.kind = spelled.kind;
     operation.status = entry.status;
     operation.success = spelled.success;
-    operation.final = spelled.final;
+    operation.final = spelled.final || (spelled.kind == Kind::read && (entry.process == Value("final") || entry.process == Value("Final")));
     operation.process = builder_.process(entry.process);
     operation.key = builder_.key(spelled.key);
     operation.expected = builder_.value(spelled.expected.value);
@@ -526,7 +538,16 @@ std::string_view take_trimmed_line(std::string_view& text) {
 
 }  // namespace
 
-HistoryOrErrors read_lecture(std::string_view text, const ReadOptions& options) { return LectureReader(options).read_diagram_or_steps(text); }
+HistoryOrErrors read_lecture(std::string_view text, const ReadOptions& options) {
+  HistoryOrErrors history = LectureReader(options).read_diagram_or_steps(text);
+  if (history) return history;
+  std::vector<InputError> errors = std::move(history).error();
+  std::string_view line;
+  for (std::size_t number = 0; number < errors.front().line; ++number) line = take_trimmed_line(text);
+  if (line.starts_with("Final") || line.starts_with("final"))
+    errors.front().message += std::string(kChoiceBegin) + R"(To mark a final read, name its client, as in "A: get x -> 1 :final" or "P1: R(x)1:final")";
+  return Unexpected(std::move(errors));
+}
 HistoryOrErrors read_lecture(std::string_view text, const ReadOptions& options, std::vector<OperationPlace>& places) {
   places.clear();
   return LectureReader(options, &places).read_diagram_or_steps(text);

@@ -262,12 +262,16 @@ bool names_are_objects(const std::vector<Entry>& entries, const Header& header, 
       exclusive = exclusive && own && writers[part].size() == 1;
     }
   }
-  const auto starts_with_one_of = [](std::string_view letters) {
-    return [letters](const Value& name) { return letters.find(unquoted(name).front()) != std::string_view::npos; };
+  const auto is_usual = [](const Value& name) {
+    const std::string text = unquoted(name);
+    return std::string_view("xyzXYZq").find(text.front()) != std::string_view::npos && (text.size() == 1 || is_digit(text[1]));
   };
-  const auto numbered_client = [&](const Value& name) { return is_digit(unquoted(name).back()) && starts_with_one_of("cCpPtTnN")(name); };
-  if (std::all_of(names.begin(), names.end(), starts_with_one_of("xyzXYZqr"))) return true;
-  return exclusive && readers == names && std::none_of(names.begin(), names.end(), numbered_client);
+  const auto may_be_a_client = [](const Value& name) {  // A, Ann, node1
+    const std::string text = unquoted(name);
+    return (text.front() >= 'A' && text.front() <= 'Z') || (is_digit(text.back()) && !text.starts_with("reg"));
+  };
+  if (std::all_of(names.begin(), names.end(), is_usual)) return true;
+  return exclusive && readers == names && std::none_of(names.begin(), names.end(), may_be_a_client);
 }
 
 /// Tells the values that were written from words such as "ErrNoKey".

@@ -138,7 +138,7 @@ class CarefulReader {
     const std::optional<Kind> kind = kind_named(*text);
     if (!kind) {
       error(place() + "\"op\" is " + in_quotes(*text) + "; expected " + operations_of(object) + " for a " + std::string(clio::name_of(object)) +
-            (own_words_ == nullptr ? std::string() : ". " + table::offer_for_operation(*own_words_, *text)));
+            (own_words_ == nullptr ? std::string() : "." + table::offer_for_operation(*own_words_, *text)));
       return false;
     }
     row.kind = *kind;
