@@ -137,8 +137,7 @@ std::string TableReader::ask_what_words_mean(Field field) const {
   const bool has_queues = names::plain_word(columns_[Field::key].name).starts_with("queue");
   const Mapping form = field == Field::op ? Mapping{{has_queues ? "enqueue" : "read", ""}, {has_queues ? "dequeue" : "write", ""}}
                                           : Mapping{{"invoke", ""}, {"ok", ""}};
-  const std::string say =
-      choice("Say what " + listed(all) + (all.size() == 1 ? " means" : " mean") + ", as in " + tried_option(options_, form));
+  std::string say = choice("Say what " + listed(all) + (all.size() == 1 ? " means" : " mean") + ", as in " + tried_option(options_, form));
   if (field != Field::op) return say;
   const std::string word(cell(field).text);
   const bool may_be_aside = words.size() < columns_[field].words.size() && word.find(' ') == std::string::npos;
