@@ -130,7 +130,8 @@ TEST(TablesOfUsersObjects, OfOthersInJsonNeedNoMapping) {
 
 TEST(TablesOfUsersObjects, NameAnOperationThatTheObjectDoesNotHave) {
   EXPECT_EQ(told(read("csv", "process,op,key,call,return\na,aquire,x,1,2\n", shipped_object("lease")), 0),
-            "the object lease has no operation \"aquire\"; did you mean acquire?");
+            "the object lease has no operation \"aquire\"; did you mean acquire?\n"
+            "  - If it does not touch the data: clio check --columns ignore=aquire --object lease FILE");
 }
 
 TEST(TablesOfUsersObjects, SayWhereSomeAnswersAreMissing) {
