@@ -89,7 +89,12 @@ std::string TableReader::ask_about_pairs(std::size_t column) {
   if (!is_named && results == read.end()) return {};
   Reading paired{"each row is a call or an answer", {}}, whole{"each row with an operation is complete", {}};
   if (has_column) paired.mapping = {{"type", columns_[column].name}}, whole.mapping = {{"ignore", columns_[column].name}};
-  for (const auto& [word, event] : events) paired.mapping.emplace_back(name_of(event), word);
+  const auto is_response = [](const auto& entry) { return entry.second != Outcome::invoke; };
+  const bool has_one_response = std::count_if(events.begin(), events.end(), is_response) == 1;
+  for (const auto& [word, event] : events) {
+    const bool may_be_error = event == Outcome::ok && !has_one_response && !names::event_in(word).event;
+    paired.mapping.emplace_back(name_of(may_be_error ? Outcome::unknown : event), word);
+  }
   if (results != read.end() && !columns_[results->first].used) {
     // Other messages of a client may contain a written value by chance, as in seconds=1.
     const bool is_constant = columns_[results->first].words.size() == 1 && columns_[results->first].filled == responses;
