@@ -57,7 +57,7 @@ mutant(NAME definition_without_real_time TESTS clio_evidence_tests FILE ${defini
   FIND "const bool real = extends_real_time(model) && before_in_real_time(history, txns_[a].front(), txns_[b].front());" REPLACE "const bool real = false;"
   CAUGHT_BY "${whole}")
 mutant(NAME definition_lets_arb_ignore_its_base TESTS clio_evidence_tests FILE ${definition}
-  FIND "if (real || (keeps_sessions(model, history) && so_.has(a, b))) before_.add(a, b);" REPLACE "(void)real;"
+  FIND "if (real || (so_.has(a, b) && keeps_sessions(model, history, txns_[a].front(), txns_[b].front()))) before_.add(a, b);" REPLACE "(void)real;"
   CAUGHT_BY "${whole}")
 mutant(NAME definition_lets_arb_ignore_causes TESTS clio_evidence_tests FILE ${definition}
   FIND "if (model_.extends != Base::session_order) arb.row[t] |= wr_.row[t];" REPLACE ""
