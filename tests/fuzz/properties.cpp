@@ -54,7 +54,8 @@ void check_errors(const Format& format, std::string_view text, const std::vector
     must(!error.message.empty(), "an error has words");
     must(error.line <= lines, "an error's line is one of the input", error.message);
     must(!first_invalid_utf8(error.message), "a message is UTF-8", error.message);
-    must(error.message.find('\n') == std::string::npos, "a message is one line", error.message);
+    for (std::size_t at = error.message.find('\n'); at != std::string::npos; at = error.message.find('\n', at + 1))
+      must(error.message.compare(at, kChoiceBegin.size(), kChoiceBegin) == 0, "a message is one line, and one for each option", error.message);
   }
   const HistoryOrErrors once = format.read(text, {.errors_max = 1});
   must(!once && once.error().size() == 1, "asking for one error gives one");
