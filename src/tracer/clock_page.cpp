@@ -11,18 +11,34 @@
 #include <sys/syscall.h>
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <utility>
 
 // The code of processor/. Each read moves the clock, and after some of them one is a real call. So a loop that waits for the clock ends,
-// and lets others run. Its numbers are those of Clocks and kClockReadTakes.
-extern "C" const char clio_vdso[], clio_vdso_syscall[], clio_vdso_end[];
+// and lets others run. Its offsets are those of Clocks. The stub jumps to the address that follows it.
+extern "C" const char clio_vdso[], clio_vdso_syscall[], clio_vdso_end[], clio_lock_stub[], clio_lock_stub_end[];
 
 namespace clio::tracer {
 namespace {
 
-constexpr Nanos kClockReadTakes = 200;
-constexpr std::int64_t kClockReadsMax = 500;
+constexpr std::size_t kClockReadsMax = 500;
+constexpr std::int64_t kLocksUntilYield = 4099;  // a prime, so that a loop with several locks yields before each of them in turn
+
+/// How far the clock has moved since the last system call, by the number of reads that are left.
+///
+/// Computing takes no time, so a program that doubles some work until it can measure it would never stop. .NET does that at its start.
+/// Therefore some reads of a long series are slow. They come in pairs, because a measurement needs two reads.
+constexpr auto kPassedByReads = [] {
+  constexpr std::uint32_t kUsualRead = 200;
+  constexpr std::size_t kUsualReads = 16, kSlowPairs = 3;  // each pair takes four times as long as the one before
+  std::array<std::uint32_t, kClockReadsMax + 1> passed{};
+  for (std::size_t read = 0; read < kClockReadsMax; ++read) {
+    const std::size_t place = read % (kUsualReads + 2 * kSlowPairs), pair = place < kUsualReads ? 0 : 1 + (place - kUsualReads) / 2;
+    passed[kClockReadsMax - read - 1] = passed[kClockReadsMax - read] + (kUsualRead << 2 * pair);
+  }
+  return passed;
+}();
 
 std::uint64_t offset_in_code(const char* label) {
   return reinterpret_cast<std::uintptr_t>(label) - reinterpret_cast<std::uintptr_t>(clio_vdso);
@@ -49,10 +65,13 @@ bool redirect_vdso(const Tracee& tracee, Address base) try {
 
 struct ClockPage::Clocks {
   Nanos monotonic, to_wall;
-  std::int64_t reads_left;
+  std::int64_t reads_left, locks_left;
+  std::array<std::uint32_t, kClockReadsMax + 1> passed;
 };
 
-ClockPage::ClockPage() : segment_(sizeof(Clocks)), clocks_(static_cast<Clocks*>(segment_.memory())) {}
+ClockPage::ClockPage() : segment_(sizeof(Clocks)), clocks_(static_cast<Clocks*>(segment_.memory())) {
+  if (clocks_ != nullptr) clocks_->passed = kPassedByReads;
+}
 
 void ClockPage::prepare(Tracee& tracee, Host& host) {
   processor::turn_off_features(tracee.id());
@@ -79,6 +98,17 @@ void ClockPage::map(Tracee& tracee) const {
 
 Address ClockPage::system_call() { return kCode + offset_in_code(clio_vdso_syscall); }
 
+Address ClockPage::yielding_stub(const Tracee& tracee, Address function) {
+  constexpr Address kFirstStub = kCode + 0x400, kStubsEnd = kCode + 0x1000, kStubBytes = 64;
+  const std::string_view code(clio_lock_stub, clio_lock_stub_end);
+  for (Address stub = kFirstStub, taken = 0; stub < kStubsEnd && tracee.read(stub + code.size(), &taken, sizeof taken);
+       stub += kStubBytes) {
+    if (taken == 0) tracee.write_code(stub, std::string(code).append(reinterpret_cast<const char*>(&function), sizeof function));
+    if (taken == 0 || taken == function) return stub;
+  }
+  return function;
+}
+
 void ClockPage::share_with_forks() const {
   if (clocks_ != nullptr) madvise(clocks_, sizeof *clocks_, MADV_DOFORK);
 }
@@ -86,11 +116,15 @@ void ClockPage::share_with_forks() const {
 void ClockPage::show(const Host& host, Nanos now) {
   if (clocks_ == nullptr) return;
   const Nanos monotonic = host.reading(CLOCK_MONOTONIC, now);
-  *clocks_ = {monotonic, host.reading(CLOCK_REALTIME, now) - monotonic, kClockReadsMax};
+  clocks_->monotonic = monotonic;
+  clocks_->to_wall = host.reading(CLOCK_REALTIME, now) - monotonic;
+  clocks_->reads_left = kClockReadsMax;
+  clocks_->locks_left = kLocksUntilYield;
 }
 
 Nanos ClockPage::passed() const {
-  return clocks_ == nullptr ? 0 : (kClockReadsMax - std::clamp<std::int64_t>(clocks_->reads_left, 0, kClockReadsMax)) * kClockReadTakes;
+  return clocks_ == nullptr ? 0
+                            : kPassedByReads.at(static_cast<std::size_t>(std::clamp<std::int64_t>(clocks_->reads_left, 0, kClockReadsMax)));
 }
 
 }  // namespace clio::tracer

@@ -23,6 +23,9 @@ class ClockPage {
 
   /// Where each program has a `syscall` instruction, once the pages are mapped.
   [[nodiscard]] static Address system_call();
+  /// Adds code to the program that calls the function, but first yields if the thread has made thousands of such calls and no system call.
+  /// Returns its address, or the function's if there is no room. Precondition: the pages are mapped.
+  [[nodiscard]] static Address yielding_stub(const Tracee& tracee, Address function);
   /// Forks of the tracer get the clocks too.
   void share_with_forks() const;
 

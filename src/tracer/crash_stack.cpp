@@ -121,16 +121,25 @@ int note_address(Dwfl_Frame* frame, void* list) {
   return addresses.size() < kFramesWalkedMax ? DWARF_CB_OK : DWARF_CB_ABORT;
 }
 
-/// A call through a null pointer cannot be unwound. If its `caller` is given, that stands for the rest of the stack.
-std::vector<StackFrame> frames_of(pid_t thread, Dwarf_Addr caller = 0) {
+/// The addresses in the stack of a stopped thread, the innermost first, and the session of libdw that can resolve them.
+struct UnwoundStack {
+  explicit UnwoundStack(pid_t thread) {
+    if (session && CLIO_LIBDW(dwfl_linux_proc_report)(session.get(), thread) == 0 &&
+        CLIO_LIBDW(dwfl_report_end)(session.get(), nullptr, nullptr) == 0 &&
+        CLIO_LIBDW(dwfl_linux_proc_attach)(session.get(), thread, /*assume_ptrace_stopped=*/true) == 0)
+      CLIO_LIBDW(dwfl_getthread_frames)(session.get(), thread, note_address, &addresses);
+  }
+
   // Only what the program's own files hold: the usual search for debug information may ask a server.
   const Dwfl_Callbacks callbacks{CLIO_LIBDW(dwfl_linux_proc_find_elf), [](auto...) { return -1; }, nullptr, nullptr};
-  const std::unique_ptr<Dwfl, void (*)(Dwfl*)> session(CLIO_LIBDW(dwfl_begin)(&callbacks), CLIO_LIBDW(dwfl_end));
+  const std::unique_ptr<Dwfl, void (*)(Dwfl*)> session{CLIO_LIBDW(dwfl_begin)(&callbacks), CLIO_LIBDW(dwfl_end)};
   std::vector<Dwarf_Addr> addresses;
-  if (session && CLIO_LIBDW(dwfl_linux_proc_report)(session.get(), thread) == 0 &&
-      CLIO_LIBDW(dwfl_report_end)(session.get(), nullptr, nullptr) == 0 &&
-      CLIO_LIBDW(dwfl_linux_proc_attach)(session.get(), thread, /*assume_ptrace_stopped=*/true) == 0)
-    CLIO_LIBDW(dwfl_getthread_frames)(session.get(), thread, note_address, &addresses);
+};
+
+/// A call through a null pointer cannot be unwound. If its `caller` is given, that stands for the rest of the stack.
+std::vector<StackFrame> frames_of(pid_t thread, Dwarf_Addr caller = 0) {
+  const UnwoundStack stack(thread);
+  const auto& [callbacks, session, addresses] = stack;
   std::vector<StackFrame> frames;
   frames.reserve(addresses.size());
   for (const Dwarf_Addr address : addresses) frames.emplace_back(frame_at(session.get(), address)).address = address;
@@ -167,6 +176,14 @@ bool is_standard_function(const std::string& name) {
          (name.starts_with("_R") && name.find("_3std") != std::string::npos);
 }
 
+/// Empty for a frame of the standard library or the runtime.
+std::string own_place_of(const StackFrame& frame) {
+  const std::string name = stable_name(frame.function);
+  const bool is_own =
+      frame.line.empty() && !frame.is_of_runtime() && !is_standard_function(name) && !name.starts_with("alloc::") && !name.starts_with("_");
+  return !frame.own_line.empty() || !is_own ? frame.own_line : name.empty() ? frame.module : name;
+}
+
 }  // namespace
 
 std::string crash_report(pid_t thread, int signal) {
@@ -201,14 +218,18 @@ std::optional<std::vector<std::pair<std::string, std::string>>> frames_below(pid
   return frames;
 }
 
-std::string place_in_source(pid_t thread) {
+std::string place_in_source(pid_t thread, KnownPlaces& known) {
   const CounterTrap lifted(false);
+  const UnwoundStack stack(thread);
   std::vector<std::string> places;
-  for (const StackFrame& frame : frames_of(thread)) {
-    const std::string name = stable_name(frame.function);
-    const bool is_own = frame.line.empty() && !frame.is_of_runtime() && !is_standard_function(name) && !name.starts_with("alloc::") &&
-                        !name.starts_with("_");
-    if (!frame.own_line.empty() || is_own) places.push_back(!frame.own_line.empty() ? frame.own_line : name.empty() ? frame.module : name);
+  for (const Dwarf_Addr address : stack.addresses) {
+    Dwfl_Module* const module = CLIO_LIBDW(dwfl_addrmodule)(stack.session.get(), address);
+    Dwarf_Addr begin = 0;
+    const char* const file = CLIO_LIBDW(dwfl_module_info)(module, nullptr, &begin, nullptr, nullptr, nullptr, nullptr, nullptr);
+    const auto [place, is_new] = known.try_emplace({file == nullptr ? "" : file, address - begin});
+    if (is_new) place->second = own_place_of(frame_at(stack.session.get(), address));
+    if (!place->second.empty()) places.push_back(place->second);
+    if (places.size() == 2) break;
   }
   // The first may be a wrapper of all locks.
   return places.empty() ? "" : places.size() == 1 ? places[0] : places[0] + " (called from " + places[1] + ")";
@@ -218,7 +239,7 @@ std::string place_in_source(pid_t thread) {
 
 #else
 
-std::string clio::tracer::place_in_source(pid_t /*thread*/) { return ""; }
+std::string clio::tracer::place_in_source(pid_t /*thread*/, KnownPlaces& /*known*/) { return ""; }
 
 std::string clio::tracer::crash_report(pid_t /*thread*/, int /*signal*/) { return ""; }
 

@@ -4,6 +4,7 @@
 
 #include <csignal>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -24,8 +25,11 @@ namespace clio::tracer {
 [[nodiscard]] std::optional<std::vector<std::pair<std::string, std::string>>> frames_below(pid_t thread, std::uint64_t address,
                                                                                            std::uint64_t caller);
 
+/// By file and offset. Looking one up in the debug information of a large program takes a tenth of a second.
+using KnownPlaces = std::map<std::pair<std::string, std::uint64_t>, std::string>;
+
 /// Where the stopped thread stands, outside of the standard library: "store.cpp:98 (called from main.cpp:20)". Without debug information it
 /// has functions or offsets. It needs libdw.
-[[nodiscard]] std::string place_in_source(pid_t thread);
+[[nodiscard]] std::string place_in_source(pid_t thread, KnownPlaces& known);
 
 }  // namespace clio::tracer

@@ -31,6 +31,9 @@ struct Host {
   int ids_given = 0;  ///< to processes and threads
 };
 
+/// As sched_getaffinity(2) has it. Precondition: `count` is from 1 to 64.
+[[nodiscard]] inline std::uint64_t mask_of_cores(std::size_t count) { return ~std::uint64_t{0} >> (64 - count); }
+
 /// kNever for what lies decades ahead; negative where the kernel would say EINVAL.
 [[nodiscard]] Nanos nanos_of(const timespec& time);
 [[nodiscard]] Nanos nanos_of(const timeval& time);

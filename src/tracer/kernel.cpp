@@ -182,7 +182,7 @@ std::vector<std::string> Kernel::environment_of(const Command& command) const {
     if (value) variables.emplace(name, *std::move(value));
   }
   for (const auto& [name, value] : command.environment) variables[name] = value;
-  if (command.has_traps) variables.emplace("GOMAXPROCS", "3");
+  if (command.has_traps && options_.cores < 3) variables.emplace("GOMAXPROCS", "3");
   std::vector<std::string> lines;
   for (const auto& [name, value] : variables) lines.push_back(name + "=" + value);
   return lines;

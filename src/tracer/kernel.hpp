@@ -54,6 +54,7 @@ class Kernel final : public Simulator {
   void end_setup(HostId id) override { on_disk(id, &Disk::end_setup); }
   void reset_connections(HostId id) override { network_->reset_connections(id); }
   void reset_link(HostId one, HostId other) override { network_->reset_link(one, other); }
+  void repeat_old_datagrams(HostId id) override { network_->repeat_old_datagrams(id); }
   void ask_again() override { network_->ask_again(); }
   void assign_port(std::uint16_t port, HostId id) override { network_->assign_port(port, id); }
   [[nodiscard]] bool listening(std::uint16_t port) const override { return network_->listening(port); }

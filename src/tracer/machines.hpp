@@ -51,12 +51,15 @@ struct Aftermath {
   std::optional<DiskFormat> format;  ///< the file system that can leave this; empty if garbage was allowed
 };
 
-/// The power and the disks of simulated hosts. A fault that cannot be carried out makes the next Simulator::step() throw Error.
+/// The power, the restarts and the disks of simulated hosts. A fault that cannot be carried out makes the next Simulator::step() throw
+/// Error.
 class Machines {
  public:
   /// A power failure begins with this, before the host's programs are killed. Its peers hear nothing, until a program starts there again.
   virtual void go_silent(HostId host) = 0;
-  /// It ends with this: the host's folder loses what was not durable, or a part of that.
+  /// Call it when the host restarts. Soon after, it gets copies of some datagrams that were sent to it before.
+  virtual void repeat_old_datagrams(HostId host) = 0;
+  /// A power failure ends with this: the host's folder loses what was not durable, or a part of that.
   virtual Aftermath forget_unsynced(HostId host, Outage outage) = 0;
   /// As Simulator::at(), in the middle of one of the host's next few syncs. It replaces such a call that is still to come.
   virtual void during_sync(HostId host, std::function<void()> then) = 0;

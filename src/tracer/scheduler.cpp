@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <fstream>
 
 #include "src/tracer/call_log.hpp"
 #include "src/tracer/calls/futex.hpp"
@@ -28,7 +29,24 @@ bool reads_counter(const Tracee& tracee) {
   return processor::read_counter(tracee.instruction(), unused, 0);
 }
 
-std::string thread_in_words(const Thread& thread) { return "a thread of the " + thread.process.program->command.name; }
+std::string thread_in_words(const Thread& thread) {
+  std::string name;
+  std::getline(std::ifstream("/proc/" + std::to_string(thread.tracee.id()) + "/comm"), name);
+  return (name.empty() ? "a thread" : "the thread \"" + name + "\"") + " of the " + thread.process.program->command.name;
+}
+
+/// ", at flush (log.c:12), called from main (store.c:80)". Empty if the stack cannot be read.
+std::string stack_in_words(const Thread& thread) {
+  constexpr std::size_t kFramesMax = 8;
+  const auto frames = frames_below(thread.tracee.id(), thread.tracee.program_counter(), 0);
+  std::string text;
+  for (std::size_t i = 0; frames && i < std::min(frames->size(), kFramesMax); ++i) {
+    const auto& [function, place] = (*frames)[i];
+    text.append(i == 0 ? ", at " : ", called from ").append(function.empty() ? place : std::string(function).append(" (") + place + ")");
+  }
+  return text;
+}
+
 std::string last_call_of(const Thread& thread) { return name_of_call(thread.last_call < 0 ? SYS_execve : thread.last_call); }
 
 /// Whether the thread takes a signal at which it has stopped. It gets those that the simulator has sent and those of its own faults.
@@ -244,8 +262,8 @@ void Scheduler::look_at_cpu_time(Thread& thread) {
   if (options.interrupted && options.interrupted()) throw Error("the run was interrupted");
   if (!thread.idleness.has_used_up(options.spin_limit, cpu_time_of(thread.tracee.id()), kernel_.agenda().now())) return;
   throw LimitReached(
-      thread_in_words(thread) + " has used " + std::to_string(options.spin_limit.count()) +
-      " ms of CPU time without waiting for anything; its last system call was " + last_call_of(thread) +
+      thread_in_words(thread) + " has used " + std::to_string(options.spin_limit.count()) + " ms of CPU time without waiting for anything" +
+      stack_in_words(thread) + "; its last system call was " + last_call_of(thread) +
       ". If it waits in a loop that counts its rounds, let it sleep or yield there, or turn off busy polling. If it only computes, " +
       "raise CLIO_SPIN_LIMIT, as in CLIO_SPIN_LIMIT=60s" +
       (has_held_thread(thread.process) ? ". It may wait for a thread that the fault threads holds" : ""));

@@ -46,9 +46,10 @@ struct Packet {
 struct Fate {
   bool lost = false;
   Nanos delay = 100 * kMicrosecond;
-  Nanos second_delay = 0;    ///< of a datagram's duplicate; 0: none
-  std::size_t split_at = 0;  ///< if a connection's data has more bytes than this, the rest is a packet of its own; 0: never
-  std::uint64_t number = 0;  ///< the caller's name for the packet, for Options::arrived
+  Nanos second_delay = 0;       ///< of a datagram's duplicate; 0: none
+  std::size_t split_at = 0;     ///< if a connection's data has more bytes than this, the rest is a packet of its own; 0: never
+  std::uint64_t number = 0;     ///< the caller's name for the packet, for Options::arrived
+  bool may_come_again = false;  ///< of a datagram: see Machines::repeat_old_datagrams()
 };
 
 /// A packet that has reached another host.
@@ -73,6 +74,7 @@ struct Options {
   std::uint64_t seed = 1;
   std::string data_folder;               ///< an absolute path; it must exist
   Nanos date = 1'700'000'000 * kSecond;  ///< the wall clock when the run begins; before 2050
+  std::size_t cores = 1;                 ///< how many each host reports, at most 64. Threads still run one at a time
   /// Asked whenever a packet leaves for another host, also when it is sent again. Neither callback may read a real clock, start a
   /// thread or process, or call the simulator, except now() and at().
   std::function<Fate(const Packet&)> fate;
@@ -117,7 +119,7 @@ struct Command {
   std::function<void(const DeadlySignal&)> signalled = {};  ///< in order with its output
   /// After ask_to_end(): a process that got the signal has ended, and others still run.
   std::function<void(int wait_status)> part_ended = {};
-  /// Traps can hold its threads. Go then gets several processors, unless GOMAXPROCS is set, because a held thread keeps its own.
+  /// Traps can hold its threads. Go then gets at least three processors, unless GOMAXPROCS is set, because a held thread keeps its own.
   bool has_traps = false;
 };
 

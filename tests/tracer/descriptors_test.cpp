@@ -72,14 +72,11 @@ TEST_F(SimulatedDescriptors, FilesAreCopiedWithoutTheKernelsShortcuts) {
 TEST_F(SimulatedDescriptors, WhatWouldNeverReportIsNamed) {
   Simulated simulated;
   const SimulatedProgram& program = simulated.run(python(R"(
-import ctypes, fcntl, os
-print(ctypes.CDLL(None).inotify_init())
+import fcntl, os
 fcntl.fcntl(0, fcntl.F_SETFL, os.O_ASYNC))"));
-  EXPECT_EQ(program.output, "-1\n") << program.errors;
   const std::vector<std::string> remarks = simulated.remarks();
-  ASSERT_EQ(remarks.size(), 2U);
-  EXPECT_NE(remarks[0].find("inotify"), std::string::npos);
-  EXPECT_NE(remarks[1].find("SIGIO"), std::string::npos);
+  ASSERT_EQ(remarks.size(), 1U) << program.errors;
+  EXPECT_NE(remarks[0].find("SIGIO"), std::string::npos);
 }
 
 }  // namespace

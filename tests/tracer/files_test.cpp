@@ -186,6 +186,26 @@ TEST_F(FilesInSimulator, TheMachineIsTheSameEverywhere) {
   EXPECT_EQ(simulated.remarks(), std::vector<std::string>{});
 }
 
+TEST_F(FilesInSimulator, EveryWayOfCountingCoresAgrees) {
+  const std::string line =
+      "nproc; getconf _NPROCESSORS_ONLN; getconf _NPROCESSORS_CONF; grep -c ^processor /proc/cpuinfo; "
+      "grep -c '^cpu[0-9]' /proc/stat; ls -d /sys/devices/system/cpu/cpu[0-9]* | wc -l; "
+      "cat /sys/devices/system/cpu/cpu*/topology/thread_siblings | sort -u | wc -l; "
+      "for list in $(cat /sys/devices/system/cpu/online; sed -n 's/Cpus_allowed_list://p' /proc/self/status); "
+      "do echo $((${list#*-} + 1)); done";
+  for (const std::size_t cores : {1U, 3U, 64U}) {
+    std::string expected;
+    for (int way = 0; way < 9; ++way) expected += std::to_string(cores) + "\n";
+    EXPECT_EQ(Simulated({.cores = cores}).run(line).output, expected);
+  }
+}
+
+TEST_F(FilesInSimulator, TailFollowsAFileByItsWatch) {
+  EXPECT_EQ(
+      Simulated().run(": >log; (sleep 5; echo new >>log; sleep 1; echo newer >>log) & tail -f log | { read -r line; echo $line; }").output,
+      "new\n");
+}
+
 TEST_F(FilesInSimulator, OnlyLocalhostHasAddressesAndIpv4IsFirst) {
   const std::string line = python_with_os(R"(import socket
 for name in (socket.gethostname(), 'nothing.invalid'):

@@ -96,6 +96,33 @@ TEST_F(Spinning, GivesWayAtTheSamePointEveryTime) {
   for (int again = 0; again < 3; ++again) EXPECT_EQ(end_of_run(), first);
 }
 
+TEST_F(Spinning, ALoopWithALockGivesWayAtTheSameRoundEveryTime) {
+  const std::string line = python_with_os(R"(import ctypes
+libc, mutex, done, rounds = ctypes.PyDLL(None), ctypes.create_string_buffer(64), ctypes.c_long(0), 0
+libc.pthread_create(ctypes.byref(ctypes.c_long()), None, libc.time, ctypes.byref(done))
+while not done.value: libc.pthread_mutex_lock(mutex), libc.pthread_mutex_unlock(mutex), (rounds := rounds + 1)
+print(rounds))");
+  bool has_spun = false;
+  for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+    const std::string rounds = Simulated({.seed = seed}).run(line).output;
+    EXPECT_EQ(Simulated({.seed = seed}).run(line).output, rounds);
+    has_spun = has_spun || std::stoi(rounds) > 1000;
+  }
+  EXPECT_TRUE(has_spun);
+}
+
+TEST_F(Spinning, WorkThatIsDoubledUntilItTakesTenMicrosecondsEndsSoon) {
+  const std::string line = python_with_os(R"(import time
+for attempt in range(100):
+    rounds, took = 1, 0
+    while took <= 10000:
+        rounds, began = 2 * rounds, time.monotonic_ns()
+        took = time.monotonic_ns() - began
+    assert rounds < 1 << 24
+print('measured'))");
+  EXPECT_EQ(Simulated().run(line).output, "measured\n");
+}
+
 std::string error_of(const std::string& statements, tracer::Options options) {
   try {
     Simulated(std::move(options)).run(python_with_os(statements));
@@ -109,7 +136,8 @@ TEST_F(Spinning, ALoopThatCountsIsEndedWithAdvice) {
   // The second one makes a system call now and then, when it has read the clock often enough.
   for (const char* loop : {"n = 0\nwhile True: n += 1", "import time\nwhile True: sum(range(2000)), time.time()"}) {
     const std::string error = error_of(loop, {.spin_limit = std::chrono::milliseconds(200)});
-    EXPECT_TRUE(error.starts_with("a thread of the program 1 has used 200 ms of CPU time")) << error;
+    EXPECT_TRUE(error.starts_with("the thread \"python3\" of the program 1 has used 200 ms of CPU time")) << error;
+    EXPECT_NE(error.find(", called from "), std::string::npos) << error;
     EXPECT_NE(error.find("CLIO_SPIN_LIMIT"), std::string::npos);
   }
 }

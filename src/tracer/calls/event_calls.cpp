@@ -158,8 +158,6 @@ void add_event_calls(CallTable& table) {
   table.handle({SYS_timerfd_create}, make_timer_counter);
   table.handle({SYS_timerfd_settime}, set_timer_counter);
   table.handle({SYS_timerfd_gettime}, get_timer_counter);
-  table.handle({SYS_inotify_init, SYS_inotify_init1, SYS_inotify_add_watch, SYS_inotify_rm_watch},
-               [](Call& call) { return call.refuse(ENOSYS, "watches files with inotify, which the simulator does not have"); });
 }
 
 }  // namespace clio::tracer

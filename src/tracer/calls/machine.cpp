@@ -1,4 +1,4 @@
-// What would tell programs about the real machine: randomness, cores, memory, usage. Each host has one core and 8 GiB.
+// What would tell programs about the real machine: randomness, cores, memory, usage. Each host has Options::cores and 8 GiB.
 #include <linux/capability.h>
 #include <sys/resource.h>
 #include <sys/syscall.h>
@@ -43,7 +43,7 @@ Outcome tell_names(Call& call) {
 
 Outcome tell_cores(Call& call) {
   if (call.argument(1) < sizeof(std::uint64_t)) return fail(EINVAL);
-  return call.put(call.argument(2), std::uint64_t{1}), answer(sizeof(std::uint64_t));
+  return call.put(call.argument(2), mask_of_cores(call.kernel().options().cores)), answer(sizeof(std::uint64_t));
 }
 
 /// These calls may name the caller by its id, which the real kernel does not know.

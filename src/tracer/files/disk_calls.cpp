@@ -45,7 +45,7 @@ Outcome transfer_with_flags(Call& call) {
 Outcome truncate_path(FileSystem& files, Call& call) {
   const Place place = find_place(files, call, {}, Links::follow);
   if (place.error == 0 && place.kind == Place::Kind::real && S_ISREG(place.status.st_mode)) {
-    files.inodes.set_modified(key_of(place.status), wall_time(call));
+    files.modified(call, key_of(place.status), place.outside);
     if (Disk* const disk = files.disk_with(call, place.outside)) disk->before_resize(place.file(), static_cast<off_t>(call.argument(1)));
   }
   return forward_to(call, {}, place);
@@ -54,7 +54,7 @@ Outcome truncate_path(FileSystem& files, Call& call) {
 Outcome truncate_descriptor(FileSystem& files, Call& call) {
   const WrittenFile* const file = WrittenFile::at(call, call.integer(0));
   if (file == nullptr) return pass();
-  files.inodes.set_modified(file->key, wall_time(call));
+  files.modified(call, file->key, call.path_of(call.integer(0)));
   if (file->disk != nullptr)
     file->disk->before_resize(place_of_descriptor(call, call.integer(0)).file(), static_cast<off_t>(call.argument(1)));
   return pass();

@@ -11,6 +11,7 @@
 
 #include "src/tracer/call.hpp"
 #include "src/tracer/files/disk.hpp"
+#include "src/tracer/files/file_watches.hpp"
 #include "src/tracer/files/inodes.hpp"
 #include "src/tracer/files/input_watch.hpp"
 #include "src/tracer/files/paths.hpp"
@@ -30,6 +31,8 @@ struct FileSystem {
   void created(const FileStatus& status, Nanos wall);
   /// Call it for every name that a program makes or removes, with the absolute path.
   void named(const Call& call, const std::string& path);
+  /// Call it whenever a program changes the content of a file. `path` leads the tracer to it.
+  void modified(const Call& call, const FileKey& file, const std::string& path);
   /// Call it for every file that a program opens for writing, with the absolute path.
   void writes_to(const std::string& path);
   /// As in Files.
@@ -52,6 +55,7 @@ struct FileSystem {
   Paths paths;
   Inodes inodes;
   InputWatch inputs{options, paths, inodes};
+  FileWatches watches;
   std::set<FileKey> named_later;  ///< as in Files
 
  private:
@@ -125,6 +129,13 @@ struct Place {
 /// For a path below /proc that is no such text (process_place.cpp).
 [[nodiscard]] Place place_in_proc(FileSystem& files, const Call& call, std::string_view path, Links links);
 
+// core_texts.cpp
+/// "0-2".
+[[nodiscard]] std::string list_of_cores(std::size_t cores);
+[[nodiscard]] std::string cpuinfo_text(std::size_t cores);
+/// Any path but those of the cores is hidden.
+[[nodiscard]] Place place_in_sys(const std::string& path, std::size_t cores);
+
 // process_texts.cpp
 /// A line of the real /proc/PID/maps.
 struct Mapping {
@@ -151,5 +162,6 @@ void add_listing_calls(CallTable& table, FileSystem& files);
 void add_disk_calls(CallTable& table, FileSystem& files);
 void add_aio_calls(CallTable& table, FileSystem& files);
 void add_mapping_calls(CallTable& table, FileSystem& files);
+void add_watch_calls(CallTable& table, FileSystem& files);
 
 }  // namespace clio::tracer

@@ -1,5 +1,6 @@
 #include "src/tracer/files/files.hpp"
 
+#include <sys/inotify.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -46,6 +47,7 @@ class SimulatedFiles final : public Files {
     add_disk_calls(table, files_);
     add_aio_calls(table, files_);
     add_mapping_calls(table, files_);
+    add_watch_calls(table, files_);
   }
 
   [[nodiscard]] std::string real_path(HostId host, std::string_view seen) override { return files_.real_path(host, seen); }
@@ -177,6 +179,11 @@ void FileSystem::named(const Call& call, const std::string& path) {
   writes_to(path);
   if (FileStatus folder{}; ::stat(path.substr(0, path.rfind('/') + 1).c_str(), &folder) == 0)
     inodes.set_modified(key_of(folder), wall_time(call));
+}
+
+void FileSystem::modified(const Call& call, const FileKey& file, const std::string& path) {
+  inodes.set_modified(file, wall_time(call));
+  if (watches.has_instances()) watches.report(resolved_path(path), IN_MODIFY);
 }
 
 Disk& FileSystem::disk_of(HostId host) {

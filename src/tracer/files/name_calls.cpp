@@ -1,5 +1,6 @@
 // Calls that create, rename and remove names.
 
+#include <sys/inotify.h>
 #include <sys/syscall.h>
 
 #include <cerrno>
@@ -18,8 +19,11 @@ std::string absolute_name(const Place& place) {
   return slash == std::string::npos ? "/" : resolved_path(path.substr(0, slash + 1)) + path.substr(slash);
 }
 
-/// Makes the call, and tells the disk and the folders what it has changed.
-Outcome change_names(FileSystem& files, Call& call, const std::array<std::uint64_t, 6>& arguments, const NameJournal::Change& change) {
+std::uint32_t kind_in_event(const Place& place) { return S_ISDIR(place.status.st_mode) ? IN_ISDIR : 0; }
+
+/// Makes the call, and tells the disk, the folders and their watches what it has changed. `event` is inotify's.
+Outcome change_names(FileSystem& files, Call& call, const std::array<std::uint64_t, 6>& arguments, const NameJournal::Change& change,
+                     std::uint32_t event) {
   const auto act = [&] { return call.execute(call.number(), arguments); };
   Disk& disk = files.disk_of(call.host().id);
   const bool tracked = files.options.tracks_syncs && disk.holds(change.path) && (change.from.empty() || disk.holds(change.from));
@@ -28,6 +32,7 @@ Outcome change_names(FileSystem& files, Call& call, const std::array<std::uint64
   if (!tracked && (disk.holds(change.path) || disk.holds(change.from))) disk.commit_journal();  // a move over the border is not taken back
   files.named(call, change.path);
   if (!change.from.empty()) files.named(call, change.from);
+  change.from.empty() ? files.watches.report(change.path, event) : files.watches.report_rename(change.from, change.path, event & IN_ISDIR);
   return answer(result);
 }
 
@@ -38,7 +43,8 @@ Outcome create_name(FileSystem& files, Call& call, PathArgument argument, const 
   std::array<std::uint64_t, 6> arguments = arguments_for(call, argument, place);
   // The kernel follows links without the tracer, so they must hold real paths.
   if (link_text) arguments[0] = call.scratch(files.real_path(call.host().id, *link_text));
-  const Outcome outcome = change_names(files, call, arguments, {absolute_name(place)});
+  const bool is_folder = call.number() == SYS_mkdir || call.number() == SYS_mkdirat;
+  const Outcome outcome = change_names(files, call, arguments, {absolute_name(place)}, IN_CREATE | (is_folder ? IN_ISDIR : 0));
   if (FileStatus status{}; outcome.value == 0 && ::lstat(place.outside.c_str(), &status) == 0) files.created(status, wall_time(call));
   return outcome;
 }
@@ -53,7 +59,7 @@ Outcome remove_name(FileSystem& files, Call& call, PathArgument argument) {
   const Place place = find_place(files, call, argument, Links::keep);
   if (place.kind == Place::Kind::level) return fail(EBUSY);
   if (place.kind != Place::Kind::real || place.error != 0) return forward_to(call, argument, place);
-  return change_names(files, call, arguments_for(call, argument, place), {absolute_name(place)});
+  return change_names(files, call, arguments_for(call, argument, place), {absolute_name(place)}, IN_DELETE | kind_in_event(place));
 }
 
 /// link(2) and rename(2).
@@ -68,7 +74,8 @@ Outcome give_second_name(FileSystem& files, Call& call, PathArgument old_name, P
   const bool exchanges = call.number() == SYS_renameat2 && (call.integer(4) & RENAME_EXCHANGE) != 0;
   const bool replaces = !links && from.error == 0 && to.error == 0 && (call.number() != SYS_renameat2 || call.integer(4) == 0);
   if (replaces && files.options.tracks_syncs) files.disk_of(call.host().id).before_replacing(key_of(from.status));
-  const Outcome outcome = change_names(files, call, arguments, {absolute_name(to), links ? "" : absolute_name(from), exchanges});
+  const Outcome outcome = change_names(files, call, arguments, {absolute_name(to), links ? "" : absolute_name(from), exchanges},
+                                       IN_CREATE | kind_in_event(from));
   if (FileStatus status{}; links && outcome.value == 0 && ::lstat(to.outside.c_str(), &status) == 0 && status.st_nlink == 1)
     files.named_later.insert(key_of(status));
   return outcome;

@@ -1,6 +1,7 @@
 // Opening files. Whatever could block, such as a terminal or a FIFO, is refused before the kernel sees it.
 
 #include <poll.h>
+#include <sys/inotify.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
 #include <sys/sysmacros.h>
@@ -93,15 +94,17 @@ Outcome open_real(FileSystem& files, Call& call, const OpenRequest& request, con
   if (place.error != 0) {
     const std::string name = link_target(opened.outside);
     files.named(call, name);
+    files.watches.report(name, IN_CREATE);
     if (disk != nullptr) disk->made(name, key_of(opened.status));
   }
-  if (truncates) files.inodes.set_modified(key_of(opened.status), wall_time(call));
+  if (truncates) files.modified(call, key_of(opened.status), opened.outside);
   std::shared_ptr<Description> description;
   if (folder) {
     description = folder_description(place);
   } else if (request.writes()) {
-    files.writes_to(link_target(call.path_of(descriptor)));
-    description = std::make_shared<WrittenFile>(files, key_of(opened.status), disk);
+    const std::string name = link_target(call.path_of(descriptor));
+    files.writes_to(name);
+    description = std::make_shared<WrittenFile>(files, key_of(opened.status), disk, name);
   }
   if (description) {
     description->flags = request.flags & (O_ACCMODE | O_APPEND | O_NONBLOCK | O_SYNC | O_DIRECT);

@@ -44,8 +44,7 @@ std::optional<Place> system_place(FileSystem& files, const Call& call, const std
   constexpr std::string_view kProc = "/proc/";
   Place place = is_within(path, "/proc")
                     ? place_in_proc(files, call, std::string_view(path).substr(std::min(kProc.size(), path.size())), links)
-                : path == "/sys" ? Place::invented_folder({})
-                                 : Place::hidden();
+                    : place_in_sys(path, files.options.cores);
   if (place.kind == Place::Kind::invented) place.path = path;
   return place;
 }

@@ -62,8 +62,10 @@ std::string status_text(const Call& call, const Process& process) {
   for (std::string line; std::getline(real, line);) {
     if (line.starts_with("Uid:") || line.starts_with("Gid:")) text << line << '\n';
   }
-  text << "VmSize:\t  262144 kB\nVmHWM:\t   32768 kB\nVmRSS:\t   32768 kB\nThreads:\t" << process.threads.size()
-       << "\nCpus_allowed:\t1\nCpus_allowed_list:\t0\nvoluntary_ctxt_switches:\t0\nnonvoluntary_ctxt_switches:\t0\n";
+  const std::size_t cores = call.kernel().options().cores;
+  text << "VmSize:\t  262144 kB\nVmHWM:\t   32768 kB\nVmRSS:\t   32768 kB\nThreads:\t" << process.threads.size() << "\nCpus_allowed:\t"
+       << std::hex << mask_of_cores(cores) << "\nCpus_allowed_list:\t" << list_of_cores(cores)
+       << "\nvoluntary_ctxt_switches:\t0\nnonvoluntary_ctxt_switches:\t0\n";
   return text.str();
 }
 

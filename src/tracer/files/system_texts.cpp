@@ -1,4 +1,4 @@
-// What programs read about their machine: one processor, 8 GiB of memory, and the names of hosts. The formats are those of proc(5).
+// What programs read about their machine: 8 GiB of memory, and the names of hosts. The formats are those of proc(5).
 
 #include <sys/socket.h>
 
@@ -17,9 +17,6 @@ const std::map<std::string_view, std::string_view>& fixed_system_texts() {
       {"/etc/host.conf", "multi on\n"},
       {"/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files\nnetworks: files\nprotocols: files\nservices: files\n"},
       {"/etc/resolv.conf", "nameserver 127.0.0.1\noptions timeout:1 attempts:1\n"},
-      {"/proc/cpuinfo",
-       "processor\t: 0\nmodel name\t: Simulated processor\ncpu MHz\t\t: 1000.000\nphysical id\t: 0\nsiblings\t: 1\ncore id\t\t: 0\n"
-       "cpu cores\t: 1\nflags\t\t: fpu tsc cx8 cmov mmx fxsr sse sse2\n\n"},
       {"/proc/loadavg", "0.00 0.00 0.00 1/1 1\n"},
       {"/proc/meminfo",
        "MemTotal:        8388608 kB\nMemFree:         6291456 kB\nMemAvailable:    6291456 kB\nBuffers:               0 kB\n"
@@ -31,9 +28,6 @@ const std::map<std::string_view, std::string_view>& fixed_system_texts() {
       {"/proc/sys/net/core/somaxconn", "4096\n"},
       {"/proc/sys/vm/max_map_count", "65530\n"},
       {"/proc/sys/vm/overcommit_memory", "1\n"},
-      {"/sys/devices/system/cpu/online", "0\n"},
-      {"/sys/devices/system/cpu/possible", "0\n"},
-      {"/sys/devices/system/cpu/present", "0\n"},
   };
   return texts;
 }
@@ -59,13 +53,16 @@ std::string hosts_text(const Kernel& kernel) {
 
 std::optional<std::string> system_text(FileSystem& files, const Call& call, std::string_view path) {
   if (const auto fixed = fixed_system_texts().find(path); fixed != fixed_system_texts().end()) return std::string(fixed->second);
+  if (path == "/proc/cpuinfo") return cpuinfo_text(files.options.cores);
   if (path == "/etc/hosts") return hosts_text(call.kernel());
   if (path == "/etc/hostname" || path == "/proc/sys/kernel/hostname") return call.kernel().host_name(call.host().id) + "\n";
   if (path == "/proc/net/tcp" || path == "/proc/net/udp" || path == "/proc/net/tcp6" || path == "/proc/net/udp6")
     return sockets_text(files, call, path.ends_with('6') ? AF_INET6 : AF_INET, path.starts_with("/proc/net/tcp"));
   if (path == "/proc/stat") {
-    return "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\nintr 0\nctxt 0\nbtime " +
-           std::to_string((call.host().wall_at_start - Host::kUptime) / kSecond) + "\nprocesses 1\nprocs_running 1\nprocs_blocked 0\n";
+    std::string text = "cpu  0 0 0 0 0 0 0 0 0 0\n";
+    for (std::size_t core = 0; core < files.options.cores; ++core) text += "cpu" + std::to_string(core) + " 0 0 0 0 0 0 0 0 0 0\n";
+    return text + "intr 0\nctxt 0\nbtime " + std::to_string((call.host().wall_at_start - Host::kUptime) / kSecond) +
+           "\nprocesses 1\nprocs_running 1\nprocs_blocked 0\n";
   }
   if (path == "/proc/uptime") return std::to_string(call.host().reading(CLOCK_MONOTONIC, call.now()) / kSecond) + ".00 0.00\n";
   if (path == "/proc/sys/kernel/random/uuid") return uuid_text(call.host().random);

@@ -1,5 +1,6 @@
 #include "src/tracer/files/written_file.hpp"
 
+#include <sys/inotify.h>
 #include <sys/syscall.h>
 
 #include <algorithm>
@@ -40,11 +41,16 @@ long write_really(Call& call, const WriteRequest& request, std::size_t length) {
 
 }  // namespace
 
-WrittenFile::WrittenFile(FileSystem& files, FileKey its_key, Disk* its_disk)
-    : key(std::move(its_key)), disk(its_disk), files_(files), failures_told_(disk == nullptr ? 0 : disk->failed_syncs(key)) {}
+WrittenFile::WrittenFile(FileSystem& files, FileKey its_key, Disk* its_disk, std::string path)
+    : key(std::move(its_key)),
+      disk(its_disk),
+      files_(files),
+      path_(std::move(path)),
+      failures_told_(disk == nullptr ? 0 : disk->failed_syncs(key)) {}
 
 WrittenFile::~WrittenFile() {
   if (disk != nullptr) disk->closed(key);
+  files_.watches.report(path_, IN_CLOSE_WRITE);
 }
 
 WrittenFile* WrittenFile::at(const Call& call, int descriptor) { return dynamic_cast<WrittenFile*>(call.description(descriptor).get()); }
@@ -54,7 +60,7 @@ ByteRange WrittenFile::admit(Call& call, const WriteRequest& request) {
   if ((flags & O_DIRECT) != 0 && (request.offset.value_or(0) % kSector != 0 || !std::all_of(from.begin(), from.end(), is_aligned)))
     throw Failure{EINVAL};
   const auto length = static_cast<off_t>(size_of(from));
-  if (length > 0) files_.inodes.set_modified(key, wall_time(call));
+  if (length > 0) files_.modified(call, key, call.path_of(request.descriptor));
   if (disk == nullptr || request.offset.value_or(0) < 0) return {0, length};
   const FoundFile file = place_of_descriptor(call, request.descriptor).file();
   // On Linux even pwrite(2) appends to a file that has O_APPEND.

@@ -26,7 +26,7 @@ struct WriteResult {
 class WrittenFile final : public Description {
  public:
   /// `its_disk` is null unless faults can hit the file.
-  WrittenFile(FileSystem& files, FileKey its_key, Disk* its_disk);
+  WrittenFile(FileSystem& files, FileKey its_key, Disk* its_disk, std::string path);
   ~WrittenFile() override;
   /// Null if the descriptor is no such file.
   [[nodiscard]] static WrittenFile* at(const Call& call, int descriptor);
@@ -54,6 +54,7 @@ class WrittenFile final : public Description {
   [[nodiscard]] std::optional<Sync::Kind> sync_for(const WriteRequest& request) const;
 
   FileSystem& files_;
+  std::string path_;  ///< by which it was opened, real and absolute
   std::uint64_t failures_told_;
   std::map<const Call*, WriteResult> syncing_;
 };

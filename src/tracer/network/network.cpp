@@ -61,6 +61,7 @@ class SimulatedNetwork final : public Network {
     wire_.kept.drop_datagrams(one, other);
   }
 
+  void repeat_old_datagrams(HostId host) override { wire_.old_datagrams.restarts(host); }
   void ask_again() override { wire_.kept.ask_again(); }
 
   void set_silent(HostId host, bool silent) override {

@@ -21,6 +21,7 @@ class Network {
   [[nodiscard]] virtual std::vector<Listener> listeners(HostId host) const = 0;
   virtual void reset_connections(HostId host) = 0;
   virtual void reset_link(HostId one, HostId other) = 0;
+  virtual void repeat_old_datagrams(HostId host) = 0;
   virtual void ask_again() = 0;
   /// A silent host has forgotten its connections, and no packet comes from it or reaches it.
   virtual void set_silent(HostId host, bool silent) = 0;

@@ -29,7 +29,10 @@ void carry_datagram(Wire& wire, const Packet& packet, const std::function<void(s
     });
   };
   wire.agenda.at(wire.agenda.now() + fate.delay, deliver);
-  if (fate.second_delay > 0 && packet.kind == Packet::Kind::datagram) wire.agenda.at(wire.agenda.now() + fate.second_delay, deliver);
+  if (packet.kind != Packet::Kind::datagram) return;
+  if (fate.second_delay > 0) wire.agenda.at(wire.agenda.now() + fate.second_delay, deliver);
+  if (fate.may_come_again) wire.old_datagrams.remember(packet.from, packet.to, deliver);
+  wire.old_datagrams.sends(packet.from, packet.to);
 }
 
 class UdpSocket final : public InternetSocket {

@@ -7,6 +7,7 @@
 
 #include "src/tracer/agenda.hpp"
 #include "src/tracer/network/kept_packets.hpp"
+#include "src/tracer/network/old_datagrams.hpp"
 #include "src/tracer/network/ports.hpp"
 #include "src/tracer/network/unix_names.hpp"
 
@@ -29,6 +30,7 @@ struct Wire {
   std::map<HostId, PortSpace> port_spaces;             ///< hosts without names all use that of host 0
   std::vector<std::weak_ptr<Connection>> connections;  ///< oldest first
   UnixNames unix_names;
+  OldDatagrams old_datagrams{agenda};
 
   [[nodiscard]] PortSpace& ports_of(HostId host) { return port_spaces[has_named_hosts ? host : 0]; }
 };

@@ -15,6 +15,8 @@ asm(R"(
   .pushsection .rodata
   .globl clio_vdso, clio_vdso_clock_gettime, clio_vdso_gettimeofday, clio_vdso_getrandom, clio_vdso_syscall, clio_vdso_end
   .hidden clio_vdso, clio_vdso_clock_gettime, clio_vdso_gettimeofday, clio_vdso_getrandom, clio_vdso_syscall, clio_vdso_end
+  .globl clio_lock_stub, clio_lock_stub_end
+  .hidden clio_lock_stub, clio_lock_stub_end
   .balign 4
 clio_vdso:
 clio_vdso_gettimeofday:
@@ -42,9 +44,10 @@ clio_vdso_clock_gettime:
   subs x4, x4, 1
   str x4, [x3, 16]
   b.mi .Lclio_call
+  add x6, x3, x4, lsl 2
+  ldr w6, [x6, 32]
   ldp x4, x5, [x3]
-  add x4, x4, 200
-  str x4, [x3]
+  add x4, x4, x6
   tst w2, 1
   csel x5, x5, xzr, ne
   add x4, x4, x5
@@ -64,6 +67,21 @@ clio_vdso_getrandom:  // ENOSYS: glibc then makes the system call
   mov x0, -38
   ret
 clio_vdso_end:
+clio_lock_stub:
+  mov x16, 0x70010000
+  ldr x17, [x16, 24]
+  subs x17, x17, 1
+  str x17, [x16, 24]
+  b.ne .Lclio_lock
+  mov x17, x0
+  mov x8, 124  // sched_yield
+  svc 0
+  mov x0, x17
+.Lclio_lock:
+  ldr x16, .Lclio_lock_function
+  br x16
+.Lclio_lock_function:
+clio_lock_stub_end:
   .popsection
 )");
 extern "C" const char clio_vdso_clock_gettime[], clio_vdso_gettimeofday[], clio_vdso_getrandom[];

@@ -12,15 +12,18 @@ asm(R"(
   .pushsection .rodata
   .globl clio_vdso, clio_vdso_clock_gettime, clio_vdso_gettimeofday, clio_vdso_time, clio_vdso_getcpu, clio_vdso_getrandom, clio_vdso_end
   .hidden clio_vdso, clio_vdso_clock_gettime, clio_vdso_gettimeofday, clio_vdso_time, clio_vdso_getcpu, clio_vdso_getrandom, clio_vdso_end
-  .globl clio_vdso_syscall
-  .hidden clio_vdso_syscall
+  .globl clio_vdso_syscall, clio_lock_stub, clio_lock_stub_end
+  .hidden clio_vdso_syscall, clio_lock_stub, clio_lock_stub_end
   .set .Lclio_monotonic, 0x70001000
   .set .Lclio_to_wall, 0x70001008
   .set .Lclio_reads_left, 0x70001010
+  .set .Lclio_locks_left, 0x70001018
+  .set .Lclio_passed, 0x70001020
 clio_vdso:
 .Lclio_read:  # takes an offset in rdx; leaves seconds in rax and nanoseconds in rdx
-  addq $200, .Lclio_monotonic
-  movq .Lclio_monotonic, %rax
+  movq .Lclio_reads_left, %rax
+  movl .Lclio_passed(, %rax, 4), %eax
+  addq .Lclio_monotonic, %rax
   addq %rdx, %rax
   xorl %edx, %edx
   movl $1000000000, %ecx
@@ -80,6 +83,15 @@ clio_vdso_getrandom:  # ENOSYS: glibc then makes the system call
   movq $-38, %rax
   ret
 clio_vdso_end:
+clio_lock_stub:
+  decq .Lclio_locks_left
+  jnz .Lclio_lock
+  movl $24, %eax  # sched_yield
+  syscall
+.Lclio_lock:
+  jmp *.Lclio_lock_function(%rip)
+.Lclio_lock_function:
+clio_lock_stub_end:
   .popsection
 )");
 extern "C" const char clio_vdso_clock_gettime[], clio_vdso_gettimeofday[], clio_vdso_time[], clio_vdso_getcpu[], clio_vdso_getrandom[];

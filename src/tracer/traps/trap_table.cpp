@@ -10,7 +10,6 @@
 #include <algorithm>
 
 #include "src/tracer/counter_trap.hpp"
-#include "src/tracer/crash_stack.hpp"
 #include "src/tracer/files/file_system.hpp"
 #include "src/tracer/invariant.hpp"
 #include "src/tracer/kernel.hpp"
@@ -49,9 +48,9 @@ void plant(const Thread& thread, Address address) {
   (*thread.process.breakpoints)[address] = code;
 }
 
-std::string place_of_site(const Thread& thread, const FoundSites& sites, std::uint64_t address) {
+std::string place_of_site(const Thread& thread, const FoundSites& sites, std::uint64_t address, KnownPlaces& known) {
   const auto line = std::ranges::lower_bound(sites.go_lines, address, {}, &FoundSites::GoLine::address);
-  return line != sites.go_lines.end() ? *line->file + ":" + std::to_string(line->number) : place_in_source(thread.tracee.id());
+  return line != sites.go_lines.end() ? *line->file + ":" + std::to_string(line->number) : place_in_source(thread.tracee.id(), known);
 }
 
 }  // namespace
@@ -135,7 +134,7 @@ std::optional<int> TrapTable::arrive(Thread& thread, Address address) {
   }
   const auto entry = waiting_.extract(found);
   const Trap& trap = entry.mapped();
-  if (!trap.reached([&] { return place_of_site(thread, *locate(trap, process).second, trap.address); })) return std::nullopt;
+  if (!trap.reached([&] { return place_of_site(thread, *locate(trap, process).second, trap.address, places_); })) return std::nullopt;
   holds_[entry.key()] = {&thread, trap.ended};
   if (std::ranges::any_of(waiting_, is_here)) plant(thread, address);
   thread.state = Thread::State::held;

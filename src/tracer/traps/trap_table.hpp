@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "src/tracer/crash_stack.hpp"
 #include "src/tracer/process.hpp"
 #include "src/tracer/traps/sites.hpp"
 
@@ -40,6 +41,7 @@ class TrapTable final : public Traps {
   std::map<HostId, std::vector<const Sites*>> of_hosts_;
   std::map<Id, Trap> waiting_;
   std::map<Id, Hold> holds_;
+  KnownPlaces places_;
   Id last_ = 0;
 };
 

@@ -1,5 +1,7 @@
 #include <dirent.h>
 #include <sys/file.h>
+#include <sys/inotify.h>
+#include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/random.h>
 #include <sys/stat.h>
@@ -197,12 +199,60 @@ void transfers_with_flags() {
   SHOW(bytes);
 }
 
+/// The events that have come: the watch, the mask, whether there is a cookie, and the name.
+std::string events_of(int watcher) {
+  alignas(inotify_event) char bytes[4096];
+  std::string text;
+  for (long at = 0, size = read(watcher, bytes, sizeof bytes); at < size;) {
+    const auto* event = reinterpret_cast<const inotify_event*>(bytes + at);
+    text += shown(event->wd) + ":" + shown(event->mask) + (event->cookie != 0 ? "*" : "") + (event->len > 0 ? event->name : "") + " ";
+    at += static_cast<long>(sizeof *event + event->len);
+  }
+  return text;
+}
+
+void watches_of_files() {
+  constexpr unsigned kChanges = IN_CREATE | IN_DELETE | IN_MODIFY | IN_CLOSE_WRITE | IN_MOVE | IN_DELETE_SELF | IN_MOVE_SELF;
+  const int watcher = must(inotify_init1(IN_NONBLOCK));
+  must(mkdir("watched", 0777));
+  SHOW(inotify_add_watch(watcher, "watched", kChanges));
+  SHOW(inotify_add_watch(watcher, "./watched/", kChanges));
+  SHOW(inotify_add_watch(watcher, "missing", kChanges));
+  SHOW(inotify_add_watch(STDOUT_FILENO, "watched", kChanges));
+  SHOW(state(watcher));
+  SHOW(get(watcher));
+
+  const int file = file_with("watched/settings", "one");
+  put(file, "two");
+  int unread = 0;
+  must(ioctl(watcher, FIONREAD, &unread));
+  SHOW(unread);
+  SHOW(get(watcher, 4));
+  SHOW(events_of(watcher));
+  SHOW(inotify_add_watch(watcher, "watched/settings", IN_ONLYDIR | kChanges));
+  SHOW(inotify_add_watch(watcher, "watched/settings", kChanges));
+  close(file);
+  must(rename("watched/settings", "watched/old"));
+  must(truncate("watched/old", 1));
+  SHOW(events_of(watcher));
+  must(unlink("watched/old"));
+  must(mkdir("watched/inner", 0777));
+  close(file_with("watched/inner/unseen", "three"));
+  SHOW(events_of(watcher));
+  SHOW(inotify_rm_watch(watcher, 1));
+  SHOW(inotify_rm_watch(watcher, 1));
+  SHOW(inotify_add_watch(watcher, "watched/inner", IN_DELETE | IN_ONESHOT));
+  must(unlink("watched/inner/unseen"));
+  SHOW(events_of(watcher));
+}
+
 }  // namespace
 
 Cases file_cases() {
   return {{"bytes", reading_and_writing_files}, {"flags", transfers_with_flags}, {"names", names_of_files},
           {"working folder", working_folder},   {"times", times_of_files},       {"mmap", mapped_files},
-          {"flock", locks_on_whole_files},      {"ranges", locks_on_ranges},     {"devices", devices}};
+          {"flock", locks_on_whole_files},      {"ranges", locks_on_ranges},     {"devices", devices},
+          {"inotify", watches_of_files}};
 }
 
 }  // namespace conformance
