@@ -20,6 +20,7 @@ std::string lasting_faults_text(const run::Faults& faults) {
     if (type.chance.ratio != nullptr && faults.*type.chance.ratio > 0)
       all.push_back(std::string(type.name) + " of " + short_decimals(100 * faults.*type.chance.ratio, 1) + "%");
   }
+  if (faults.old_duplicates != 0) all.emplace_back("old datagrams after restarts");
   if (faults.skew_max > 0) all.push_back("clocks up to " + milliseconds_text(faults.skew_max) + " apart");
   if (faults.threads_for > 0) all.push_back("threads held for up to " + milliseconds_text(faults.threads_for));
   return joined(all, ", ");

@@ -415,6 +415,7 @@ Result<ServersScenario, std::string> read_scenario_of_servers(std::string_view t
   const OrderedJson json = parsed(text);
   Members members(json, "", "the scenario");
   ServersScenario scenario{{.name = members.text("name"), .about = members.text("about")}, default_system_config()};
+  scenario.config.cores = 1;  // hosts had one core before scenarios recorded it
   read_roles(members.find("roles"), roles, scenario.config);
   if (const OrderedJson* wanted = members.find("settings")) read_settings_of_servers(*wanted, scenario, runtime, own);
   if (const OrderedJson* choices = members.find("choices")) scenario.config.choices = choices_in(*choices);
@@ -449,6 +450,7 @@ std::string scenario_json(const ServersScenario& scenario) {
     if (setting.name == "nodes" && !scenario.config.roles.empty()) continue;
     if ((setting.kinds & kStartedServers) != 0) write_setting(setting, scenario.config, usual, json);
   }
+  json["settings"]["cores"] = std::to_string(scenario.config.cores_of_hosts());
   return text_of_run(std::move(json), scenario, scenario.config);
 }
 

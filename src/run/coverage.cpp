@@ -113,6 +113,16 @@ void Coverage::count_unusable(const std::string& reason, std::uint64_t times) {
   entry_for(unusable_answers, reason, kReasonsKeptMax) += times;
 }
 
+void Lateness::add(const Lateness& other) {
+  runs += other.runs;
+  for (const auto longest : {&Lateness::needed_us, &Lateness::missing_us, &Lateness::changed_us})
+    this->*longest = std::max(this->*longest, other.*longest);
+  if (other.watched_us != 0) watched_us = watched_us == 0 ? other.watched_us : std::min(watched_us, other.watched_us);
+  for (const std::string& node : other.unconfirmed) {
+    if (unconfirmed.size() < kNodesMax) unconfirmed.insert(node);
+  }
+}
+
 void Coverage::add(const Coverage& other) {
   runs += other.runs, quiet_runs += other.quiet_runs, unusable_ok += other.unusable_ok, exposed_us += other.exposed_us;
   for (const auto& [kind, share] : other.operations) operations[kind].add(share);
@@ -128,8 +138,7 @@ void Coverage::add(const Coverage& other) {
     effect.came += theirs.came, effect.had_effect += theirs.had_effect, effect.amount += theirs.amount;
   }
   slowest_us = std::max(slowest_us, other.slowest_us);
-  late = {late.runs + other.late.runs, std::max(late.needed_us, other.late.needed_us), std::max(late.missing_us, other.late.missing_us),
-          std::max(late.changed_us, other.late.changed_us)};
+  late.add(other.late);
   write_after_faults.add(other.write_after_faults);
   written_keys.add(other.written_keys);
   gaps.add(other.gaps);

@@ -36,7 +36,10 @@ struct Lateness {
   Time needed_us = 0;      ///< until they did
   Time missing_us = 0;     ///< until Clio gave up
   Time changed_us = 0;     ///< in such a run, until the last repeated read that showed something new; 0: none did
+  Time watched_us = 0;     ///< until the last check that could show a duplicate, in the run where that was soonest; 0: until `liveness`
+  std::set<std::string> unconfirmed = {};  ///< the nodes that took part in final reads, but in none after the updates had arrived
 
+  void add(const Lateness& other);
   friend bool operator==(const Lateness&, const Lateness&) = default;
 };
 
@@ -51,6 +54,8 @@ struct SiteCoverage {
 // What calibration takes a system for.
 inline constexpr const char *kWithLeader = "leader", *kWithoutLeader = "no-leader", *kNodesApart = "nodes-apart",
                             *kOneServer = "one-server";
+/// Beside kWithoutLeader: the nodes of a role talk to each other, so this is a store and not an application.
+inline constexpr const char* kPeersTalk = "peers-talk";
 /// No stop of a node has interrupted the updates.
 inline constexpr const char* kUninterrupted = "uninterrupted";
 

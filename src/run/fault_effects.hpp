@@ -35,6 +35,7 @@ struct Contacts {
   NodeSet asked, heard;
   Node last_heard = kNobody;
   Time last_sent_at = 0;  ///< by that node
+  NodeSet behind = {};    ///< those that got a request from an asked node meanwhile, or from another of these
 };
 
 }  // namespace clio::run

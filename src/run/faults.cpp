@@ -64,8 +64,9 @@ Result<Faults, std::string> swarm_of_store(std::string_view list) {
   Result<Swarm, std::string> swarm = swarm_named(list, kinds);
   if (!swarm) return Unexpected(swarm.error());
   Faults faults;
-  if (std::string unknown; !swarm->fixed.empty() && !set_faults(faults, swarm->fixed, &unknown))
-    return Unexpected("found \"" + unknown + "\"; expected a parameter with a value, such as down_max=1");
+  for (const std::string& item : swarm->fixed_items()) {
+    if (!set_member(faults, item)) return Unexpected("found \"" + item + "\"; expected a parameter with a value, such as down_max=1");
+  }
   faults.swarm = std::move(swarm).value();
   return faults;
 }

@@ -25,6 +25,7 @@ struct Faults {
   Time lag = 0;                 ///< on average as much more again, until the faults heal
   double loss = 0;              ///< of messages between nodes, and between clients and nodes
   double duplication = 0;
+  std::uint32_t old_duplicates = 0;  ///< 1: after each restart, a server gets copies of datagrams that were sent to it before
   double reordering = 0;        ///< of messages that are held back by up to `reordering_max`
   Time reordering_max = 20 * kMillisecond;
   // The network, now and then.

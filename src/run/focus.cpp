@@ -24,9 +24,6 @@ constexpr FocusTurns kTurnsOfOneServer{std::nullopt,        std::nullopt, std::n
 // Most leases, sessions and limits on retries end within this time.
 constexpr Time kLongLease = 45 * kSecond;
 
-/// A focus must not override what the list sets.
-bool fixes(const Swarm& swarm, std::string_view member) { return swarm.fixed.find(member) != std::string::npos; }
-
 std::vector<Fault::Kind> allowed_among(std::vector<Fault::Kind> kinds, const Swarm& swarm) {
   std::erase_if(kinds, [&](Fault::Kind kind) { return !swarm.allows(name_of(kind)); });
   return kinds;
@@ -60,7 +57,8 @@ Time length_of_lease(const Swarm& swarm, std::uint64_t turn, Random& random) {
 }  // namespace
 
 std::optional<Focus> focus_of(const Swarm& swarm, const Cluster& cluster, std::uint64_t seed) {
-  if (!swarm.has_rare_rounds() || swarm.has_fixed_pace() || fixes(swarm, "_for=") || cluster.targets().empty()) return std::nullopt;
+  // A focus must not override what the list sets.
+  if (!swarm.has_rare_rounds() || swarm.has_fixed_pace() || swarm.has_fixed_length() || cluster.targets().empty()) return std::nullopt;
   const bool is_one_server = cluster.groups().size() == 1 && cluster.groups().front().size == 1;
   const FocusTurns& turns = is_one_server ? kTurnsOfOneServer : kTurnsOfCluster;
   const std::optional<Focus::Kind> kind = turns.at((seed - 1) % turns.size());
@@ -74,18 +72,18 @@ std::optional<Focus> focus_of(const Swarm& swarm, const Cluster& cluster, std::u
     // A race needs one client to finish an operation while a message of another is late. So clients wait less than that message.
     focus.length = random.across(1 + swarm.slowest_sync() / 4, swarm.slowest_sync());
     focus.run_length = 50 * focus.length;
-    return swarm.allows("clog") && !fixes(swarm, "clog_delay=") ? std::optional(focus) : std::nullopt;
+    return swarm.allows("clog") && !swarm.fixed.contains("clog_delay") ? std::optional(focus) : std::nullopt;
   }
   focus.length = length_of_lease(swarm, turn, random);
   if (*kind == Focus::Kind::cut_clients) {
     focus.length /= 2;  // it is a mean
     focus.run_length = 8 * focus.length;
     focus.has_busy_key = random.chance(0.5);
-    return swarm.allows("partition") && swarm.allows("with-clients") && !fixes(swarm, "with_clients=") ? std::optional(focus)
-                                                                                                       : std::nullopt;
+    return swarm.allows("partition") && swarm.allows("with-clients") && !swarm.fixed.contains("with_clients") ? std::optional(focus)
+                                                                                                              : std::nullopt;
   }
   // A crash needs no lease to run out, so there can be many. Under down_max, a store may need longer between them.
-  if (turn % 3 == 1 && swarm.allows("crash") && !fixes(swarm, "down_max=")) {
+  if (turn % 3 == 1 && swarm.allows("crash") && !swarm.fixed.contains("down_max")) {
     focus.by = {Fault::Kind::crash};
     focus.length = std::max(swarm.scale, kLongLease / 10);
   } else {

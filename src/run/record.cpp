@@ -51,6 +51,7 @@ Scenario as_run(Scenario scenario, const RunRecord& record) {
   }
   scenario.schedule = record.schedule;
   scenario.choices = record.choices;
+  if (record.coverage.simulated_runs > 0) scenario.cores = scenario.cores_of_hosts();
   if (scenario.faults.swarm) scenario.faults = lasting_faults(scenario.faults);
   scenario.faults.commands.clear();
   scenario.workload.on_demand = false;

@@ -69,6 +69,7 @@ Scenario what_the_start_uses(const Scenario& scenario) {
   const Scenario blank;
   Scenario start = scenario;
   start.seed = scenario.seed_of_start();
+  start.cores = scenario.cores_of_hosts();
   blank_out(start, blank, &Scenario::start_seed, &Scenario::reseed, &Scenario::fewer_rounds, &Scenario::plan, &Scenario::schedule,
             &Scenario::duration, &Scenario::deadline, &Scenario::majority_serves, &Scenario::rejoin);
   blank_out(start.workload, blank.workload, &Workload::operations, &Workload::reads, &Workload::cas, &Workload::skew, &Workload::rotates,
@@ -76,8 +77,8 @@ Scenario what_the_start_uses(const Scenario& scenario) {
   // The other faults come from a schedule, which begins with the history.
   start.faults = lasting_faults(scenario.faults);
   blank_out(start.faults, blank.faults, &Faults::delay_min, &Faults::delay_mean, &Faults::far_min, &Faults::far_mean, &Faults::lag,
-            &Faults::loss, &Faults::duplication, &Faults::reordering, &Faults::reordering_max, &Faults::split, &Faults::slow_sync,
-            &Faults::garbage);
+            &Faults::loss, &Faults::duplication, &Faults::old_duplicates, &Faults::reordering, &Faults::reordering_max, &Faults::split,
+            &Faults::slow_sync, &Faults::garbage);
   return start;
 }
 

@@ -55,7 +55,8 @@ struct Scenario {
   std::optional<std::uint64_t> start_seed = {};
   std::optional<Reseed> reseed = {};
   std::optional<FewerRounds> fewer_rounds = {};
-  Date date = kUsualDate;  ///< what the wall clocks of simulated servers and clients show at their start
+  Date date = kUsualDate;                 ///< what the wall clocks of simulated servers and clients show at their start
+  std::optional<std::size_t> cores = {};  ///< of each simulated host; nothing: see cores_of_hosts()
 
   bool trace = false;  ///< whether the trace is kept, which changes nothing else
 
@@ -63,6 +64,8 @@ struct Scenario {
   [[nodiscard]] bool plays_rounds() const { return faults.rounds && !schedule; }
   [[nodiscard]] bool calls_on_demand() const { return plays_rounds() && workload.on_demand && !plan; }
   [[nodiscard]] std::uint64_t seed_of_start() const { return start_seed.value_or(seed); }
+  /// Races need several workers, but these make the runtimes of Go and Java slower. So two cluster starts in three have one core.
+  [[nodiscard]] std::size_t cores_of_hosts() const { return cores.value_or(faults.preempts != 0 || seed_of_start() % 3 == 1 ? 3 : 1); }
   friend bool operator==(const Scenario&, const Scenario&) = default;
 };
 

@@ -19,14 +19,32 @@ const Swarm::Kind* kind_named(const std::vector<Swarm::Kind>& kinds, std::string
   return found == kinds.end() ? nullptr : &*found;
 }
 
+bool fixes_part_of_pace(const Swarm& swarm, Time Faults::*FaultType::Pace::*part) {
+  const auto is_fixed = [&](const FaultType& type) {
+    return std::ranges::any_of(type.members, [&](const FaultMember& member) {
+      return member.field == decltype(member.field)(type.pace.*part) && swarm.fixed.contains(member.name);
+    });
+  };
+  return std::ranges::any_of(fault_table(), is_fixed);
+}
+
 }  // namespace
+
+bool Swarm::has_fixed_pace() const { return fixes_part_of_pace(*this, &FaultType::Pace::every); }
+bool Swarm::has_fixed_length() const { return fixes_part_of_pace(*this, &FaultType::Pace::length); }
+
+std::vector<std::string> Swarm::fixed_items() const {
+  std::vector<std::string> items;
+  for (const auto& [name, value] : fixed) items.emplace_back(name).append("=").append(value);
+  return items;
+}
 
 const Swarm::Kind* Swarm::find(std::string_view name) const { return kind_named(kinds, name); }
 
 std::string Swarm::text() const {
   const char* const rounds = !suits_rounds ? "" : *suits_rounds ? ",rounds=often" : ",rounds=rare";
-  return list + (scale == 0 ? "" : ",scale=" + std::to_string(scale)) + (slowest == 0 ? "" : ",slowest=" + std::to_string(slowest)) +
-         rounds;
+  return list + (scale == 0 ? "" : ",scale=" + std::to_string(scale)) + (scale_min == 0 ? "" : ",scale_min=" + std::to_string(scale_min)) +
+         (slowest == 0 ? "" : ",slowest=" + std::to_string(slowest)) + rounds;
 }
 
 bool names_swarm(std::string_view list, bool or_rounds) {
@@ -43,21 +61,20 @@ bool is_word_of_swarm(std::string_view word) {
 
 Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<Swarm::Kind>& offered) {
   Swarm swarm;
-  std::vector<std::string> said, fixed;
+  std::vector<std::string> said;
   std::set<std::string> added, left_out;
   for (std::string item : split_at_commas(list)) {
     std::erase(item, ' ');
-    if (constexpr std::string_view kScale = "scale="; item.starts_with(kScale)) {
-      if (!read_number_text(item.substr(kScale.size()), swarm.scale) || swarm.scale < kScaleMin || swarm.scale > kScaleMax)
-        return Unexpected("found \"" + item + "\"; expected scale= and a time from 1ms to 60s");
-      continue;
+    const std::size_t equals = item.find('=');
+    const std::string parameter = equals == std::string::npos ? "" : item.substr(0, equals), value = item.substr(equals + 1);
+    if (parameter == "scale" || parameter == "scale_min" || parameter == "slowest") {
+      const bool is_scale = parameter != "slowest";
+      Time& time = parameter == "scale" ? swarm.scale : is_scale ? swarm.scale_min : swarm.slowest;
+      if (read_number_text(value, time) && time >= (is_scale ? kScaleMin : kSlowestMin) && time <= kScaleMax) continue;
+      return Unexpected(("found \"" + item).append("\"; expected ").append(parameter) + "= and a time from " +
+                        (is_scale ? "1ms" : "100us") + " to 60s");
     }
-    if (constexpr std::string_view kSlowest = "slowest="; item.starts_with(kSlowest)) {
-      if (!read_number_text(item.substr(kSlowest.size()), swarm.slowest) || swarm.slowest < kSlowestMin || swarm.slowest > kScaleMax)
-        return Unexpected("found \"" + item + "\"; expected slowest= and a time from 100us to 60s");
-      continue;
-    }
-    if (item.starts_with("rounds=")) {
+    if (parameter == kRoundsName) {
       if (item != "rounds=often" && item != "rounds=rare")
         return Unexpected("found \"" + item + "\"; expected rounds=often or rounds=rare");
       if (kind_named(offered, kRoundsName) != nullptr) swarm.suits_rounds = item == "rounds=often";
@@ -66,8 +83,9 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
     said.push_back(item);
     std::string name = item.substr(item.starts_with('-') ? 1 : 0);
     if (kind_named(offered, name) == nullptr) name = in_table_words(name);  // a fault of the user's may be called kill
-    if (item.find('=') != std::string::npos) {
-      fixed.push_back(in_table_words(item));
+    if (equals != std::string::npos) {
+      const std::string member = in_table_words(item);
+      swarm.fixed[member.substr(0, member.find('='))] = value;
     } else if (kind_named(offered, name) != nullptr) {
       (item.starts_with('-') ? left_out : added).insert(name);
     } else if (item == kRoundsName) {
@@ -92,7 +110,7 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
     if ((!kind.by_name || added.contains(kind.name)) && !left_out.contains(kind.name)) swarm.kinds.push_back(kind);
   }
   swarm.list = joined(said, ",");
-  swarm.fixed = joined(fixed, ",");
+  if (swarm.scale_min > swarm.scale) return Unexpected<std::string>("found scale_min without a scale that is at least as long");
   // Rounds cut the network, and at a pace of their own.
   const bool suit = swarm.find("partition") != nullptr && !swarm.has_fixed_pace();
   if (!suit && !added.contains(kRoundsName))

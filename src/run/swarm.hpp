@@ -1,6 +1,8 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -24,10 +26,11 @@ struct Swarm {
     friend bool operator==(const Kind&, const Kind&) = default;
   };
 
-  std::string list;                       ///< as it was given, without what calibration finds out
-  std::vector<Kind> kinds;                ///< those that a world may have
-  std::string fixed = {};                 ///< members with values, which every world has
-  Time scale = 0;                         ///< about how long service stops after a crash; 0: it is not measured yet
+  std::string list;                                            ///< as it was given, without what calibration finds out
+  std::vector<Kind> kinds;                                     ///< those that a world may have
+  std::map<std::string, std::string, std::less<>> fixed = {};  ///< members of Faults with their values, which every world has
+  Time scale = 0;                                              ///< about how long service stops after a crash; 0: it is not measured yet
+  Time scale_min = 0;                                          ///< if it is not 0, each world draws its scale from this to `scale`
   Time slowest = 0;                       ///< no world has longer syncs, and packets take half of it; 0: it is not measured
   bool only_rounds = false;               ///< every world is played in rounds
   std::optional<bool> suits_rounds = {};  ///< false: they are rare, and most worlds have a focus; nothing: it is not found out
@@ -36,7 +39,11 @@ struct Swarm {
   /// Whether a world may have Clio's fault of this name.
   [[nodiscard]] bool allows(std::string_view name) const { return find(name) != nullptr && !find(name)->own; }
   [[nodiscard]] bool has_rare_rounds() const { return !suits_rounds.value_or(true) && !only_rounds; }
-  [[nodiscard]] bool has_fixed_pace() const { return fixed.find("_every=") != std::string::npos; }
+  /// Whether the list says how often some fault comes, and how long one lasts.
+  [[nodiscard]] bool has_fixed_pace() const;
+  [[nodiscard]] bool has_fixed_length() const;
+  /// Each as "loss=0.5".
+  [[nodiscard]] std::vector<std::string> fixed_items() const;
   [[nodiscard]] Time slowest_sync() const { return slowest != 0 ? slowest : scale / 4; }
   [[nodiscard]] std::string text() const;
   friend bool operator==(const Swarm&, const Swarm&) = default;

@@ -39,12 +39,22 @@ bool can_play_rounds(const Scenario& scenario) {
   return scenario.faults.swarm->allows(kRoundsName) && scenario.nodes > 1 && !scenario.cluster().targets().empty();
 }
 
+/// Precondition: the list was checked when it was read.
+void set_checked(Faults& faults, std::string_view list) {
+  const bool is_valid = list.empty() || set_faults(faults, list);
+  CLIO_ASSERT(is_valid);
+}
+
+Time scale_of_world(const Swarm& swarm, std::uint64_t seed) {
+  return swarm.scale_min == 0 ? swarm.scale : Random(seed).fork(kWorld).fork(hash_of("scale")).across(swarm.scale_min, swarm.scale);
+}
+
 class WorldDraw {
  public:
   WorldDraw(const Scenario& scenario, std::uint64_t seed)
       : swarm_(*scenario.faults.swarm),
-        scale_(swarm_.scale),
-        slowest_(swarm_.slowest_sync()),
+        scale_(scale_of_world(swarm_, seed)),
+        slowest_(swarm_.scale_min == 0 ? swarm_.slowest_sync() : std::min(swarm_.slowest_sync(), scale_ / 4)),
         nodes_(scenario.nodes),
         can_play_(can_play_rounds(scenario)),
         seed_(seed),
@@ -89,7 +99,7 @@ class WorldDraw {
     }
     // The user has asked for it, so each world has it. Most races need another request in their window, and some a new leader.
     if (swarm_.allows("threads")) faults_.preempts = 1, faults_.threads_for = stream("threads").across(1 + scale_ / 8, 2 * scale_);
-    set(swarm_.fixed);
+    for (const std::string& item : swarm_.fixed_items()) set_checked(faults_, item);
     faults_.swarm = swarm_;
     return faults_;
   }
@@ -147,9 +157,9 @@ class WorldDraw {
       draw("duration", scenario.duration, std::min(kLongestSetting, 500 * scale_));
     }
     const bool is_application = swarm_.has_rare_rounds() && scenario.roles.size() > 1;
-    // A correct store must not fail for being slow to recover, so these are generous.
-    draw("settle", scenario.settle, std::max(scenario.settle, 2 * scale_));
-    draw("liveness", scenario.liveness, std::max({scenario.liveness, 30 * scale_, is_application ? kLivenessOfApplication : 0}));
+    // A correct store must not fail for being slow to recover, so these are generous. All worlds of a start must share them.
+    draw("settle", scenario.settle, std::max(scenario.settle, 2 * swarm_.scale));
+    draw("liveness", scenario.liveness, std::max({scenario.liveness, 30 * swarm_.scale, is_application ? kLivenessOfApplication : 0}));
   }
 
   /// The number of keys belongs to the start, so one of them is made busy by its skew.
@@ -193,11 +203,9 @@ class WorldDraw {
     return static_cast<long>(dealt(name, turn, worlds)) < std::max(1L, std::lround(share * static_cast<double>(worlds)));
   }
 
-  void set(std::string_view members) {
-    if (!members.empty()) CLIO_ASSERT(set_faults(faults_, members));
-  }
-
   void draw_network() {
+    // Old datagrams are duplicates that were held up. They crowd out other packets, so half of the worlds have none.
+    if (swarm_.allows("duplication") && swarm_.allows("hold")) faults_.old_duplicates = stream("old duplicates").chance(0.5) ? 1 : 0;
     // From hardly any delay to the most with which the store still serves.
     if (auto random = having("delay", 0.5)) faults_.lag = random->across(1 + slowest_ / 125, slowest_ / 2);
     for (const FaultType& type : fault_table()) {
@@ -215,7 +223,7 @@ class WorldDraw {
   void draw_disks_and_clocks() {
     // A power failure finds all that a kill finds, and more. So most worlds have them, and few of their crashes are only kills.
     if (auto random = having("disk", 0.9)) {
-      set(swarm_.find("disk")->usual);
+      set_checked(faults_, swarm_.find("disk")->usual);
       // A slow sync widens the moment in which a crash loses something.
       if (random->chance(0.8)) faults_.slow_sync = random->across(1 + slowest_ / 50, slowest_);
       faults_.torn = random->hundredths_between(0, 1);
@@ -223,7 +231,7 @@ class WorldDraw {
     }
     // Only stores with leases or timestamps mind the clock. Its errors range from well below a lease to far above one.
     if (auto random = having("clock", 0.3)) {
-      set(swarm_.find("clock")->usual);
+      set_checked(faults_, swarm_.find("clock")->usual);
       faults_.skew_max = random->across(1 + scale_ / 10, 30 * scale_);
       if (faults_.clock_every == 0) return;
       faults_.clock_every = random->across(scale_, 10 * scale_);
@@ -334,10 +342,10 @@ void draw_world(Scenario& scenario, const SettingNames& fixed, Shape shape, std:
 Faults all_faults_of(const Swarm& swarm) {
   Faults faults;
   for (const Swarm::Kind& kind : swarm.kinds) {
-    CLIO_ASSERT(kind.usual.empty() || set_faults(faults, kind.usual));
+    set_checked(faults, kind.usual);
     if (kind.own) faults.commands.push_back(kind.name);
   }
-  CLIO_ASSERT(swarm.fixed.empty() || set_faults(faults, swarm.fixed));
+  for (const std::string& item : swarm.fixed_items()) set_checked(faults, item);
   return faults;
 }
 

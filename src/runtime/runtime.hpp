@@ -161,7 +161,7 @@ inline constexpr std::uint32_t kRankOfVisit = 0, kRankOfReseed = 1, kRanksOfFaul
 
 /// `folder` is for the servers' data; it may be empty if there are no servers. SIGINT and SIGTERM stop the run.
 [[nodiscard]] std::unique_ptr<Runtime> real_runtime(const std::string& folder, const run::Roles& roles = {});
-/// The same in virtual time. Of `scenario` the start's seed, the date, the nodes and the faults of clocks and disks count. The
+/// The same in virtual time. Of `scenario` the start's seed, the date, the cores, the nodes and the faults of clocks and disks count. The
 /// error says why this machine cannot simulate. Whenever the simulator gives up, its message offers `real_time_option`.
 [[nodiscard]] Result<std::unique_ptr<Runtime>, std::string> simulated_runtime(const std::string& folder, const run::Scenario& scenario,
                                                                               const std::string& real_time_option = "--runtime tcp");

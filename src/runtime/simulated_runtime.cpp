@@ -81,6 +81,7 @@ class SimulatedRuntime final : public Runtime {
       : nodes_(config.nodes), roles_(config.roles), date_(config.date), way_out_(std::move(way_out)), flood_(message_limit()) {
     options.seed = config.seed_of_start();
     options.date = config.date * tracer::kSecond;
+    options.cores = config.cores_of_hosts();
     options.data_folder = folder.empty() ? folder : std::filesystem::absolute(folder).string();
     if (!roles_.empty()) options.host_names = config.cluster().names();
     options.fate = [this](const Packet& packet) { return fate_of(packet); };
@@ -329,6 +330,7 @@ class SimulatedRuntime final : public Runtime {
   tracer::Fate fate_of(const Packet& packet) {
     const bool from_node = packet.from < nodes_, to_node = packet.to < nodes_;
     if (from_node != to_node) note_contact(packet, to_node);
+    if (from_node && to_node) note_forwarding(packet);
     if (!from_node && !to_node) gateways_[packet.from].insert(packet.to);
     flood_.count(
         now(), [&] { return name_of(packet.from) + " sends to " + name_of(packet.to); }, packet.bytes);
@@ -348,7 +350,8 @@ class SimulatedRuntime final : public Runtime {
             .delay = fate.delay * tracer::kMicrosecond,
             .second_delay = fate.second_delay * tracer::kMicrosecond,
             .split_at = split_at,
-            .number = fate.number};
+            .number = fate.number,
+            .may_come_again = from_node && to_node};
   }
 
   void note_contact(const Packet& packet, bool to_node) {
@@ -365,6 +368,14 @@ class SimulatedRuntime final : public Runtime {
     note(contacts_[outside]);
     for (const auto& [client, gateways] : gateways_) {
       if (gateways.contains(outside)) note(contacts_[client]);
+    }
+  }
+
+  void note_forwarding(const Packet& packet) {
+    constexpr std::uint16_t kFirstEphemeralPort = 32'768;  // what goes to such a port is a response
+    if (packet.bytes.empty() || packet.to_port >= kFirstEphemeralPort) return;
+    for (auto& [client, contacts] : contacts_) {
+      if (contacts.asked.with(contacts.behind).contains(run::node_at(packet.from))) contacts.behind.insert(run::node_at(packet.to));
     }
   }
 

@@ -58,6 +58,7 @@ std::vector<ChanceFault> listed_chance_faults() {
   for (const FaultType& type : fault_table()) {
     if (type.chance.ratio != nullptr) all.push_back({type.name, [&type](Scenario& scenario) { scenario.faults.*type.chance.ratio = 0; }});
   }
+  all.push_back({"duplication (of old datagrams after a restart)", [](Scenario& scenario) { scenario.faults.old_duplicates = 0; }});
   all.push_back({"clock (skew and drift)", [](Scenario& scenario) { scenario.faults.skew_max = scenario.faults.drift_ppm = 0; }});
   all.push_back({"garbage", [](Scenario& scenario) { scenario.faults.garbage = 0; }});
   all.push_back({"disk", [](Scenario& scenario) {

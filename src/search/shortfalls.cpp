@@ -111,6 +111,11 @@ void add_shortfalls_of_nodes(const Coverage& coverage, bool compares_replicas, b
     found.push_back({"few-final-readers",
                      "no final read came from " + listed(unread, "or") + ", so eventual says nothing of that; let clients ask every node"});
   }
+  if (const std::vector<std::string> left(coverage.late.unconfirmed.begin(), coverage.late.unconfirmed.end()); !left.empty()) {
+    found.push_back({"replica-unconfirmed", "no final read reached " + listed(left, "or") +
+                                                " once the late updates had arrived, so a replica may never have caught up; let clients "
+                                                "read from every replica, or raise settle"});
+  }
   const Coverage::Share& writes = coverage.write_after_faults;
   if (writes.asked > 0 && writes.answered == 0)
     found.push_back({"recovery-untested",
@@ -142,6 +147,12 @@ void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& fo
   if (!own.empty())
     found.push_back(
         {"command-failed", "the command of " + listed(own) + " never succeeded in its time; its output is beside the servers' logs"});
+  // The changes that restore the cluster after the faults count as effects above, but test little.
+  if (coverage.member_changes.asked > 0 && coverage.member_changes.answered == 0) {
+    found.push_back({"members-unchanged",
+                     "no change of members succeeded while there were faults; read the logs of the commands add and "
+                     "remove, or give more seeds"});
+  }
   if (!of_files.empty()) {
     found.push_back(
         {"no-data", "no file was hit by " + listed(of_files, "or") + "; servers must write to {folder}, and runs must be long enough"});
@@ -295,7 +306,8 @@ std::vector<Warning> shortfalls(const Coverage& coverage, std::span<const Model*
     found.push_back({"rule-untested",
                      "not tested: no whole line of a log matched the rule " + rule + "; servers must print such lines, and flush them"});
   }
-  if (coverage.leader_named.asked > 0 && coverage.leader_named.answered == 0 && coverage.all_operations().answered > 0) {
+  if (coverage.leader_named.asked > 0 && coverage.leader_named.answered == 0 && coverage.all_operations().answered > 0 &&
+      !coverage.calibration.contains(kPeersTalk)) {
     found.push_back({"leader-unseen",
                      "no line of a log named a new leader, so rounds guessed from the traffic, which finds less; set leader to a part of "
                      "that line, or to none"});
@@ -330,13 +342,15 @@ std::string still_missing_text(const Lateness& late) {
 std::string calibration_text(const Coverage& coverage) {
   constexpr std::pair<const char*, const char*> kWords[] = {
       {kWithLeader, "taken for a cluster with a leader"},
-      {kWithoutLeader, "taken for an application or a store without a leader"},
+      {kWithoutLeader, "taken for an application"},
+      {kPeersTalk, "taken for a store without a leader"},
       {kNodesApart, "taken for an application, because nodes of one role never talk to each other"},
       {kOneServer, "taken for a single server"},
-      {kUninterrupted, "no stop of a node interrupted the updates, so the time scale is a guess"}};
+      {kUninterrupted, "no stop of a node interrupted the updates, so the time scale could not be measured"}};
   std::vector<std::string> parts;
   for (const auto& [code, words] : kWords) {
-    if (coverage.calibration.contains(code)) parts.emplace_back(words);
+    const bool is_refined = std::string_view(code) == kWithoutLeader && coverage.calibration.contains(kPeersTalk);
+    if (coverage.calibration.contains(code) && !is_refined) parts.emplace_back(words);
   }
   return joined(parts, "; ");
 }
@@ -364,6 +378,9 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
     at_end.push_back("a successful write in " + with_commas(writes.answered) + " of " + many(writes.asked, "run"));
   if (!at_end.empty()) lines.push_back("at the end, " + listed(at_end));
   if (coverage.late.runs > 0) lines.push_back(catching_up_text(coverage));
+  if (coverage.late.watched_us > 0)
+    lines.push_back("a duplicate more than " + milliseconds_text(coverage.late.watched_us) +
+                    " after the last update would be missed; raise settle to look for one");
   if (const Coverage::Share& served = coverage.majority_served; served.asked > 0)
     lines.push_back("with a minority cut off, a successful update in " + with_commas(served.answered) + " of " + many(served.asked, "run"));
   if (const Coverage::Share& back = coverage.rejoined; back.asked > 0)

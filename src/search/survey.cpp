@@ -45,8 +45,8 @@ Plan plan_of_outages(const Outages& outages, Workload workload, Random random) {
 
 bool gives_times(const Swarm& swarm) {
   const auto is_given_time = [&](const FaultMember* member) {
-    return std::holds_alternative<Time Faults::*>(member->field) && !member->name.ends_with("_every") &&
-           swarm.fixed.find(member->name + "=") != std::string::npos;
+    return std::holds_alternative<Time Faults::*>(member->field) && !member->name.ends_with("_every") && member->name != "threads_for" &&
+           swarm.fixed.contains(member->name);
   };
   return std::ranges::any_of(fault_members(), is_given_time);
 }

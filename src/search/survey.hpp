@@ -30,6 +30,7 @@ class Survey {
   /// As in src/run/time_scale.hpp.
   [[nodiscard]] Failover failover(Scenario calm, bool real_time);
   /// What that and the runs so far say of the system, as one of the codes in src/run/coverage.hpp.
+  [[nodiscard]] bool has_talking_peers() const { return !with_peers_.empty(); }
   [[nodiscard]] const char* design(const Cluster& cluster, const Failover& failover) const;
   /// The longest syncs under which servers still commit and elect, if packets take half as long. It is at most a twelfth of the scale.
   [[nodiscard]] Time slowest_sync(Scenario calm, Time scale);

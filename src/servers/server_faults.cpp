@@ -117,7 +117,7 @@ Result<run::Faults, std::string> swarm_of_servers(const std::string& list, Runti
   if (simulated && !has_own_rounds(own)) kinds.push_back({run::kRoundsName});
   Result<run::Swarm, std::string> swarm = run::swarm_named(list, kinds);
   if (!swarm) return Unexpected(swarm.error());
-  for (const std::string& item : swarm->fixed.empty() ? std::vector<std::string>() : split_at_commas(swarm->fixed)) {
+  for (const std::string& item : swarm->fixed_items()) {
     if (const auto checked = item_of_store(item, runtime, own); !checked) return Unexpected(checked.error());
   }
   return run::Faults{.swarm = std::move(swarm).value()};

@@ -83,6 +83,7 @@ TestDescription Worlds::of_seed(std::uint64_t seed) const {
   if (test_.given.fills_duration) config.workload.operations = operations_for_duration(config);
   if (!config.faults.swarm) return test;
   config.faults.swarm->scale = scale_;
+  if (scale_min_ != 0) config.faults.swarm->scale_min = scale_min_;
   config.faults.swarm->slowest = slowest_;
   config.faults.swarm->suits_rounds = suits_rounds_;
   auto* const protocol = std::get_if<store::Setup>(&test.what);
@@ -210,9 +211,16 @@ bool Worlds::survey_failover(Survey& survey, const Scenario& calm, bool real_tim
   const Failover failover = stops_nodes ? survey.failover(several, real_time) : Failover();
   if (swarm.scale == 0) scale_ = failover.scale;
   const char* const design = several.nodes == 1 ? kOneServer : survey.design(several.cluster(), failover);
-  if (adapts) suits_rounds_ = std::string_view(design) == kWithLeader || (several.nodes > 1 && !failover.is_measured);
+  const bool is_leaderless_store = std::string_view(design) == kWithoutLeader && survey.has_talking_peers();
+  if (adapts)
+    suits_rounds_ = std::string_view(design) == kWithLeader || is_leaderless_store || (several.nodes > 1 && !failover.is_measured);
   if (adapts && (several.nodes == 1 || failover.is_measured)) calibrated_.calibration[design] = 1;
-  if (swarm.scale == 0 && failover.is_measured && !failover.interrupts) calibrated_.calibration[kUninterrupted] = 1;
+  if (adapts && is_leaderless_store && failover.is_measured) calibrated_.calibration[kPeersTalk] = 1;
+  if (swarm.scale == 0 && failover.is_measured && !failover.interrupts) {
+    calibrated_.calibration[kUninterrupted] = 1;
+    // What was measured is only the time of an update. Timeouts and retries take longer.
+    if (test_.simulated() && !test_.is(kProtocol) && scale_ < kUsualScale) scale_min_ = std::exchange(scale_, kUsualScale);
+  }
   return stops_nodes;
 }
 

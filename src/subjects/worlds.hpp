@@ -60,7 +60,7 @@ class Worlds {
   const TestDescription test_;
   mutable SettingNames fixed_;  ///< what is given, and what the subject cannot do
   mutable std::once_flag surveyed_;
-  mutable Time scale_;
+  mutable Time scale_, scale_min_ = 0;
   mutable Time slowest_ = 0;                  ///< as in Swarm
   mutable std::optional<bool> suits_rounds_;  ///< likewise
   mutable Coverage calibrated_;

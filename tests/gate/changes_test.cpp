@@ -41,6 +41,7 @@ TEST_F(ChangingServers, RepeatADoubtfulChangeAndBecomeWhole) {
   ASSERT_EQ(record(entry("remove", 2, 100) + "," + entry("remove", 1, 200) + "," + entry("add", 0, 300)), 0) << said();
   EXPECT_EQ(asked(), "-2 -2 -2 +2(0,1) ");
   expect_said("removal of n2 is in doubt: its command exited with status 1");
+  expect_said("no change of members succeeded while there were faults");
   expect_said("removal of n1 was left out, because too few members would be certain");
   expect_said("addition of n0 was left out, because it is a member");
   EXPECT_EQ(said().find("removal of n1 at"), std::string::npos) << said();

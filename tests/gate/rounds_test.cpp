@@ -72,13 +72,14 @@ TEST_F(GateOfRounds, AreAScenarioThatMakesTheSameRun) {
   }
 }
 
-TEST_F(GateOfRounds, AreRareUnlessCalibrationFindsALeader) {
-  for (const auto& [flaws, words] : {std::pair{"", "a cluster with a leader"}, {"mute", "an application or a store without a leader"}}) {
+TEST_F(GateOfRounds, ArePlayedWithAndWithoutALeaderIfTheNodesTalk) {
+  for (const auto& [flaws, words] : {std::pair{"", "a cluster with a leader"}, {"mute", "a store without a leader"}}) {
     use_copying_store(flaws);
     config_["faults"]["f"] = "swarm,-crash,slowest=10ms";
     EXPECT_EQ(gate(), 0) << said();
     EXPECT_TRUE(has_said(std::string("tiny: taken for ") + words)) << said();
-    EXPECT_EQ(result().cases.at(0).coverage.faults.contains("round"), std::string_view(flaws).empty());
+    EXPECT_TRUE(result().cases.at(0).coverage.faults.contains("round"));
+    EXPECT_FALSE(has_said("no line of a log named a new leader")) << said();
   }
 }
 
@@ -91,6 +92,7 @@ TEST_F(GateOfRounds, SayIfNodesNeverTalkAndNoStopInterrupts) {
   config_["faults"] = {{"f", "swarm,slowest=1ms"}};
   (void)gate();
   EXPECT_TRUE(has_said("never talk to each other; no stop of a node interrupted the updates")) << said();
+  EXPECT_FALSE(result().cases.at(0).coverage.faults.contains("round"));
 }
 
 TEST_F(GateOfRounds, GiveWayToFaultsAfterAnswersWhichAScenarioRepeats) {

@@ -151,9 +151,9 @@ class Holds(unittest.TestCase):
         self.assertTrue(any(".Lock()" in source[int(line) - 1] for line in re.findall(r"a thread at raft\.go:(\d+)", self.read("trace.jsonl"))))
         self.gate(RAFT + "none", 0, seeds=3, nodes=3)
 
-    def test_only_this_fault_sets_gomaxprocs(self):
-        self.short_run("! printenv GOMAXPROCS && " + STORE + "none", "pause")
-        self.short_run("test $GOMAXPROCS -ge 2 && " + STORE + "none")
+    def test_go_gets_three_processors_unless_the_user_sets_them(self):
+        self.short_run("test ${GOMAXPROCS:-$(nproc)} = 3 && " + STORE + "none")
+        self.record("test $GOMAXPROCS = 3 && " + STORE + "none", "--nodes", "1", "--ops", "4", "--faults", "threads", "--cores", "1")
         self.short_run("test $GOMAXPROCS = 1 && " + STORE + "none", GOMAXPROCS="1")
 
     def test_a_hold_at_no_site_is_named_and_breaks_nothing(self):

@@ -41,6 +41,18 @@ TEST(FocusedWorlds, ComeInTheFirstEightSeedsAndShareTheirStart) {
   EXPECT_EQ(rounds, 2U);
 }
 
+TEST(WorldsWithoutAMeasuredScale, VaryItAndShareTheirStart) {
+  std::set<Time> scales;
+  const Scenario first = world_of_application("rounds,scale_min=100ms", 1);
+  for (std::uint64_t seed = 1; seed <= 32; ++seed) {
+    const Scenario world = world_of_application("rounds,scale_min=100ms", seed);
+    scales.insert(world.faults.rounds->time_scale);
+    EXPECT_TRUE(same_start(world, first)) << seed;
+  }
+  EXPECT_TRUE(*scales.begin() >= 100 * kMillisecond && *scales.begin() < 200 * kMillisecond);
+  EXPECT_TRUE(*scales.rbegin() > 600 * kMillisecond && *scales.rbegin() <= kSecond);
+}
+
 TEST(FocusedWorlds, HaveOneLongOutageOfOneRoleAndNothingElse) {
   std::set<std::uint64_t> roles;
   for (const Scenario& world : worlds_with(Focus::Kind::outage)) {
@@ -72,6 +84,7 @@ TEST(FocusedWorlds, KeepToTheirList) {
   EXPECT_TRUE(worlds_with(Focus::Kind::cut_clients, "swarm,-with-clients").empty());
   EXPECT_TRUE(worlds_with(Focus::Kind::outage, "swarm,crash_every=0").empty());
   EXPECT_TRUE(worlds_with(Focus::Kind::after_answers, "swarm,pause_for=100ms").empty());
+  EXPECT_EQ(worlds_with(Focus::Kind::outage, "swarm,threads,threads_for=50ms").size(), worlds_with(Focus::Kind::outage).size());
   EXPECT_TRUE(worlds_with(Focus::Kind::cut_clients, "swarm,with_clients=0").empty());
   for (const Focus::Kind kind : {Focus::Kind::outage, Focus::Kind::after_answers}) {
     for (const Scenario& world : worlds_with(kind, "swarm,-crash,-partition"))

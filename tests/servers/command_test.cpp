@@ -202,6 +202,21 @@ TEST_F(RecordServers, NamesTheDateWhenACertificateIsNotYetValid) {
   EXPECT_TRUE(printed("--date needs --runtime sim")) << printed_;
 }
 
+TEST_F(RecordServers, HostsHaveThreeCoresUnlessASettingOrAScenarioSaysOtherwise) {
+  const auto needing = [](const std::string& cores) { return "test $(nproc) = " + cores + " && " + kStore; };
+  const std::string options = std::string(kShort) + " --ops 3 -o run.jsonl";
+  EXPECT_EQ(record(needing("3"), options), 0) << printed_;
+  EXPECT_EQ(record(needing("1"), options + " --start-seed 2"), 0) << printed_;
+  EXPECT_EQ(record(needing("3"), options + " --start-seed 2 --faults threads"), 0) << printed_;
+  EXPECT_EQ(record(needing("8"), options + " --cores 8"), 0) << printed_;
+  EXPECT_EQ(record(needing("8"), options + " --cores 8 --runtime tcp"), 2);
+  EXPECT_TRUE(printed("--cores needs --runtime sim")) << printed_;
+  folder_.write("work/old.json", R"({"settings": {"nodes": 1, "ops": 3}})");
+  EXPECT_EQ(record(needing("1"), "--scenario old.json -o run.jsonl"), 0) << printed_;
+  folder_.write("work/new.json", R"({"settings": {"nodes": 1, "ops": 3, "cores": 2}})");
+  EXPECT_EQ(record(needing("2"), "--scenario new.json -o run.jsonl"), 0) << printed_;
+}
+
 TEST_F(RecordServers, AScenarioIsComparedWithWhatItExpects) {
   const auto expecting = [&](const std::string& holds) {
     folder_.write("work/one.json", R"({"settings": {"nodes": 1, "clients": 1, "keys": 1},
