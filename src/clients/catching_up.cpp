@@ -1,14 +1,18 @@
 // The checker says whether a pass has shown everything: with its reads marked final, eventual must hold, and no write may be lost. So
 // this works for every object that eventual is defined for, and a run that shows everything at once has only one pass.
 //
-// Further passes read only the keys that are behind, with growing pauses. The last pass reads all keys again. A client may choose its
-// replica at random, so it could miss a broken one by luck. Therefore a key that was late must show everything in many reads in a row.
+// Further passes read only the keys that are behind, with growing pauses. The last pass reads all keys again. A client or a proxy may
+// choose its replica at random, or change it now and then, so it could miss a broken one by luck. Therefore a key that was late must show
+// everything in many reads in a row, and for as long again as it was late.
+//
+// A client may move on from a node that is behind. That shows neither that the node has caught up, nor that it has not. So a new client is
+// started, which asks its home node again. A node that is still not reached gets a warning.
 //
 // Tested by tests/gate/late_test.cpp.
 #include "src/clients/catching_up.hpp"
 
 #include <algorithm>
-#include <chrono>
+#include <utility>
 
 #include "checker/asynchronous/asynchronous.hpp"
 #include "checker/check.hpp"
@@ -24,19 +28,21 @@ namespace {
 constexpr run::Time kFirstPauseOfPasses = 250 * run::kMillisecond;
 constexpr run::Time kPausesInLiveness = 8;    // the longest pause is this part of it
 constexpr std::size_t kConfirmingReads = 12;  // of a late key, and as many more after each confirmation that has failed
+constexpr std::size_t kConfirmingPasses = 4;
 
 CheckOptions options_between_passes() {
   CheckOptions options;
   options.explain = false;
-  options.limits.search_time = std::chrono::seconds(5);
+  options.limits.search_steps = 50'000;  // a limit in seconds would make the run depend on the machine
   options.limits.search_memory = std::size_t{256} << 20U;
   return options;
 }
 
-/// Under eventual, an older write of a register may win. But the newer one may just be late.
-bool lacks_something(const History& history) {
-  return lost_writes(history).value_or(LostWrites()).count > 0 ||
-         check(history, kEventual, options_between_passes()).answer == Answer::violated;
+/// Whether the final reads show everything. Under eventual, an older write of a register may win. But the newer one may just be late.
+Answer is_complete(const History& history) {
+  if (lost_writes(history).value_or(LostWrites()).count > 0) return Answer::violated;
+  const Verdict verdict = check(history, kEventual, options_between_passes());
+  return verdict.applies ? verdict.answer : Answer::satisfied;
 }
 
 /// No waiting cures a read of a duplicate, or of a value that nobody wrote. But late writes beside it must not be reported as lost.
@@ -48,41 +54,46 @@ bool is_beyond_cure(const History& history) {
 
 }  // namespace
 
-void CatchingUp::read(std::size_t session, std::size_t key, const Value& node, OpId op, Status status) {
+void CatchingUp::read(std::size_t session, std::size_t key, const Value& node, OpId op, Status status, std::vector<std::string> involved) {
   const bool is_answered = status == Status::ok;
   reads_.push_back({op, key, session, is_answered ? node : Value(), pass_at_});
   if (!is_answered) return;
+  reads_.back().involved = std::move(involved);
   last_of_sessions_[{key, session}] = pass_at_;
   if (!node.is_null()) last_of_nodes_[{key, node}] = pass_at_;
 }
 
-/// A client may move on from a node that is behind. That does not show that the node has caught up.
-bool CatchingUp::is_final(const Read& read) const {
+/// Whether the session has got a response for the key in a later pass.
+bool CatchingUp::is_repeated(const Read& read) const {
   const auto last = last_of_sessions_.find({read.key, read.session});
-  return last == last_of_sessions_.end() || last->second <= read.pass_at ||
-         (!read.node.is_null() && last_of_nodes_.at({read.key, read.node}) == read.pass_at);
+  return last != last_of_sessions_.end() && last->second > read.pass_at;
+}
+
+bool CatchingUp::is_last_of_left_node(const Read& read) const {
+  return is_repeated(read) && !read.node.is_null() && last_of_nodes_.at({read.key, read.node}) == read.pass_at;
 }
 
 std::vector<OpId> CatchingUp::final_reads() const {
   std::vector<OpId> all;
   for (const Read& read : reads_) {
-    if (is_final(read)) all.push_back(read.op);
+    if (!is_repeated(read) || (is_last_of_left_node(read) && !trusts_left_nodes_)) all.push_back(read.op);
   }
   return all;
 }
 
-std::set<std::size_t> CatchingUp::keys_behind(const History& history) const {
-  if (!lacks_something(history)) return {};
+void CatchingUp::find_keys_behind(const History& history) {
+  const Answer whole = is_complete(history);
+  is_undecided_ = whole == Answer::unknown;
+  behind_.clear();
+  if (whole == Answer::satisfied) return;
   std::vector<std::vector<OpId>> by_key(history.key_count());
   for (std::size_t i = 0; i < history.size(); ++i) by_key[index(history.key(id_at<OpId>(i)))].push_back(id_at<OpId>(i));
   std::vector<bool> lacks(by_key.size());
   for (std::size_t key = 0; key < by_key.size(); ++key)  // a scan reads many keys of the history
-    lacks[key] = history.has_scans() || lacks_something(bare_part(history, by_key[key]).history);
-  std::set<std::size_t> keys;
+    lacks[key] = history.has_scans() || by_key.size() == 1 || is_complete(bare_part(history, by_key[key]).history) != Answer::satisfied;
   for (const Read& read : reads_) {
-    if (lacks[index(history.key(read.op))]) keys.insert(read.key);
+    if (lacks[index(history.key(read.op))]) behind_.insert(read.key);
   }
-  return keys;
 }
 
 void CatchingUp::note_new_answers(const History& history) {
@@ -104,35 +115,58 @@ void CatchingUp::note_new_answers(const History& history) {
 
 std::optional<CatchingUp::Pass> CatchingUp::next_pass(run::Time now, History history) try {
   history = with_final_marks(std::move(history), final_reads());
-  behind_ = keys_behind(history);
-  if (behind_.empty() && (late_.empty() || complete_at_)) return std::nullopt;
+  find_keys_behind(history);
   late_.insert(behind_.begin(), behind_.end());
+  if (late_.empty()) return std::nullopt;
   note_new_answers(history);
-
-  Pass pass{now + 1, std::vector(config_.workload.keys, 1)};
-  if (behind_.empty()) {
-    complete_at_ = pass_at_;
-    const std::size_t reads = ++confirmations_ * kConfirmingReads, sessions = config_.workload.sessions;
-    for (const std::size_t key : late_) pass.reads[key] = static_cast<int>((reads + sessions - 1) / sessions);
-  } else {
-    complete_at_.reset();
-    const run::Time first_at = ready_at_ + config_.settle, last_at = first_at + config_.liveness;
-    if (is_beyond_cure(history)) behind_.clear();
-    if (behind_.empty() || pass_at_ >= last_at) return std::nullopt;
-    const run::Time pause = std::max(kFirstPauseOfPasses, std::min(now - first_at, config_.liveness / kPausesInLiveness));
-    pass.at = std::max(pass.at, std::min(now + pause, last_at));
-    for (std::size_t key = 0; pass.at < last_at && key < pass.reads.size(); ++key) pass.reads[key] = behind_.contains(key) ? 1 : 0;
+  bool has_left_node = false;
+  for (const Read& read : reads_) {
+    if (behind_.contains(read.key) && is_last_of_left_node(read)) has_left_node = true, wandering_.insert(read.session);
   }
-  pass_at_ = pass.at;
+
+  std::optional<Pass> pass = behind_.empty() ? confirming_pass(now) : waiting_pass(now, history);
+  if (!pass && !behind_.empty() && has_left_node && !std::exchange(trusts_left_nodes_, true))
+    pass = Pass{now + 1, std::vector(config_.workload.keys, 1)};
+  if (pass) pass_at_ = pass->at, pass->new_clients = wandering_;
   return pass;
 } catch (const UserObjectError&) {  // whoever judges the history reports it
   return std::nullopt;
 }
 
+std::optional<CatchingUp::Pass> CatchingUp::confirming_pass(run::Time now) {
+  if (!complete_at_) complete_at_ = pass_at_, confirming_passes_left_ = kConfirmingPasses, ++confirmations_;
+  if (confirming_passes_left_ == 0) return std::nullopt;
+  const bool is_last = --confirming_passes_left_ == 0;
+  const run::Time late_for = std::min(config_.liveness, *complete_at_ - ready_at_ - config_.settle);
+  Pass pass{now + 1 + late_for / static_cast<run::Time>(kConfirmingPasses), std::vector(config_.workload.keys, is_last ? 1 : 0)};
+  const std::size_t reads = confirmations_ * kConfirmingReads / kConfirmingPasses, sessions = config_.workload.sessions;
+  for (const std::size_t key : late_) pass.reads[key] = static_cast<int>((reads + sessions - 1) / sessions);
+  return pass;
+}
+
+std::optional<CatchingUp::Pass> CatchingUp::waiting_pass(run::Time now, const History& history) {
+  complete_at_.reset();
+  const run::Time first_at = ready_at_ + config_.settle, last_at = first_at + config_.liveness;
+  if (!is_undecided_ && is_beyond_cure(history)) behind_.clear();
+  if (behind_.empty() || pass_at_ >= last_at) return std::nullopt;
+  const run::Time pause = std::max(kFirstPauseOfPasses, std::min(now - first_at, config_.liveness / kPausesInLiveness));
+  Pass pass{std::max(now + 1, std::min(now + pause, last_at)), std::vector(config_.workload.keys, 1)};
+  for (std::size_t key = 0; pass.at < last_at && key < pass.reads.size(); ++key) pass.reads[key] = behind_.contains(key) ? 1 : 0;
+  return pass;
+}
+
 run::Lateness CatchingUp::lateness() const {
-  if (complete_at_) return {.runs = 1, .needed_us = *complete_at_ - ready_at_};
-  if (behind_.empty()) return {};
-  return {.missing_us = pass_at_ - ready_at_, .changed_us = std::max<run::Time>(0, changed_at_ - ready_at_)};
+  if (!complete_at_ && (behind_.empty() || is_undecided_)) return {};
+  if (!complete_at_) return {.missing_us = pass_at_ - ready_at_, .changed_us = std::max<run::Time>(0, changed_at_ - ready_at_)};
+  std::set<std::pair<std::size_t, std::string>> before, after;
+  for (const Read& read : reads_) {
+    for (const std::string& node : read.involved) (read.pass_at < *complete_at_ ? before : after).emplace(read.key, node);
+  }
+  run::Lateness late{.runs = 1, .needed_us = *complete_at_ - ready_at_};
+  for (const auto& [key, node] : before) {
+    if (late_.contains(key) && !after.contains({key, node})) late.unconfirmed.insert(node);
+  }
+  return late;
 }
 
 }  // namespace clio

@@ -70,6 +70,13 @@ Value answering_node(const ClientAnswerLine& answer, const run::Contacts& contac
   return contacts.heard.size() == 1 ? Value(static_cast<std::int64_t>(index(contacts.heard.at(0)))) : Value();
 }
 
+std::vector<std::string> involved_nodes(const ClientAnswerLine& answer, const run::Contacts& contacts, const run::Roles& roles) {
+  std::vector<std::string> names;
+  for (const run::Node node : contacts.heard.with(contacts.behind)) names.push_back(node_name(node, roles));
+  if (answer.node) names.push_back(answer.node->as_string() != nullptr ? *answer.node->as_string() : "n" + answer.node->to_json());
+  return names;
+}
+
 std::string after_healing(const run::Scenario& config) {
   return " for " + milliseconds_text(config.liveness) + " after the faults had healed";
 }
@@ -248,6 +255,7 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
     std::optional<History> history = hooks_.recorded && !catching_up_.final_reads().empty() ? hooks_.recorded() : std::nullopt;
     const std::optional<CatchingUp::Pass> pass = history ? catching_up_.next_pass(now_(), *std::move(history)) : std::nullopt;
     if (!pass) return;
+    for (const std::size_t place : pass->new_clients) sessions_.replace_client(place);
     closing_.repeat(pass->at, pass->reads);
     runner_.read_again(pass->at);
   }
@@ -284,7 +292,10 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
                       contacts_.resize(std::max<std::size_t>(contacts_.size(), id + 1));
                       contacts_[id] = sessions_.contacts(place);
                       contacts_[id].last_sent_at -= began_;
-                      if (final) catching_up_.read(place, key, answering_node(answer, contacts_[id]), id_at<OpId>(id), answer.status);
+                      if (final) {
+                        catching_up_.read(place, key, answering_node(answer, contacts_[id]), id_at<OpId>(id), answer.status,
+                                          involved_nodes(answer, contacts_[id], config_.roles));
+                      }
                       const bool ok = answer.status == Status::ok;
                       if (runner_.reading_finally() && answer.status != Status::unknown) closing_.heard(place);
                       if (runner_.reading_finally() && !ok) closing_.failed(key, outcome_text(answer), now_() - began);
@@ -413,6 +424,10 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
     return goes_on = goes_on && reaches([&] { return done() || has_enough(); }) && !has_enough();
   };
   if (goes_on && hooks.checked && !hooks.checked()) waits_for(hooks.checked);
+  // An update of a register that is applied twice leaves no trace.
+  const bool sees_duplicates = hooks.checked || (!result.final_reads.empty() && !config.workload.has_registers());
+  const run::Time watched = runtime.now() - clients.began() - clients.catching_up().ready_at();
+  if (goes_on && sees_duplicates && watched < config.liveness) result.coverage.late.watched_us = watched;
   std::optional<ClosingWrites> writes;
   if (goes_on && result.unavailable.empty() && clients.awaits_recovery() && updates.count > 0) {
     writes.emplace(sessions, clients.requests(), config, updates.value_max);

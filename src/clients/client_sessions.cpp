@@ -30,15 +30,25 @@ ClientSessions::ClientSessions(Runtime& runtime, const run::Scenario& config, co
       result_(result),
       probes_(probes),
       answer_check_(hooks.script, hooks.built_in) {
-  for (std::size_t place = 0; place < config.workload.sessions; ++place) {
-    const auto lost_while_idle = [this, place](const std::string& why) {
-      if (recording_) rename(place, why);
-    };
-    sessions_.emplace_back(new Session{.client = SessionClient(runtime, hooks.said, lost_while_idle),
-                                       .alarm = Alarm(runtime),
-                                       .name = new_name(),
-                                       .seen = std::vector<Value>(config.workload.keys + 1)});
-  }
+  for (std::size_t place = 0; place < config.workload.sessions; ++place) sessions_.push_back(new_session(place));
+}
+
+std::unique_ptr<ClientSessions::Session> ClientSessions::new_session(std::size_t place) {
+  const auto lost_while_idle = [this, place](const std::string& why) {
+    if (recording_) rename(place, why);
+  };
+  return std::unique_ptr<Session>(new Session{.client = SessionClient(runtime_, hooks_.said, lost_while_idle),
+                                              .alarm = Alarm(runtime_),
+                                              .name = new_name(),
+                                              .seen = std::vector<Value>(config_.workload.keys + 1)});
+}
+
+void ClientSessions::replace_client(std::size_t place) {
+  const std::size_t old = name(place);
+  while (next_name_ % config_.nodes != old % config_.nodes || (hooks_.homes_of && hooks_.homes_of(next_name_) != homes(place)))
+    ++next_name_;
+  replaced_.push_back(std::exchange(sessions_[place], new_session(place)));
+  replaced_.back()->client.dismiss();
 }
 
 std::optional<std::size_t> ClientSessions::key_named(const Value& name) const {

@@ -49,6 +49,9 @@ class ClientSessions {
   /// Sends an operation to a client that is ready. `then` gets the request and its answer, which is `unknown` if the client was lost.
   void ask(std::size_t place, ClientRequestLine request, std::function<void(const ClientRequestLine&, const ClientAnswerLine&)> then);
 
+  /// Lets the session's client end. The next request starts another one, which has a new name and the same home nodes.
+  void replace_client(std::size_t place);
+
   /// From now on the history is recorded, so a session gets a new name with each new client.
   void begin_history() { recording_ = true; }
   /// From now on the outcomes of requests are not noted.
@@ -72,6 +75,7 @@ class ClientSessions {
     std::vector<Value> seen;  ///< by key, with one more for a key that the history lacks
   };
 
+  [[nodiscard]] std::unique_ptr<Session> new_session(std::size_t place);
   [[nodiscard]] bool start_client(Session& session);
   void note_failure(std::size_t place, const ClientRequestLine& request, const ClientAnswerLine& answer);
   void note_garbled(const SessionClient& client, const std::string& why);
@@ -84,7 +88,7 @@ class ClientSessions {
   const ClientRunHooks& hooks_;
   ClientRunResult& result_;
   SessionClient::Accepts probes_;
-  std::vector<std::unique_ptr<Session>> sessions_;
+  std::vector<std::unique_ptr<Session>> sessions_, replaced_;
   std::set<std::string> noted_reasons_;
   std::size_t next_name_ = 0;
   AnswerCheck answer_check_;

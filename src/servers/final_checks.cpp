@@ -1,3 +1,6 @@
+// One command may wait until a backlog is gone, while another looks for what the backlog has caused. Within a pass, the second can be too
+// early. So several commands must succeed in two passes in a row, and the second one begins after each has succeeded.
+//
 // Tested by tests/gate/finally_test.cpp.
 #include "src/servers/final_checks.hpp"
 
@@ -8,26 +11,43 @@
 
 namespace clio {
 
-FinalChecks::FinalChecks(Runtime& runtime, const Launch& launch, run::Time timeout) : launch_(launch), timeout_(timeout) {
-  for (const auto& [name, command] : launch.finally) checks_.emplace_back(runtime, launch, "finally", command, timeout).back_off();
+FinalChecks::FinalChecks(Runtime& runtime, const Launch& launch, run::Time timeout)
+    : runtime_(runtime), launch_(launch), timeout_(timeout) {
+  for (const auto& [name, command] : launch.finally) checks_.emplace_back(runtime, launch, "finally", command, timeout).try_once();
 }
 
 bool FinalChecks::are_over() {
-  if (!std::exchange(have_begun_, true)) {
-    for (Readiness& check : checks_) check.await([] { return true; });
-  }
-  return std::ranges::all_of(checks_, &Readiness::decided);
+  if (!began_) began_ = runtime_.now(), begin_pass();
+  if (is_in_pass_ && std::ranges::all_of(checks_, &Readiness::decided)) end_pass();
+  return is_over_;
+}
+
+void FinalChecks::begin_pass() {
+  is_in_pass_ = true;
+  for (Readiness& check : checks_) check.await([] { return true; });
+}
+
+void FinalChecks::end_pass() {
+  constexpr run::Time kPauseMin = 200 * run::kMillisecond;
+  is_in_pass_ = false;
+  const bool all_succeeded = std::ranges::all_of(checks_, &Readiness::ready), was_confirming = std::exchange(is_confirming_, all_succeeded);
+  const run::Time waited = runtime_.now() - *began_;
+  is_over_ = all_succeeded ? was_confirming || checks_.size() <= 1 : waited + kPauseMin >= timeout_;
+  // The pauses grow, and shrink again towards the timeout.
+  const run::Time pause = all_succeeded ? 0 : std::max(kPauseMin, std::min(waited, (timeout_ - waited) / 2));
+  if (!is_over_) next_pass_.after(pause, [this] { begin_pass(); });
 }
 
 void FinalChecks::finish(ClientRunResult& result) {
+  next_pass_.cancel();
   for (std::size_t i = 0; i < checks_.size(); ++i) {
     Readiness& check = checks_[i];
     const std::string& name = launch_.finally[i].first;
-    const bool has_run = have_begun_ && check.decided() && (check.ready() || !check.cannot_run());
-    if (!check.ready() && check.cannot_run() && result.stopped.empty())
+    const bool has_run = is_over_ && !check.cannot_run();
+    if (check.cannot_run() && result.stopped.empty())
       result.stopped = "the shell cannot run the check \"" + name + "\": it " + check.ending() + check.output().last_lines();
     check.cancel();
-    result.coverage.finally[name] = {has_run ? 1U : 0U, check.ready() ? 1U : 0U};
+    result.coverage.finally[name] = {has_run ? 1U : 0U, has_run && check.ready() ? 1U : 0U};
     if (has_run && !check.ready()) result.failed_checks.push_back({name, check.ending(), check.output().last_lines(""), timeout_});
   }
 }

@@ -8,22 +8,28 @@ namespace clio {
 
 struct ClientRunResult;
 
-/// The commands of `finally`. They run side by side, and each is repeated until it succeeds or its time is over.
+/// The commands of `finally`. They run side by side in passes, until all succeed in the same one or the time is over.
 class FinalChecks {
  public:
   /// It borrows the runtime and the launch. Throws std::runtime_error for a wrong placeholder.
   FinalChecks(Runtime& runtime, const Launch& launch, run::Time timeout);
 
-  /// Begins them when it is first asked.
+  /// Call it after each event of the runtime. The first call begins the first pass.
   [[nodiscard]] bool are_over();
-  /// Ends the commands. A check that has not had its time neither passes nor fails.
+  /// Ends the commands. If they have not had their time, they neither pass nor fail.
   void finish(ClientRunResult& result);
 
  private:
+  void begin_pass();
+  void end_pass();
+
+  Runtime& runtime_;
   const Launch& launch_;
   run::Time timeout_;
   std::deque<Readiness> checks_;
-  bool have_begun_ = false;
+  Alarm next_pass_{runtime_};
+  std::optional<run::Time> began_;
+  bool is_in_pass_ = false, is_confirming_ = false, is_over_ = false;
 };
 
 }  // namespace clio

@@ -32,7 +32,6 @@ Readiness::Readiness(Runtime& runtime, const Launch& launch, const std::string& 
 void Readiness::await(std::function<bool()> all_run) {
   all_run_ = std::move(all_run);
   probing_ = true;
-  began_ = runtime_.now();
   ready_ = false;
   ending_.reset();
   running_output_ = ServerLog();
@@ -62,8 +61,7 @@ void Readiness::probe() {
     ending_ = how;
     output_ = std::exchange(running_output_, ServerLog());
     program_.reset();
-    const run::Time waited = runtime_.now() - began_;
-    probe_after(std::max(kRunReadyEvery, backs_off_ ? std::min(waited, (timeout_ - waited) / 2) : 0));
+    tries_once_ ? cancel() : probe_after(kRunReadyEvery);
   };
   auto program = runtime_.start({.name = title_, .line = command_, .output = take, .errors_with_output = true, .ended = ended});
   if (!program) return ended(run::Ending::lost("could not be started (" + program.error() + ")"));

@@ -20,8 +20,8 @@ class Readiness {
   /// It borrows the launch. `name` is the command's in a server file. Throws std::runtime_error for a wrong placeholder.
   Readiness(Runtime& runtime, const Launch& launch, const std::string& name, const std::string& command, run::Time timeout);
 
-  /// The pauses grow, and shrink again towards the timeout. That suits a command which may well fail for all that time.
-  void back_off() { backs_off_ = true; }
+  /// From now on, await() runs the command only once.
+  void try_once() { tries_once_ = true; }
   /// Begins to probe. Nothing is ready while `all_run` is false.
   void await(std::function<bool()> all_run);
   /// Stops probing.
@@ -58,8 +58,7 @@ class Readiness {
   std::unique_ptr<Runtime::Program> program_;
   ServerLog output_, running_output_;
   std::optional<run::Ending> ending_;
-  run::Time began_ = 0;
-  bool backs_off_ = false, probing_ = false, ready_ = false;
+  bool tries_once_ = false, probing_ = false, ready_ = false;
 };
 
 }  // namespace clio

@@ -120,7 +120,7 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
     return record(std::move(initial), std::move(clock));
   };
   FinalChecks checks(runtime, launch, config.liveness);
-  if (!run.skips_checks) hooks.checked = [&checks] { return checks.are_over(); };
+  if (!run.skips_checks && !launch.finally.empty()) hooks.checked = [&checks] { return checks.are_over(); };
   hooks.healed = [&servers] { return servers->healed(); };
   servers->connect_rounds(hooks);
   hooks.recovered = [&servers] { return servers->recovered(); };

@@ -46,6 +46,18 @@ TEST_F(Finally, FailsByItsNameAndShrinksAndReplaysAndCanBeKnown) {
   EXPECT_EQ(gate(), 1) << said();
 }
 
+TEST_F(Finally, MustAllSucceedInOneState) {
+  config_["limits"]["shrink"] = 1;
+  // The first drains a backlog after two tries, or by waiting. The second notices what that has caused.
+  for (const char* drains : {"echo try >>tries; test $(wc -l <tries) -ge 3 && echo >drained", "sleep 2; echo >drained"}) {
+    subject()["server"] = "rm -f tries drained; exec /usr/bin/python3 -S tiny_store.py server {port} {folder}";
+    subject()["finally"] = {{"nothing waits", drains}, {"nothing is done twice", "test ! -e drained"}};
+    ASSERT_EQ(gate(), 1) << said();
+    EXPECT_TRUE(has_said("finally: nothing is done twice")) << said();
+    EXPECT_FALSE(has_said("finally: nothing waits")) << said();
+  }
+}
+
 TEST_F(Finally, FailsIfItHangsAlsoWithoutFinalReads) {
   config_["workloads"]["w"]["final-reads"] = false;
   subject()["finally"] = {{"it ends", "exec sleep 1000"}};

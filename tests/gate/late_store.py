@@ -3,7 +3,7 @@
     python3 -S late_store.py OBJECT [FLAW]
 
 Flaws: `loses` drops the second update, `doubles` applies the second once more before the last, and with `diverges` every other read
-comes from an empty replica. With `moves`, the first read comes from a node that is never asked again.
+comes from an empty replica.
 """
 import sys
 import time
@@ -35,6 +35,4 @@ for line in sys.stdin:
         elif kind == "text":
             answer = '"' + "".join(values) + '"'
     value = "" if answer == "" else f', "value": {answer}'
-    if "moves" in flaws:
-        value += f', "node": {int(reads > 1)}'
     print(f'{{"id": {request["id"]}, "status": "ok"{value}}}', flush=True)

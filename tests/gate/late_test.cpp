@@ -17,6 +17,16 @@ class LateUpdates : public GateOfServers {
     config_["limits"]["shrink"] = 1;
     workload() = {{"object", object}, {"ops", 8}, {"clients", 1}, {"keys", 2}, {"think", "1ms"}, {"read-ratio", 0}};
   }
+  /// n1 applies updates after `delay` seconds. late_replica.py says how reads move away from it.
+  void use_replica(const std::string& moves, int delay) {
+    use("list");
+    root_.write("a project/late_replica.py", text_of(clio::test::source_dir() + "/tests/gate/late_replica.py"));
+    const std::string program = "exec /usr/bin/python3 -S late_replica.py ";
+    subject().update({{"nodes", 2},
+                      {"server", program + "server {id} {ports} " + std::to_string(delay)},
+                      {"client", program + "client {id} {ports} " + moves}});
+    workload()["keys"] = 1;
+  }
   nlohmann::json& workload() { return config_["workloads"]["w"]; }
   [[nodiscard]] run::Lateness late() const { return result().cases.at(0).coverage.late; }
 };
@@ -80,13 +90,43 @@ TEST(FinalScans, AreRepeatedOnlyIfWaitingCanHelp) {
 TEST_F(LateUpdates, HideNoReplicaThatOnlySomeReadsReach) {
   use("list", "diverges");
   workload()["keys"] = 1;
-  EXPECT_EQ(gate(), 1) << said();
+  ASSERT_EQ(gate(), 1) << said();
+  EXPECT_EQ(failure().model, &kEventual) << said();
+  EXPECT_TRUE(has_said("stayed missing")) << said();
 }
 
-TEST_F(LateUpdates, HideNoNodeThatTheClientHasLeft) {
-  use("list", "moves");
-  workload()["keys"] = 1;
-  EXPECT_EQ(gate(), 1) << said();
+TEST_F(LateUpdates, HideNoReplicaThatClientsOrAPoolLeave) {
+  for (const char* moves : {"idle", "pool"}) {
+    use_replica(moves, 1000);
+    ASSERT_EQ(gate(), 1) << said();
+    EXPECT_EQ(failure().model, &kEventual) << said();
+    EXPECT_TRUE(has_said("stayed missing")) << said();
+  }
+}
+
+TEST_F(LateUpdates, AreSeenAtAReplicaThatANewClientAsksAgain) {
+  use_replica("idle", 8);
+  ASSERT_EQ(gate(), 0) << said();
+  EXPECT_GT(late().needed_us, 7 * run::kSecond);
+  EXPECT_EQ(late().unconfirmed, std::set<std::string>());
+}
+
+TEST_F(LateUpdates, WarnOfAReplicaThatCannotBeAskedAgain) {
+  for (const char* moves : {"for-good", "proxy"}) {
+    use_replica(moves, 8);
+    ASSERT_EQ(gate(), 0) << said();
+    EXPECT_TRUE(has_said("no final read reached n1 once the late updates had arrived")) << said();
+  }
+}
+
+TEST_F(LateUpdates, SayHowToLookForALaterDuplicate) {
+  use("list");
+  workload()["settle"] = "10s";
+  ASSERT_EQ(gate(), 0) << said();
+  EXPECT_TRUE(has_said("raise settle to look for one")) << said();
+  workload()["settle"] = "30s";
+  ASSERT_EQ(gate(), 0) << said();
+  EXPECT_FALSE(has_said("raise settle")) << said();
 }
 
 TEST_F(LateUpdates, AreSaidToBeArrivingWhenLivenessIsOver) {
