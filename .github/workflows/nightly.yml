@@ -55,6 +55,6 @@ jobs:
           apt-get install -qq --no-install-recommends ca-certificates git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"  # the program names its commit
       - {uses: actions/checkout@v7, with: {persist-credentials: false, fetch-depth: 0}}
-      - {uses: mamba-org/setup-micromamba@v3, with: {init-shell: none}, if: matrix.part == 'recipes'}
+      - {uses: mamba-org/setup-micromamba@v3, with: {init-shell: none}, if: matrix.part == 'recipes' || matrix.part == 'runtimes'}
       - {uses: actions/cache/restore@v6, with: {path: /cache, key: 'nightly-${{ github.sha }}'}}
       - run: .ci/nightly
