@@ -44,6 +44,8 @@ struct ServerExit {
   std::vector<ServerExit> repeats = {};  ///< as in run::Finding
   std::string fatal_line = {};  ///< likewise
   std::vector<run::Frame> frames = {};  ///< likewise
+  std::string released_line = {};  ///< likewise
+  std::vector<std::string> errors = {};  ///< the lines that `fatal_line` joins
 
   /// "server of n1 exited with status 1 at 1250 ms".
   [[nodiscard]] std::string headline() const {
@@ -99,6 +101,9 @@ void add_repeat(Failure& first, Failure later, std::string Failure::*sentence) {
   if (first.repeats.size() > kRepeatsMax) return;
   const auto has_its_line = [&](const Failure& one) { return one.line == later.line && one.fatal_line == later.fatal_line; };
   if (has_its_line(first) || std::ranges::any_of(first.repeats, has_its_line)) return;
+  if constexpr (requires { later.released_line; }) {
+    if (first.repeats.size() == kRepeatsMax) later.released_line.clear();
+  }
   if (first.repeats.size() == kRepeatsMax)
     later.*sentence = later.fatal_line = later.line = "the run has more than " + std::to_string(kRepeatsMax) + " similar ones, so the rest is not kept";
   first.repeats.push_back(std::move(later));

@@ -35,7 +35,8 @@ run::Finding finding_of(const ServerExit& exit, const Shown& shown) {
                        .line = shown(exit.line),
                        .ends_run = exit.for_good,
                        .fatal_line = shown(exit.fatal_line),
-                       .frames = shown_frames(exit.frames, shown)};
+                       .frames = shown_frames(exit.frames, shown),
+                       .released_line = shown(exit.released_line)};
   for (const ServerExit& repeat : exit.repeats) finding.repeats.push_back(finding_of(repeat, shown));
   return finding;
 }

@@ -17,7 +17,9 @@ namespace {
 std::set<const run::TraceEvent*> quoted_events(const ClientRunResult& made) {
   std::vector<LogQuote> quotes;
   for (const FailedAssertion& failed : made.assertions) quotes.insert(quotes.end(), failed.quotes.begin(), failed.quotes.end());
-  for (const ServerExit& exit : made.exits) quotes.push_back({exit.at, exit.fatal_line});
+  for (const ServerExit& exit : made.exits) {
+    for (const std::string& line : exit.errors) quotes.push_back({exit.at, line});
+  }
   std::set<const run::TraceEvent*> events;
   for (const LogQuote& quote : quotes) {
     std::string text = quote.text.substr(0, quote.text.find("..."));

@@ -29,22 +29,22 @@ constexpr std::size_t kRunsAlwaysTried = 4;  // of a violation, whatever limits.
 constexpr const char* kPinned =
     "that entry names lines or offsets, because nothing else tells this failure from others; an edit of the server may move them";
 
+bool has_place(const run::Finding& finding) { return !finding.frames.empty() || !with_places("", finding.fatal_line).empty(); }
+
 /// What an entry without lines and offsets cannot tell from this finding.
 std::string note_on_breadth(const run::Finding& finding) {
   if (finding.grade == Grade::not_available)
     return "that entry also excuses every other hang that shows in this way; to narrow it, set log to a line that the server writes only "
            "in this one";
-  if (finding.fatal_line.empty() || (finding.frames.empty() && finding.ending && finding.ending->signal() != 0))
-    return "that entry also excuses other bugs that show in the same way";
-  const bool has_place = !finding.frames.empty() || !with_places("", finding.fatal_line).empty();
+  if (!has_place(finding)) return "that entry has no stack or source location, so it also excuses other bugs that show in the same way";
   const bool has_function = !finding.frames.empty() && !finding.frames.front().function.empty();
-  return has_place && !has_function ? "that entry also excuses the same words from any other place in that file" : "";
+  return has_function ? "" : "that entry also excuses the same words from any other place in that file";
 }
 
 /// Entries that match the symptom, the best first. Those that survive an edit of the server come before the others.
 std::vector<ProposedEntry> candidates_for(const Symptom& symptom) {
   const run::Finding& finding = symptom.finding;
-  const auto whole = [&](const std::string& pattern) { return "/^" + after_ending(finding, pattern) + "$/"; };
+  const auto whole = [&](const std::string& pattern) { return "/^" + whole_text(finding, pattern) + "$/"; };
   const std::string line = logged_line(finding), masked = masked_line(finding.fatal_line);
   if (finding.code.starts_with(run::kFailedCheck)) {
     return {{.entry = {.log = "/^" + plain_pattern(finding.code) + ": /", .as = {symptom.kind}},
@@ -62,12 +62,13 @@ std::vector<ProposedEntry> candidates_for(const Symptom& symptom) {
   // In a stripped program, only the offsets tell one segmentation fault from the next.
   const auto own = std::ranges::find_if(finding.frames, [](const run::Frame& frame) { return !frame.place.starts_with("libc.so"); });
   const bool needs_offsets =
-      is_name_of_signal(finding.fatal_line) && own != finding.frames.end() && own->place.find("+0x") != std::string::npos;
+      is_name_of_signal(finding.released_line) && own != finding.frames.end() && own->place.find("+0x") != std::string::npos;
   std::vector<ProposedEntry> all;
   for (const std::string& log : needs_offsets ? std::vector<std::string>() : logs)
     all.push_back({.entry = {.log = log, .as = {symptom.kind}, .stack = names}, .note = note_on_breadth(finding)});
   if (!masked.empty()) logs.push_back(whole(pattern_of_line(finding.fatal_line)));
-  for (const std::string& log : logs) all.push_back({.entry = {.log = log, .as = {symptom.kind}, .stack = places}, .note = kPinned});
+  const std::string note = has_place(finding) ? kPinned : note_on_breadth(finding);
+  for (const std::string& log : logs) all.push_back({.entry = {.log = log, .as = {symptom.kind}, .stack = places}, .note = note});
   return all;
 }
 

@@ -48,9 +48,7 @@ std::vector<KnownFailure> read_known(Members& subject, const Case& one) {
       throw WrongMember{where + " would match every failure; expected log, stack, as or by"};
     if (entry.only && !one.simulated())
       throw WrongMember{members.path("only") + " needs a simulated subject, because only a replay shows which faults a run needs"};
-    if (entry.stack.size() > run::kFramesOfIdentity || std::ranges::count(entry.stack, "") > 0)
-      expected(members.path("stack"), entry.stack,
-               "the names of at most " + std::to_string(run::kFramesOfIdentity) + " frames, the innermost first");
+    if (std::ranges::count(entry.stack, "") > 0) expected(members.path("stack"), entry.stack, "the names of frames, the innermost first");
     const auto is_other_kind = [](const std::string& kind) { return std::ranges::count(kOtherKinds, kind) > 0; };
     if (!entry.log.empty() && !entry.as.empty() && std::ranges::none_of(entry.as, is_other_kind) && !one.is(kMaelstrom))
       throw WrongMember{where + " can match nothing, because no line of a log names a violation; expected log or as, but not both"};

@@ -24,16 +24,26 @@ bool has_line(const std::filesystem::path& folder, const std::function<bool(cons
   return false;
 }
 
+/// "exited with status 1: TEXT" for an exit, and else the text.
+std::string after_ending(const run::Finding& finding, const std::string& text) {
+  return !finding.ending ? text : finding.ending->text() + (text.empty() ? "" : ": " + text);
+}
+
 bool meets_log(const std::string& log, const run::Finding& finding, const std::filesystem::path& logs) {
   if (finding.grade == Grade::violated) return false;
   const LinePatterns patterns = LinePatterns::of({log}).value();
-  std::vector<std::string> texts{finding.line, finding.fatal_line};
+  const std::string& one_line = finding.ending ? finding.released_line : finding.fatal_line;
+  std::vector<std::string> texts{finding.line, one_line};
   if (finding.grade == Grade::not_available) texts.push_back(finding.what);
   const bool has_masks = log.find('#') != std::string::npos;
   if (has_masks) {
-    texts.push_back(masked_line(finding.fatal_line.empty() && !finding.ending ? logged_line(finding) : finding.fatal_line));
+    texts.push_back(masked_line(one_line.empty() && !finding.ending ? logged_line(finding) : one_line));
     texts.push_back(masked_quotes(texts.back()));
   }
+  const auto meets_whole = [&](const std::string& words) { return patterns.match(whole_text(finding, words)).has_value(); };
+  const std::string masked = masked_line(finding.fatal_line);
+  if (finding.ending && meets_whole(finding.fatal_line)) return true;
+  if (finding.ending && has_masks && (meets_whole(masked) || meets_whole(masked_quotes(masked)))) return true;
   const auto meets = [&](const std::string& text) {
     return !text.empty() && (patterns.match(text) || patterns.match(after_ending(finding, text)));
   };
@@ -52,8 +62,8 @@ bool meets_stack(const std::vector<std::string>& stack, const std::vector<run::F
 
 }  // namespace
 
-std::string after_ending(const run::Finding& finding, const std::string& text) {
-  return !finding.ending ? text : finding.ending->text() + (text.empty() ? "" : ": " + text);
+std::string whole_text(const run::Finding& finding, const std::string& words) {
+  return !finding.ending ? words : finding.ending->text() + (words.empty() ? ", no reason" : ", reason: " + words);
 }
 
 std::string logged_line(const run::Finding& finding) {

@@ -9,8 +9,9 @@
 // Whether an entry of `known` matches a symptom (docs/known.md). Nothing here changes a run.
 namespace clio::gate {
 
-/// "exited with status 1: TEXT" for an exit, and else the text.
-[[nodiscard]] std::string after_ending(const run::Finding& finding, const std::string& text);
+/// "exited with status 1, reason: WORDS" for an exit, and else the words. Released entries have another form, which matches a single line.
+/// So an entry in this form does not match an exit that has further error lines.
+[[nodiscard]] std::string whole_text(const run::Finding& finding, const std::string& words);
 /// The finding's line. Where a log has none, Clio's own words stand in.
 [[nodiscard]] std::string logged_line(const run::Finding& finding);
 

@@ -16,7 +16,8 @@ nlohmann::ordered_json symptoms_json(const std::vector<Symptom>& symptoms) {
                    {"output", finding.output},
                    {"model", finding.model},
                    {"line", finding.line},
-                   {"fatal_line", finding.fatal_line}});
+                   {"fatal_line", finding.fatal_line},
+                   {"released_line", finding.released_line}});
     run::add_ending(all.back(), finding.ending);
     for (const run::Frame& frame : finding.frames) all.back()["frames"].push_back({{"function", frame.function}, {"place", frame.place}});
   }
@@ -33,7 +34,8 @@ std::vector<Symptom> symptoms_in(const nlohmann::ordered_json& json) {
                          .ending = run::ending_in(one),
                          .model = one.at("model"),
                          .line = one.at("line"),
-                         .fatal_line = one.at("fatal_line")};
+                         .fatal_line = one.at("fatal_line"),
+                         .released_line = one.value("released_line", one.at("fatal_line"))};
     for (const auto& frame : one.value("frames", nlohmann::ordered_json::array()))
       finding.frames.push_back({frame.at("function"), frame.at("place")});
     all.push_back({std::move(finding), one.at("kind"), one.at("identity")});

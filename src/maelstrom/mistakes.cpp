@@ -32,7 +32,8 @@ std::string Mistake::sentence() const {
 
 void Mistakes::add(Mistake mistake) {
   const auto same = [&](const Mistake& earlier) {
-    return earlier.node == mistake.node && earlier.kind == mistake.kind && earlier.weight == mistake.weight;
+    const bool is_other_crash = mistake.ending && (earlier.ending != mistake.ending || earlier.reason != mistake.reason);
+    return earlier.node == mistake.node && earlier.kind == mistake.kind && earlier.weight == mistake.weight && !is_other_crash;
   };
   if (const auto earlier = std::find_if(all_.begin(), all_.end(), same); earlier != all_.end()) {
     earlier->count += mistake.count;

@@ -33,6 +33,7 @@ struct Mistake {
   std::string last_words = {};             ///< as run::Finding::line; it is not stored
   std::string fatal_line = {};             ///< as in run::Finding; it is not stored
   std::vector<run::Frame> frames = {};     ///< likewise
+  std::string released_line = {};          ///< likewise
 
   /// "n1, in line 3 of its output, wrote ...".
   [[nodiscard]] std::string sentence() const;
@@ -41,7 +42,7 @@ struct Mistake {
 /// The kind of the mistake that a node no longer replies.
 inline constexpr std::string_view kWentSilent = "went-silent";
 
-/// Keeps the first mistake of each node, kind and weight, and counts the others.
+/// Keeps the first mistake of each node, kind and weight, and each different exit. It counts the others.
 class Mistakes {
  public:
   void add(Mistake mistake);

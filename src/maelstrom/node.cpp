@@ -229,8 +229,9 @@ void Node::ended(const run::Ending& ending) {
         .last_words = report                                     ? report->text()
                       : ending.kind == run::Ending::Kind::exited ? log_.last_line()
                                                                  : "",
-        .fatal_line = reason ? reason->line : "",
-        .frames = reason ? reason->frames : std::vector<run::Frame>()});
+        .fatal_line = reason ? reason->fatal_line() : "",
+        .frames = reason ? reason->frames : std::vector<run::Frame>(),
+        .released_line = reason ? reason->whole_line() : ""});
   around_.journal.of_node(Journal::What::stopped, address_, how);
   log_.mark(how);
   forget_life();

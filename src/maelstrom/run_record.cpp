@@ -110,7 +110,8 @@ run::RunRecord record_of(const Test& test, const Run& run, const std::vector<Fin
                                  .at = time_in_main_phase(test, run, mistake.at),
                                  .line = printable(mistake.last_words),
                                  .fatal_line = printable(mistake.fatal_line),
-                                 .frames = mistake.frames});
+                                 .frames = mistake.frames,
+                                 .released_line = printable(mistake.released_line)});
     }
   }
   if (record.findings.empty() && !run.abandoned.empty() && !run.reached_limit)

@@ -58,8 +58,9 @@ struct Finding {
   std::string line = {};                    ///< what the log alone says of it, with its place; printable. Known failures match it
   bool ends_run = false;                    ///< the run was ended early because of it
   std::vector<Finding> repeats = {};        ///< later ones with its code and another line, which a known failure must match too
-  std::string fatal_line = {};              ///< the program's own words, printable; empty if it gave none
-  std::vector<Frame> frames = {};           ///< the innermost first
+  std::string fatal_line = {};              ///< the program's own words, printable; of an exit, all final error lines; may be empty
+  std::vector<Frame> frames = {};           ///< the innermost first; then those of Python packages and of earlier exceptions
+  std::string released_line = {};           ///< of an exit: the `fatal_line` of version 0.6, which that version's entries match
   bool follows_another = false;             ///< a run that stops at its first finding would miss it
 };
 

@@ -9,16 +9,15 @@
 #include <utility>
 
 #include "adapters/text/utf8.hpp"
-#include "src/runtime/logged_frames.hpp"
+#include "src/text/joined.hpp"
 #include "src/text/masked_line.hpp"
 #include "src/tracer/crash_stack.hpp"
 
 namespace clio {
 namespace {
 
-constexpr std::size_t kCrashLinesMax = 10;
-constexpr run::Time kConsequenceWithin = 10 * run::kMillisecond;  // a further fatal line within this time follows from the first
-constexpr std::size_t kLinesAfterException = 4;                   // after more, the program has survived it
+constexpr std::size_t kCrashLinesMax = 10, kLineBytesMax = 300, kInstalledFramesMax = 200;
+constexpr std::string_view kBetweenErrors = " ... ";
 constexpr std::string_view kUncaughtInThread = "Exception in thread ";
 
 /// What the runtimes of Go, Python and C++ write when they give up.
@@ -122,27 +121,35 @@ std::string with_places(std::string code, std::string_view line) {
   return code;
 }
 
+std::string CrashReason::fatal_line() const { return errors.empty() ? line : joined(errors, kBetweenErrors); }
+
 std::string CrashReason::text() const { return line.find(place) == std::string::npos ? line + " (" + place + ")" : line; }
 
 std::string CrashReason::headline() const {
-  if (frames.empty() || frames.front().function.empty() || line.find(place) != std::string::npos) return text();
-  return line + " in " + frames.front().function + " (" + frames.front().place + ")";
+  const auto in_short = [](const std::string& one) { return shortened(one, kLineBytesMax); };
+  std::string words = errors.empty() ? in_short(line) : joined(errors, kBetweenErrors, in_short);
+  // The only frame of an installed Python program outside its package is that of its launcher.
+  const auto named = std::ranges::find_if(frames, [](const run::Frame& frame) { return frame.function != "<module>"; });
+  const run::Frame where = named != frames.end() ? *named : frames.empty() ? run::Frame{.place = place} : frames.front();
+  if (words.find(where.place) != std::string::npos) return words;
+  return words + (where.function.empty() ? "" : " in " + where.function) + " (" + where.place + ")";
 }
 
 std::string CrashReason::code() const {
-  constexpr std::size_t kLineBytesMax = 300;
   // With a place, the data that a message quotes is not needed to tell it from others.
-  std::string code = shortened(place.empty() ? masked_line(line) : masked_quotes(masked_line(line)), kLineBytesMax);
+  const std::string words = fatal_line();
+  std::string code = place.empty() && frames.empty() ? masked_line(words) : masked_quotes(masked_line(words));
+  if (code.size() > kLineBytesMax) code = shortened(code, kLineBytesMax) + " [" + std::to_string(pattern_hash(code)) + "]";
   for (const run::Frame& frame : frames)
     code += (&frame != &frames.front() ? ", from"
              : frame.function.empty()  ? ""
                                        : " in") +
             (frame.function.empty() ? "" : " " + frame.function) + " (" + frame.place + ")";
-  return with_places(code, line);
+  return with_places(code, words);
 }
 
 void CrashFinder::begin(Form form, const std::string& line) {
-  const bool is_cause = found_ && found_->is_uncaught && line.starts_with("Caused by: ") && now_ - found_->at <= kConsequenceWithin;
+  const bool is_cause = found_ && found_->is_uncaught && line.starts_with("Caused by: ") && now_ - found_->at <= kWithoutPause;
   const bool is_of_thread = (form == Form::traceback ? before_previous_ : line).starts_with(kUncaughtInThread);
   earlier_ = std::move(found_);
   found_ = {.line = line,
@@ -150,7 +157,9 @@ void CrashFinder::begin(Form form, const std::string& line) {
             .lines = {line},
             .at = now_,
             .is_uncaught = is_cause || is_of_thread || is_panic(line) || is_rust_panic(line),
-            .only_names_signal = form == Form::signal};
+            .only_names_signal = form == Form::signal,
+            .is_failed_check = is_failed_check(line) || is_placed_assertion(line),
+            .number = ++reports_};
   if (form == Form::stack && !heading_.empty() && heading_ != line) found_->heading = heading_ + " ... ", found_->is_uncaught = true;
   if (earlier_ && before_previous_.starts_with("The above exception was the direct cause")) found_->detail = ", after " + earlier_->line;
   heading_.clear();
@@ -191,7 +200,7 @@ bool CrashFinder::is_in_report(bool is_of_runtime) const {
   if (!found_ || form_ == Form::stack) return false;
   if (form_ == Form::traceback) return plain_lines_since_ == 0;
   if (is_of_runtime && !found_->is_uncaught) return false;
-  return expects_stack_ || (form_ == Form::fatal && now_ - found_->at <= kConsequenceWithin);
+  return expects_stack_ || (form_ == Form::fatal && now_ - found_->at <= kWithoutPause);
 }
 
 void CrashFinder::add_frame(const std::string& line, const std::string& previous) {
@@ -208,12 +217,21 @@ void CrashFinder::add_frame(const std::string& line, const std::string& previous
   frames.resize(std::min(frames.size(), run::kFramesOfIdentity));
 }
 
+/// Python's faulthandler prints the innermost frame first, below a line that names the thread.
+void CrashFinder::add_installed_frame(const std::string& line) {
+  const bool is_traceback = form_ == Form::traceback;
+  std::vector<InstalledFrame>& all = found_->installed;
+  const std::optional<InstalledFrame> frame = plain_lines_since_ <= (is_traceback ? 0U : 1U) ? installed_frame_in(line) : std::nullopt;
+  if (frame) all.insert(is_traceback ? all.begin() : all.end(), *frame);
+  if (all.size() > kInstalledFramesMax) all.pop_back();
+}
+
 void CrashFinder::take(const std::string& line, run::Time now) {
   constexpr std::string_view kTextOfException = "  what():  ";
-  if (now - std::exchange(now_, now) > kConsequenceWithin) heading_.clear();
+  if (now - std::exchange(now_, now) > kWithoutPause) heading_.clear();
   if (line.starts_with(kUncaughtInThread)) heading_ = line;
   const std::string previous = std::exchange(previous_, line), before_that = std::exchange(before_previous_, previous);
-  const bool is_traceback = line == "Traceback (most recent call last):";
+  const bool is_traceback = line == kTraceback;
   const bool in_report = is_in_report(is_traceback || is_panic(line) || is_rust_panic(line) || previous.starts_with(kUncaughtInThread));
   if (!in_report && is_traceback) return begin(Form::traceback, line);
   if (std::exchange(awaits_message_, false)) take_rust_message(line);
@@ -232,15 +250,16 @@ void CrashFinder::take(const std::string& line, run::Time now) {
   if (!found_) return;
 
   add_frame(line, previous);
+  add_installed_frame(line);
   if (line.starts_with(kTextOfException) && previous == found_->line) found_->detail = ": " + line.substr(kTextOfException.size());
   if (form_ == Form::traceback && plain_lines_since_ == 0) {
     found_->line = line;
     found_->at = now;  // in real time, its lines may come slowly
     const bool begins_frame = line.starts_with("  File ");
-    if (begins_frame || !is_indented(line)) in_library_ = is_of_python_library(line);
+    if (begins_frame || !is_indented(line)) in_library_ = is_of_python_library(line) && !installed_frame_in(line);
     if (!in_library_ && found_->lines.size() == kCrashLinesMax) found_->lines.erase(found_->lines.begin() + 1);
     if (!in_library_) found_->lines.push_back(line);
-    if (begins_frame && !in_library_) found_->place = place_in(line);
+    if (begins_frame && !is_of_python_library(line)) found_->place = place_in(line);
   } else if (form_ != Form::traceback && found_->lines.size() < kCrashLinesMax) {
     found_->lines.push_back(line);
     if (found_->place.empty()) found_->place = place_in(line);

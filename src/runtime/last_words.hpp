@@ -2,14 +2,12 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <optional>
 #include <string>
-#include <utility>
 
 #include "src/run/ending.hpp"
-#include "src/runtime/crash_reason.hpp"
+#include "src/runtime/final_errors.hpp"
 #include "src/tracer/deadly_signal.hpp"
 
 namespace clio {
@@ -23,7 +21,7 @@ class LastWords {
   /// The program has served since then, so its earlier lines were harmless.
   void survived(run::Time until) { survived_until_ = std::max(survived_until_, until); }
 
-  /// The fatal line and the frames of an exit that happens now. Nothing if the program gave no reason.
+  /// The final error lines and the frames of an exit that happens now. Nothing if the program gave no reason.
   [[nodiscard]] std::optional<CrashReason> reason(const run::Ending& how, run::Time now) const;
   /// As run::Finding::line.
   [[nodiscard]] std::string logged_reason(const run::Ending& how, run::Time now) const;
@@ -32,22 +30,21 @@ class LastWords {
   [[nodiscard]] std::optional<CrashReason> report() const { return finder_.reason(); }
 
  private:
-  using Lines = std::deque<std::pair<run::Time, std::string>>;
   /// Whether a last line that does not sound like an error may be the reason.
   enum class Plain : std::uint8_t { counts, ignored };
-  static constexpr run::Time kWithoutPause = 10 * run::kMillisecond;
 
   /// An error that comes more than `report_lasts` after a logged exception or a failed check takes its place.
-  [[nodiscard]] std::optional<CrashReason> in_lines(const Lines& lines, run::Time since, run::Time now, Plain plain,
+  [[nodiscard]] std::optional<CrashReason> in_lines(const TimedLines& lines, run::Time since, run::Time now, Plain plain,
                                                     run::Time report_lasts = kWithoutPause) const;
   [[nodiscard]] std::optional<CrashReason> before_signal(int signal, run::Time now) const;
 
   CrashFinder finder_;
-  Lines lines_;
+  TimedLines lines_;
   run::Time survived_until_ = 0;
-  std::optional<CrashReason> uncaught_;                                 ///< the latest; a logged exception may have come since
-  std::optional<CrashReason> death_;                                    ///< by a signal that the simulator has seen
-  std::map<std::uint64_t, std::optional<CrashReason>> before_signals_;  ///< by their ids
+  std::optional<run::Time> failed_check_at_;             ///< of the latest
+  std::optional<CrashReason> uncaught_;                  ///< the latest; a logged exception may have come since
+  std::optional<CrashReason> death_;                     ///< by a signal that the simulator has seen
+  std::map<std::uint64_t, CrashReason> before_signals_;  ///< by their ids
 };
 
 }  // namespace clio

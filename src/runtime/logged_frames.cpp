@@ -33,6 +33,29 @@ bool is_of_python_library(std::string_view line) {
          (line.find("/lib/python") != std::string_view::npos || line.find("\"<frozen ") != std::string_view::npos);
 }
 
+/// The standard library is in lib/pythonX.Y. The folders of packages are those of Python's module sysconfig, and Debian's.
+std::optional<InstalledFrame> installed_frame_in(std::string_view line) {
+  for (const std::string_view folder : {"/site-packages/", "/dist-packages/", "/lib/python/"}) {
+    const std::string path(is_of_python_library(line) ? text_after(line, folder) : "");
+    const std::optional<run::Frame> frame = path.empty() ? std::nullopt : frame_in("  File \"" + path, "");
+    if (frame) return InstalledFrame{path.substr(0, path.find_first_of("/\"")), *frame};
+  }
+  return std::nullopt;
+}
+
+/// The layout is that of TracebackException.format() in Python's module traceback.
+std::string without_group_margin(const std::string& line) {
+  const std::size_t margin = line.find_first_not_of(' ');
+  if (margin == 0 || margin == std::string::npos) return line;
+  const std::string_view text = std::string_view(line).substr(margin);
+  if (text.starts_with("+-") && text.ends_with("----------------")) return "";
+  if (!text.starts_with('|') && !text.starts_with("+ Exception Group")) return line;
+  if (text.ends_with(kTraceback)) return std::string(kTraceback);
+  const bool counts_members = text.rfind(" (") > 1 && (text.ends_with(" sub-exception)") || text.ends_with(" sub-exceptions)"));
+  if (counts_members) return std::string(text.substr(0, text.rfind(" (")).substr(2));  // one bug may fail any number of tasks
+  return text.find_first_not_of("| \t") == std::string_view::npos ? "" : std::string(text.substr(2));
+}
+
 std::string place_in(std::string line) {
   constexpr std::string_view kUnnamed = "    at an unnamed function (";
   if (line.starts_with(kUnnamed) && line.find("+0x") != std::string::npos)

@@ -38,6 +38,9 @@ void keep_assertion(std::vector<FailedAssertion>& all, const FailedAssertion& fa
 void add_place(FailedAssertion& failed, const CrashReason& reason) {
   failed.code = with_places(failed.code, reason.place);
   if (!reason.frames.empty()) failed.frames = {reason.frames.front()};
+  if (reason.installed.empty()) return;
+  failed.frames.push_back(reason.installed.front().frame);
+  failed.code = with_places(failed.code, failed.frames.back().place);
 }
 
 }  // namespace

@@ -134,7 +134,7 @@ RunRecord MaelstromNodes::run_apart(const Scenario& scenario, const Site& site) 
   for (std::size_t i = 0; i < std::min(told->findings.size(), record.findings.size()); ++i)
     told->findings[i].what = record.findings[i].what, told->findings[i].output = record.findings[i].output;
   for (Finding& finding : told->findings) {
-    for (std::string* text : {&finding.line, &finding.fatal_line}) *text = Secrets(options_).hidden_in(*text);
+    for (std::string* text : {&finding.line, &finding.fatal_line, &finding.released_line}) *text = Secrets(options_).hidden_in(*text);
   }
   record.take_course_from(*std::move(told));
   return end ? record : with_reason_of(end.error(), std::move(record));

@@ -29,6 +29,7 @@ constexpr std::size_t kFramesWalkedMax = 64, kFramesShownMax = 6;
 struct StackFrame {
   std::string function, module, line;  ///< the last is "store.c:12", or empty without debug information
   std::string own_line = {};           ///< likewise, but outside of inlined code of the standard library
+  std::string any_line = {};           ///< as `line`, but also without an index of the units' addresses
   Dwarf_Addr address = 0;
 
   /// abort() and the like are no part of the reason.
@@ -80,20 +81,20 @@ void find_own_call(Dwarf_Die scope, Dwarf_Files* files, Dwarf_Addr address, std:
 }
 
 /// It looks at each unit, because clang writes no index of their addresses.
-std::string own_line_at(Dwfl_Module* module, Dwarf_Addr address) {
+void find_lines(Dwfl_Module* module, Dwarf_Addr address, StackFrame& frame) {
   Dwarf_Addr bias = 0;
-  std::string own;
+  std::string& own = frame.own_line;
   for (Dwarf_Die* unit = nullptr; own.empty() && (unit = CLIO_LIBDW(dwfl_module_nextcu)(module, unit, &bias)) != nullptr;) {
     Dwarf_Line* const line =
         CLIO_LIBDW(dwarf_haspc)(unit, address - bias) == 1 ? CLIO_LIBDW(dwarf_getsrc_die)(unit, address - bias) : nullptr;
     const char* const source = CLIO_LIBDW(dwarf_linesrc)(line, nullptr, nullptr);
     int number = 0;
     if (source == nullptr || CLIO_LIBDW(dwarf_lineno)(line, &number) != 0) continue;
-    if (!is_standard_source(source)) return name_of_file(source) + (number == 0 ? "" : ":" + std::to_string(number));
-    if (Dwarf_Files* files = nullptr; CLIO_LIBDW(dwarf_getsrcfiles)(unit, &files, nullptr) == 0)
+    if (frame.any_line.empty()) frame.any_line = name_of_file(source) + ":" + std::to_string(number);
+    if (!is_standard_source(source)) own = name_of_file(source) + (number == 0 ? "" : ":" + std::to_string(number));
+    if (Dwarf_Files* files = nullptr; own.empty() && CLIO_LIBDW(dwarf_getsrcfiles)(unit, &files, nullptr) == 0)
       find_own_call(*unit, files, address - bias, own);
   }
-  return own;
 }
 
 StackFrame frame_at(Dwfl* session, Dwarf_Addr address) {
@@ -108,7 +109,8 @@ StackFrame frame_at(Dwfl* session, Dwarf_Addr address) {
   if (GElf_Addr bias = 0; symbol == nullptr && CLIO_LIBDW(dwfl_module_getelf)(module, &bias) != nullptr)
     file << "+0x" << std::hex << address - bias;  // as addr2line takes it
   StackFrame frame{name_of_function(symbol), file.str(), source == nullptr ? "" : name_of_file(source) + ":" + std::to_string(number)};
-  frame.own_line = own_line_at(module, address);
+  frame.any_line = frame.line;
+  find_lines(module, address, frame);
   return frame;
 }
 
@@ -199,20 +201,20 @@ std::string crash_report(pid_t thread, int signal) {
   return report;
 }
 
-std::optional<std::vector<std::pair<std::string, std::string>>> frames_below(pid_t thread, std::uint64_t address, std::uint64_t caller) {
+std::optional<std::vector<SignalFrame>> frames_below(pid_t thread, std::uint64_t address, std::uint64_t caller) {
   const CounterTrap lifted(false);
   const std::vector<StackFrame> all = libdw() == nullptr ? std::vector<StackFrame>() : frames_of(thread, caller);
   const auto interrupted = std::find_if(all.rbegin(), all.rend(), [&](const StackFrame& frame) { return frame.address == address; });
   if (interrupted == all.rend()) return std::nullopt;
-  std::vector<std::pair<std::string, std::string>> frames;
+  std::vector<SignalFrame> frames;
   for (auto frame = interrupted.base() - 1; frame != all.end(); ++frame) {
     const std::string name = stable_name(frame->function);
     // Of the C library, only the function that the program has called says something, such as fclose.
     const bool was_called = frames.empty() && !name.empty() && frame + 1 != all.end() && !frame[1].is_of_runtime();
     const bool is_standard = is_standard_function(name);
-    const bool has_inlined_own = is_standard && frame->line.find(".c") != std::string::npos;  // such as a thread's lambda
+    const bool has_inlined_own = is_standard && frame->any_line.find(".c") != std::string::npos;  // such as a thread's lambda
     if (has_inlined_own || (!is_standard && (was_called || !frame->is_of_runtime())))
-      frames.emplace_back(has_inlined_own ? "" : name, frame->line.empty() ? frame->module : frame->line);
+      frames.push_back({has_inlined_own ? "" : name, frame->any_line.empty() ? frame->module : frame->any_line, !frame->line.empty()});
     if (frame->raises()) frames.clear();
   }
   return frames;
@@ -243,8 +245,8 @@ std::string clio::tracer::place_in_source(pid_t /*thread*/, KnownPlaces& /*known
 
 std::string clio::tracer::crash_report(pid_t /*thread*/, int /*signal*/) { return ""; }
 
-std::optional<std::vector<std::pair<std::string, std::string>>> clio::tracer::frames_below(pid_t /*thread*/, std::uint64_t /*address*/,
-                                                                                           std::uint64_t /*caller*/) {
+std::optional<std::vector<clio::tracer::SignalFrame>> clio::tracer::frames_below(pid_t /*thread*/, std::uint64_t /*address*/,
+                                                                                 std::uint64_t /*caller*/) {
   return std::nullopt;
 }
 

@@ -7,8 +7,9 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <utility>
 #include <vector>
+
+#include "src/tracer/deadly_signal.hpp"
 
 namespace clio::tracer {
 
@@ -22,8 +23,7 @@ namespace clio::tracer {
 
 /// As DeadlySignal::frames, from the instruction at `address` on, where a signal has interrupted the stopped thread. Nothing if the thread
 /// has since gone on from there, or if libdw is missing. `caller` is as in TakenSignal.
-[[nodiscard]] std::optional<std::vector<std::pair<std::string, std::string>>> frames_below(pid_t thread, std::uint64_t address,
-                                                                                           std::uint64_t caller);
+[[nodiscard]] std::optional<std::vector<SignalFrame>> frames_below(pid_t thread, std::uint64_t address, std::uint64_t caller);
 
 /// By file and offset. Looking one up in the debug information of a large program takes a tenth of a second.
 using KnownPlaces = std::map<std::pair<std::string, std::uint64_t>, std::string>;

@@ -3,10 +3,14 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
-#include <utility>
 #include <vector>
 
 namespace clio::tracer {
+
+struct SignalFrame {
+  std::string function, place;    ///< as in run::Frame
+  bool has_indexed_line = false;  ///< libdw has found the line by itself, mostly through .debug_aranges
+};
 
 /// A signal such as SIGSEGV or SIGABRT. It is told when it comes, and again with its stack if the process does not survive it.
 struct DeadlySignal {
@@ -16,8 +20,7 @@ struct DeadlySignal {
   std::uint64_t id = 0;  ///< unique within a program
   int number = 0;
   bool has_killed = false;
-  /// The function and the place of each frame, the innermost first. The function is empty if it has no name.
-  std::vector<std::pair<std::string, std::string>> frames = {};
+  std::vector<SignalFrame> frames = {};  ///< the innermost first
 };
 
 }  // namespace clio::tracer

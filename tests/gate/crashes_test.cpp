@@ -43,6 +43,15 @@ TEST_F(GateOfServers, GroupsCrashesByTheirSignalsAndFrames) {
   EXPECT_NE(faulted.output.find("at main (crash.c:11)"), std::string::npos) << faulted.output;
 }
 
+TEST_F(GateOfServers, FindsTheLinesOfAProgramWithoutAnIndexOfAddresses) {
+  root_.write("a project/crash.c", "#include <unistd.h>\nint main(void) {\n  sleep(3);\n  return *(volatile int*)0;\n}\n");
+  ASSERT_EQ(shell("cc -g -o crash crash.c && objcopy -R .debug_aranges crash"), 0) << said();
+  set_flaws("& exec ./crash");
+  config_["limits"] = {{"shrink", 1}};
+  ASSERT_EQ(gate(), 1) << said();
+  EXPECT_TRUE(failure().what.ends_with("Segmentation fault in main (crash.c:4)")) << failure().what;
+}
+
 constexpr const char* kCatchingProgram = R"(#include <csetjmp>
 #include <csignal>
 #include <cstdio>

@@ -199,10 +199,30 @@ TEST_F(KnownFailures, OfAnExitKeepItsStatusAndItsLatestCause) {
     return gate();
   };
   ASSERT_EQ(gate_with("echo fatal: sha256 mismatch in 0x1f; exit 3"), 1) << said();
-  EXPECT_EQ(failure().entries.at(0).log, "/^exited with status 3: fatal: # mismatch in #$/");
+  EXPECT_EQ(failure().entries.at(0).log, "/^exited with status 3, reason: fatal: # mismatch in #$/");
   paste();
   EXPECT_EQ(gate_with("echo fatal: sha256 mismatch in 0xa0; exit 3"), 0) << said();
   EXPECT_EQ(gate_with("echo fatal: sha256 mismatch in 0xa0; exit 4"), 1) << said();
+}
+
+TEST_F(KnownFailures, OfAnExitNameAllItsFinalErrors) {
+  const auto gate_with = [&](const std::string& cause) {
+    subject()["server"] =
+        "mkdir {folder}/up || exec /usr/bin/python3 -S tiny_store.py server {port} {folder}; "
+        "/usr/bin/python3 -S tiny_store.py server {port} {folder} & sleep 1; echo " +
+        cause + "; echo ERROR Aborting; exit 1";
+    return gate();
+  };
+  ASSERT_EQ(gate_with(""), 1) << said();
+  paste();
+  ASSERT_EQ(gate_with("ERROR gap at 7"), 1) << "the closing line alone is another bug";
+  EXPECT_TRUE(has_said("ERROR gap at 7 ... ERROR Aborting") && has_said("has no stack or source location")) << said();
+  paste();
+  EXPECT_EQ(gate_with("ERROR gap at 12"), 0) << said();
+  EXPECT_EQ(gate_with("ERROR bad checksum"), 1) << said();
+  // Versions 0.5 and 0.6 printed this entry.
+  subject()["known"] = {{{"name", "old"}, {"as", {"exit"}}, {"log", "/^exited with status 1: ERROR Aborting$/"}}};
+  EXPECT_EQ(gate_with("ERROR bad checksum"), 0) << said();
 }
 
 TEST(KnownFailuresOfTheBase, MustNotBecomeClearlyMoreFrequent) {

@@ -209,5 +209,13 @@ TEST(MaelstromResults, AHistoryOfAnotherWorkloadIsNeverValid) {
   EXPECT_EQ(kafka.verdict(), "unreadable?");
 }
 
+TEST(MaelstromMistakes, KeepEachDifferentExitOfANode) {
+  Mistakes mistakes;
+  for (const char* reason : {"a gap", "a bad checksum", "a gap"})
+    mistakes.add({.kind = "exited", .weight = Mistake::Weight::crash, .node = "n0", .text = "", .ending = run::Ending(), .reason = reason});
+  ASSERT_EQ(mistakes.all().size(), 2U);
+  EXPECT_EQ(mistakes.all().front().count, 2U);
+}
+
 }  // namespace
 }  // namespace clio::maelstrom

@@ -19,7 +19,7 @@ std::optional<CrashReason> reason_in(const std::string& output) {
 std::string go_panic(const std::string& index, const std::string& place) {
   std::string text = "panic: runtime error: index out of range [" + index + "]\n\ngoroutine 7 [running]:\npanic({0x4a, 0xc0})\n" +
                      "\t/usr/lib/go/src/runtime/panic.go:884 +0x212\nmain.apply(...)\n\t/src/" + place + " +0x1d\n";
-  for (int other = 0; other < 500; ++other) text += "goroutine 9 [select]:\nmain.wait()\n\t/src/wait.go:3 +0x1\n";
+  for (int other = 0; other < 1000; ++other) text += "goroutine 9 [select]:\nmain.wait()\n\t/src/wait.go:3 +0x1\n";
   return text;
 }
 
@@ -103,7 +103,7 @@ TEST(LastWords, AreNoLineThatTheProgramHasSurvived) {
 TEST(LastWords, AreTheCauseAmongSeveralReports) {
   const std::string caught = "Traceback (most recent call last):\n  File \"kv\", line 9, in send\nOSError: reset\n";
   const std::string panic = "thread 'a' panicked at a.rs:4:5:\n";
-  const std::array<std::string, 3> cases[] = {{caught, "FATAL a gap\n", "FATAL a gap"},
+  const std::array<std::string, 3> cases[] = {{caught, "FATAL a gap\n", "OSError: reset ... FATAL a gap in send (kv:9)"},
                                               {caught, "The above exception was the direct cause of the following exception:\n" + caught,
                                                "OSError: reset, after OSError: reset in send (kv:9)"},
                                               {panic + "a gap\n", panic + "called unwrap: PoisonError { .. }\n", "panic: a gap (a.rs:4)"},
@@ -115,6 +115,77 @@ TEST(LastWords, AreTheCauseAmongSeveralReports) {
     log.take(later, 50 * run::kMillisecond);
     EXPECT_EQ(log.last_words().reason({.number = 1}, 50 * run::kMillisecond).value_or(CrashReason()).code(), code);
   }
+}
+
+/// Each piece of the output has its time in milliseconds. The program exits with the last one.
+CrashReason exit_after(const std::vector<std::pair<run::Time, std::string>>& output, run::Time served_until_ms = 0) {
+  ServerLog log;
+  log.last_words().survived(served_until_ms * run::kMillisecond);
+  for (const auto& [ms, text] : output) log.take(text, ms * run::kMillisecond);
+  return log.last_words().reason({.number = 1}, output.back().first * run::kMillisecond).value_or(CrashReason());
+}
+
+TEST(LastWords, AreAllFinalErrorLines) {
+  const std::string gap = "ERROR a gap at 7\n", closing = "ERROR Aborting\n", both = "ERROR a gap at # ... ERROR Aborting";
+  EXPECT_EQ(exit_after({{1, gap + closing}}).code(), both);
+  EXPECT_EQ(exit_after({{1, gap}, {700, "flushing\n" + gap}, {1500, closing}}).code(), both);
+  EXPECT_EQ(exit_after({{1, gap + closing}, {3000, ""}}).code(), both) << "it waits for its threads";
+  EXPECT_EQ(exit_after({{1, gap}, {500, "bye\n"}}).code(), "ERROR a gap at # ... bye");
+  EXPECT_EQ(exit_after({{1, "ready\nthe log has a gap\n" + closing}}).code(), "the log has a gap ... ERROR Aborting");
+  EXPECT_EQ(exit_after({{1, gap + go_panic("3", "raft.go:2")}}).fatal_line(),
+            "ERROR a gap at 7 ... panic: runtime error: index out of range [3]");
+  EXPECT_EQ(exit_after({{1, gap + closing}}).whole_line(), "ERROR Aborting") << "released entries match that";
+}
+
+TEST(LastWords, DifferEvenAfterALongBeginning) {
+  const std::string beginning = "ERROR " + std::string(400, 'x');
+  EXPECT_NE(exit_after({{1, beginning + " gap\n"}}).code(), exit_after({{1, beginning + " overlap\n"}}).code());
+  EXPECT_EQ(exit_after({{1, beginning + " gap 1\n"}}).code(), exit_after({{1, beginning + " gap 22\n"}}).code());
+}
+
+TEST(LastWords, AreNoUnrelatedErrors) {
+  const std::string noise = "cannot reach n2\n", fatal = "FATAL a gap\n";
+  EXPECT_EQ(exit_after({{1, noise}, {5000, fatal}}).code(), "FATAL a gap");
+  EXPECT_EQ(exit_after({{1, noise}, {100, fatal}}, 50).code(), "FATAL a gap") << "it has served since";
+  EXPECT_EQ(exit_after({{1, noise}, {4900, noise}, {5000, fatal}}).code(), "FATAL a gap") << "it has survived that line before";
+  const std::string panic = go_panic("3", "raft.go:2") + "main.handleError()\n\t/src/a.go:1 +0x1\n";
+  EXPECT_EQ(exit_after({{1, noise}, {100, panic}}).code(), reason_in(go_panic("3", "raft.go:2"))->code());
+}
+
+std::string python_frame(const std::string& path, const std::string& function) {
+  return "  File \"" + path + "\", line 7, in " + function + "\n    raise_error()\n";
+}
+
+TEST(LastWords, HaveTheFramesOfEachInstalledPackage) {
+  for (const std::string folder : {"/usr/lib/python3/dist-packages/", "/v/lib/python3.12/site-packages/", "/opt/lib/python/"}) {
+    std::string text = "Traceback (most recent call last):\n" + python_frame("/usr/bin/kv", "<module>") +
+                       python_frame(folder + "kv/log.py", "compact") + python_frame("/usr/lib/python3.12/json/decoder.py", "decode");
+    for (const char* function : {"d", "c", "b", "a"}) text += python_frame(folder + "db/io.py", function);
+    const CrashReason reason = exit_after({{1, text + "AssertionError\n"}});
+    EXPECT_EQ(reason.code(),
+              "AssertionError in <module> (kv:7), from a (io.py:7), from b (io.py:7), from c (io.py:7), from compact (log.py:7)");
+    EXPECT_EQ(reason.headline(), "AssertionError in a (io.py:7)");
+    EXPECT_EQ(reason.text(), "AssertionError") << "entries of version 0.5 match that";
+  }
+}
+
+constexpr const char* kExceptionGroup = R"(  + Exception Group Traceback (most recent call last):
+  |   File "kv.py", line 9, in main
+  |     async with TaskGroup():
+  | ExceptionGroup: tasks (1 sub-exception)
+  +-+---------------- 1 ----------------
+    | ExceptionGroup: inner (1 sub-exception)
+    +-+---------------- 1 ----------------
+      | Traceback (most recent call last):
+      |   File "kv.py", line 4, in compact
+      |     assert not error
+      | kv.Gap
+      +------------------------------------
+)";
+
+TEST(LastWords, HaveTheFramesInsideAnExceptionGroup) {
+  const std::string code = exit_after({{1, kExceptionGroup}}).code();
+  EXPECT_EQ(code, "ExceptionGroup: tasks ... ExceptionGroup: inner ... kv.Gap in compact (kv.py:4), from main (kv.py:9)");
 }
 
 TEST(LastWords, TellACrashFromAnExitThatWasAskedFor) {
@@ -129,6 +200,12 @@ TEST(LastWords, TellACrashFromAnExitThatWasAskedFor) {
   EXPECT_FALSE(is_crash(caught, 128 + SIGTERM));
   EXPECT_TRUE(is_crash("main got signal 15\n" + caught, 1));
   EXPECT_TRUE(is_crash("Exception in thread \"hook\" " + caught + caught, 128 + SIGTERM));
+  const std::string further_lines = "flushing\nflushed\nclosing\nclosed\nleaving\nbye\n";
+  EXPECT_FALSE(is_crash(caught + further_lines, 1));
+  EXPECT_FALSE(is_crash("Traceback (most recent call last):\n" + python_frame("kv.py", "close") + "OSError\n" + further_lines, 1));
+  EXPECT_TRUE(is_crash("Exception in thread \"hook\" " + caught + further_lines, 1));
+  EXPECT_TRUE(is_crash("store.c:120: assertion failed\n" + further_lines, 1));
+  EXPECT_TRUE(is_crash(kExceptionGroup, 1));
   EXPECT_TRUE(is_crash("panic: closed twice after SIGTERM\n", 2));
 }
 
