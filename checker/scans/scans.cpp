@@ -35,6 +35,7 @@
 #include "checker/support/listed.hpp"
 #include "checker/support/sort_and_unique.hpp"
 #include "checker/validate/scans.hpp"
+#include "checker/views/process_views.hpp"
 
 namespace clio::scans {
 namespace {
@@ -365,7 +366,7 @@ class ScanDecisions {
     const auto map = [&](OpId& op) { op = op == kNoOp ? op : expanded.origin[index(op)]; };
     if (stand_in(model).unit == Unit::operation) verdict.witness.clear();  // it has each scan in pieces
     std::for_each(verdict.witness.begin(), verdict.witness.end(), map);
-    if (verdict.unchecked.starts_with("only possible for") && !history_.transactional()) verdict.unchecked = "not possible with scans";
+    if (verdict.unchecked == kOnlyForRegisters && !history_.transactional()) verdict.unchecked = "not possible with scans";
     if (verdict.implied_by != nullptr && *verdict.implied_by == stand_in(model)) verdict.implied_by = nullptr;
     if (!verdict.counterexample) return;
     Counterexample& found = *verdict.counterexample;

@@ -124,7 +124,7 @@ std::string validate_by_views(const BaseRelations& relations, const Model& model
                               std::size_t steps_max) {
   const History& history = relations.history();
   if (!has_ok_operation(history)) return {};
-  if (history.object() != Object::register_ || history.transactional()) return "only possible for registers without transactions";
+  if (history.object() != Object::register_ || history.transactional()) return kOnlyForRegisters;
   const char* const too_large = steps_max < kViewStepsMax ? "too large; --witness tries longer" : "too large";
   const std::size_t attempts_max = steps_max / history.size();
   if (attempts_max < relations.session_count()) return too_large;

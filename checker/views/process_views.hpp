@@ -30,6 +30,8 @@ struct ProcessViews {
 [[nodiscard]] ProcessViews process_views(const BaseRelations& relations, const Verdict& verdict, std::span<const Verdict> others = {},
                                          const Limits& limits = {}, std::size_t steps_max = kViewStepsMax);
 
+inline constexpr const char* kOnlyForRegisters = "only possible for registers without transactions";
+
 /// Validates an engine's finding that a model without one order holds, by views for its `sources`. Returns why that was not done, or
 /// nothing. Wrong sources are an internal error.
 [[nodiscard]] std::string validate_by_views(const BaseRelations& relations, const Model& model, std::span<const OpId> sources,

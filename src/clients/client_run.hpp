@@ -19,7 +19,7 @@
 #include "src/run/coverage.hpp"
 #include "src/run/ending.hpp"
 #include "checker/history/warning.hpp"
-#include "src/run/frame.hpp"
+#include "src/run/finding.hpp"
 #include "src/run/observed.hpp"
 #include "src/run/round_account.hpp"
 #include "src/run/scenario.hpp"
@@ -58,12 +58,6 @@ struct ServerExit {
   }
 };
 
-/// A line that a server has logged at this time, or last before it.
-struct LogQuote {
-  std::optional<run::Time> at;  ///< nothing: before the first operation
-  std::string text;
-};
-
 /// A server has said that something is wrong.
 struct FailedAssertion {
   std::string title;            ///< "server of n1"
@@ -71,7 +65,7 @@ struct FailedAssertion {
   std::optional<run::Time> at;  ///< nothing: before the first operation
   std::string broken = "an assertion";
   std::string line = {};  ///< as in run::Finding
-  std::vector<LogQuote> quotes = {};
+  std::vector<run::LogQuote> quotes = {};
   std::vector<FailedAssertion> repeats = {};  ///< as in run::Finding
   std::string fatal_line = {};  ///< likewise
   std::vector<run::Frame> frames = {};  ///< likewise

@@ -20,7 +20,8 @@ run::Finding finding_of(const FailedAssertion& failed, const Shown& shown) {
                        .at = failed.at.value_or(0),
                        .line = shown(failed.line),
                        .fatal_line = shown(failed.fatal_line),
-                       .frames = shown_frames(failed.frames, shown)};
+                       .frames = shown_frames(failed.frames, shown),
+                       .quotes = failed.quotes};
   for (const FailedAssertion& repeat : failed.repeats) finding.repeats.push_back(finding_of(repeat, shown));
   return finding;
 }
@@ -37,6 +38,7 @@ run::Finding finding_of(const ServerExit& exit, const Shown& shown) {
                        .fatal_line = shown(exit.fatal_line),
                        .frames = shown_frames(exit.frames, shown),
                        .released_line = shown(exit.released_line)};
+  for (const std::string& line : exit.errors) finding.quotes.push_back({exit.at, line});
   for (const ServerExit& repeat : exit.repeats) finding.repeats.push_back(finding_of(repeat, shown));
   return finding;
 }

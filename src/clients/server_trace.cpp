@@ -2,8 +2,8 @@
 #include "src/clients/server_trace.hpp"
 
 #include <algorithm>
+#include <map>
 #include <ostream>
-#include <set>
 
 #include "adapters/text/utf8.hpp"
 #include "src/runtime/log_secrets.hpp"
@@ -13,21 +13,17 @@
 namespace clio {
 namespace {
 
-/// The events of the lines that the run's findings quote. A quote may be cut short, or have "..." between two lines.
-std::set<const run::TraceEvent*> quoted_events(const ClientRunResult& made) {
-  std::vector<LogQuote> quotes;
-  for (const FailedAssertion& failed : made.assertions) quotes.insert(quotes.end(), failed.quotes.begin(), failed.quotes.end());
-  for (const ServerExit& exit : made.exits) {
-    for (const std::string& line : exit.errors) quotes.push_back({exit.at, line});
-  }
-  std::set<const run::TraceEvent*> events;
-  for (const LogQuote& quote : quotes) {
-    std::string text = quote.text.substr(0, quote.text.find("..."));
-    if (text.ends_with(' ')) text.pop_back();
-    const auto found = std::find_if(made.trace.rbegin(), made.trace.rend(), [&](const run::TraceEvent& event) {
-      return event.what == run::TraceEvent::What::logged && event.at <= quote.at && event.text.find(text) != std::string::npos;
-    });
-    if (!text.empty() && found != made.trace.rend()) events.insert(&*found);
+/// The events of the lines that findings quote, each with the ids of these findings. A quote may be cut short.
+std::map<const run::TraceEvent*, std::vector<std::uint64_t>> quoted_events(const ClientRunResult& made,
+                                                                           const std::vector<run::Finding>& findings) {
+  std::map<const run::TraceEvent*, std::vector<std::uint64_t>> events;
+  for (std::size_t place = 0; place < findings.size(); ++place) {
+    for (const run::LogQuote& quote : findings[place].quotes) {
+      const auto found = std::find_if(made.trace.rbegin(), made.trace.rend(), [&](const run::TraceEvent& event) {
+        return event.what == run::TraceEvent::What::logged && event.at <= quote.at && event.text.find(quote.text) != std::string::npos;
+      });
+      if (found != made.trace.rend()) events[&*found].push_back(place + 1);
+    }
   }
   return events;
 }
@@ -46,7 +42,9 @@ std::vector<run::TraceEvent> events_of_findings(const std::vector<run::Finding>&
   std::vector<run::TraceEvent> events;
   for (const run::Finding& finding : findings) {
     events.push_back({.at = finding.at.value_or(end), .what = run::TraceEvent::What::found, .text = finding.what});
+    events.back().operation = events.size();
     events.back().kind = name_of(finding.grade);
+    events.back().reference = finding.reference();
     if (finding.code.starts_with(run::kFailedCheck)) events.back().label = "finally";
     if (finding.grade != run::Grade::server_exited) events.back().bytes = finding.output;  // that of an exit is in the log
   }
@@ -66,14 +64,14 @@ void write_server_trace(std::ostream& out, const ClientRunResult& made, const st
     event.bytes = hidden(lines_without_passwords(event.bytes));
     out << json_of(event) << '\n';
   };
-  const std::set<const run::TraceEvent*> quoted = quoted_events(made);
+  const auto quoted = quoted_events(made, findings);
   const std::vector<run::TraceEvent> found =
       events_of_findings(findings, std::max(made.ended, made.trace.empty() ? 0 : made.trace.back().at));
   auto next = found.begin();
   for (const run::TraceEvent& traced : made.trace) {
     while (next != found.end() && next->at < traced.at) write(*next++);
     run::TraceEvent event = traced;
-    event.is_quoted = quoted.contains(&traced);
+    if (quoted.contains(&traced)) event.quoted_by = quoted.at(&traced);
     if (event.what == run::TraceEvent::What::completed && event.operation < made.contacts.size()) {
       const run::Contacts& contacts = made.contacts[event.operation];
       for (const run::Node node : contacts.heard.empty() ? contacts.asked : contacts.heard) event.nodes.push_back(node);

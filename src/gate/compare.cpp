@@ -104,6 +104,7 @@ class Comparison {
 
   void run() {
     result_.weakenings.clear();
+    result_.weakened_cases.clear();
     result_.changes.clear();
     if (base_.interrupted)
       changed("the base was interrupted" + (base_.interruption.empty() ? "" : " by " + base_.interruption) +
@@ -111,11 +112,9 @@ class Comparison {
     bool common = false, ran = false;
     for (const CaseResult& before : base_.cases) {
       const CaseResult* now = find(result_, before.name);
-      if (now == nullptr) {
-        weakened(before.name + ": was judged before, is not there now");
-        continue;
-      }
-      compare(before, *now);
+      now == nullptr ? weakened(before.name + ": was judged before, is not there now") : compare(before, *now);
+      result_.weakened_cases.resize(result_.weakenings.size(), before.name);
+      if (now == nullptr) continue;
       ran = ran || (before.runs > 0 && now->runs > 0);
       common = common || common_range(before, *now).size() > 0;
     }

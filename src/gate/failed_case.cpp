@@ -84,13 +84,10 @@ std::string ends_of_parts(const std::string& output, std::size_t lines_max) {
   return text;
 }
 
-/// What a program has said, unless the failure's sentence has its last words. The folder has the rest of what a server said.
+/// What a program has said. The folder has the rest of what a server said.
 std::string output_text(const Failure& failure) {
   constexpr std::size_t kLinesMax = 8;
-  const std::string_view output = failure.output;
-  const std::string_view text = output.substr(0, output.size() - 1);
-  const bool is_told = !failure.bug.starts_with(run::kFailedCheck) && failure.what.ends_with(text.substr(text.rfind('\n') + 1));
-  if (output.empty() || is_told) return "";
+  if (failure.output.empty()) return "";
   const std::size_t lines_max = failure.grade == Grade::not_available ? kLinesMax : failure.grade == Grade::nothing_done ? 1 : SIZE_MAX;
   return "\n" + indented(printable_text(ends_of_parts(failure.output, lines_max)), "      ") + "\n\n";
 }
@@ -101,7 +98,7 @@ std::string bug_text(const GateResult& result, const CaseResult& one, Failure fa
     return text.empty() ? "" : kIndent + (label + printable(text)) + "\n";
   };
   std::string text = "\n" + palette.strong(wrapped(printable(title_text(one, failure)), width, "  ")) + "\n";
-  const bool is_in_title = failure.model != nullptr && failure.what.starts_with(std::string(failure.model->id) + " is violated");
+  const bool is_in_title = failure.model != nullptr && failure.names_model;
   text += paragraph(failure.explanation);
   if (!picture_text(failure).empty()) text += "\n" + indented(printable_lines(picture_text(failure)), "      ") + "\n\n";
   const std::size_t choices =

@@ -121,7 +121,8 @@ class Investigation {
   Failure look() {
     failure_.seed = run_.seed, failure_.grade = run_.grade, failure_.what = run_.what, failure_.further = run_.further, failure_.output = run_.output, failure_.ending = run_.ending;
     failure_.bug = run_.bug, failure_.entries = run_.entries, failure_.folder = kept_.folder, failure_.history = subject_.traits().judged;
-    if (failure_.what.empty() && about_ != nullptr) failure_.what = run::violation_of(*about_).what;
+    failure_.names_model = about_ == nullptr || (run_.grade == Grade::violated && (contains(case_.expect.keeps, about_) || quoted_ == run::violation_of(*about_).reference()));
+    if (failure_.what.empty() && about_ != nullptr) name_model();
     const bool of_model = about_ != nullptr;
     if (const run::Finding* own = of_model ? nullptr : own_finding(run_, run_.findings)) take_over(*own);
     if (!run_.cut_short.empty() && run_.grade != Grade::cut_short) failure_.remarks.push_back("The run was cut short, so it is not shrunk: " + run_.cut_short + ".");
@@ -137,13 +138,16 @@ class Investigation {
   }
 
  private:
+  void name_model() { failure_.what = run::violation_of(*about_).what, failure_.names_model = true; }
+
   /// A subject that validates may have found a model violated that the case does not name.
   void take_over(const run::Finding& own) {
-    if (failure_.what.empty()) failure_.what = own.what;
+    if (failure_.what.empty()) failure_.what = own.what, quoted_ = own.reference();
     if (!own.remark.empty()) failure_.remarks.push_back(own.remark);
     if (!contains(run_.violated, model_named(own.model))) return;
     about_ = model_named(own.model);
-    if (run_.grade != Grade::not_the_same) failure_.what = run::violation_of(*about_).what;
+    failure_.names_model = false;
+    if (run_.grade != Grade::not_the_same) name_model();
   }
 
   void tell_other_symptoms() {
@@ -152,7 +156,7 @@ class Investigation {
       const bool is_violation = finding.grade == Grade::violated;
       if (is_violation && identity == run_.bug && small_history_ && !kind.empty() && !failure_.anomaly.empty() && kind != failure_.anomaly)
         failure_.remarks.push_back("The anomaly is \"" + anomaly_in_words(kind) + "\" in the whole run, and \"" + anomaly_in_words(failure_.anomaly) + "\" in the smallest.");
-      if (told.insert(identity).second && !run_.what.ends_with(finding.what)) failure_.also.push_back(is_violation ? identity : finding.what);
+      if (told.insert(identity).second && finding.reference() != run_.quoted) failure_.also.push_back(is_violation ? identity : finding.what);
     }
     const run::Finding* const hang = first_of(run_.findings, Grade::not_available);
     if (hang != nullptr && run_.grade == Grade::nothing_done && case_.expect.available) failure_.also.push_back(hang->what);
@@ -231,13 +235,13 @@ class Investigation {
 
   /// A finding of the whole run names its own nodes, times and lines. Everything else in the report is about the smallest run.
   void quote_smallest(const std::vector<run::Finding>& findings, const run::RunRecord& smallest) {
-    const auto told = std::ranges::find_if(findings, [&](const run::Finding& one) { return !one.what.empty() && failure_.what.ends_with(one.what); });
-    if (told == findings.end()) return;
+    const auto told = std::ranges::find_if(findings, [&](const run::Finding& one) { return one.reference() == quoted_; });
+    if (told == findings.end() || told->grade == Grade::violated) return;
     const auto own = std::ranges::find_if(smallest.findings, [&](const run::Finding& one) { return one.grade == told->grade && one.code == told->code; });
     const bool has_it = own != smallest.findings.end();
-    for (std::string* text : {&failure_.what, &failure_.further}) {
-      if (text->ends_with(told->what)) text->replace(text->size() - told->what.size(), told->what.size(), has_it ? own->what : "in the whole run, " + told->what);
-    }
+    const bool is_further = about_ != nullptr && !failure_.further.empty();
+    (is_further ? failure_.further : failure_.what) = has_it ? own->what : "in the whole run, " + told->what;
+    if (is_further) failure_.what = run::violation_of(*about_).what + "; " + failure_.further;
     if (has_it) failure_.output = own->output;
   }
 
@@ -320,7 +324,7 @@ class Investigation {
       kept_.evidence.write(kept_.folder + "/core.history", header + failure_.core);
     }
     write_script_and_verdicts(kept_, about_);
-    write_page(kept_, &failure_, small_history_.get(), smallest_findings_);
+    write_page(kept_, &failure_, small_history_.get(), smallest_findings_, quoted_);
   }
 
   const KeptRun& kept_;
@@ -328,6 +332,7 @@ class Investigation {
   const run::Subject& subject_;
   const Run& run_;
   const Model* about_;
+  std::string quoted_ = run_.quoted;
   const std::chrono::steady_clock::time_point began_ = std::chrono::steady_clock::now();
   Failure failure_;
   std::vector<OpId> core_;
@@ -368,7 +373,7 @@ void turn_to(KeptRun& kept, const std::string& identity) {
   if (identity == run.bug) return;
   const run::Finding& finding = std::ranges::find(run.symptoms, identity, &Symptom::identity)->finding;
   run.further.clear();
-  run.bug = identity, run.grade = finding.grade, run.what = finding.what, run.output = finding.output, run.ending = finding.ending;
+  run.quoted = finding.reference(), run.bug = identity, run.grade = finding.grade, run.what = finding.what, run.output = finding.output, run.ending = finding.ending;
   std::erase_if(run.violated, [&](const Model* model) { return model->id != finding.model; });
   kept.shrunk_under.reset();
 }

@@ -53,7 +53,7 @@ std::vector<const Model*> weakest_violated(const Run& run, const Case& one) {
 /// Maelstrom's analysis tells a crash or a violation once more.
 bool is_echo(const Symptom& symptom, const Symptom& earlier) {
   if (symptom.finding.grade != Grade::invalid) return false;
-  return earlier.finding.ending ? earlier.finding.what == symptom.finding.what
+  return earlier.finding.ending ? earlier.finding.code == symptom.finding.echo_of
                                 : earlier.finding.grade == Grade::violated && earlier.kind == symptom.kind;
 }
 
@@ -84,15 +84,14 @@ std::vector<MatchedSymptom> matched_symptoms(const Run& run, const run::RunRecor
 
 Symptom symptom_of(const run::Finding& finding, const Run& run, const Case& one, const Config& config) {
   Symptom symptom{finding, kind_in_entries(finding.grade), finding.grade == Grade::violated ? finding.what : finding.code};
-  if (finding.grade == Grade::invalid && finding.code.find("assertion-failed") != std::string::npos) symptom.kind = "assertion";
+  if (finding.is_assertion) symptom.kind = "assertion";
   if (const Model* const model = model_named(finding.model); model != nullptr && contains(run.violated, model)) {
     const Verdict verdict = check(*run.history, *model, check_options(one, config, true));
     symptom.kind = verdict.counterexample ? name_of(verdict.counterexample->anomaly) : "";
     if (verdict.counterexample && finding.grade == Grade::violated)
       symptom.identity = violation_title(*run.history, *model, *verdict.counterexample);
   }
-  if (const std::size_t colon = finding.what.find(": "); finding.grade == Grade::invariant_broken && colon != std::string::npos)
-    symptom.identity = masked_line(symptom.finding.fatal_line = finding.what.substr(colon + 2));
+  if (finding.grade == Grade::invariant_broken) symptom.identity = masked_line(finding.fatal_line);
   if (symptom.identity.empty()) symptom.identity = meaning_of(finding.grade);
   return symptom;
 }
@@ -111,7 +110,7 @@ std::string set_known_aside(Run& run, const run::RunRecord& record, const Case& 
     if (is_echo) continue;
     if (names.empty()) run.symptoms.push_back(symptom);
     for (const std::string& name : names) {
-      if (first.empty()) first = "known failure " + name + ": " + finding.what;
+      if (first.empty()) first = "known failure " + name + ": " + finding.what, run.quoted = finding.reference();
       if (std::ranges::count(run.known, name) == 0) run.known.push_back(name);
       run.excused[name].insert(symptom.identity);
       run.ended_early = run.ended_early || finding.ends_run;

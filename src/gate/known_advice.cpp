@@ -54,7 +54,7 @@ std::vector<ProposedEntry> candidates_for(const Symptom& symptom) {
   if (finding.ending || !masked.empty()) logs = {whole(plain_pattern(masked)), whole(plain_pattern(masked_quotes(masked)))};
   if (!finding.code.empty() && line != finding.code && line.find(finding.code) != std::string::npos)
     logs.push_back("/" + plain_pattern(finding.code) + "/");
-  if (logs.empty()) logs.push_back("/" + plain_pattern(masked_line(line.substr(0, line.find(';')))) + "/");
+  if (logs.empty()) logs.push_back("/" + plain_pattern(masked_line(line)) + "/");
   for (const run::Frame& frame : finding.frames) {
     names.push_back(frame.function.empty() ? frame.file() : frame.function);
     places.push_back(frame.place == frame.file() ? names.back() : frame.place);

@@ -17,6 +17,7 @@ void report_as_other_bug(Run& run, const run::Finding& finding, std::string bug)
   run.has_mechanism = false;
   run.grade = finding.grade;
   run.what = finding.what;
+  run.quoted = finding.reference();
   run.further.clear();
   run.bug = std::move(bug);
 }

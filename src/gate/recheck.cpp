@@ -179,6 +179,7 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
         for (const Model* model : run.violated) {
           if (contains(known.expect.keeps, model)) failure.model = model;
         }
+        failure.names_model = failure.model == nullptr || run.grade == Grade::violated;
         const Case& one = config.cases[cases.at(from.name)];
         failure.history = one.runs->traits().judged;
         if (failure.model != nullptr && run.history) {

@@ -307,7 +307,7 @@ std::string headline_text(const Failure& failure) {
   const std::string violated = std::string(failure.model->id) + " is violated";
   const std::string title = !failure.title.empty() ? failure.title : violated + (failure.anomaly.empty() ? "" : ": " + failure.anomaly);
   if (failure.what.empty()) return title;
-  if (!failure.what.starts_with(violated)) return failure.what + "; " + title;
+  if (!failure.names_model) return failure.what + "; " + title;
   // The run's other violated models are left out, because the picture need not violate them.
   return failure.further.empty() ? title : title + "; " + failure.further;
 }

@@ -90,6 +90,7 @@ struct Failure {
   std::vector<std::string> also = {};       ///< a sentence on each further symptom of the whole run
   std::string anomaly_title = {};           ///< the part of `title` that says what went wrong
   std::string further = {};                 ///< as in Run
+  bool names_model = true;                  ///< if there is a `model`: `what` reports its violation, and then `further`
   bool operator==(const Failure&) const = default;
 };
 
@@ -192,6 +193,7 @@ struct GateResult {
   std::string interruption;                 ///< by what; empty: it was not
   std::vector<CaseResult> cases;            ///< in the configuration's order
   std::vector<std::string> weakenings;      ///< against the base: what has become weaker, in words; each fails the gate
+  std::vector<std::string> weakened_cases;  ///< the name of the case of each; a last one about all cases has none
   std::vector<std::string> changes;         ///< against the base: what has changed otherwise
   std::string project = {};                 ///< where it ran, if `folder` is absolute and so does not tell
   std::vector<std::string> warnings = {};   ///< the parts of the configuration that had no effect

@@ -81,6 +81,7 @@ Json failure_json(const Failure& failure) {
   if (!failure.entry_notes.empty()) json["entry_notes"] = failure.entry_notes;
   if (!failure.anomaly_title.empty()) json["anomaly_title"] = failure.anomaly_title;
   if (!failure.further.empty()) json["further"] = failure.further;
+  if (failure.model != nullptr) json["names_model"] = failure.names_model;
   if (!failure.also.empty()) json["also"] = failure.also;
   run::add_ending(json, failure.ending);
   return json;
@@ -291,6 +292,8 @@ Failure read_failure(const Json& json, const std::string& where) {
   failure.entry_notes = members.texts("entry_notes");
   if (members.find("anomaly_title") != nullptr) failure.anomaly_title = members.words("anomaly_title");
   if (members.find("further") != nullptr) failure.further = members.words("further");
+  if (failure.model != nullptr)  // results of version 0.6 have only the sentence
+    failure.names_model = members.find("names_model") != nullptr ? members.yes("names_model") : failure.what.empty() || failure.what.starts_with(std::string(failure.model->id) + " is violated");
   failure.also = members.texts("also");
   failure.ending = run::ending_in(json);
   return failure;
@@ -461,6 +464,7 @@ std::string result_json(const GateResult& result) {
             {"interruption", result.interruption},
             {"cases", Json::array()},
             {"weakenings", result.weakenings},
+            {"weakened_cases", result.weakened_cases},
             {"changes", result.changes}};
   add_coded_texts(json, "warning", with_codes(result.warnings, std::vector<std::string>(result.warnings.size(), "no-effect")));
   if (!result.project.empty()) json["project"] = result.project;
@@ -489,6 +493,7 @@ Result<GateResult, std::string> read_result(std::string_view text) {
     const Json& cases = members.array("cases");
     for (std::size_t i = 0; i < cases.size(); ++i) result.cases.push_back(read_case(cases[i], place("cases", i)));
     result.weakenings = members.list("weakenings");
+    result.weakened_cases = members.texts("weakened_cases");
     result.changes = members.list("changes");
     if (members.find("warnings") != nullptr) result.warnings = members.list("warnings");
     return result;

@@ -53,7 +53,7 @@ void conclude(Run& run, const run::RunRecord& record, const Case& one, const std
   const auto find = [&](Grade grade, std::string what) { run.grade = grade, run.what = std::move(what); };
   const auto takes_own = [&](Grade grade) {
     const run::Finding* const own = first_of(run.findings, grade);
-    if (own != nullptr) find(grade, own->what), run.output = own->output, run.ending = own->ending;
+    if (own != nullptr) find(grade, own->what), run.quoted = own->reference(), run.output = own->output, run.ending = own->ending;
     return own != nullptr;
   };
   const bool validates = one.runs->traits().validates;
@@ -210,11 +210,11 @@ Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one,
   try {
     const std::string why_open = run.history ? decide_models(run, one, config) : "";
     if (!run.cut_short.empty() || std::ranges::any_of(run.findings, &run::Finding::ends_run)) keep_only_violations(run);
-    const std::string known = set_known_aside(run, record, one, config, origin);
+    const std::string known = set_known_aside(run, record, one, config, origin), quoted_by_known = std::exchange(run.quoted, "");
     const bool is_known_not_to_recover = record.find(Grade::not_available) != nullptr && first_of(run.findings, Grade::not_available) == nullptr;
     if (is_known_not_to_recover && run.lacks_final_reads) std::erase(run.undecided, &kEventual);
     conclude(run, record, one, why_open);
-    if (!known.empty() && (run.grade == Grade::passed || (run.grade == Grade::nothing_done && run.ended_early))) run.grade = Grade::known, run.what = known;
+    if (!known.empty() && (run.grade == Grade::passed || (run.grade == Grade::nothing_done && run.ended_early))) run.grade = Grade::known, run.what = known, run.quoted = quoted_by_known;
     name_bug(run, one);
     if (one.expect.names_mechanism()) match_anomaly(run, one, config);
     if (run.history) run.coverage.gaps = gaps_of(*run.history, one.expect.keeps);

@@ -25,6 +25,7 @@ struct Run : run::Figures {
   Grade grade = Grade::passed;
   std::string what;                            ///< the finding in one sentence; empty: passed
   std::string further;                         ///< what `what` says besides the violated models
+  std::string quoted;                          ///< the reference() of the subject's finding that `further`, or else `what`, reports; may be empty
   std::string output;                          ///< of a real system that could not be judged: the end of what it said, printable
   std::optional<run::Ending> ending;           ///< of the server or command that the finding is about
   std::string cut_short;                       ///< why it did not come to its end, whatever its finding is; empty: it did

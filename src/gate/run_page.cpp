@@ -48,7 +48,7 @@ void drop_unconfirmed(std::optional<Trace>& trace, const Case& one, const std::v
 
 }  // namespace
 
-void write_page(const KeptRun& of, const Failure* failure, const History* smallest, const std::vector<run::Finding>& findings) {
+void write_page(const KeptRun& of, const Failure* failure, const History* smallest, const std::vector<run::Finding>& findings, const std::string& quoted) {
   const auto& [one, config, evidence, run, run_folder, site, shrunk_under, watch, may_run_again, usual] = of;
   const run::Subject::Traits& traits = one.runs->traits();
   if (!run.history || traits.validates) return;
@@ -60,6 +60,7 @@ void write_page(const KeptRun& of, const Failure* failure, const History* smalle
                       .promise = failure->model,
                       .account = failure->chain};
     extras.failed = failure->model != nullptr ? run::violation_of(*failure->model).what : failure->what;
+    if (failure->model == nullptr) extras.finding = quoted;
     extras.needs = needed_kinds_text(*failure);
     if (std::filesystem::exists(site.folder / traits.smallest.capture)) extras.capture = traits.smallest.capture;
     if (!failure->cause.empty()) extras.account.insert(extras.account.begin(), failure->cause);
@@ -70,7 +71,7 @@ void write_page(const KeptRun& of, const Failure* failure, const History* smalle
     report.add(judgement, extras);
   }
   PageExtras extras{.title = smallest != nullptr ? name + ": the whole run" : name};
-  if (failure != nullptr) extras.failed = run.what.empty() ? failure->what : run.what, extras.promise = failure->model;
+  if (failure != nullptr) extras.failed = run.what.empty() ? failure->what : run.what, extras.finding = quoted, extras.promise = failure->model;
   if (failure != nullptr && !failure->difference.empty()) extras.account = {failure->difference};
   const History kept = as_kept(*run.history);
   const Judgement judgement = classified("history.jsonl", kept, of);

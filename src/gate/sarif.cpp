@@ -125,8 +125,8 @@ class Report {
         if (check.standing != CheckStanding::met && check.failures.empty() && said.insert(check.message).second) add(one, check);
       }
     }
-    for (const std::string& weakening : gate_.weakenings)
-      add("weakened", weakening, 0, "weakened: " + weakening.substr(0, weakening.find(':')));
+    for (std::size_t i = 0; i < gate_.weakenings.size(); ++i)
+      add("weakened", gate_.weakenings[i], 0, "weakened: " + (i < gate_.weakened_cases.size() ? gate_.weakened_cases[i] : ""));
     const ExitStatus outcome = exit_status_of(gate_);
     Json invocation{{"executionSuccessful", !gate_.interrupted && outcome != ExitStatus::internal && outcome != ExitStatus::unusable},
                     {"exitCode", exit_status(outcome)}};

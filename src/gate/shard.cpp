@@ -60,6 +60,10 @@ Made made_of(const Json& json, const Config& config) {
   run.what = json.at("what"), run.output = json.at("output");
   const std::size_t more = run.what.find("; ");  // shards of version 0.5 have only the whole sentence
   run.further = json.value("further", more == std::string::npos ? "" : run.what.substr(more + 2));
+  run.quoted = json.value("quoted", "");
+  for (const Symptom& symptom : run.symptoms) {  // those of version 0.6 do not say which finding that sentence reports
+    if (!json.contains("quoted") && run.what.ends_with(symptom.finding.what)) run.quoted = symptom.finding.reference();
+  }
   run.violated = models_of_ids(json.at("violated")), run.undecided = models_of_ids(json.at("undecided")),
   run.judged = models_of_ids(json.at("judged"));
   if (!json.at("strongest").is_null()) run.strongest = model_named(json.at("strongest").get<std::string>());
@@ -154,7 +158,7 @@ std::string line_of(const Made& made, const Config& config) {
   if (run.has_mechanism) json["has_mechanism"] = true;
   if (!run.known.empty()) json.update({{"known", run.known}, {"ended_early", run.ended_early}, {"excused", run.excused}});
   if (!run.symptoms.empty()) json["symptoms"] = symptoms_json(run.symptoms);
-  if (!run.what.empty()) json["further"] = run.further;
+  if (!run.what.empty()) json.update({{"further", run.further}, {"quoted", run.quoted}});
   if (!run.log_patterns.empty()) json["log_patterns"] = run.log_patterns;
   json["warnings"] = Json::array();
   add_coded_texts(json, "warning", made.warnings);

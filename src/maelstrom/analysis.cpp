@@ -249,9 +249,10 @@ std::string first_line_of(const std::string& text) { return text.substr(0, text.
 
 std::vector<Finding> findings_about_nodes(const Run& run) {
   std::vector<Finding> findings;
-  for (const Mistake& mistake : run.mistakes) {
-    if (mistake.weight != Mistake::Weight::warning)
-      findings.push_back({.part = "nodes", .kind = mistake.kind, .text = first_line_of(mistake.sentence()), .at = mistake.at});
+  for (std::size_t i = 0; i < run.mistakes.size(); ++i) {
+    if (const Mistake& mistake = run.mistakes[i]; mistake.weight != Mistake::Weight::warning)
+      findings.push_back(
+          {.part = "nodes", .kind = mistake.kind, .text = first_line_of(mistake.sentence()), .at = mistake.at, .mistake = i});
   }
   if (findings.empty() && !run.abandoned.empty())
     findings.push_back({.part = "nodes",

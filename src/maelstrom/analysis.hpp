@@ -26,6 +26,7 @@ struct Finding {
   std::string_view model = {};               ///< the id of Clio's model whose verdict this is; empty: none
   std::vector<std::size_t> operations = {};  ///< those that the explanation is about, as places among the history's invocations
   std::optional<Micros> at = {};             ///< when it showed, on the clock of the history
+  std::optional<std::size_t> mistake = {};   ///< the place in Run::mistakes of the one that it reports
 };
 
 struct Analysis {

@@ -79,24 +79,28 @@ std::vector<TestOutcome::Finding> page_findings(const ShownRun& shown, const Jud
   const std::vector<std::size_t> invocations = lines_of_invocations(shown.run.history);
   for (const Finding& finding : shown.analysis.findings) findings.push_back(page_finding(finding, invocations, judgement));
   // A finding has only the first line of a mistake. The other lines quote the node.
-  const auto add = [&](const char* label, const std::string& text, std::optional<Time> at = {}) -> TestOutcome::Finding& {
-    const auto begins_it = [&](const TestOutcome::Finding& one) { return one.text == text.substr(0, text.find('\n')); };
-    auto known = std::find_if(findings.begin(), findings.end(), begins_it);
-    if (known == findings.end()) known = findings.insert(known, {.weight = "warning", .label = label, .text = {}, .at = at});
-    known->text = text;
-    return *known;
+  const std::vector<Finding>& analyzed = shown.analysis.findings;
+  const auto add = [&](const char* label, const std::string& text, std::vector<Finding>::const_iterator told,
+                       std::optional<Time> at = {}) -> TestOutcome::Finding& {
+    if (told == analyzed.end())
+      return findings.emplace_back(TestOutcome::Finding{.weight = "warning", .label = label, .text = text, .at = at});
+    TestOutcome::Finding& known = findings[static_cast<std::size_t>(told - analyzed.begin())];
+    known.text = text;
+    return known;
   };
   const std::vector<std::string> sentences = sentences_of(shown.run.mistakes);
   for (std::size_t i = 0; i < sentences.size(); ++i) {
     const Mistake& mistake = shown.run.mistakes[i];
-    TestOutcome::Finding& added = add("nodes", sentences[i], mistake.at * kHistoryStepsPerMicro);
+    const auto told = std::ranges::find(analyzed, std::optional(i), &Finding::mistake);
+    TestOutcome::Finding& added = add("nodes", sentences[i], told, mistake.at * kHistoryStepsPerMicro);
     if (mistake.count > 1) added.remark = mistake.node + " did this " + std::to_string(mistake.count) + " times.";
   }
-  if (!shown.run.abandoned.empty()) add("run", "The run ended early: " + shown.run.abandoned);
+  if (!shown.run.abandoned.empty())
+    add("run", "The run ended early: " + shown.run.abandoned, std::ranges::find(analyzed, "abandoned", &Finding::kind));
   if (shown.analysis.validity != Validity::valid) {
-    for (const std::string& hint : shown.run.hints) add("hint", hint);
+    for (const std::string& hint : shown.run.hints) add("hint", hint, analyzed.end());
   }
-  for (const std::string& remark : shown.run.remarks) add("remark", remark);
+  for (const std::string& remark : shown.run.remarks) add("remark", remark, analyzed.end());
   return findings;
 }
 

@@ -15,6 +15,7 @@ namespace clio::maelstrom {
 namespace {
 
 std::string code_of(const Finding& finding) { return finding.part + "/" + finding.kind; }
+std::string code_of(const Mistake& mistake) { return mistake.kind + (mistake.reason.empty() ? "" : ": " + printable(mistake.reason)); }
 
 /// The first line, without its full stop.
 std::string headline_of(std::string sentence) {
@@ -76,10 +77,12 @@ run::Finding common_finding(const Test& test, const Run& run, const Finding& fin
                       .remark = finding.stricter.empty() ? "" : "Clio is stricter than Maelstrom here. " + finding.stricter,
                       .calls = finding.operations,
                       .at = time_in_main_phase(test, run, finding.at)};
-  for (const Mistake& mistake : run.mistakes) {
-    if (mistake.reason.empty() || headline_of(mistake.sentence()) != common.what) continue;
-    common.code += ": " + printable(mistake.reason);
+  if (finding.mistake) {
+    const Mistake& mistake = run.mistakes.at(*finding.mistake);
+    common.code = finding.part + "/" + code_of(mistake);
     common.fatal_line = printable(mistake.fatal_line);
+    common.is_assertion = mistake.kind == "assertion-failed";
+    if (mistake.weight == Mistake::Weight::crash) common.echo_of = code_of(mistake);
   }
   std::erase_if(common.calls, [&](std::size_t place) { return place >= run.invoked.size(); });
   if (finding.part == "stats" || finding.part == "availability") common.keeps = Keeps::all_calls;
@@ -103,7 +106,7 @@ run::RunRecord record_of(const Test& test, const Run& run, const std::vector<Fin
       const std::string sentence = mistake.sentence();
       const std::size_t end = sentence.find('\n');
       record.findings.push_back({.grade = run::Grade::server_exited,
-                                 .code = mistake.kind + (mistake.reason.empty() ? "" : ": " + printable(mistake.reason)),
+                                 .code = code_of(mistake),
                                  .what = headline_of(sentence),
                                  .output = end == std::string::npos ? "" : printable_text(sentence.substr(end + 1)),
                                  .ending = mistake.ending,

@@ -2,6 +2,7 @@
 #include "src/maelstrom/stored_record.hpp"
 
 #include <fstream>
+#include <map>
 #include <nlohmann/json.hpp>
 
 #include "adapters/asked_durations.hpp"
@@ -17,15 +18,20 @@
 namespace clio::maelstrom {
 namespace {
 
-/// Throws if `results` is not what analyze() makes.
-std::vector<Finding> findings_in_results(const nlohmann::json& results) {
+/// Throws if `results` is not what analyze() makes. It reports the mistakes of one kind in their order.
+std::vector<Finding> findings_in_results(const nlohmann::json& results, const std::vector<Mistake>& mistakes) {
   std::vector<Finding> findings;
+  std::map<std::string, std::size_t> next_of_kind;
   for (const nlohmann::json& one : results.at("findings")) {
     findings.push_back({.part = one.at("part"),
                         .kind = one.at("kind"),
                         .validity = one.at("valid") == false ? Validity::invalid : Validity::unknown,
                         .text = one.at("text"),
                         .stricter = one.at("stricter").is_string() ? one.at("stricter").get<std::string>() : ""});
+    Finding& finding = findings.back();
+    std::size_t& next = next_of_kind[finding.kind];
+    while (next < mistakes.size() && (mistakes[next].kind != finding.kind || mistakes[next].weight == Mistake::Weight::warning)) ++next;
+    if (finding.part == "nodes" && next < mistakes.size()) finding.mistake = next++;
   }
   const bool invalid = !findings.empty() && findings.front().validity == Validity::invalid;
   if ((results.at("valid?") == true) != findings.empty() || (results.at("valid?") == false) != invalid)
@@ -115,7 +121,7 @@ run::RunRecord stored_record(const std::filesystem::path& folder, const std::str
   run::RunRecord record;
   try {
     const nlohmann::json results = nlohmann::json::parse(std::ifstream(folder / "results.json"));
-    record = record_of({}, stored->run, findings_in_results(results));
+    record = record_of({}, stored->run, findings_in_results(results, stored->run.mistakes));
     if (record.find(run::Grade::not_run) != nullptr) return record;
     if (const nlohmann::json& workload = results.at("workload"); workload.contains("stable-latencies")) {
       const nlohmann::json& quantiles = workload["stable-latencies"];

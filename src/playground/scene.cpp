@@ -100,8 +100,7 @@ std::string trace_in_words(const store::RunResult& run, const store::RunConfig& 
   for (run::TraceEvent& event : trace) {
     if (event.what == EventKind::invoked) commands[event.token] = run.operations[event.operation].command;
     if (event.what == EventKind::asked) event.text = scene_request(commands[event.token], config);
-    const std::string_view ok = name_of(store::Outcome::ok);  // the operation's bar shows the result
-    if (event.what == EventKind::answered && event.text.starts_with(ok)) event.text = ok;
+    if (event.is_ok) event.text = name_of(store::Outcome::ok);  // the operation's bar shows the result
   }
   return run::json_lines(trace);
 }

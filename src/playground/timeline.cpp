@@ -77,7 +77,7 @@ class TimelineCutter {
 
   void add_effect(const run::TraceEvent& event, std::size_t of) {
     RunTimeline::Episode& episode = timeline_.episodes[of];
-    if (event.what == EventKind::answered && event.text.starts_with(name_of(store::Outcome::ok))) episode.answers = true;
+    if (event.what == EventKind::answered && event.is_ok) episode.answers = true;
     if (event.what == EventKind::noted && event.note.what == store::Note::What::view) episode.view = event.note.version;
     if (event.what == EventKind::noted && event.note.what == store::Note::What::leads) episode.leads = true;
     if (event.what == EventKind::noted) chosen_.watch(event.node, event.note, episode.chosen);

@@ -214,7 +214,7 @@ std::string violation_headline(const History& history, const Model& model, const
   for (const std::string_view lead : {"; also violated: ", "; also "}) {
     if (ids.empty()) break;
     rest = std::string(lead) + listed_within(ids, room - std::min(room, lead.size()));
-    if (columns(rest) <= room && !rest.ends_with(" more")) break;
+    if (columns(rest) <= room && rest == std::string(lead) + listed(ids)) break;
   }
   if (columns(rest) > room) rest.clear();
   return "  " + form.palette.bad(line.substr(2)) + (rest.empty() ? "" : form.palette.faint(rest)) + "\n";

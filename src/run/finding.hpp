@@ -33,6 +33,12 @@ enum class Grade : std::uint8_t {
 /// The inverse; nothing where no finding is called so.
 [[nodiscard]] std::optional<Grade> grade_named(std::string_view name);
 
+/// A line that a server has logged at this time, or last before it.
+struct LogQuote {
+  std::optional<Time> at;  ///< nothing: before the first operation
+  std::string text;
+};
+
 /// One thing that is wrong with a run. Its identity is its grade, `ending`, `frames`, and `fatal_line` with numbers and ids masked.
 /// `code` spells the last three, so two runs fail alike if they have findings with the same grade and code.
 struct Finding {
@@ -62,6 +68,12 @@ struct Finding {
   std::vector<Frame> frames = {};           ///< the innermost first; then those of Python packages and of earlier exceptions
   std::string released_line = {};           ///< of an exit: the `fatal_line` of version 0.6, which that version's entries match
   bool follows_another = false;             ///< a run that stops at its first finding would miss it
+  bool is_assertion = false;                ///< of an invalid run: a node has broken an assertion
+  std::string echo_of = {};                 ///< of an invalid run: the code of the exit that it reports once more
+  std::vector<LogQuote> quotes = {};        ///< the lines that `what` quotes; records do not keep them
+
+  /// Its grade and code, by which traces and results refer to it.
+  [[nodiscard]] std::string reference() const { return std::string(name_of(grade)) + ": " + code; }
 };
 
 /// The first finding of this grade, or null.

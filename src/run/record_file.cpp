@@ -57,7 +57,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Observed, claimants, first_leaders, with_peer
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Ending, kind, number, why)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Frame, function, place)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Finding, grade, code, what, output, ending, model, remark, calls, at, keeps, line, ends_run, repeats,
-                                   fatal_line, frames, released_line, follows_another)
+                                   fatal_line, frames, released_line, follows_another, is_assertion, echo_of)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunRecord, invoked, schedule, choices, healed_at, findings, remarks, coverage, rounds, observed,
                                    log_patterns, held)
 

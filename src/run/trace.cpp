@@ -169,7 +169,11 @@ std::string json_of(const TraceEvent& event) {
   if (!event.nodes.empty()) members.json("nodes", "[" + joined(event.nodes, ",", [](Node node) { return std::to_string(index(node)); }) + "]");
   if (event.leads) members.json("leads", "true");
   if (event.steps_down) members.json("steps_down", "true");
-  if (event.is_quoted) members.json("quoted", "true");
+  if (event.what == Event::found) members.number("id", event.operation), members.string("reference", event.reference);
+  if (!event.quoted_by.empty()) {
+    members.json("quoted_by", "[" + joined(event.quoted_by, ",", [](std::uint64_t id) { return std::to_string(id); }) + "]");
+    members.json("quoted", "true");
+  }
   if (!event.bytes.empty()) members.bytes(event.bytes);
   if (!event.body.empty()) members.json("body", event.body);
   members.end();

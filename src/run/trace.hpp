@@ -61,7 +61,7 @@ struct TraceEvent {
   Node node = kNobody, peer = kNobody;
   std::uint64_t message = 0;           ///< number on the link from sender to receiver; of a fault, the number of its round
   Token token;                         ///< of asked, answered, invoked, completed
-  std::uint64_t operation = 0;         ///< of invoked and completed: its id in the history; of fault and healed: pairs them, unless 0
+  std::uint64_t operation = 0;         ///< of invoked and completed: its id in the history; of fault and healed: pairs them, unless 0; of found: its id
   std::string text;
   Note note;                           ///< of noted
   std::string body;                    ///< of a message in Maelstrom's protocol: JSON
@@ -70,11 +70,13 @@ struct TraceEvent {
   std::string_view kind = {};          ///< of fault and found; a constant
   std::vector<Node> nodes = {};        ///< of a fault, as nodes_hit() gives them; of completed, those that it went to
   bool leads = false;                  ///< of logged and started: by its log, the node is the leader
-  bool is_quoted = false;              ///< of logged: by a finding
+  std::vector<std::uint64_t> quoted_by = {};  ///< of logged: the ids of findings
   bool steps_down = false;             ///< of logged: by this line, the node no longer leads
-  std::string label = {};              ///< of a fault: `text` without its times
+  std::string label = {};              ///< of a fault: `text` without its times; of sent, between servers: `text` without its first bytes
   std::string_view because = {};       ///< of a fault that belongs to a check; a constant
   std::optional<Time> answered_at = {};  ///< of completed: when `node` sent the last bytes that the client got
+  std::string reference = {};          ///< of found: Finding::reference()
+  bool is_ok = false;                  ///< of answered, in the included store
 };
 
 [[nodiscard]] std::string_view name_of(TraceEvent::What what);

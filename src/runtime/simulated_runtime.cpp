@@ -392,12 +392,14 @@ class SimulatedRuntime final : public Runtime {
     const bool is_lost = fate.loss != run::Network::Loss::none;
     if (rest && rest.mapped().bytes == packet.bytes.size()) event.continues = rest.mapped().of;
     if (event.continues == 0) event.bytes = packet.bytes;
+    if (const bool is_datagram = packet.kind == Packet::Kind::datagram; is_datagram || packet.kind == Packet::Kind::data)
+      event.label = (is_datagram ? "datagram of " : "") + size_of_traffic(packet.bytes.size());
     if (event.continues != 0) event.text = text_of_piece(packet), pieces_.emplace(packet.from, packet.to, fate.number);
     if (is_lost ? event.continues != 0 : split_at > 0 && split_at < packet.bytes.size())
       rests_[connection] = {fate.number, packet.bytes.size() - (is_lost ? 0 : split_at)};
     links_.trace(event);
     if (!is_lost) return;
-    event.bytes.clear(), event.continues = 0;
+    event.bytes.clear(), event.label.clear(), event.continues = 0;
     event.what = run::TraceEvent::What::dropped;
     event.text = fate.loss == run::Network::Loss::cut ? "the network is cut" : "lost";
     links_.trace(std::move(event));

@@ -104,7 +104,8 @@ struct StreamProxy::Link : std::enable_shared_from_this<StreamProxy::Link> {
                 .text = what == What::dropped ? "the network is cut"
                         : way.size == 0       ? "close"
                                               : traffic_text({way.bytes.data(), way.size}),
-                .bytes = std::string(way.bytes.data(), what == What::sent ? way.size : 0)});
+                .bytes = std::string(way.bytes.data(), what == What::sent ? way.size : 0),
+                .label = what == What::sent && way.size > 0 ? size_of_traffic(way.size) : ""});
   }
   void reset() {
     error_code ignored;

@@ -58,8 +58,9 @@ std::vector<ChanceFault> listed_chance_faults() {
   for (const FaultType& type : fault_table()) {
     if (type.chance.ratio != nullptr) all.push_back({type.name, [&type](Scenario& scenario) { scenario.faults.*type.chance.ratio = 0; }});
   }
-  all.push_back({"duplication (of old datagrams after a restart)", [](Scenario& scenario) { scenario.faults.old_duplicates = 0; }});
-  all.push_back({"clock (skew and drift)", [](Scenario& scenario) { scenario.faults.skew_max = scenario.faults.drift_ppm = 0; }});
+  all.push_back(
+      {"duplication (of old datagrams after a restart)", [](Scenario& scenario) { scenario.faults.old_duplicates = 0; }, "duplication"});
+  all.push_back({"clock (skew and drift)", [](Scenario& scenario) { scenario.faults.skew_max = scenario.faults.drift_ppm = 0; }, "clock"});
   all.push_back({"garbage", [](Scenario& scenario) { scenario.faults.garbage = 0; }});
   all.push_back({"disk", [](Scenario& scenario) {
                    Faults& faults = scenario.faults;
@@ -73,9 +74,6 @@ std::vector<ChanceFault> listed_chance_faults() {
                  }});
   return all;
 }
-
-/// Its name without the explanation in parentheses.
-std::string_view kind_of(const ChanceFault& fault) { return fault.name.substr(0, fault.name.find(" (")); }
 
 /// A request names its keys itself, and may name its session. So these keep their numbers.
 bool has_requests(const Scenario& scenario) {
@@ -228,7 +226,7 @@ std::vector<std::string> kinds_of_faults() {
   for (const FaultType& type : fault_table()) {
     if (type.kind != Fault::Kind::command) kinds.emplace_back(type.name);
   }
-  for (const ChanceFault& fault : chance_faults()) kinds.emplace_back(kind_of(fault));
+  for (const ChanceFault& fault : chance_faults()) kinds.emplace_back(fault.kind);
   sort_and_unique(kinds);
   return kinds;
 }
@@ -240,7 +238,7 @@ Scenario without_faults(Scenario scenario, std::string_view kind) {
   }
   std::erase_if(*scenario.schedule, is_meant);
   for (const ChanceFault& fault : chance_faults()) {
-    if (kind_of(fault) == kind) fault.calm(scenario);
+    if (fault.kind == kind) fault.calm(scenario);
   }
   if (kind != kPowerFailure || scenario.faults.forgets == 0) return scenario;
   for (Fault& fault : *scenario.schedule) {

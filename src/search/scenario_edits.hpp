@@ -49,6 +49,7 @@ struct Around {
 struct ChanceFault {
   std::string_view name;
   std::function<void(Scenario&)> calm;
+  std::string_view kind = name;  ///< as a configuration names it
 };
 [[nodiscard]] std::span<const ChanceFault> chance_faults();
 

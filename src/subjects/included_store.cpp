@@ -112,9 +112,12 @@ RunRecord IncludedStore::simulated(const Scenario& scenario, const Site& site) c
   add_bound(record, reading().staleness);
   record.schedule = made.schedule;
   record.healed_at = healed_at(made, config) + 1;
-  if (!made.broken.empty()) record.findings.push_back({.grade = Grade::invariant_broken, .what = "an invariant broke " + made.broken});
+  if (!made.broken.empty())
+    record.findings.push_back(
+        {.grade = Grade::invariant_broken, .what = "an invariant broke " + made.broken, .fatal_line = made.invariant});
   if (!made.unavailable.empty())
-    record.findings.push_back({.grade = Grade::not_available, .what = "not available again: " + made.unavailable});
+    record.findings.push_back(
+        {.grade = Grade::not_available, .code = "a client gets no answer", .what = "not available again: " + made.unavailable});
   return record;
 }
 

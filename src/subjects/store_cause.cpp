@@ -66,7 +66,7 @@ class CauseSearch {
         Traced& traced = operations_[event.operation];
         traced.id = event.operation, traced.token = event.token, traced.invoked = &event, traced.what = event.text;
       }
-      if (event.what != What::answered || !event.text.starts_with("ok")) continue;
+      if (event.what != What::answered || !event.is_ok) continue;
       const auto known = by_token.find(event.token);
       if (known == by_token.end()) continue;
       const store::Recorded& recorded = run_.operations[known->second];

@@ -149,6 +149,16 @@ TEST(SarifReport, HasAResultForEverythingThatFailsTheGate) {
   EXPECT_EQ(rules(result), (std::multiset<std::string>{"weakened"}));
 }
 
+TEST(SarifReport, KnowsAWeakeningByItsCaseWhateverItSays) {
+  const auto fingerprints = [](const std::string& name, const std::string& text) {
+    GateResult result;
+    result.weakenings = {text}, result.weakened_cases = {name};
+    return results_of(result).at(0).at("partialFingerprints");
+  };
+  EXPECT_EQ(fingerprints("quorum", "quorum: less"), fingerprints("quorum", "less in quorum"));
+  EXPECT_NE(fingerprints("quorum", "less"), fingerprints("chain", "less"));
+}
+
 TEST(SarifReport, OpensNoAlertForAKnownFailure) {
   GateResult result = test::made_result();
   const SarifJson before = results_of(result);

@@ -68,6 +68,25 @@ TEST_F(StoryOfRun, FollowsTheValueButNotAnEqualNumber) {
   EXPECT_EQ(found, carriers);
 }
 
+TEST_F(StoryOfRun, LinksAFindingToItsLinesWhateverItSays) {
+  add(200, {{"event", "logged"}, {"node", 0}, {"text", "a gap"}, {"quoted_by", {2}}, {"quoted", true}});
+  add(300, {{"event", "found"}, {"kind", "assertion-failed"}, {"text", "not about a gap"}, {"id", 1}});
+  add(400, {{"event", "found"}, {"kind", "server-exited"}, {"text", "in other words"}, {"id", 2}});
+  add(500, {{"event", "found"}, {"kind", "server-exited"}, {"text", "version 0.6 quoted a gap"}});
+  const nlohmann::json failures = story().at("failures");
+  EXPECT_TRUE(failures.at(0).at("lines").empty());
+  EXPECT_EQ(text_at(failures.at(1).at("lines").at(0)), "a gap");
+  EXPECT_EQ(failures.at(2).at("lines"), failures.at(1).at("lines"));
+}
+
+TEST_F(StoryOfRun, NamesAMessageByItsLabel) {
+  add(200,
+      {{"event", "sent"}, {"from", 0}, {"to", 1}, {"number", 1}, {"message", "put (3 octets)"}, {"label", "3 octets"}, {"body", "put"}});
+  (void)story();
+  EXPECT_EQ(trace_.texts.at(trace_.messages.at(0).text), "3 octets");
+  EXPECT_TRUE(trace_.of_servers);
+}
+
 TEST_F(StoryOfRun, SaysWhereAStrayValueBelongs) {
   history_.resize(history_.rfind("{\"process\":1"));
   history_ += R"({"process":1,"op":"read","key":"k1","value":[35],"call":900000,"return":910000})";

@@ -42,6 +42,7 @@ struct TestOutcome {
 struct PageExtras {
   std::string title;             ///< instead of the name that the history has itself
   std::string failed;            ///< what somebody had expected of the history and is not so, in a sentence: the page begins with it, and the report with the page
+  std::string finding = {};      ///< the reference of the trace's finding that `failed` reports, if any
   const Model* promise = nullptr;  ///< of it: the model that had to hold; what violates it comes before other violations
   std::optional<Trace> trace;    ///< what happened between the nodes
   std::string trace_problem;     ///< why a trace that was there is not shown

@@ -79,15 +79,12 @@ class StoryTeller {
   }
 
   [[nodiscard]] StoryFailure failure_of(const Trace::Finding& finding) const {
-    constexpr std::size_t kComparedBytes = 40;
     const char* const title = finding.is_check                     ? "A check failed"
                               : finding.kind == "server-exited"    ? "A server ended by itself"
                               : finding.kind == "assertion-failed" ? "A server's log shows a failure"
                                                                    : "The servers did not recover";
     StoryFailure failure{.title = title, .text = finding.text, .more = finding.more, .row_at = finding.at, .showed_at = finding.at};
-    for (const Trace::Note& note : trace_.notes) {
-      const std::string_view line = trace_.texts[note.text], end = line.substr(line.size() - std::min(line.size(), kComparedBytes));
-      if (!note.is_quoted || note.at > finding.at || finding.text.find(end) == std::string::npos) continue;
+    for (const Trace::Note& note : finding.quotes) {
       failure.lines.push_back(note.line);
       failure.showed_at = note.at;
     }
@@ -97,9 +94,11 @@ class StoryTeller {
   /// What the gate has failed the run for comes first.
   [[nodiscard]] std::vector<StoryFailure> failures_of_servers() const {
     std::vector<StoryFailure> all;
-    for (const Trace::Finding& finding : trace_.findings) all.push_back(failure_of(finding));
-    const auto is_named = [&](const StoryFailure& one) { return extras_.failed.find(one.text) != std::string::npos; };
-    const bool has_named = std::stable_partition(all.begin(), all.end(), is_named) != all.begin();
+    std::vector<Trace::Finding> findings = trace_.findings;
+    const auto is_named = [&](const Trace::Finding& one) { return !one.reference.empty() && one.reference == extras_.finding; };
+    const bool has_named = std::stable_partition(findings.begin(), findings.end(), is_named) != findings.begin();
+    all.reserve(findings.size());
+    for (const Trace::Finding& finding : findings) all.push_back(failure_of(finding));
     for (const Trace::Note& note : trace_.notes) {
       if (!all.empty() || !is(note, "stopped") || note.text == 0) continue;
       all.push_back({.title = "A server ended by itself",

@@ -54,6 +54,18 @@ std::string_view label_in_older_trace(std::string_view text) {
   return text;
 }
 
+/// In a trace of version 0.6 or earlier, only its text shows that a message has bytes of a server: "9 bytes: put k0 1.".
+std::string label_of_older_message(const std::string& text) {
+  const std::size_t size_end = text.find(" byte");
+  return size_end != std::string::npos && text.find('{') > size_end ? text.substr(0, text.find(':')) : "";
+}
+
+/// Such a trace does not say which finding quotes a line either.
+bool is_quoted_in_older_trace(std::string_view line, const std::string& finding) {
+  constexpr std::size_t kComparedBytes = 40;
+  return finding.find(line.substr(line.size() - std::min(line.size(), kComparedBytes))) != std::string::npos;
+}
+
 class Reader {
  public:
   explicit Reader(const History& history) : history_(history) {
@@ -224,7 +236,7 @@ class Reader {
     }
     if (what == "healed") return heal(event, at);
     trace_.of_servers = trace_.of_servers || what == "logged" || what == "found" || !event.nodes.empty();
-    if (what == "found") return trace_.findings.push_back({at, event.kind, cut_to(event.text, Trace::kLineMax), cut_to(text_of_body(event.body), Trace::kLineMax), line_, event.label == "finally"});
+    if (what == "found") return finding(event, at);
     for (const std::uint64_t number : event.nodes) {
       if (const auto asked = node(number)) trace_.notes.push_back({.node = *asked, .at = at, .what = intern(what), .operation = operation(event), .line = line_});
     }
@@ -239,6 +251,14 @@ class Reader {
     trace_.notes.push_back({.node = *where, .at = at, .what = intern(what == "state" ? event.kind : what), .operation = about(event), .text = intern(detail(event), Trace::kLineMax), .line = line_,
                             .leads = what == "view" && event.of ? std::int64_t{event.of == event.node} : event.leads ? 1 : event.steps_down ? 0 : Trace::kNone, .is_quoted = event.quoted,
                             .label = intern(event.label)});
+    if (event.quoted) quoted_.emplace_back(trace_.notes.back(), event.quoted_by);
+  }
+
+  void finding(const TraceEvent& event, Time at) {
+    trace_.findings.push_back({at, event.kind, cut_to(event.text, Trace::kLineMax), cut_to(text_of_body(event.body), Trace::kLineMax), line_, event.label == "finally", event.reference});
+    for (const auto& [note, ids] : quoted_) {
+      if (event.id ? std::ranges::count(ids, *event.id) > 0 : is_quoted_in_older_trace(trace_.texts[note.text], event.text)) trace_.findings.back().quotes.push_back(note);
+    }
   }
 
   void message(const TraceEvent& event, Time at) {
@@ -251,13 +271,13 @@ class Reader {
       return;
     }
     if (event.what == "sent") {
-      const std::size_t size_end = event.text.find(" byte");
-      const bool is_traffic = !trace_.named && size_end != std::string::npos && event.text.find('{') > size_end;
+      const std::string label = event.label.empty() ? label_of_older_message(event.text) : event.label;
+      const bool is_traffic = !trace_.named && !label.empty();
       trace_.of_servers = trace_.of_servers || is_traffic || event.text == "connect";
       const bool has_bytes = is_traffic && !(event.body.empty() && event.hex.empty());  // else its first bytes are all there is
       links_[link] = trace_.messages.size();
       trace_.messages.push_back({.from = node(event.from).value_or(0), .to = node(event.to).value_or(0), .number = *event.number, .sent = at,
-                                 .text = intern(has_bytes ? event.text.substr(0, event.text.find(':')) : event.text), .body = body(event), .line = line_,
+                                 .text = intern(has_bytes ? label : event.text), .body = body(event), .line = line_,
                                  .is_binary = !event.hex.empty(), .is_handshake = !trace_.named && (event.text == "connect" || event.text == "accept" || event.text == "close")});
       ++under_way_;
       return;
@@ -336,6 +356,7 @@ class Reader {
   std::unordered_map<std::string, std::uint32_t> text_ids_;
   std::map<Token, std::uint64_t> operations_;
   std::unordered_map<std::uint64_t, std::size_t> links_;
+  std::vector<std::pair<Trace::Note, std::vector<std::uint64_t>>> quoted_;  ///< with the ids of the findings that quote them
   std::vector<std::size_t> open_faults_;
   std::optional<std::map<std::pair<std::string, std::int64_t>, std::int64_t>> written_;
 };

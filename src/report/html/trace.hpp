@@ -76,6 +76,8 @@ struct Trace {
     std::string kind, text, more;
     std::size_t line = 0;
     bool is_check = false;  ///< of `finally`
+    std::string reference = {};
+    std::vector<Note> quotes = {};  ///< the log lines that it quotes
   };
   /// Two log lines that differ, although such lines agreed in `compared_with`.
   struct Disagreement {

@@ -37,6 +37,7 @@ std::string* text_member(TraceEvent& event, std::string_view name) {
   if (name == "because") return &event.because;
   if (name == "kind") return &event.kind;
   if (name == "label") return &event.label;
+  if (name == "reference") return &event.reference;
   if (name == "hex") return &event.hex;
   return name == "message" || name == "text" || name == "command" || name == "answer" || name == "fault" ? &event.text : nullptr;
 }
@@ -78,8 +79,8 @@ bool take_event_member(std::string_view line, JsonCursor& cursor, TraceEvent& ev
     event.body = json;
   else if (name == "value")
     event.value = json;
-  else if (name == "nodes")
-    event.nodes = numbers_in_array(json);
+  else if (name == "nodes" || name == "quoted_by")
+    (name == "nodes" ? event.nodes : event.quoted_by) = numbers_in_array(json);
   else if (name == "steps_down")
     event.steps_down = json == "true";
   else if (name == "leads" || name == "quoted")

@@ -18,9 +18,9 @@ struct TraceEvent {
   std::string what;
   std::optional<std::uint64_t> node, from, to, of, number, operation, session, request, key, version, continues, round, id, answered;
   std::string text;  ///< whichever it has of `message`, `command`, `answer`, `fault` and `text`
-  std::string because, kind, hex, label;
+  std::string because, kind, hex, label, reference;
   std::string_view value, body;  ///< JSON
-  std::vector<std::uint64_t> nodes;
+  std::vector<std::uint64_t> nodes, quoted_by;
   bool leads = false, quoted = false, steps_down = false;
 };
 

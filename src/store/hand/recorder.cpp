@@ -82,7 +82,12 @@ ClientRequest HandRun::Recorder::begin(const Step& step) {
 }
 
 void HandRun::Recorder::replied(Node from, const Reply& reply) {
-  trace({.at = kReaction, .what = TraceEvent::What::answered, .node = from, .token = reply.token, .text = text_of(reply.answer)});
+  trace({.at = kReaction,
+         .what = TraceEvent::What::answered,
+         .node = from,
+         .token = reply.token,
+         .text = text_of(reply.answer),
+         .is_ok = reply.answer.outcome == Outcome::ok});
   const Session client = reply.token.session;
   const std::optional<std::size_t> operation = run_.clients_.waiting(client);
   if (!operation || !run_.clients_.hear(from, reply, now_ + kReaction)) return;

@@ -71,6 +71,7 @@ struct RunResult {
   Plan plan;
   std::vector<Fault> schedule;
   std::string broken;       ///< the invariant that broke, when and where; empty: all held after every step
+  std::string invariant;    ///< the same without when and where
   std::string unavailable;  ///< what was not answered in time once everything had healed; empty: everything was
   struct Count {
     std::uint64_t steps = 0, sent = 0, delivered = 0, lost = 0, bytes = 0, syncs = 0;

@@ -180,6 +180,7 @@ void Simulation::check(Node stepped) {
   std::string broken = invariants_->broken(protocols_, stepped);
   if (broken.empty() || !run_.broken.empty()) return;
   run_.broken = "at " + std::to_string(now_) + ", after a step of n" + std::to_string(index(stepped)) + ": " + broken;
+  run_.invariant = broken;
 }
 
 void Simulation::perform(Node node, std::vector<Effect>& effects, std::size_t from) {
@@ -229,7 +230,7 @@ void Simulation::perform(Node node, std::vector<Effect>& effects, std::size_t fr
         held_answers_.emplace_back(node, std::move(*reply));
         continue;
       }
-      if (config_.trace) trace({.at = now_, .what = TraceEvent::What::answered, .node = node, .token = reply->token, .text = text_of(reply->answer)});
+      if (config_.trace) trace({.at = now_, .what = TraceEvent::What::answered, .node = node, .token = reply->token, .text = text_of(reply->answer), .is_ok = reply->answer.outcome == Outcome::ok});
       transmit(who, endpoint(reply->token.session), std::move(*reply));
     } else if (auto* note = std::get_if<Note>(&effect)) {
       if (config_.replay.hold_answers) note_held(node, *note);
@@ -274,7 +275,7 @@ void Simulation::release_answers() {
     auto [node, reply] = std::move(held_answers_[i]);
     held_answers_.erase(held_answers_.begin() + static_cast<std::ptrdiff_t>(i));
     if (machines_[index(node)].protocol == nullptr) continue;  // it crashed before it could say so
-    if (config_.trace) trace({.at = now_, .what = TraceEvent::What::answered, .node = node, .token = reply.token, .text = text_of(reply.answer)});
+    if (config_.trace) trace({.at = now_, .what = TraceEvent::What::answered, .node = node, .token = reply.token, .text = text_of(reply.answer), .is_ok = reply.answer.outcome == Outcome::ok});
     transmit(static_cast<run::Endpoint>(index(node)), endpoint(reply.token.session), std::move(reply));
   }
 }
