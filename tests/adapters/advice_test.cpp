@@ -51,6 +51,14 @@ TEST(Advice, LeadsToAHistoryFromEveryRefusedSample) {
   EXPECT_GT(followed, 5U);
 }
 
+TEST(Advice, LeadsToAHistoryFromLogsWithUnknownColumnsOrOperations) {
+  for (const char* text : {"client,op,key,payload,echo\n1,put,x,1,\n2,get,x,,1\n", "client,deed,key,value\n1,put,x,1\n2,get,x,1\n",
+                           "client,op,key,value\n1,put,x,1\n1,compact,x,\n2,get,x,1\n",
+                           R"({"client":1,"op":"frob","key":"x","value":1}
+{"client":2,"op":"get","key":"x","value":1})"})
+    EXPECT_GT(expect_no_dead_end(text), 0U) << text;
+}
+
 TEST(Advice, MayLeadThroughFurtherQuestions) {
   EXPECT_EQ(expect_no_dead_end("who,op,item,value,status\nann,save,x,1,expired\nann,fetch,x,1,ok\nbob,fetch,y,1,ok\n"), 11U);
 }

@@ -182,16 +182,18 @@ bool is_code(const std::string& line) {
   return begin != std::string::npos && line.compare(begin, 2, "//") != 0;
 }
 
-TEST(Verifier, HasAtMostSixHundredAndTwentyLinesOfCodeInAllItsFilesTogether) {
+TEST(Verifier, HasAtMost844LinesOfCodeWithTheDefinitionsOfLists) {
   std::size_t lines = 0;
-  for (const auto& file : std::filesystem::directory_iterator(kSources / "src" / "verify")) {
-    for (const std::string& line : lines_of(file.path())) {
+  std::vector<std::filesystem::path> files{kSources / "checker/history/plain_lists.cpp", kSources / "checker/history/plain_lists.hpp"};
+  for (const auto& file : std::filesystem::directory_iterator(kSources / "src" / "verify")) files.push_back(file.path());
+  for (const std::filesystem::path& file : files) {
+    EXPECT_FALSE(lines_of(file).empty()) << file;
+    for (const std::string& line : lines_of(file)) {
       lines += is_code(line);
-      EXPECT_LE(line.size(), 180u) << file.path() << ": " << line;
+      EXPECT_LE(line.size(), 180u) << file << ": " << line;
     }
   }
-  EXPECT_GT(lines, 0u);
-  EXPECT_LE(lines, 620u);
+  EXPECT_LE(lines, 844u);
 }
 
 TEST(Verifier, UsesNothingButHistoriesOfTheChecker) {

@@ -109,8 +109,9 @@ class Holds(unittest.TestCase):
         self.assertIn(sentence[0], script.with_name("report.html").read_text())
         self.run_program(script, statuses=[1])
         entry = json.loads(re.search(r'"known": (\{.*?\})', said)[1])
+        self.assertIn("threads", entry["by"])
         seed = int(re.search(r"under seed (\d+)", said)[1])
-        self.gate(STORE + "append-gap", 0, seeds=seed, known=[{"name": "#1", "as": entry["as"], "by": ["threads"]}])
+        self.gate(STORE + "append-gap", 0, seeds=seed, known=[entry])
 
     def test_a_green_gate_says_whether_races_were_looked_for(self):
         self.assertRegex(self.gate(STORE + "none", 0, seeds=8), r"threads of the server held at [1-9]\d* of \d+ sites with a lock")

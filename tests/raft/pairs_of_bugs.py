@@ -17,7 +17,6 @@ PAIRS = [("read-early", "field-dropped"), ("read-early", "migration-drops-tail")
          ("migration-drops-tail", "commit-past-match"), ("rollback-misreads", "read-early"), ("commit-past-match", "rollback-misreads"),
          ("ack-before-sync", "commit-past-match"), ("vote-twice", "ack-before-sync"), ("two-changes", "read-early"),
          ("commit-past-match", "two-changes")]
-HIDDEN_MAX = 2
 
 
 def run_gate(programs, bugs, changes, seeds, known, stop):
@@ -61,7 +60,7 @@ def main():
     programs = parser.parse_args().programs
     hidden = sum(is_hidden(programs, first, second) for first, second in PAIRS)
     print(f"the second bug showed in {len(PAIRS) - hidden} of {len(PAIRS)} pairs")
-    return 1 if hidden > HIDDEN_MAX else 0
+    return 1 if hidden else 0
 
 
 if __name__ == "__main__":
