@@ -41,7 +41,7 @@ std::string stack_in_words(const Thread& thread) {
   const auto frames = frames_below(thread.tracee.id(), thread.tracee.program_counter(), 0);
   std::string text;
   for (std::size_t i = 0; frames && i < std::min(frames->size(), kFramesMax); ++i) {
-    const auto& [function, place] = (*frames)[i];
+    const auto& [function, place, has_indexed_line] = (*frames)[i];
     text.append(i == 0 ? ", at " : ", called from ").append(function.empty() ? place : std::string(function).append(" (") + place + ")");
   }
   return text;
