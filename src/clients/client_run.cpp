@@ -425,9 +425,9 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
   };
   if (goes_on && hooks.checked && !hooks.checked()) waits_for(hooks.checked);
   // An update of a register that is applied twice leaves no trace.
-  const bool sees_duplicates = hooks.checked || (!result.final_reads.empty() && !config.workload.has_registers());
-  const run::Time watched = runtime.now() - clients.began() - clients.catching_up().ready_at();
-  if (goes_on && sees_duplicates && watched < config.liveness) result.coverage.late.watched_us = watched;
+  const bool reads_see_duplicates = !result.final_reads.empty() && !config.workload.has_registers();
+  const run::Time watched = result.ended - clients.catching_up().ready_at();  // the checks have begun then
+  if (goes_on && (reads_see_duplicates || hooks.checked) && watched < config.liveness) result.coverage.late.watched_us = watched;
   std::optional<ClosingWrites> writes;
   if (goes_on && result.unavailable.empty() && clients.awaits_recovery() && updates.count > 0) {
     writes.emplace(sessions, clients.requests(), config, updates.value_max);

@@ -415,7 +415,7 @@ Result<ServersScenario, std::string> read_scenario_of_servers(std::string_view t
   const OrderedJson json = parsed(text);
   Members members(json, "", "the scenario");
   ServersScenario scenario{{.name = members.text("name"), .about = members.text("about")}, default_system_config()};
-  scenario.config.cores = 1;  // hosts had one core before scenarios recorded it
+  scenario.config.cores = 0;  // older scenarios do not record it
   read_roles(members.find("roles"), roles, scenario.config);
   if (const OrderedJson* wanted = members.find("settings")) read_settings_of_servers(*wanted, scenario, runtime, own);
   if (const OrderedJson* choices = members.find("choices")) scenario.config.choices = choices_in(*choices);

@@ -56,7 +56,7 @@ struct Scenario {
   std::optional<Reseed> reseed = {};
   std::optional<FewerRounds> fewer_rounds = {};
   Date date = kUsualDate;                 ///< what the wall clocks of simulated servers and clients show at their start
-  std::optional<std::size_t> cores = {};  ///< of each simulated host; nothing: see cores_of_hosts()
+  std::optional<std::size_t> cores = {};  ///< of each simulated host; 0: one, as in version 0.6; nothing: see cores_of_hosts()
 
   bool trace = false;  ///< whether the trace is kept, which changes nothing else
 

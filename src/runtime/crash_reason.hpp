@@ -65,6 +65,8 @@ class CrashFinder {
   [[nodiscard]] std::optional<CrashReason> reason() const;
   /// The latest report, whether or not the program has survived it.
   [[nodiscard]] const std::optional<CrashReason>& latest() const { return found_; }
+  /// How many lines that are not indented it has had, from the one that says its reason on.
+  [[nodiscard]] std::size_t lines_since() const { return plain_lines_since_; }
   /// Whether the last line has begun a panic of Rust, whose message is the next line.
   [[nodiscard]] bool awaits_message() const { return awaits_message_; }
 

@@ -17,6 +17,7 @@ namespace clio {
 namespace {
 
 constexpr std::string_view kEndOfGroup = "    +------------------------------------";
+constexpr std::size_t kDetailsMax = 3;
 
 bool has_any_word(std::string line, std::initializer_list<std::string_view> words) {
   for (char& letter : line) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
@@ -30,10 +31,16 @@ bool announces_end(const std::string& line) {
 /// Some loggers begin each line with one space.
 bool is_part_of_stack(std::string_view line) { return line.starts_with("  ") || line.starts_with('\t'); }
 
+/// glog and klog give the level as one letter before the date: "E1114 22:13:20.123 store.cc:41] ...".
+bool is_error_line(const std::string& line) {
+  const bool has_level = line.starts_with('E') || line.starts_with('F');
+  return sounds_fatal(line) || (has_level && line.size() > 5 && line.find_first_not_of("0123456789", 1) >= 5);
+}
+
 /// A panic, a stack or a bad address says where the program failed, so only the errors right before it count.
 run::Time begin_of_errors(const CrashReason& reason) {
   const bool names_place = reason.is_uncaught || !reason.place.empty() || !reason.installed.empty() || is_name_of_signal(reason.line);
-  return reason.at - (names_place && !announces_end(reason.line) ? kWithoutPause : kCrashWithin);
+  return reason.at - (names_place && !announces_end(reason.line) ? kInOneGo : kCrashWithin);
 }
 
 /// The line replaces those that it contains, whatever their numbers are.
@@ -52,7 +59,8 @@ struct ErrorCollector {
   CrashFinder finder = {};
   std::map<std::size_t, CrashReason> reports = {};  ///< by their numbers
   std::vector<std::string> errors = {};
-  std::string before_end = {};  ///< the last line that may be the cause, although it is no new error
+  std::string before_end = {};   ///< the last line that may be the cause, although it is no new error
+  std::size_t details_left = 0;  ///< how many indented lines may still continue a line that has ended with a colon
 
   [[nodiscard]] bool is_new(const std::string& line, run::Time at) const {
     return at >= reason.at - kWithoutPause || !survived.contains(masked_line(line));
@@ -71,9 +79,15 @@ struct ErrorCollector {
     if (report && !report->only_names_signal) reports.insert_or_assign(report->number, *report);
     const bool is_last_word = reason.lines.empty() && reason.line.find(line) != std::string::npos && !(report && is_part_of_stack(line));
     const bool links_exceptions = has_any_word(line, {"the above exception"});
+    // The message of an exception may have several lines, which come in one write.
+    const bool continues_message = report && at == report->at && line != report->line && !is_part_of_stack(line) && !is_in_dump(at);
+    const bool is_detail =
+        !report && line.find_first_not_of(" \t") != std::string::npos && !errors.empty() && is_part_of_stack(line) && details_left > 0;
+    details_left = is_detail ? details_left - 1 : line.ends_with(':') && !has_any_word(line, {"trace", "stack"}) ? kDetailsMax : 0;
+    if (is_detail || (continues_message && !links_exceptions)) return add_line(errors, line.substr(line.find_first_not_of(" \t")));
     if (!is_last_word && (is_part_of_stack(line) || is_in_dump(at) || links_exceptions)) return;
-    if (is_last_word || (sounds_fatal(line) && is_new(line, at))) add_line(errors, line);
-    if (!announces_end(line) && (sounds_fatal(line) || at >= reason.at - kInOneGo)) before_end = line;
+    if (is_last_word || (is_error_line(line) && is_new(line, at))) add_line(errors, line);
+    if (!announces_end(line) && (is_error_line(line) || at >= reason.at - kInOneGo)) before_end = line;
   }
 };
 

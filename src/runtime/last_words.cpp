@@ -132,7 +132,13 @@ bool LastWords::is_crash(const run::Ending& how, run::Time since, run::Time now)
   const auto is_recent = [&](const std::optional<CrashReason>& found) { return found && found->at >= since && !found->only_names_signal; };
   if (is_recent(death_) || is_recent(uncaught_)) return true;
   if (shows_no_failure(how)) return false;
-  // The finder's reason is no exception after which the program has gone on.
+  // A program that logs many lines after an exception has caught it. Its message may have some lines too, which come at once.
+  constexpr std::size_t kMessageLinesMax = 8;
+  const std::optional<CrashReason>& latest = finder_.latest();
+  if (is_recent(latest) && finder_.lines_since() <= kMessageLinesMax + kLinesAfterException) {
+    const auto later = std::ranges::count_if(lines_, [&](const auto& line) { return line.first > latest->at; });
+    if (static_cast<std::size_t>(later) <= kLinesAfterException) return true;
+  }
   return how.kind != run::Ending::Kind::exited || failed_check_at_ >= since || is_recent(finder_.reason()) ||
          ends_with_exception_group(lines_, since);
 }

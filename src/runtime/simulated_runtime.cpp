@@ -81,7 +81,8 @@ class SimulatedRuntime final : public Runtime {
       : nodes_(config.nodes), roles_(config.roles), date_(config.date), way_out_(std::move(way_out)), flood_(message_limit()) {
     options.seed = config.seed_of_start();
     options.date = config.date * tracer::kSecond;
-    options.cores = config.cores_of_hosts();
+    options.cores = std::max<std::size_t>(1, config.cores_of_hosts());
+    options.has_old_timing = config.cores == 0U;
     options.data_folder = folder.empty() ? folder : std::filesystem::absolute(folder).string();
     if (!roles_.empty()) options.host_names = config.cluster().names();
     options.fate = [this](const Packet& packet) { return fate_of(packet); };

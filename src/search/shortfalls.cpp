@@ -380,7 +380,7 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
   if (coverage.late.runs > 0) lines.push_back(catching_up_text(coverage));
   if (coverage.late.watched_us > 0)
     lines.push_back("a duplicate more than " + milliseconds_text(coverage.late.watched_us) +
-                    " after the last update would be missed; raise settle to look for one");
+                    " after the last update may be missed; raise settle to look for one");
   if (const Coverage::Share& served = coverage.majority_served; served.asked > 0)
     lines.push_back("with a minority cut off, a successful update in " + with_commas(served.answered) + " of " + many(served.asked, "run"));
   if (const Coverage::Share& back = coverage.rejoined; back.asked > 0)

@@ -18,21 +18,22 @@ FinalChecks::FinalChecks(Runtime& runtime, const Launch& launch, run::Time timeo
 
 bool FinalChecks::are_over() {
   if (!began_) began_ = runtime_.now(), begin_pass();
-  if (is_in_pass_ && std::ranges::all_of(checks_, &Readiness::decided)) end_pass();
+  if (pass_began_ && std::ranges::all_of(checks_, &Readiness::decided)) end_pass();
   return is_over_;
 }
 
 void FinalChecks::begin_pass() {
-  is_in_pass_ = true;
+  pass_began_ = runtime_.now();
   for (Readiness& check : checks_) check.await([] { return true; });
 }
 
 void FinalChecks::end_pass() {
   constexpr run::Time kPauseMin = 200 * run::kMillisecond;
-  is_in_pass_ = false;
+  // A slow command must not use up the time of the others, so the last pass begins at the timeout.
+  const bool was_last = *std::exchange(pass_began_, std::nullopt) - *began_ >= timeout_;
   const bool all_succeeded = std::ranges::all_of(checks_, &Readiness::ready), was_confirming = std::exchange(is_confirming_, all_succeeded);
   const run::Time waited = runtime_.now() - *began_;
-  is_over_ = all_succeeded ? was_confirming || checks_.size() <= 1 : waited + kPauseMin >= timeout_;
+  is_over_ = all_succeeded ? was_confirming || checks_.size() <= 1 : was_last;
   // The pauses grow, and shrink again towards the timeout.
   const run::Time pause = all_succeeded ? 0 : std::max(kPauseMin, std::min(waited, (timeout_ - waited) / 2));
   if (!is_over_) next_pass_.after(pause, [this] { begin_pass(); });

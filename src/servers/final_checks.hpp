@@ -28,8 +28,8 @@ class FinalChecks {
   run::Time timeout_;
   std::deque<Readiness> checks_;
   Alarm next_pass_{runtime_};
-  std::optional<run::Time> began_;
-  bool is_in_pass_ = false, is_confirming_ = false, is_over_ = false;
+  std::optional<run::Time> began_, pass_began_;  ///< the second only while a pass runs
+  bool is_confirming_ = false, is_over_ = false;
 };
 
 }  // namespace clio

@@ -29,16 +29,17 @@ constexpr std::int64_t kLocksUntilYield = 4099;  // a prime, so that a loop with
 ///
 /// Computing takes no time, so a program that doubles some work until it can measure it would never stop. .NET does that at its start.
 /// Therefore some reads of a long series are slow. They come in pairs, because a measurement needs two reads.
-constexpr auto kPassedByReads = [] {
+std::array<std::uint32_t, kClockReadsMax + 1> passed_by_reads(bool has_slow_reads) {
   constexpr std::uint32_t kUsualRead = 200;
   constexpr std::size_t kUsualReads = 16, kSlowPairs = 3;  // each pair takes four times as long as the one before
   std::array<std::uint32_t, kClockReadsMax + 1> passed{};
   for (std::size_t read = 0; read < kClockReadsMax; ++read) {
-    const std::size_t place = read % (kUsualReads + 2 * kSlowPairs), pair = place < kUsualReads ? 0 : 1 + (place - kUsualReads) / 2;
+    const std::size_t place = read % (kUsualReads + 2 * kSlowPairs),
+                      pair = place < kUsualReads || !has_slow_reads ? 0 : 1 + (place - kUsualReads) / 2;
     passed[kClockReadsMax - read - 1] = passed[kClockReadsMax - read] + (kUsualRead << 2 * pair);
   }
   return passed;
-}();
+}
 
 std::uint64_t offset_in_code(const char* label) {
   return reinterpret_cast<std::uintptr_t>(label) - reinterpret_cast<std::uintptr_t>(clio_vdso);
@@ -69,8 +70,8 @@ struct ClockPage::Clocks {
   std::array<std::uint32_t, kClockReadsMax + 1> passed;
 };
 
-ClockPage::ClockPage() : segment_(sizeof(Clocks)), clocks_(static_cast<Clocks*>(segment_.memory())) {
-  if (clocks_ != nullptr) clocks_->passed = kPassedByReads;
+ClockPage::ClockPage(bool has_slow_reads) : segment_(sizeof(Clocks)), clocks_(static_cast<Clocks*>(segment_.memory())) {
+  if (clocks_ != nullptr) clocks_->passed = passed_by_reads(has_slow_reads);
 }
 
 void ClockPage::prepare(Tracee& tracee, Host& host) {
@@ -123,8 +124,9 @@ void ClockPage::show(const Host& host, Nanos now) {
 }
 
 Nanos ClockPage::passed() const {
-  return clocks_ == nullptr ? 0
-                            : kPassedByReads.at(static_cast<std::size_t>(std::clamp<std::int64_t>(clocks_->reads_left, 0, kClockReadsMax)));
+  return clocks_ == nullptr
+             ? 0
+             : clocks_->passed.at(static_cast<std::size_t>(std::clamp<std::int64_t>(clocks_->reads_left, 0, kClockReadsMax)));
 }
 
 }  // namespace clio::tracer

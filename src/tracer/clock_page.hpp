@@ -14,7 +14,7 @@ class ClockPage {
   static inline const Address kClocks = kCode + processor::kPageBytesMax, kScratch = kClocks + processor::kPageBytesMax;
   static constexpr std::size_t kScratchBytes = 0x4000;
 
-  ClockPage();
+  explicit ClockPage(bool has_slow_reads);
 
   /// Right after execve(2): leads the vDSO here, and replaces the kernel's random bytes on the stack.
   static void prepare(Tracee& tracee, Host& host);

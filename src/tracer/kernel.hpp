@@ -129,7 +129,7 @@ class Kernel final : public Simulator {
   std::unique_ptr<Files> files_;
   CallTable calls_;
   Watchdog watchdog_;
-  ClockPage clock_page_;
+  ClockPage clock_page_{!options_.has_old_timing};
   Spawner spawner_;
   Scheduler scheduler_;
   SignalSender signals_{*this};

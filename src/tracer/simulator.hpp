@@ -75,6 +75,7 @@ struct Options {
   std::string data_folder;               ///< an absolute path; it must exist
   Nanos date = 1'700'000'000 * kSecond;  ///< the wall clock when the run begins; before 2050
   std::size_t cores = 1;                 ///< how many each host reports, at most 64. Threads still run one at a time
+  bool has_old_timing = false;           ///< as in version 0.6: all reads of the clock take equally long, and locks never yield
   /// Asked whenever a packet leaves for another host, also when it is sent again. Neither callback may read a real clock, start a
   /// thread or process, or call the simulator, except now() and at().
   std::function<Fate(const Packet&)> fate;

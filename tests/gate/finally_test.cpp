@@ -58,6 +58,12 @@ TEST_F(Finally, MustAllSucceedInOneState) {
   }
 }
 
+TEST_F(Finally, GetsItsWholeTimeBesideASlowCommand) {
+  config_["workloads"]["w"]["liveness"] = "12s";
+  subject()["finally"] = {{"ten seconds have passed", "test $(cut -d. -f1 /proc/uptime) -ge 1010"}, {"slow", "sleep 6"}};
+  EXPECT_EQ(gate(), 0) << said();
+}
+
 TEST_F(Finally, FailsIfItHangsAlsoWithoutFinalReads) {
   config_["workloads"]["w"]["final-reads"] = false;
   subject()["finally"] = {{"it ends", "exec sleep 1000"}};

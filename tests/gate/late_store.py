@@ -3,7 +3,7 @@
     python3 -S late_store.py OBJECT [FLAW]
 
 Flaws: `loses` drops the second update, `doubles` applies the second once more before the last, and with `diverges` every other read
-comes from an empty replica.
+comes from an empty replica. With `result`, it responds as a script's object does.
 """
 import sys
 import time
@@ -34,5 +34,5 @@ for line in sys.stdin:
             answer = sum(values)
         elif kind == "text":
             answer = '"' + "".join(values) + '"'
-    value = "" if answer == "" else f', "value": {answer}'
+    value = "" if answer == "" else f', "{"result" if "result" in flaws else "value"}": {answer}'
     print(f'{{"id": {request["id"]}, "status": "ok"{value}}}', flush=True)

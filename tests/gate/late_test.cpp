@@ -119,6 +119,19 @@ TEST_F(LateUpdates, WarnOfAReplicaThatCannotBeAskedAgain) {
   }
 }
 
+TEST_F(LateUpdates, AreAwaitedWhileTheCheckIsUndecided) {
+  use("counter");
+  root_.write("a project/sum.lua", R"(reads = {"read"}
+initial = {sum = 0}
+function add(state, op) state.sum = state.sum + op.value end
+function read(state) return state.sum end
+function workload(client) return client.reads and {op = "read"} or {op = "add", value = client.value} end)");
+  workload().update({{"object", "sum.lua"}, {"ops", 25}, {"keys", 1}, {"settle", "6s"}});
+  subject()["client"] = subject()["client"].get<std::string>() + " result";
+  ASSERT_EQ(gate(), 0) << said();
+  EXPECT_GT(late().needed_us, 20 * run::kSecond);
+}
+
 TEST_F(LateUpdates, SayHowToLookForALaterDuplicate) {
   use("list");
   workload()["settle"] = "10s";

@@ -137,6 +137,18 @@ TEST(LastWords, AreAllFinalErrorLines) {
   EXPECT_EQ(exit_after({{1, gap + closing}}).whole_line(), "ERROR Aborting") << "released entries match that";
 }
 
+TEST(LastWords, IncludeCausesThatDoNotSoundLikeErrors) {
+  const auto has_gap = [](const std::vector<std::pair<run::Time, std::string>>& output) {
+    return exit_after(output).code().find("a gap") != std::string::npos;
+  };
+  const std::string exception = "Traceback (most recent call last):\n  File \"kv.py\", line 9, in main\nRuntimeError: broken\n";
+  EXPECT_TRUE(
+      has_gap({{1, "E1114 22:13:20.123 kv.cc:41] a gap\nI1114 22:13:20.124 kv.cc:20] closing\nF1114 22:13:20.125 kv.cc:30] Aborting\n"}}));
+  EXPECT_TRUE(has_gap({{1, "Error: cannot open\nCaused by:\n    0: a gap\n    1: invalid data\n"}}));
+  EXPECT_TRUE(has_gap({{1, exception + "a gap\n"}}));
+  EXPECT_TRUE(has_gap({{1, "ERROR a gap\n"}, {50, exception}}));
+}
+
 TEST(LastWords, DifferEvenAfterALongBeginning) {
   const std::string beginning = "ERROR " + std::string(400, 'x');
   EXPECT_NE(exit_after({{1, beginning + " gap\n"}}).code(), exit_after({{1, beginning + " overlap\n"}}).code());
@@ -149,7 +161,7 @@ TEST(LastWords, AreNoUnrelatedErrors) {
   EXPECT_EQ(exit_after({{1, noise}, {100, fatal}}, 50).code(), "FATAL a gap") << "it has served since";
   EXPECT_EQ(exit_after({{1, noise}, {4900, noise}, {5000, fatal}}).code(), "FATAL a gap") << "it has survived that line before";
   const std::string panic = go_panic("3", "raft.go:2") + "main.handleError()\n\t/src/a.go:1 +0x1\n";
-  EXPECT_EQ(exit_after({{1, noise}, {100, panic}}).code(), reason_in(go_panic("3", "raft.go:2"))->code());
+  EXPECT_EQ(exit_after({{1, noise}, {200, panic}}).code(), reason_in(go_panic("3", "raft.go:2"))->code());
 }
 
 std::string python_frame(const std::string& path, const std::string& function) {
@@ -200,7 +212,8 @@ TEST(LastWords, TellACrashFromAnExitThatWasAskedFor) {
   EXPECT_FALSE(is_crash(caught, 128 + SIGTERM));
   EXPECT_TRUE(is_crash("main got signal 15\n" + caught, 1));
   EXPECT_TRUE(is_crash("Exception in thread \"hook\" " + caught + caught, 128 + SIGTERM));
-  const std::string further_lines = "flushing\nflushed\nclosing\nclosed\nleaving\nbye\n";
+  const std::string further_lines = "1\n2\n3\n4\n5\n6\n7\n8\n9\n10\n11\n12\n13\n";
+  EXPECT_TRUE(is_crash("Traceback (most recent call last):\n" + python_frame("kv.py", "close") + "Invalid:\na\nb\nc\nd\ne\nf\n", 1));
   EXPECT_FALSE(is_crash(caught + further_lines, 1));
   EXPECT_FALSE(is_crash("Traceback (most recent call last):\n" + python_frame("kv.py", "close") + "OSError\n" + further_lines, 1));
   EXPECT_TRUE(is_crash("Exception in thread \"hook\" " + caught + further_lines, 1));

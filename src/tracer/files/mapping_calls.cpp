@@ -16,14 +16,21 @@
 
 #include "src/tracer/clock_page.hpp"
 #include "src/tracer/files/written_file.hpp"
-#include "src/tracer/process.hpp"
+#include "src/tracer/kernel.hpp"
 
 namespace clio::tracer {
 namespace {
 
 constexpr std::string_view kRandomDeviceFunction = "_ZNSt13random_device9_M_getvalEv";
-constexpr std::string_view kLockFunctions[] = {"pthread_mutex_lock",    "pthread_mutex_trylock", "pthread_rwlock_rdlock",
-                                               "pthread_rwlock_wrlock", "pthread_spin_lock",     "mtx_lock"};
+constexpr std::string_view kLockFunctions[] = {"pthread_mutex_lock",
+                                               "pthread_mutex_trylock",
+                                               "pthread_rwlock_rdlock",
+                                               "pthread_rwlock_wrlock",
+                                               "pthread_rwlock_tryrdlock",
+                                               "pthread_rwlock_trywrlock",
+                                               "pthread_spin_lock",
+                                               "mtx_lock",
+                                               "sem_wait"};
 using processor::kGetrandomCode;
 
 /// A function in the dynamic symbol table of a library.
@@ -80,7 +87,9 @@ class Mappings {
     const std::string library = link_target(call.path_of(call.integer(4))), name = library.substr(library.rfind('/') + 1);
     if (is_code && !kGetrandomCode.empty() && name.starts_with("libstdc++.so")) return replace_random_device(call, library);
     // Before glibc 2.34, the locks are in libpthread-2.NN.so.
-    return is_beginning && (name == "libc.so.6" || name.starts_with("libpthread-2.")) ? redirect_locks(call, library) : pass();
+    return is_beginning && !call.kernel().options().has_old_timing && (name == "libc.so.6" || name.starts_with("libpthread-2."))
+               ? redirect_locks(call, library)
+               : pass();
   }
 
   const std::vector<Exported>& functions_of(const std::string& library, std::span<const std::string_view> names) {
