@@ -127,6 +127,7 @@ std::optional<CatchingUp::Pass> CatchingUp::next_pass(run::Time now, History his
   std::optional<Pass> pass = behind_.empty() ? confirming_pass(now) : waiting_pass(now, history);
   if (!pass && !behind_.empty() && has_left_node && !std::exchange(trusts_left_nodes_, true))
     pass = Pass{now + 1, std::vector(config_.workload.keys, 1)};
+  if (!pass && complete_at_) unconfirmed_ = unconfirmed_nodes(history, *complete_at_);
   if (pass) pass_at_ = pass->at, pass->new_clients = wandering_;
   return pass;
 } catch (const UserObjectError&) {  // whoever judges the history reports it
@@ -155,18 +156,29 @@ std::optional<CatchingUp::Pass> CatchingUp::waiting_pass(run::Time now, const Hi
   return pass;
 }
 
+/// A node is confirmed by a read after the updates had arrived, or by an earlier one with the same result.
+std::set<std::string> CatchingUp::unconfirmed_nodes(const History& history, run::Time complete_at) const {
+  std::map<std::size_t, ValueId> complete;
+  for (const Read& read : reads_) {
+    if (read.pass_at >= complete_at && !read.involved.empty()) complete[read.key] = history.value(read.op);
+  }
+  std::map<std::pair<std::size_t, std::string>, bool> confirmed;
+  for (const Read& read : reads_) {
+    const bool is_alike =
+        history.kind(read.op) == Kind::read && complete.contains(read.key) && complete[read.key] == history.value(read.op);
+    for (const std::string& node : read.involved) confirmed[{read.key, node}] |= read.pass_at >= complete_at || is_alike;
+  }
+  std::set<std::string> nodes;
+  for (const auto& [place, is_confirmed] : confirmed) {
+    if (!is_confirmed && late_.contains(place.first)) nodes.insert(place.second);
+  }
+  return nodes;
+}
+
 run::Lateness CatchingUp::lateness() const {
   if (!complete_at_ && (behind_.empty() || is_undecided_)) return {};
   if (!complete_at_) return {.missing_us = pass_at_ - ready_at_, .changed_us = std::max<run::Time>(0, changed_at_ - ready_at_)};
-  std::set<std::pair<std::size_t, std::string>> before, after;
-  for (const Read& read : reads_) {
-    for (const std::string& node : read.involved) (read.pass_at < *complete_at_ ? before : after).emplace(read.key, node);
-  }
-  run::Lateness late{.runs = 1, .needed_us = *complete_at_ - ready_at_};
-  for (const auto& [key, node] : before) {
-    if (late_.contains(key) && !after.contains({key, node})) late.unconfirmed.insert(node);
-  }
-  return late;
+  return {.runs = 1, .needed_us = *complete_at_ - ready_at_, .unconfirmed = unconfirmed_};
 }
 
 }  // namespace clio

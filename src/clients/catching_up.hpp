@@ -52,6 +52,7 @@ class CatchingUp {
   void find_keys_behind(const History& history);
   [[nodiscard]] std::optional<Pass> confirming_pass(run::Time now);
   [[nodiscard]] std::optional<Pass> waiting_pass(run::Time now, const History& history);
+  [[nodiscard]] std::set<std::string> unconfirmed_nodes(const History& history, run::Time complete_at) const;
   void note_new_answers(const History& history);
 
   const run::Scenario& config_;
@@ -63,6 +64,7 @@ class CatchingUp {
   std::set<std::size_t> wandering_;      ///< the sessions whose clients have left a node while a key was behind
   bool is_undecided_ = false;            ///< whether the keys of `behind_` only may lack something
   bool trusts_left_nodes_ = false;       ///< they could not be asked again, so their reads are not final
+  std::set<std::string> unconfirmed_;    ///< as in run::Lateness
   std::set<std::pair<KeyId, Value>> answers_;
   std::map<KeyId, std::size_t> longest_;  ///< of the answers with elements
   std::size_t noted_ = 0;                 ///< how many operations `answers_` covers

@@ -445,12 +445,13 @@ std::string scenario_json(const ScenarioFile& scenario) {
 std::string scenario_json(const ServersScenario& scenario) {
   OrderedJson json = json_of_name(scenario);
   const run::Scenario usual = default_system_config();
+  run::Scenario config = scenario.config;
+  config.cores = config.cores_of_hosts();
   for (const Setting& setting : settings()) {
     if (setting.name == "reads" && !scenario.reads.empty()) json["settings"]["reads"] = scenario.reads;
     if (setting.name == "nodes" && !scenario.config.roles.empty()) continue;
-    if ((setting.kinds & kStartedServers) != 0) write_setting(setting, scenario.config, usual, json);
+    if ((setting.kinds & kStartedServers) != 0) write_setting(setting, config, usual, json);
   }
-  json["settings"]["cores"] = std::to_string(scenario.config.cores_of_hosts());
   return text_of_run(std::move(json), scenario, scenario.config);
 }
 

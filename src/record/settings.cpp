@@ -144,9 +144,12 @@ const Setting kSettings[] = {
        c.date = *date;
        return std::nullopt;
      }},
-    {"cores", "N", kRunning, kStartedServers, "In the simulator, the number of cores that each host reports. Without it, runs with the fault threads or the start seeds 1, 4, 7, ... have 3, and the others 1",
-     CLIO_READ { return c.cores ? number_as_text(*c.cores) : std::string(); },
-     CLIO_WRITE { return read_number<std::size_t>(text, c.cores.emplace(), 0, 64); }},
+    {"cores", "N", kRunning, kStartedServers, "In the simulator, the number of cores that each host reports. With auto, runs with the fault threads or the start seeds 1, 4, 7, ... have 3, and the others 1",
+     CLIO_READ { return c.cores ? number_as_text(*c.cores) : "auto"; },
+     CLIO_WRITE {
+       c.cores.reset();
+       return text == "auto" ? std::nullopt : read_number<std::size_t>(text, c.cores.emplace(), 0, 64, ", or auto");
+     }},
     {"members-min", "N", kHow, kProtocol, "For primary-backup, the fewest members of a view; 0 means half of the nodes, rounded up", CLIO_NUMBER(p.options.members_min, 0, store::kNodesMax)},
     {"wait-for", "K", kHow, kProtocol, "For async-primary-backup, how many backups must have a write before it is acknowledged", CLIO_NUMBER(p.options.wait_for, 0, store::kNodesMax)},
     {"read-quorum", "N", kHow, kProtocol, "For quorum, how many replicas a read asks; 0 means a majority", CLIO_NUMBER(p.options.read_quorum, 0, store::kNodesMax)},

@@ -41,6 +41,7 @@ class Description : public std::enable_shared_from_this<Description> {
   /// As Command::by_lines.
   [[nodiscard]] virtual bool looks_like_terminal() const { return false; }
   /// For FIONREAD.
+  [[nodiscard]] virtual bool counts_unread() const { return type() != 0; }
   [[nodiscard]] virtual std::size_t unread() const { return 0; }
   /// For SIOCOUTQ.
   [[nodiscard]] virtual std::size_t unsent() const { return 0; }

@@ -138,7 +138,7 @@ Outcome control_descriptor(Call& call) {
 
 Outcome count_unread_bytes(Call& call) {
   if (!is_simulated_file(call.file())) return pass();
-  if (call.file()->type() == 0) return fail(ENOTTY);
+  if (!call.file()->counts_unread()) return fail(ENOTTY);
   call.put(call.argument(2), static_cast<int>(call.file()->unread()));
   return answer(0);
 }

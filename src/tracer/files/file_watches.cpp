@@ -20,6 +20,7 @@ namespace clio::tracer {
 class Inotify final : public Description {
  public:
   [[nodiscard]] unsigned events() const override { return queue_.empty() ? 0U : POLLIN; }
+  [[nodiscard]] bool counts_unread() const override { return true; }
   [[nodiscard]] std::size_t unread() const override {
     return std::accumulate(queue_.begin(), queue_.end(), std::size_t{0}, [](std::size_t sum, const auto& one) { return sum + one.size(); });
   }
