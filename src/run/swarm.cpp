@@ -21,11 +21,11 @@ const Swarm::Kind* kind_named(const std::vector<Swarm::Kind>& kinds, std::string
 
 bool fixes_part_of_pace(const Swarm& swarm, Time Faults::*FaultType::Pace::*part) {
   const auto is_fixed = [&](const FaultType& type) {
-    return std::ranges::any_of(type.members, [&](const FaultMember& member) {
+    return std::any_of(type.members.begin(), type.members.end(), [&](const FaultMember& member) {
       return member.field == decltype(member.field)(type.pace.*part) && swarm.fixed.contains(member.name);
     });
   };
-  return std::ranges::any_of(fault_table(), is_fixed);
+  return std::any_of(fault_table().begin(), fault_table().end(), is_fixed);
 }
 
 }  // namespace

@@ -257,7 +257,7 @@ class Reader {
   void finding(const TraceEvent& event, Time at) {
     trace_.findings.push_back({at, event.kind, cut_to(event.text, Trace::kLineMax), cut_to(text_of_body(event.body), Trace::kLineMax), line_, event.label == "finally", event.reference});
     for (const auto& [note, ids] : quoted_) {
-      if (event.id ? std::ranges::count(ids, *event.id) > 0 : is_quoted_in_older_trace(trace_.texts[note.text], event.text)) trace_.findings.back().quotes.push_back(note);
+      if (event.id ? std::count(ids.begin(), ids.end(), *event.id) > 0 : is_quoted_in_older_trace(trace_.texts[note.text], event.text)) trace_.findings.back().quotes.push_back(note);
     }
   }
 
