@@ -29,6 +29,7 @@ prepare() {
   mkdir -p "out/$1"
   case $1 in
     bun)
+      command -v npm >/dev/null || from_debian npm
       [[ -d $tools/bun ]] || npm install --silent --prefix "$tools/bun" @oven/bun-linux-x64@1
       PATH=$tools/bun/node_modules/@oven/bun-linux-x64/bin:$PATH ;;
     deno) from_conda deno deno=2.8 ;;
