@@ -31,9 +31,17 @@ std::string Mistake::sentence() const {
 }
 
 void Mistakes::add(Mistake mistake) {
+  // Too many different reasons become a failure of their own, because a known failure must not suppress those that are dropped.
+  constexpr std::ptrdiff_t kReasonsMax = 100;
+  const auto has_other_reason = [&](const Mistake& earlier) { return !earlier.reason.empty() && earlier.reason != mistake.reason; };
+  if (!mistake.reason.empty() && std::count_if(all_.begin(), all_.end(), has_other_reason) >= kReasonsMax) {
+    mistake.text = "failed in a run that has too many different failures to keep them all";
+    mistake.reason = mistake.fatal_line = mistake.released_line = mistake.last_words = mistake.text;
+    mistake.frames.clear();
+  }
   const auto same = [&](const Mistake& earlier) {
-    const bool is_other_crash = mistake.ending && (earlier.ending != mistake.ending || earlier.reason != mistake.reason);
-    return earlier.node == mistake.node && earlier.kind == mistake.kind && earlier.weight == mistake.weight && !is_other_crash;
+    return earlier.node == mistake.node && earlier.kind == mistake.kind && earlier.weight == mistake.weight &&
+           earlier.ending == mistake.ending && earlier.reason == mistake.reason;
   };
   if (const auto earlier = std::find_if(all_.begin(), all_.end(), same); earlier != all_.end()) {
     earlier->count += mistake.count;

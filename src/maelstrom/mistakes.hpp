@@ -42,7 +42,7 @@ struct Mistake {
 /// The kind of the mistake that a node no longer replies.
 inline constexpr std::string_view kWentSilent = "went-silent";
 
-/// Keeps the first mistake of each node, kind and weight, and each different exit. It counts the others.
+/// Keeps the first mistake of each node, kind and weight, and each different exit or failed assertion. It counts the others.
 class Mistakes {
  public:
   void add(Mistake mistake);

@@ -217,5 +217,16 @@ TEST(MaelstromMistakes, KeepEachDifferentExitOfANode) {
   EXPECT_EQ(mistakes.all().front().count, 2U);
 }
 
+TEST(MaelstromMistakes, KeepDifferentAssertionsUpToALimitThatIsAFailureToo) {
+  Mistakes mistakes;
+  for (std::size_t length = 1; length <= 500; ++length) {
+    mistakes.add(
+        {.kind = "assertion-failed", .weight = Mistake::Weight::invalid, .node = "n0", .text = "", .reason = std::string(length, 'a')});
+  }
+  ASSERT_EQ(mistakes.all().size(), 101U);
+  EXPECT_EQ(mistakes.all().back().count, 400U);
+  EXPECT_NE(mistakes.all().back().fatal_line.find("too many"), std::string::npos);
+}
+
 }  // namespace
 }  // namespace clio::maelstrom
