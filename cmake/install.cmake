@@ -60,7 +60,7 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/go DESTINATION ${CMAKE_INSTALL_DATADIR}/
 
 # The histories that the README begins with, and the pages that the program's help names, as they stand in the repository, so that their links hold.
 set(clio_pages ${CMAKE_INSTALL_DOCDIR})
-foreach(page IN ITEMS README.md CHANGELOG.md GLOSSARY.md CONTRIBUTING.md ARCHITECTURE.md LICENSE checker/engines/README.md tests/oracle/README.md tests/mutants/README.md tests/races/README.md tests/raft/README.md tests/search/README.md src/c_api/clio.h)
+foreach(page IN ITEMS README.md CHANGELOG.md GLOSSARY.md CONTRIBUTING.md ARCHITECTURE.md LICENSE checker/engines/README.md tests/oracle/README.md tests/mutants/README.md tests/races/README.md tests/raft/README.md tests/runtimes/README.md tests/search/README.md src/c_api/clio.h)
   cmake_path(GET page PARENT_PATH folder)
   install(FILES ${PROJECT_SOURCE_DIR}/${page} DESTINATION ${clio_pages}/${folder})
 endforeach()

@@ -140,7 +140,7 @@ std::optional<std::string> objection_to(const TestDescription& test, const Spell
   if (scenario.faults.swarm && scenario.faults.swarm->only_rounds && scenario.nodes < 2)
     return "rounds need at least 2 nodes; a single one takes swarm";
   if (!test.simulated() && scenario.date != run::kUsualDate) return name("date") + " needs " + std::string(spelling.simulator);
-  if (!test.simulated() && test.given.fixed.contains("cores")) return name("cores") + " needs " + std::string(spelling.simulator);
+  if (!test.simulated() && scenario.cores && !scenario.plan) return name("cores") + " needs " + std::string(spelling.simulator);
   if (!test.simulated() && test.given.seeds_per_start > 1)
     return name("seeds_per_start") + " needs " + std::string(spelling.simulator) + ": only a simulated cluster start can be shared";
   return std::nullopt;
