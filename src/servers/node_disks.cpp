@@ -4,6 +4,7 @@
 #include <csignal>
 #include <utility>
 
+#include "src/run/trace.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
@@ -34,6 +35,17 @@ std::string format_in_words(std::optional<tracer::DiskFormat> format) {
   return format == tracer::DiskFormat::ext4 ? " (as ext4 can)" : " (as XFS can)";
 }
 
+std::string files_json(std::vector<tracer::FileWithLoss> files, std::size_t most, run::Time began) {
+  const auto member = [began](const std::string& name, std::optional<std::int64_t> nanoseconds) {
+    return nanoseconds ? ",\"" + name + "\":" + std::to_string(*nanoseconds / 1000 - began) : "";
+  };
+  const auto object = [&](const tracer::FileWithLoss& file) {
+    return "{\"file\":" + run::json_string(printable(file.name)) + member("written", file.written) + member("synced", file.synced) + "}";
+  };
+  files.resize(std::min(files.size(), most));
+  return files.empty() ? "" : "[" + joined(files, ",", object) + "]";
+}
+
 bool is_memory_fault(const run::Ending& how) {
   const int signal = how.signal();
   return signal == SIGSEGV || signal == SIGBUS || signal == SIGILL || signal == SIGTRAP || signal == SIGFPE;
@@ -54,18 +66,19 @@ void NodeDisks::make_durable() {
   for (std::size_t node = 0; machines_ != nullptr && node < nodes_.size(); ++node) machines_->sync_disk(host_of_node(node));
 }
 
-NodeDisks::Lost NodeDisks::crash(std::size_t node, const run::Fault& fault, const Kill& kill) {
+NodeDisks::Lost NodeDisks::crash(std::size_t node, const run::Fault& fault, run::Time began, const Kill& kill) {
   constexpr std::size_t kNamedInShort = 3, kNamedAtLength = 40;
   if (!loses_power(fault)) return kill(), Lost();
   machines_->go_silent(host_of_node(node));
   kill();
-  auto [losses, format] = machines_->forget_unsynced(host_of_node(node), {fault.torn, config_.faults.garbage});
+  auto [losses, format, files] = machines_->forget_unsynced(host_of_node(node), {fault.torn, config_.faults.garbage});
   run::FaultEffect& effect = effects_[run::kPowerFailures];
   ++effect.came;
   effect.had_effect += losses.empty() ? 0 : 1;
   for (const tracer::Loss& loss : losses) effect.amount += loss.bytes;
   if (losses.empty()) return {};
-  return {first_losses(losses, kNamedInShort) + format_in_words(format), first_losses(losses, kNamedAtLength) + format_in_words(format)};
+  return {first_losses(losses, kNamedInShort) + format_in_words(format), first_losses(losses, kNamedAtLength) + format_in_words(format),
+          files_json(files, kNamedAtLength, began)};
 }
 
 std::string NodeDisks::begin(const run::Fault& fault, const Kill& kill) {

@@ -31,8 +31,10 @@ class NodeDisks {
   /// What a crash has taken from the disk, such as "the rename of a to b (as XFS can)"; mostly nothing.
   struct Lost {
     std::string in_short = {}, at_length = {};
+    std::string files = {};  ///< the `body` of the trace's event (docs/formats/trace.md)
   };
-  [[nodiscard]] Lost crash(std::size_t node, const run::Fault& fault, const Kill& kill);
+  /// `began` is the start of the history on the runtime's clock.
+  [[nodiscard]] Lost crash(std::size_t node, const run::Fault& fault, run::Time began, const Kill& kill);
   /// For corrupt, io-error and full. A server reads damaged files only when it starts, and need not recover from an error by itself, so
   /// both may kill it. Returns which part of which file was damaged, if any.
   [[nodiscard]] std::string begin(const run::Fault& fault, const Kill& kill);

@@ -208,7 +208,8 @@ void NodeProcesses::strike(Node& node) {
   if (fault == nullptr) return;
   const bool replaced = fault->kind == run::Fault::Kind::replace;
   const char* const what = replaced ? "replaced" : disks_.loses_power(*fault) ? "lost power" : "crashed";
-  const auto [lost, at_length] = disks_.crash(node.number, *fault, [&] { node.kill(what + events_.at_time()); });
+  const auto [lost, at_length, files] =
+      disks_.crash(node.number, *fault, events_.began().value_or(0), [&] { node.kill(what + events_.at_time()); });
   if (const std::string& name = node.name; !lost.empty() && !replaced) {
     events_.annotate({events_.now(), events_.now(), name + " lost " + lost, clio::Value(name)});
     events_.list(name + " lost power" + events_.at_time() + ", and with it " + lost);
@@ -217,7 +218,7 @@ void NodeProcesses::strike(Node& node) {
   ++node.down;
   if (node.traced_as_running) trace_stop(node, "");
   if (disks_.loses_power(*fault) && !replaced)
-    events_.trace({.what = What::power_failed, .node = run::node_at(node.number), .text = at_length});
+    events_.trace({.what = What::power_failed, .node = run::node_at(node.number), .text = at_length, .body = files});
   if (replaced) node.set_up = false;
 }
 

@@ -45,10 +45,18 @@ struct Outage {
   std::optional<DiskFormat> format = {};  ///< drawn if it is empty
 };
 
+/// A file that has lost bytes or a change of its size. The times are in nanoseconds on the simulator's clock.
+struct FileWithLoss {
+  std::string name;
+  std::optional<std::int64_t> written;  ///< the last write; empty if there was none, or if the file is mapped
+  std::optional<std::int64_t> synced;   ///< the end of the last successful sync
+};
+
 /// What a power failure has done to a disk.
 struct Aftermath {
   std::vector<Loss> losses;
   std::optional<DiskFormat> format;  ///< the file system that can leave this; empty if garbage was allowed
+  std::vector<FileWithLoss> files = {};
 };
 
 /// The power, the restarts and the disks of simulated hosts. A fault that cannot be carried out makes the next Simulator::step() throw

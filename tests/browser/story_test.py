@@ -173,6 +173,31 @@ class StoryTest(ReportTest):
         self.search("n2 → n1")
         self.assertEqual(self.text("output"), "1 of 1")
 
+    def test_all_messages_include_heartbeats_and_a_log_line_leads_to_the_one_before_it(self):
+        beats = [event for i in range(50) for event in message(4_100_000 + 10_000 * i, 0, 2, body="PING")]
+        burst = message(4_300_100, 1, 2, took=400, body=HOSTILE[1])
+        self.open_run("preceded", [*beats, *burst, logged(4_300_502, 2, "truncated the log")])
+        self.click_text("truncated the log")
+        self.assertRegex(self.text(".story-preceding"), r"(?s)2 messages that arrived together 0.002 ms earlier.*n0 → n2.*PING.*n1 → n2.*<img")
+        self.browser.click(".story-preceding button")
+        self.assertIn("n0 → n2 (arrives 4.3005 s) PING", self.text("[aria-current].is-open:not(.is-quiet)"))
+        self.browser.click("input[name=messages]")
+        self.assertEqual(self.value("page.rows.rows.filter(({ event }) => event.message).length"), 51)
+        self.assertIsNone(self.value("window.broken"))
+
+    def test_a_power_failure_shows_its_files_and_the_messages_that_cross_it(self):
+        files = [{"file": "log", "written": 4_999_000, "synced": 4_500_000}, {"file": HOSTILE[1]}, None]
+        self.open_run("crossed", [
+            *message(4_999_500, 1, 0, took=600, body="ack"), *message(4_999_600, 0, 1, took=200_000, body="old request"),
+            {"at": 5_000_000, "event": "stopped", "node": 1},
+            {"at": 5_000_000, "event": "power-failed", "node": 1, "text": "12 bytes of log", "body": files},
+            {"at": 5_100_000, "event": "started", "node": 1}])
+        self.assertEqual(self.value("[...document.querySelectorAll('.story-file')].map((file) => file.textContent)"), [
+            "log: last write at 4.9990 s, last completed sync at 4.5000 s", f"{HOSTILE[1]}: time of the last write unknown, no completed sync"])
+        self.browser.click("input[name=messages]")
+        self.assertLessEqual({"n1 → n0 (arrives, sent at 4.9995 s) sent before n1 stopped ack",
+                              "n0 → n1 (arrives, sent at 4.9996 s) sent before n1 restarted old request"}, set(self.in_view()))
+
     def test_unusual_lines_stand_out_and_search_finds_what_is_folded(self):
         odd = logged(400_500, 2, "short read of the snapshot")
         self.open_run("unusual", [*chatter(100_000, 600), odd, *message(200_001, 0, 1, body=VOTE)], compared=odd["text"])

@@ -58,7 +58,8 @@ class StoryOfRun : public testing::Test {
 TEST_F(StoryOfRun, FollowsTheValueButNotAnEqualNumber) {
   const std::vector<std::string> carriers{"applied slot 3: append k0 35", R"({"key":"k0","version":[3,1],"value":35})", R"({"k0":[34,35]})",
                                           "*3\r\n$3\r\nSET\r\n$2\r\nk0\r\n$2\r\n35\r\n", "$2\r\n35\r\n"};
-  for (const std::string& text : carriers) send(101, 0, 1, text);
+  int receiver = 1;
+  for (const std::string& text : carriers) send(103, 0, receiver++, text);
   for (const char* text : {"term 35", "k0 351", "k0 -35", "k0 35.5", R"([["read","k0"],[35,"noop"]])", "k0\r\n$35\r\nabc", ":35\r\n"})
     send(102, 0, 1, text);
   log(50, 0, "k0 35 before anybody wrote it");
@@ -66,6 +67,68 @@ TEST_F(StoryOfRun, FollowsTheValueButNotAnEqualNumber) {
   std::vector<std::string> found;
   for (const nlohmann::json& carrier : marks["carriers"]) found.push_back(text_at(carrier["line"]));
   EXPECT_EQ(found, carriers);
+}
+
+TEST_F(StoryOfRun, MarksOnlyTheFirstMessageThatBringsTheValueToEachNode) {
+  send(101, 0, 1, "slow k0 35", 50);
+  send(102, 2, 1, "first k0 35");
+  send(103, 0, 1, "again k0 35");
+  add(104, {{"event", "sent"}, {"from", 0}, {"to", 2}, {"number", 99}, {"message", "9 bytes: ..."}, {"body", "lost k0 35"}});
+  send(105, 0, 2, "retry k0 35");
+  add(106, {{"event", "sent"}, {"from", 0}, {"to", 3}, {"number", 99}, {"message", "9 bytes: ..."}, {"body", "only k0 35"}});
+  for (const int slot : {3, 4, 5}) log(200, 1, "slot " + std::to_string(slot) + ": k0 35");
+  const nlohmann::json marks = story();
+  std::vector<std::string> found;
+  for (const nlohmann::json& carrier : marks["carriers"]) found.push_back(text_at(carrier["line"]));
+  EXPECT_EQ(found, (std::vector<std::string>{"slot 3: k0 35", "slot 4: k0 35", "first k0 35", "retry k0 35", "only k0 35"}));
+}
+
+TEST_F(StoryOfRun, LinksALogLineToTheLastArrivalUnlessTheNodeRestartedSince) {
+  log(190, 1, "too early");
+  send(200, 0, 1, "slow", 30);
+  send(210, 2, 1, "fast");
+  send(235, 0, 2, "to another node");
+  log(240, 1, "after slow");
+  add(300, {{"event", "stopped"}, {"node", 1}});
+  add(310, {{"event", "started"}, {"node", 1}});
+  log(320, 1, "recovered");
+  (void)story();
+  std::map<std::string, std::size_t> preceding;
+  for (const Trace::Note& note : trace_.notes) preceding[trace_.texts[note.text]] = note.preceded_by;
+  EXPECT_EQ(preceding.at("too early"), 0U);
+  EXPECT_EQ(preceding.at("after slow"), trace_.messages.at(0).arrival_line);
+  EXPECT_EQ(preceding.at("recovered"), 0U);
+}
+
+TEST_F(StoryOfRun, FlagsMessagesThatCrossARestart) {
+  add(200, {{"event", "started"}, {"node", 0}});
+  send(190, 0, 1, "crosses the first start", 20);
+  send(290, 0, 1, "from the old process", 100);
+  send(291, 1, 0, "to the old process", 100);
+  send(292, 1, 2, "between other nodes", 100);
+  add(300, {{"event", "stopped"}, {"node", 0}});
+  add(350, {{"event", "started"}, {"node", 0}});
+  send(360, 0, 1, "from the new process");
+  (void)story();
+  const std::size_t restart = trace_.notes.back().line;
+  std::vector<std::pair<std::size_t, std::size_t>> flags;
+  flags.reserve(trace_.messages.size());
+  for (const Trace::Message& message : trace_.messages) flags.emplace_back(message.sender_restart, message.receiver_restart);
+  EXPECT_EQ(flags, (decltype(flags){{0, 0}, {restart, 0}, {0, restart}, {0, 0}, {0, 0}}));
+}
+
+TEST_F(StoryOfRun, HidesNoHeartbeatThatPrecedesAnActionOfItsReceiver) {
+  for (Time ms = 200; ms < 800; ms += 50) send(ms, 0, 1, "ping");
+  EXPECT_EQ(heartbeats().at("ping"), 11);
+  send(401, 2, 1, "arrives with a ping", 0);
+  log(440, 1, "truncated the log");
+  EXPECT_EQ(heartbeats().at("ping"), 10);
+  send(505, 1, 2, "news");
+  EXPECT_EQ(heartbeats().at("ping"), 9);
+  add(603, {{"event", "completed"}, {"node", 1}, {"answered", 602'000}});
+  EXPECT_EQ(heartbeats().at("ping"), 8);
+  send(690, 1, 2, "news long after a ping");
+  EXPECT_EQ(heartbeats().at("ping"), 8);
 }
 
 TEST_F(StoryOfRun, LinksAFindingToItsLinesWhateverItSays) {
@@ -114,7 +177,7 @@ TEST_F(StoryOfRun, TakesNoAnswerToARealRequestForAHeartbeat) {
   for (Time ms = 200; ms < 800; ms += 50) send(ms, 0, 1, "ping"), send(ms + 5, 1, 0, "ok");
   const int before = heartbeats().at("ok");
   EXPECT_EQ(before, 11);
-  for (const char* request : {"put a", "put b"}) send(420, 0, 1, request), send(425, 1, 0, "ok");
+  for (const char* request : {"put a", "put b"}) send(430, 0, 1, request), send(435, 1, 0, "ok");
   EXPECT_EQ(heartbeats().at("ok"), before);
 }
 

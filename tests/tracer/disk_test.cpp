@@ -219,6 +219,15 @@ TEST_F(DiskInSimulator, WhatAKilledProgramWroteIsThereButNotDurable) {
   EXPECT_EQ(simulated.run("cat f").output, "");
 }
 
+TEST_F(DiskInSimulator, ReportsTheLastWriteAndSyncOfEachDamagedFile) {
+  Simulated simulated({.tracks_syncs = true});
+  ASSERT_EQ(simulated.run(": >a; : >b; : >whole; sync; sleep 1; printf 1 >>a; sync a; sleep 1; printf 2 >>a; printf 3 >>b").status, 0);
+  std::map<std::string, std::pair<std::int64_t, std::int64_t>> seconds;
+  for (const tracer::FileWithLoss& file : simulated.simulator().forget_unsynced(0, {}).files)
+    seconds[file.name] = {file.written.value() / tracer::kSecond, file.synced.value() / tracer::kSecond};
+  EXPECT_EQ(seconds, (decltype(seconds){{"a", {2, 1}}, {"b", {2, 0}}}));
+}
+
 TEST_F(DiskInSimulator, SharedMemoryIsAnotherDevice) {
   EXPECT_EQ(Simulated().run(": >f; : >/dev/shm/f; stat -c %d . f /dev/shm /dev/shm/f").output, "1\n1\n2\n2\n");
 }

@@ -11,11 +11,13 @@
 
 #include "checker/history/updates.hpp"
 #include "src/text/line_words.hpp"
+#include "src/text/masked_line.hpp"
 
 namespace clio {
 namespace {
 
 constexpr std::size_t kFollowedMax = 3;
+constexpr std::size_t kAlikeLinesMax = 2;  // the second line shows a value that is applied twice
 
 std::string bare_text(const Value& value) { return value.as_string() != nullptr ? *value.as_string() : value.to_json(); }
 
@@ -121,11 +123,24 @@ std::string excerpt_at(std::string_view text, std::size_t offset) {
   return begin + excerpt.size() < text.size() ? excerpt + " …" : excerpt;
 }
 
+/// Those that never arrive come last.
+std::vector<const Trace::Message*> messages_by_arrival(const Trace& trace) {
+  std::vector<const Trace::Message*> all;
+  all.reserve(trace.messages.size());
+  for (const Trace::Message& message : trace.messages) all.push_back(&message);
+  const auto rank = [](const Trace::Message* one) {
+    return one->lost || one->arrived == kNever ? std::pair(true, one->line) : std::pair(false, one->arrival_line);
+  };
+  std::sort(all.begin(), all.end(), [&](const auto* a, const auto* b) { return rank(a) < rank(b); });
+  return all;
+}
+
 }  // namespace
 
 FollowedValues follow_values(const History& history, const Counterexample& counterexample, const Trace& trace) {
   FollowedValues followed;
   choose_updates(history, counterexample, followed);
+  const std::vector<const Trace::Message*> by_arrival = messages_by_arrival(trace);
   for (const OpId update : followed.updates) {
     const std::string value = bare_text(written_by(history, update));
     std::set<std::string, std::less<>> anchors{"value", "Value", "val", "element"};
@@ -136,13 +151,20 @@ FollowedValues follow_values(const History& history, const Counterexample& count
     const auto look_at = [&](std::string_view text, Time at, std::size_t line) {
       const std::optional<std::size_t> offset = at >= history.call(update) ? offset_of(value, text, anchors) : std::nullopt;
       if (offset) followed.carriers.push_back({line, value, *offset, excerpt_at(text, *offset)});
+      return offset.has_value();
     };
+    std::map<std::pair<std::uint32_t, std::uint64_t>, std::size_t> marked_lines;  // by node and pattern
     for (const Trace::Note& note : trace.notes) {
-      if (trace.texts[note.what] == "logged") look_at(trace.texts[note.text], note.at, note.line);
+      const std::string& text = trace.texts[note.text];
+      if (trace.texts[note.what] != "logged" || text.find(value) == std::string::npos) continue;
+      std::size_t& marked = marked_lines[{note.node, pattern_hash(text)}];
+      if (marked < kAlikeLinesMax && look_at(text, note.at, note.line)) ++marked;
     }
-    for (const Trace::Message& message : trace.messages) {
-      const std::string& body = trace.bodies[message.body];
-      look_at(message.is_binary ? bytes_of_hex(body) : body, message.sent, message.line);
+    std::vector<bool> has_carrier(trace.nodes.size());
+    for (const Trace::Message* message : by_arrival) {
+      if (has_carrier[message->to]) continue;
+      const std::string& body = trace.bodies[message->body];
+      has_carrier[message->to] = look_at(message->is_binary ? bytes_of_hex(body) : body, message->sent, message->line);
     }
   }
   return followed;

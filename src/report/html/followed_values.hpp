@@ -21,10 +21,12 @@ struct FollowedValues {
 
   std::vector<OpId> updates;  ///< the most telling first
   std::string remark;         ///< if a read has a value of another key: "6 was appended to k0."
+  /// For each value and node: the first message that reached the node with it, or else the first that was sent there, and the node's first
+  /// two log lines of each pattern.
   std::vector<Carrier> carriers;
 };
 
-/// Cost: linear in the history and the trace.
+/// Cost: O(n log n) in the history and the trace.
 [[nodiscard]] FollowedValues follow_values(const History& history, const Counterexample& counterexample, const Trace& trace);
 
 }  // namespace clio

@@ -23,6 +23,7 @@
 #include "adapters/input/input_text.hpp"
 #include "adapters/json/json_cursor.hpp"
 #include "checker/support/number_text.hpp"
+#include "src/report/html/arrivals.hpp"
 #include "src/report/html/heartbeats.hpp"
 #include "src/report/html/trace_event.hpp"
 #include "src/report/html/trace_invocations.hpp"
@@ -124,6 +125,7 @@ class Reader {
     sort_by(trace_.notes, &Trace::Note::at);
     name_nodes();
     find_heartbeats(trace_, history_);
+    if (trace_.of_servers || trace_.named) relate_arrivals(trace_);
     return std::move(trace_);
   }
 
@@ -251,6 +253,10 @@ class Reader {
     trace_.notes.push_back({.node = *where, .at = at, .what = intern(what == "state" ? event.kind : what), .operation = about(event), .text = intern(detail(event), Trace::kLineMax), .line = line_,
                             .leads = what == "view" && event.of ? std::int64_t{event.of == event.node} : event.leads ? 1 : event.steps_down ? 0 : Trace::kNone, .is_quoted = event.quoted,
                             .label = intern(event.label)});
+    if (what == "power-failed" && !event.body.empty()) {
+      trace_.notes.back().body = static_cast<std::uint32_t>(trace_.bodies.size());
+      trace_.bodies.push_back(cut_to(event.body, Trace::kBodyMax));
+    }
     if (event.quoted) quoted_.emplace_back(trace_.notes.back(), event.quoted_by);
   }
 

@@ -31,6 +31,8 @@ struct Trace {
     bool is_binary = false;          ///< its body is hexadecimal
     bool is_handshake = false;       ///< it opens or closes a connection
     bool is_heartbeat = false;       ///< see heartbeats.hpp
+    bool precedes_action = false;    ///< see arrivals.hpp, also for the next two
+    std::size_t sender_restart = 0, receiver_restart = 0;  ///< the line of a stop or a restart between its sending and its arrival
   };
   /// An attempt that reached a node, and what the node answered.
   struct Exchange {
@@ -54,6 +56,8 @@ struct Trace {
     bool is_quoted = false;      ///< by a finding
     std::uint32_t unusual = 0;   ///< of a line that `compared_with` lacks: the number of its pattern, from 1
     std::uint32_t label = 0;     ///< of an end that is no crash and no failure
+    std::size_t preceded_by = 0; ///< of a log line: the `arrival_line` of the last message that reached its node
+    std::uint32_t body = 0;      ///< of a power failure: its damaged files as JSON, in `bodies`
   };
   /// When a node sent the last bytes of an operation's answer.
   struct Reply {

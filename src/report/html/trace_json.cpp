@@ -76,18 +76,20 @@ std::string trace_json(const Trace& trace) {
   tree["bodies"] = trace.bodies;
   std::string json = json_line(tree);
   json.pop_back();
-  add_trace_table(json, "messages", "from to number sent arrived lost text because body line arrivalLine binary quiet", trace.messages,
-                  [](TraceTable& table, const Trace::Message& m) {
+  add_trace_table(json, "messages",
+                  "from to number sent arrived lost text because body line arrivalLine binary quiet senderRestart receiverRestart",
+                  trace.messages, [](TraceTable& table, const Trace::Message& m) {
                     table.row(m.from, m.to, m.number, m.sent, m.arrived, m.lost, m.text, m.because, m.body, m.line, m.arrival_line,
-                              m.is_binary, m.is_heartbeat);
+                              m.is_binary, m.is_heartbeat, m.sender_restart, m.receiver_restart);
                   });
   add_trace_table(json, "exchanges", "operation node time answer text body line session request", trace.exchanges,
                   [](TraceTable& table, const Trace::Exchange& e) {
                     table.row(e.operation, e.node, e.at, e.answer, e.text, e.body, e.line, e.session, e.request);
                   });
-  add_trace_table(json, "notes", "node time what operation text line leads quoted unusual label", trace.notes,
+  add_trace_table(json, "notes", "node time what operation text line leads quoted unusual label precededBy body", trace.notes,
                   [](TraceTable& table, const Trace::Note& n) {
-                    table.row(n.node, n.at, n.what, n.operation, n.text, n.line, n.leads, n.is_quoted, n.unusual, n.label);
+                    table.row(n.node, n.at, n.what, n.operation, n.text, n.line, n.leads, n.is_quoted, n.unusual, n.label, n.preceded_by,
+                              n.body);
                   });
   add_trace_table(json, "gaps", "part from until firstLine lastLine count", trace.gaps,
                   [](TraceTable& table, const Trace::Gap& g) { table.row(g.part, g.from, g.until, g.first_line, g.last_line, g.count); });

@@ -36,6 +36,7 @@ off_t Disk::before_write(const FoundFile& file, off_t offset, off_t length) {
   log.undo.before_write(file, bytes, serial_, written.first_hole);
   if (log.undo.take_overflow()) commit_journal();
   if (start_of_block(offset) <= written.first_hole) written.first_hole = std::max(written.first_hole, next_block(bytes.end));
+  times_[key_of(file.status)].written = agenda_.now();
   // A write changes the inode only if the clock has ticked since the last one.
   if (const Nanos tick = agenda_.now() / kCoarseClockTick; std::exchange(written.tick, tick) != tick) log.last_change = serial_;
   return length;
@@ -146,6 +147,7 @@ Disk::Log& Disk::log_to_change(const FileKey& file) {
   Log& log = logs_[file];
   if (!log.undo.is_dirty()) log.dirty_since = agenda_.now();
   (void)next_serial();
+  times_.try_emplace(file);  // so that a sync of the whole disk counts for it
   return log;
 }
 
@@ -158,6 +160,7 @@ Disk::Written& Disk::note_written(const FileKey& file) {
 void Disk::drop(const FileKey& file) {
   logs_.erase(file);
   written_.erase(file);
+  times_.erase(file);
   std::erase_if(damage_, [&](const Damage& damage) { return damage.file == file; });
 }
 
@@ -216,6 +219,7 @@ int Disk::end_sync(const FileKey& file, Serial mark, const Sync& sync) {
   flushed_ = std::max(flushed_, mark);  // MySQL's O_DIRECT_NO_FSYNC relies on that
   drop_durable(log);
   log.writes_back_at_close.xfs = false;
+  times_[file].synced = agenda_.now();
   if (sync.bytes.end == ByteRange().end) log.dirty_since = agenda_.now();
   return 0;
 }
@@ -239,6 +243,7 @@ void Disk::end_sync_of_all(Serial mark) {
   mark = std::min(mark, serial_);
   flushed_ = std::max(flushed_, mark);
   for (const DiskFormat format : kDiskFormats) commit(format, mark);
+  for (auto& [file, times] : times_) times.synced = agenda_.now();
   for (auto& [file, log] : logs_) {
     write_back_range(log, {}, mark);
     drop_durable(log);
@@ -292,22 +297,26 @@ Aftermath Disk::forget_unsynced(Outage outage) {
   if (outage.torn) cut.disk.committed = draw_end_of_journal(cut.disk.format);
 
   std::vector<Loss> lost = names_.undo(cut.disk.committed + 1);
+  std::vector<FileWithLoss> damaged;
   for (const FoundFile& file : files_below(folder_)) {
     const auto log = logs_.extract(key_of(file.status));
     if (!log || !S_ISREG(file.status.st_mode)) continue;
     UndoLog& undo = log.mapped().undo;
+    const std::size_t lost_before = lost.size();
     if (const std::vector<Serial> discards = undo.discards(); !discards.empty() && discards.back() > cut.disk.committed)
       lost.push_back({Loss::Kind::resizing, file.path});
     if (const auto written = written_.find(log.key()); written != written_.end())
       written->second.first_hole = std::min(written->second.first_hole, start_of_block(undo.first_new_block(cut.disk.format)));
     if (const std::uint64_t bytes = undo.undo(file.path, random_, cut); bytes > 0) lost.push_back({.file = file.path, .bytes = bytes});
+    if (const Times& times = times_[log.key()]; lost.size() > lost_before)
+      damaged.push_back({file.path.substr(folder_.size() + 1), undo.is_mapped() ? std::nullopt : times.written, times.synced});
   }
   logs_.clear();
   commit_journal();
   for (Loss& one : lost) {
     for (std::string* name : {&one.file, &one.old_name}) name->erase(0, holds(*name) ? folder_.size() + 1 : 0);
   }
-  return {std::move(lost), garbage ? std::nullopt : std::optional(cut.disk.format)};
+  return {std::move(lost), garbage ? std::nullopt : std::optional(cut.disk.format), std::move(damaged)};
 }
 
 std::uint64_t Disk::set_trouble(DiskTrouble trouble) {
@@ -324,6 +333,7 @@ void Disk::renew() {
   commit_journal();
   logs_.clear();
   written_.clear();
+  times_.clear();
   damage_.clear();
 }
 

@@ -101,6 +101,10 @@ class Disk {
     bool by_server = true;
     std::uint64_t failed_syncs = 0;
   };
+  /// As in FileWithLoss. Only reports use it.
+  struct Times {
+    std::optional<Nanos> written, synced;
+  };
   struct Damage {
     FileKey file;
     off_t offset;
@@ -132,6 +136,7 @@ class Disk {
   const std::string folder_;
   std::map<FileKey, Log> logs_;
   std::map<FileKey, Written> written_;
+  std::map<FileKey, Times> times_;
   NameJournal names_;
   Serial serial_ = 0, flushed_ = 0;
   ByFormat<Serial> committed_;

@@ -88,9 +88,9 @@ class Story {
       seen = new Set();
     // the lines after them
     const toldEnds = new Set(trace.faults.filter((fault) => fault.kind === "end").map((fault) => fault.endLine + 1));
-    for (const { node, time, what, operation, text, line, leads, quoted, unusual, label } of rowsOf(trace, "notes")) {
+    for (const { node, time, what, operation, text, line, leads, quoted, unusual, label, precededBy, body } of rowsOf(trace, "notes")) {
       const said = trace.texts[text],
-        event = { kind: "fault", column: node + 1, at: this.at(time), line, leads: leads === 1, stepsDown: leads === 0 };
+        event = { kind: "fault", column: node + 1, at: this.at(time), line, leads: leads === 1, stepsDown: leads === 0, precededBy };
       const isFirst = !seen.has(node);
       switch (trace.texts[what]) {
         case "logged":
@@ -117,6 +117,7 @@ class Story {
             ...event,
             text: said ? `power fails; the disk loses ${said}` : "power fails; the disk loses nothing",
             loss: said !== "",
+            files: [parsedJson(trace.bodies[body])].flat().filter((one) => typeof one?.file === "string"),
           });
           break;
         case "member":
@@ -176,7 +177,7 @@ class Story {
     }
   }
 
-  /** A message stands where it is sent. One that took long also stands where it arrives. */
+  /** A message stands where it is sent. One that took long or crossed a restart also stands where it arrives. */
   addMessages() {
     const { texts, bodies, named } = this.trace,
       late = Math.max(this.millisecond, LATE * this.marks.usualDelay);
@@ -194,9 +195,16 @@ class Story {
         typed: named,
       });
       message.late = !message.lost && isFinite(message.arrived) && message.arrived - message.sent > late;
-      this.add({ kind: "message", column: message.from, at: message.sent, line: message.line, message });
-      if (message.late)
-        this.add({ kind: "message", column: message.to, at: message.arrived, line: message.arrivalLine, message, arrives: true });
+      message.event = this.add({ kind: "message", column: message.from, at: message.sent, line: message.line, message });
+      if (message.late || message.senderRestart || message.receiverRestart)
+        message.event = this.add({
+          kind: "message",
+          column: message.to,
+          at: message.arrived,
+          line: message.arrivalLine,
+          message,
+          arrives: true,
+        });
     }
     for (const { operation, node, time, answer, text, body, line } of rowsOf(this.trace, "exchanges")) {
       const at = this.at(time),
@@ -301,6 +309,28 @@ class Story {
     const state = this.spans.find((span) => holds(span) && (span.state === "paused" || span.state === "down"))?.state;
     const delay = message.late ? `takes ${this.duration(message.arrived - message.sent)}, ` : "";
     return `${delay}arrives ${this.time(message.arrived)}${state ? ` while ${this.columns[message.to]} is ${state}` : ""}`;
+  }
+
+  /** "sent before n0 restarted", for each end of the message that stopped or restarted while it was in flight. */
+  crossingsOf({ senderRestart, receiverRestart }) {
+    return [...new Set([senderRestart, receiverRestart])]
+      .filter(Boolean)
+      .map((line) => this.byLine.get(line))
+      .map(({ column, down }) => `sent before ${this.columns[column]} ${down ? "stopped" : "restarted"}`);
+  }
+
+  /** The last message that reached a node before its log line, after the others that arrived at the same time. */
+  messagesBefore({ precededBy }) {
+    const last = precededBy && this.messages.find((message) => message.arrivalLine === precededBy);
+    const cameWith = (one) => one.to === last.to && one.arrived === last.arrived && !one.lost && one.arrivalLine <= precededBy;
+    return last ? this.messages.filter(cameWith).sort((a, b) => a.arrivalLine - b.arrivalLine) : [];
+  }
+
+  /** "log: last write at 7.0250 s, last completed sync at 6.9131 s" */
+  damageText({ file, written, synced }) {
+    const when = (time) => this.time(this.from + time * this.trace.microsecond);
+    const write = Number.isInteger(written) ? `last write at ${when(written)}` : "time of the last write unknown";
+    return `${shown(file)}: ${write}, ${Number.isInteger(synced) ? `last completed sync at ${when(synced)}` : "no completed sync"}`;
   }
 
   /** What its row says. */

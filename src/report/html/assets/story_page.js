@@ -28,6 +28,7 @@ class StoryPage {
     this.rows = new StoryRows(this.story, {
       moved: (from, until) => this.strip.showView(from, until),
       chose: (event) => this.address(`event/${event.i}`),
+      follow: (event) => ((event.open = true), this.go(event)),
     });
     const plot = h("img", {
       src: "data:image/svg+xml;charset=utf-8," + encodeURIComponent(document.latency),
@@ -83,9 +84,9 @@ class StoryPage {
       { class: "toolbar story-toolbar" },
       h("span", { class: "group" }, this.tabs),
       h("a", { href: `#/h/${this.number}/history` }, "History and proof"),
-      toggle("messages", "all messages", "Unfold all messages"),
+      toggle("messages", "all messages", "Show every message, including heartbeats"),
       story.heartbeats > 0 &&
-        toggle("heartbeats", `with ${grouped(story.heartbeats)} heartbeats`, "Also count and show what timers send with nothing new"),
+        toggle("heartbeats", `with ${grouped(story.heartbeats)} heartbeats`, "Include heartbeats in the folded messages after each row"),
       h("label", { class: "find" }, this.search),
       this.counted,
       this.only,
@@ -127,7 +128,7 @@ class StoryPage {
   lookInto(event) {
     const { marks, byLine } = this.story;
     for (const line of marks.turns.find((turn) => turn.line === event.line)?.messages ?? []) byLine.get(line).message.unfolded = true;
-    event.open ||= Boolean(event.known);
+    event.open ||= Boolean(event.known || event.precededBy);
     this.go(event);
   }
   go(event) {

@@ -8,9 +8,9 @@ const KNOWN_LISTED_MAX = 10;
 const TEXT_WIDTH_MIN = 270; // a text covers further columns if its own is narrower
 
 class StoryRows {
-  /** `moved` is told the first and the last time in view, and `chose` the event that the reader has clicked. */
-  constructor(story, { moved, chose }) {
-    Object.assign(this, { story, moved, chose });
+  /** `moved` is told the first and the last time in view, `chose` the event that the reader has clicked, and `follow` a link's target. */
+  constructor(story, { moved, chose, follow }) {
+    Object.assign(this, { story, moved, chose, follow });
     this.shows = { messages: false, heartbeats: false, onlyFound: false };
     this.hiddenColumns = new Set();
     this.head = h("div", { class: "story-row story-head" });
@@ -33,17 +33,11 @@ class StoryRows {
     for (const event of story.events) {
       if (event.silent || this.hiddenColumns.has(event.column) || (shows.onlyFound && !event.found && event.kind !== "round")) continue;
       if (event.message) {
-        if (event.message.quiet && !shows.heartbeats && !event.found && event !== this.chosen) continue;
+        const { quiet, unfolded, carrier } = event.message,
+          isShown = shows.messages || unfolded || carrier || event.found || event === this.chosen;
+        if (quiet && !shows.heartbeats && !isShown) continue;
         last.messages++;
-        if (
-          shows.messages ||
-          last.event.showsMessages ||
-          event.message.unfolded ||
-          event.message.carrier ||
-          event.found ||
-          event === this.chosen
-        )
-          rows.push({ event, messages: 0 });
+        if (isShown || last.event.showsMessages) rows.push({ event, messages: 0 });
       } else if (!event.fold || event.fold.open || event.found) {
         rows.push((last = { event, messages: 0 }));
       } else if (event.fold !== lastFold) {
@@ -163,6 +157,7 @@ class StoryRows {
     const { story } = this,
       flags = ["marked", "unusual", "leads", "found", "exit", "loss", "open"].filter((flag) => event[flag]);
     if ((event.message ?? event).carrier || event.message?.unfolded) flags.push("followed");
+    else if (event.message?.quiet) flags.push("quiet");
     const placed = (element, first, span = 1) => ((element.style.gridColumn = `${first + 3} / span ${span}`), element);
     const toggle = (flag) => this.change(() => (event[flag] = !event[flag]), event);
     const fold =
@@ -209,7 +204,7 @@ class StoryRows {
     const first = Math.min(Math.max(0, this.columns.indexOf(event.column)), this.columns.length - (this.span > 2 ? this.span : 1));
     const span = Math.min(this.columns.length - first, event.column === ALL_COLUMNS ? Infinity : event.message ? 2 * this.span : this.span);
     const open = () => getSelection().isCollapsed && ((this.chosen = event), toggle("open"), this.chose(event));
-    const opens = event.message || event.kind === "log" || event.kind === "operation";
+    const opens = event.message || event.kind === "log" || event.kind === "operation" || event.precededBy > 0;
     const text = h(
       "span",
       {
@@ -224,6 +219,7 @@ class StoryRows {
       },
       this.prefixOf(event, this.span > 1),
       quoted(story.textOf(event)),
+      event.files?.map((file) => h("div", { class: "story-file" }, quoted(story.damageText(file)))),
     );
     text.classList.toggle("is-shifted", this.columns.indexOf(event.column) > first);
     append(row, [placed(text, first, span), event.open && this.wholeText(event)]);
@@ -247,7 +243,29 @@ class StoryRows {
       ? `arrives, sent at ${story.time(message.sent)}`
       : message.from > 0 && message.to > 0 && story.fateOf(message);
     const kind = message.late || message.lost || !isFinite(message.arrived) ? "story-fate" : "story-arrival";
-    return [tag(story.linkOf(message)), fate && tag(`(${fate})`, kind), has(message)];
+    const crossings = story.crossingsOf(message).map((text) => tag(text, "story-tag"));
+    return [tag(story.linkOf(message)), fate && tag(`(${fate})`, kind), crossings, has(message)];
+  }
+
+  /** Links to the messages that reached a node last before its log line or exit. */
+  precedingList(event) {
+    const { story } = this,
+      all = story.messagesBefore(event);
+    if (all.length === 0) return null;
+    const link = (message) =>
+      h(
+        "button",
+        { type: "button", class: "link", onclick: () => this.follow(message.event) },
+        this.prefixOf({ message }),
+        quoted(messageGist(message)),
+      );
+    const what = all.length > 1 ? `${grouped(all.length)} messages that arrived together` : "a message that arrived";
+    return h(
+      "div",
+      { class: "story-preceding" },
+      h("p", { class: "sub" }, `Preceded by ${what} ${story.duration(event.at - all[0].arrived)} earlier:`),
+      all.map(link),
+    );
   }
 
   /** What had reached the node when it answered, and what had not. */
@@ -315,7 +333,13 @@ class StoryRows {
         ),
         event.known && this.knownList(event),
       );
-    if (!message) return h("div", { class: "story-whole" }, h("pre", { class: "body" }, readableText(event.raw)));
+    if (!message)
+      return h(
+        "div",
+        { class: "story-whole" },
+        h("pre", { class: "body" }, readableText(event.raw ?? event.text)),
+        this.precedingList(event),
+      );
     const fate = message.lost
       ? `lost: ${message.because}`
       : isFinite(message.arrived)
