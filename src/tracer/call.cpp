@@ -13,7 +13,6 @@
 namespace clio::tracer {
 namespace {
 
-constexpr std::size_t kPageBytes = 4096;
 constexpr std::size_t kTransferBytesMax = std::size_t{1} << 30;
 
 class ThreadWaker final : public Watcher {
@@ -54,11 +53,23 @@ Nanos Call::now() const { return kernel_.now(); }
 std::string Call::bytes(Address from, std::size_t count) const {
   if (count > kTransferBytesMax) throw Failure{EFAULT};
   std::string bytes(count, '\0');
-  if (!thread_.tracee.read(from, bytes.data(), count)) throw Failure{EFAULT};
+  copy(from, bytes.data(), count);
   return bytes;
 }
 
+void Call::copy(Address from, void* into, std::size_t count) const {
+  const Address page = from - from % kPageBytes;
+  if (!caches_reads_ || count == 0 || from - page + count > kPageBytes) {
+    if (!thread_.tracee.read(from, into, count)) throw Failure{EFAULT};
+    return;
+  }
+  if (std::exchange(cached_page_, std::nullopt) != page && !thread_.tracee.read(page, cache_.data(), kPageBytes)) throw Failure{EFAULT};
+  cached_page_ = page;
+  std::memcpy(into, &cache_[from - page], count);
+}
+
 void Call::put_bytes(Address to, std::string_view bytes) const {
+  cached_page_.reset();
   if (!thread_.tracee.write(to, bytes.data(), bytes.size())) throw Failure{EFAULT};
 }
 
@@ -75,13 +86,16 @@ std::string Call::text(Address from) const {
 Buffers Call::buffers(Address array, std::size_t count) const {
   if (count > IOV_MAX) throw Failure{EINVAL};
   Buffers buffers(count);
-  if (!thread_.tracee.read(array, buffers.data(), count * sizeof(iovec))) throw Failure{EFAULT};
+  copy(array, buffers.data(), count * sizeof(iovec));
   return buffers;
 }
 
 std::string Call::gather(const Buffers& from, std::size_t skip, std::size_t most) const {
   std::string all;
-  for_each_piece(from, skip, std::min(most, kTransferBytesMax), [&](Address address, std::size_t size) { all += bytes(address, size); });
+  for_each_piece(from, skip, std::min(most, kTransferBytesMax), [&](Address address, std::size_t size) {
+    all.resize(all.size() + size);
+    copy(address, &all[all.size() - size], size);
+  });
   return all;
 }
 
@@ -162,6 +176,7 @@ void Call::watch(WaitList& list) {
 
 Outcome Call::wait(Signals signals) {
   signals_ = signals;
+  if (process().threads.size() > 1) cached_page_.reset();
   return {Outcome::Kind::waits, 0};
 }
 

@@ -67,11 +67,15 @@ class Call {
 
   // The program's memory. A bad address throws Failure{EFAULT}.
   [[nodiscard]] std::string bytes(Address from, std::size_t count) const;
+  void copy(Address from, void* into, std::size_t count) const;
+  /// From now on, a small read fetches its whole page, and further reads use that copy. Writes discard it, and so does a wait during which
+  /// another thread can run. Only for handlers that do not call execute().
+  void cache_reads() { caches_reads_ = true; }
   void put_bytes(Address to, std::string_view bytes) const;
   template <class T>
   [[nodiscard]] T get(Address from) const {
     T value;
-    std::memcpy(&value, bytes(from, sizeof value).data(), sizeof value);
+    copy(from, &value, sizeof value);
     return value;
   }
   /// Does nothing if `to` is null. Padding is copied too, so clear it.
@@ -142,6 +146,8 @@ class Call {
   friend class Scheduler;
   friend class SignalSender;
 
+  static constexpr std::size_t kPageBytes = 4096;
+
   Kernel& kernel_;
   Thread& thread_;
   long number_;
@@ -155,7 +161,10 @@ class Call {
   std::size_t scratch_used_ = 0;
   Signals signals_ = Signals::stay;
   bool has_waited_ = false;
+  bool caches_reads_ = false;
   mutable bool is_unsupported_ = false;
+  mutable std::optional<Address> cached_page_;
+  mutable std::array<char, kPageBytes> cache_;
 };
 
 [[nodiscard]] Buffers single_buffer(Address address, std::size_t size);

@@ -159,7 +159,11 @@ bool Scheduler::finish_call(Thread& thread) {
   if (outcome.kind == Outcome::Kind::answered) thread.tracee.set_result(outcome.value);
   if (outcome.kind == Outcome::Kind::passed && changes_mask(call.number()) && !thread.process.pending.empty()) thread.tracee.finish_call();
   const Nanos rest = std::max(rest_of_retry, thread.idleness.after_call(call.number(), outcome));
-  if (thread.idleness.is_due_for_a_look()) look_at_cpu_time(thread);
+  if (thread.idleness.is_due_for_a_look()) {
+    // The stack cannot be unwound from the clock page, so a loop that reads the clock should be caught between its system calls.
+    if (thread.tracee.program_counter() - ClockPage::kCode < processor::kPageBytesMax) kernel_.watchdog().note_spin();
+    look_at_cpu_time(thread);
+  }
   thread.call.reset();
   thread.futex.reset();
   if (rest > 0 && !thread.delivering) suspend(thread, kernel_.agenda().now() + rest);
@@ -199,6 +203,7 @@ void Scheduler::run_to_next_call(Thread& thread) {
   const Probed stop = run_to_stop(thread);
   agenda.advance(host.after(kernel_.clock_page().passed(), agenda.now()) - agenda.now());
   if (kernel_.clock_page().passed() > 0) thread.retries.after_reading_clock();
+  if (stop.cycle != 0) kernel_.watchdog().note_spin();
   if (stop.cycle != 0) return suspend(thread, agenda.now() + thread.idleness.after_spin(stop.cycle));
   if (!WIFSTOPPED(*stop.status)) return kernel_.processes().died(thread, *stop.status);
   agenda.advance(kCallTakes);

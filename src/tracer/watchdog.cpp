@@ -3,6 +3,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <csignal>
 #include <fstream>
 #include <sstream>
@@ -12,8 +13,10 @@
 namespace clio::tracer {
 namespace {
 
-constexpr auto kWatchEvery = std::chrono::milliseconds(5);
-constexpr int kLooksAsleepMax = 2'000;
+// Each nudge may lead to a probe, which is wasted on a thread that only computes or waits for the core. So the watchdog is slow until it
+// has a suspect. A long cycle is found only after many nudges, so a nudge is followed by some fast checks.
+constexpr std::chrono::milliseconds kSlowPeriod{50}, kFastPeriod{5}, kAsleepMax{10'000};
+constexpr int kFastChecksAfterNudge = 4;
 constexpr unsigned kBitsOfId = 22;  // PID_MAX_LIMIT
 constexpr std::uint64_t kIdMask = (1U << kBitsOfId) - 1;
 
@@ -62,16 +65,20 @@ void Watchdog::expect(pid_t thread, pid_t process, bool nudged) {
 void Watchdog::watch() {
   std::unique_lock lock(mutex_);
   std::uint64_t seen = 0;
-  int looks_asleep = 0;
-  while (!wake_.wait_for(lock, kWatchEvery, [this] { return over_; })) {
+  std::chrono::milliseconds asleep{0};
+  for (int fast_checks = 0;; fast_checks = std::max(fast_checks - 1, 0)) {
+    const std::chrono::milliseconds period = fast_checks > 0 || has_seen_spin_ ? kFastPeriod : kSlowPeriod;
+    if (wake_.wait_for(lock, period, [this] { return over_; })) return;
     const std::uint64_t awaited = awaited_.load(std::memory_order_relaxed);
     const auto thread = static_cast<pid_t>(awaited & kIdMask), process = static_cast<pid_t>(awaited >> kBitsOfId & kIdMask);
     const bool lasts = std::exchange(seen, awaited) == awaited && thread != 0, nudged = (awaited >> 2 * kBitsOfId & 1U) != 0;
     const char state = lasts ? usage_of(thread).state : '\0';
-    looks_asleep = state == 'S' ? looks_asleep + 1 : 0;
-    if (looks_asleep == kLooksAsleepMax) hang_ = true;
-    if (looks_asleep == kLooksAsleepMax || (nudged && state == 'R' && awaited_.load() == awaited))
+    asleep = state == 'S' ? asleep + period : std::chrono::milliseconds(0);
+    if (asleep >= kAsleepMax) hang_ = true;
+    if (asleep >= kAsleepMax || (nudged && state == 'R' && awaited_.load() == awaited)) {
       syscall(SYS_tgkill, process, thread, SIGSTOP);
+      fast_checks = kFastChecksAfterNudge + 1;
+    }
   }
 }
 

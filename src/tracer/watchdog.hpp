@@ -11,8 +11,8 @@
 
 namespace clio::tracer {
 
-/// Sends SIGSTOP to a thread that does not come back to the tracer: every few milliseconds if it computes, and once if it has slept in the
-/// real kernel for ten seconds.
+/// Sends SIGSTOP to a thread that does not come back to the tracer: every few milliseconds once it has computed for a while, and if it
+/// has slept in the real kernel for ten seconds.
 class Watchdog {
  public:
   Watchdog() { start(); }
@@ -26,6 +26,8 @@ class Watchdog {
 
   /// The tracer waits for this thread from now on; 0: for none. Unless it is `nudged`, it may compute undisturbed.
   void expect(pid_t thread, pid_t process = 0, bool nudged = false);
+  /// A program that has spun will probably spin again, so from now on a computing thread gets its first SIGSTOP sooner.
+  void note_spin() { has_seen_spin_ = true; }
   [[nodiscard]] bool has_found_a_hang() const { return hang_.load(); }
 
  private:
@@ -33,7 +35,7 @@ class Watchdog {
 
   std::uint64_t waits_ = 0;
   std::atomic<std::uint64_t> awaited_ = 0;  ///< the number of the wait, and the arguments of expect()
-  std::atomic<bool> hang_ = false;
+  std::atomic<bool> hang_ = false, has_seen_spin_ = false;
   std::mutex mutex_;
   std::condition_variable wake_;
   bool over_ = false;

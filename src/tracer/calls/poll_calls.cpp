@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <type_traits>
+#include <utility>
 
 #include "src/tracer/calls/families.hpp"
 #include "src/tracer/calls/timeouts.hpp"
@@ -26,41 +27,45 @@ bool poll_times_out(Call& call, Nanos timeout, Address mask) {
 /// One look at some descriptors.
 class PollScan {
  public:
-  explicit PollScan(Call& call) : call_(call) {}
+  explicit PollScan(Call& call) : call_(call) { seen_.reserve(kUsualCount); }
 
   [[nodiscard]] unsigned events_of(int descriptor) {
-    std::shared_ptr<Description> file = call_.description(descriptor);
-    if (file && !file->is_real()) return seen_.emplace_back(std::move(file))->events();
+    const auto found = descriptors_.find(descriptor);
+    Description* const file = found == descriptors_.end() ? nullptr : found->second.description.get();
+    if (file != nullptr && !file->is_real()) return seen_.emplace_back(file)->events();
     return is_open(call_, descriptor) ? POLLIN | POLLRDNORM | POLLOUT | POLLWRNORM : POLLNVAL;
   }
 
   /// Waits for a change of any of them.
   [[nodiscard]] Outcome wait() {
-    for (const std::shared_ptr<Description>& file : seen_) call_.watch(file->watchers);
+    for (Description* const file : seen_) call_.watch(file->watchers);
     return call_.wait(Call::Signals::interrupt);
   }
 
  private:
+  static constexpr std::size_t kUsualCount = 32;
+
   Call& call_;
-  std::vector<std::shared_ptr<Description>> seen_;
+  const Descriptors& descriptors_ = call_.descriptors();
+  std::vector<Description*> seen_;
 };
 
 Outcome poll_descriptors(Call& call, Nanos timeout, Address mask) {
   const auto count = static_cast<unsigned>(call.argument(1));
   if (count > kMostPolled) return fail(EINVAL);
-  const std::string before = count == 0 ? std::string() : call.bytes(call.argument(0), count * sizeof(pollfd));
-  std::string after = before;
+  call.cache_reads();
+  std::vector<pollfd> entries(count);
+  call.copy(call.argument(0), entries.data(), count * sizeof(pollfd));
   PollScan scan(call);
   long ready = 0;
-  for (std::size_t at = 0; at < after.size(); at += sizeof(pollfd)) {
-    pollfd entry{};
-    std::memcpy(&entry, &after[at], sizeof entry);
+  bool has_changed = false;
+  for (pollfd& entry : entries) {
     const unsigned wanted = static_cast<unsigned short>(entry.events) | POLLERR | POLLHUP | POLLNVAL;
-    entry.revents = static_cast<short>(entry.fd < 0 ? 0 : scan.events_of(entry.fd) & wanted);
-    if (entry.revents != 0) ++ready;
-    std::memcpy(&after[at], &entry, sizeof entry);
+    const auto events = static_cast<short>(entry.fd < 0 ? 0 : scan.events_of(entry.fd) & wanted);
+    has_changed |= std::exchange(entry.revents, events) != events;
+    if (events != 0) ++ready;
   }
-  if (after != before) call.put_bytes(call.argument(0), after);
+  if (has_changed) call.put_bytes(call.argument(0), {reinterpret_cast<const char*>(entries.data()), count * sizeof(pollfd)});
   return ready > 0 || poll_times_out(call, timeout, mask) ? answer(ready) : scan.wait();
 }
 
@@ -99,6 +104,7 @@ Outcome select_descriptors(Call& call, Nanos timeout, Address mask) {
 /// Runs a call whose timeout is in memory, where Linux replaces it by the time that is left.
 template <class Time>
 Outcome with_time_left(Call& call, Address timeout, Address mask, Outcome (*handler)(Call&, Nanos, Address)) {
+  call.cache_reads();
   const auto write_back = [&call, timeout] {
     if (timeout == 0) return;
     const Nanos left = std::clamp<Nanos>(call.time_left(), 0, Host::kLongest);

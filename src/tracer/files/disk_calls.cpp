@@ -94,6 +94,11 @@ Outcome allocate_range(Call& call) {
 }
 
 Outcome sync_descriptor(FileSystem& files, Call& call) {
+  const Sync::Kind of_file = call.number() == SYS_fsync ? Sync::Kind::all : Sync::Kind::data;
+  if (WrittenFile* const written = WrittenFile::at(call, call.integer(0)); written != nullptr && call.number() != SYS_sync_file_range) {
+    if (!sync_is_over(files, call)) return call.wait(Call::Signals::stay);
+    return answer(written->is_still_on_disk(call, call.integer(0)) ? written->end_sync(call.progress, {of_file}) : 0);
+  }
   const Place file = place_of_descriptor(call, call.integer(0));
   if (file.error != 0) return fail(file.error);
   if (!S_ISREG(file.status.st_mode) && !S_ISDIR(file.status.st_mode)) return fail(EINVAL);
@@ -107,8 +112,6 @@ Outcome sync_descriptor(FileSystem& files, Call& call) {
     if ((call.integer(3) & SYNC_FILE_RANGE_WRITE) != 0) disk->hand_to_device(key_of(file.status), {offset, end});
     return answer(0);
   }
-  const Sync::Kind of_file = call.number() == SYS_fsync ? Sync::Kind::all : Sync::Kind::data;
-  if (WrittenFile* const written = WrittenFile::at(call, call.integer(0))) return answer(written->end_sync(call.progress, {of_file}));
   return answer(disk->end_sync(key_of(file.status), call.progress, {S_ISDIR(file.status.st_mode) ? Sync::Kind::folder : of_file}));
 }
 

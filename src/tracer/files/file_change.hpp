@@ -55,7 +55,7 @@ struct FileChange {
   Serial serial = 0;
   ByteRange bytes;  ///< those that it writes or discards; empty for a new size that cuts off nothing
   off_t old_size = 0;
-  std::string old_bytes;                       ///< from the beginning of `bytes` on
+  std::string old_bytes;                       ///< from the beginning of `bytes` on; the rest were zeros
   bool allocates = false;                      ///< whether it is the first write to its block
   ByFormat<Serial> written{kNotYet, kNotYet};  ///< when the device got it
   ByFormat<Serial> sized{kNotYet, kNotYet};    ///< when the journal got the size that shows it

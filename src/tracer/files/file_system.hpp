@@ -56,7 +56,8 @@ struct FileSystem {
   Inodes inodes;
   InputWatch inputs{options, paths, inodes};
   FileWatches watches;
-  std::set<FileKey> named_later;  ///< as in Files
+  std::set<FileKey> named_later;   ///< as in Files
+  std::uint64_t name_changes = 0;  ///< calls of named()
 
  private:
   /// The real path of a folder in Paths::shared_memory() in which every user can write. This makes it if it is missing.

@@ -176,6 +176,7 @@ void FileSystem::reseed(std::uint64_t seed) {
 }
 
 void FileSystem::named(const Call& call, const std::string& path) {
+  ++name_changes;
   writes_to(path);
   if (FileStatus folder{}; ::stat(path.substr(0, path.rfind('/') + 1).c_str(), &folder) == 0)
     inodes.set_modified(key_of(folder), wall_time(call));

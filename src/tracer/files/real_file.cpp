@@ -10,6 +10,8 @@
 
 namespace clio::tracer {
 
+constexpr off_t kLongestRead = off_t{2} << 30;  // a sparse file can be far larger than the memory
+
 RealFile::RealFile(std::string path) : path_(std::move(path)), descriptor_(::open(path_.c_str(), O_RDWR | O_CLOEXEC)) {
   FileStatus status{};
   if (descriptor_ < 0 && errno == EACCES && ::stat(path_.c_str(), &status) == 0 && ::chmod(path_.c_str(), S_IRUSR | S_IWUSR) == 0) {
@@ -33,7 +35,6 @@ FileStatus RealFile::status() const {
 void RealFile::resize(off_t size) const { require(::ftruncate(descriptor_, size) == 0); }
 
 std::string RealFile::read(off_t offset, off_t length) const {
-  constexpr off_t kLongestRead = off_t{2} << 30;  // a sparse file can be far larger than the memory
   if (length > kLongestRead) give_up_on_disk(path_, "a call overwrites or cuts off more than 2 GiB of it");
   std::string bytes(static_cast<std::size_t>(length), '\0');
   for (off_t done = 0; done < length;) {
@@ -42,6 +43,16 @@ std::string RealFile::read(off_t offset, off_t length) const {
     done += count;
   }
   return bytes;
+}
+
+std::string RealFile::read_up_to_last_hole(off_t offset, off_t length) const {
+  if (length > kLongestRead) return read(offset, length);  // it throws, since a power failure would have to write all these zeros
+  off_t end = offset;
+  for (off_t data = 0; (data = ::lseek(descriptor_, end, SEEK_DATA)) >= 0 && data < offset + length;) {
+    end = ::lseek(descriptor_, data, SEEK_HOLE);
+    require(end > data);
+  }
+  return read(offset, std::min(end - offset, length));
 }
 
 std::map<off_t, std::string> RealFile::pieces(std::size_t most) const {

@@ -25,6 +25,8 @@ class RealFile {
   void resize(off_t size) const;
   /// Precondition: the file has these bytes.
   [[nodiscard]] std::string read(off_t offset, off_t length) const;
+  /// Like read(), but omits a hole at the end of the range. The real file system decides where that begins.
+  [[nodiscard]] std::string read_up_to_last_hole(off_t offset, off_t length) const;
   /// The blocks that are no holes, by offset. A whole block of zeros is empty. It stops once it has more than `most` bytes.
   [[nodiscard]] std::map<off_t, std::string> pieces(std::size_t most) const;
   void write(off_t offset, std::string_view bytes) const;

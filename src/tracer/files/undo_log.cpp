@@ -30,6 +30,12 @@ std::string bytes_before(const FileChange& change, off_t from, off_t to) {
   return padded_part(change.old_bytes, from - change.bytes.begin, to - change.bytes.begin);
 }
 
+/// A discard counts with all its bytes, so that the result does not depend on where the real file has holes.
+std::size_t memory_of(const FileChange& change) {
+  const off_t discarded = std::max<off_t>(change.bytes.end - change.bytes.begin, 0);
+  return sizeof(FileChange) + (change.is_write() ? change.old_bytes.size() : as_size(discarded));
+}
+
 void discard_in(std::string& content, const FileChange& change) {
   if (change.is_write()) return;
   const auto at = [&](off_t offset) { return content.begin() + std::min(offset, std::ssize(content)); };
@@ -70,7 +76,7 @@ void UndoLog::before_discard(const FoundFile& file, FileChange::Kind kind, ByteR
   change.written = change.sized = {serial, serial};
   if (bytes.begin < bytes.end) {
     forget_given_up(bytes);
-    change.old_bytes = RealFile(file.path).read(bytes.begin, bytes.end - bytes.begin);
+    change.old_bytes = RealFile(file.path).read_up_to_last_hole(bytes.begin, bytes.end - bytes.begin);
   }
   add(std::move(change));
 }
@@ -83,7 +89,7 @@ bool UndoLog::is_placed(off_t block) const {
 }
 
 void UndoLog::add(FileChange change) {
-  memory_ += sizeof(FileChange) + change.old_bytes.size();
+  memory_ += memory_of(change);
   changes_.push_back(std::move(change));
   while (memory_ > kUndoMemoryOfFile && changes_.size() > 1) make_room();
 }
@@ -95,7 +101,7 @@ void UndoLog::make_room() {
 
 void UndoLog::drop_oldest() {
   discard_in(durable_, changes_.front());
-  memory_ -= sizeof(FileChange) + changes_.front().old_bytes.size();
+  memory_ -= memory_of(changes_.front());
   changes_.pop_front();
 }
 

@@ -33,7 +33,8 @@ class WrittenFile final : public Description {
 
   [[nodiscard]] unsigned events() const override { return POLLIN | POLLOUT; }
   [[nodiscard]] mode_t type() const override { return S_IFREG; }
-  [[nodiscard]] Outcome read(Call& /*call*/, const Buffers& /*into*/) override { return pass(); }
+  [[nodiscard]] Outcome read(Call& /*call*/, const Buffers& /*into*/) override { return forget_position(), pass(); }
+  void forget_position() override { end_of_append_.reset(); }
   [[nodiscard]] Outcome write(Call& call, const Buffers& from) override { return write_at(call, {call.integer(0), from}); }
 
   /// A whole call.
@@ -41,6 +42,8 @@ class WrittenFile final : public Description {
   /// Writes, and leaves the sync to the caller.
   [[nodiscard]] WriteResult write_now(Call& call, const WriteRequest& request);
 
+  /// False if the file has no disk, or was moved out of its host's folder.
+  [[nodiscard]] bool is_still_on_disk(const Call& call, int descriptor);
   /// As Disk::end_sync(). As in Linux, it also fails once if a sync through another descriptor has failed since this one was opened.
   [[nodiscard]] int end_sync(Serial mark, const Sync& sync);
 
@@ -56,6 +59,10 @@ class WrittenFile final : public Description {
   FileSystem& files_;
   std::string path_;  ///< by which it was opened, real and absolute
   std::uint64_t failures_told_;
+  std::uint64_t on_disk_at_ = files_.name_changes;  ///< when the file was last found on its disk
+  /// Where the last write without an offset should have ended, if it extended the file. If the file has this size, the write was complete,
+  /// and this is the descriptor's position.
+  std::optional<off_t> end_of_append_;
   std::map<const Call*, WriteResult> syncing_;
 };
 
