@@ -12,6 +12,7 @@
 #include <ostream>
 
 #include "adapters/json/configuration_text.hpp"
+#include "adapters/text/shell_word.hpp"
 #include "checker/platform/platform.hpp"
 #include "src/cli/command.hpp"
 #include "src/cli/gate_session.hpp"
@@ -46,9 +47,11 @@ class GateCommand final : public Command {
     command.add_option("--base", base_, "Fail if anything is weaker than in this earlier result.json")->type_name("FILE");
     command.add_option("--out", out_, "Save the evidence in a new folder below this one")->type_name("DIR")->default_str(out_);
     command.add_flag("--json", json_, "Print the result as JSON");
-    command.add_flag("--verbose", verbose_, "Also print the figures of failing cases, each failure's rounds, and how to debug it");
+    command.add_flag("--verbose", verbose_, "Print everything that was tested and measured, and how to debug each failure");
     command.add_option("--seeds", seeds_, "Number of seeds")->default_str(kConfigured + std::to_string(usual.seeds.count))->type_name("N");
     command.add_option("--from", from_, "The first seed")->default_str(kConfigured + std::to_string(usual.seeds.from))->type_name("S");
+    command.add_option("--only", only_, "Run only this subject")->type_name("NAME");
+    add_shrink_option(command, shrink_);
     command.add_option("--shard", shard_, "Run only share K of N of the seeds, such as 3/8")->type_name("K/N");
     colour_.add(command);
     command.add_flag("--self-test", self_test_, "Test every protocol of the included store, and that each of its deliberate bugs is caught")->group(kInstead);
@@ -66,9 +69,12 @@ class GateCommand final : public Command {
     std::optional<gate::GateResult> base;
     if (!base_.empty()) base = base_result();
     if (base && !recheck_.empty()) throw UsageError("--base and --recheck exclude each other: kept runs are a sample");
+    if (only_ && (base || !shard_.empty() || !merge_.empty() || !recheck_.empty())) throw UsageError("--only does not go with --base, --shard, --merge or --recheck");
+    if (shrink_ && !configured && !self_test_) throw UsageError("--shrink goes with CONFIG or --self-test");
+    rerun_.has_summary = recheck_.empty();
     if (!shard_.empty()) return run_shard(console);
     const gate::GateResult result = !merge_.empty() ? merged(console, base ? &*base : nullptr) : recheck_.empty() ? gated(console, base ? &*base : nullptr) : rechecked();
-    console.out << (json_ ? gate::result_json(result) + "\n" : gate::text_report(result, 100, colour_.palette(console), gate::Caught::hidden, verbose_ ? gate::Detail::all : gate::Detail::brief));
+    console.out << (json_ ? gate::result_json(result) + "\n" : gate::text_report(result, 100, colour_.palette(console), gate::Caught::hidden, verbose_ ? gate::Detail::all : gate::Detail::brief, rerun_));
     return exit_status_of(result);
   }
 
@@ -112,6 +118,22 @@ class GateCommand final : public Command {
     }
   }
 
+  static void keep_only(const std::string& subject, gate::Config& config) {
+    std::vector<std::string> names;
+    for (const gate::Case& one : config.cases) {
+      if (names.empty() || names.back() != one.subject) names.push_back(one.subject);
+    }
+    std::erase_if(config.cases, [&](const gate::Case& one) { return one.subject != subject; });
+    if (config.cases.empty()) throw UsageError("--only is \"" + subject + "\"; " + expected_word(subject, {names.begin(), names.end()}));
+  }
+
+  /// Empty if the configuration cannot be read a second time.
+  [[nodiscard]] std::string own_command() const {
+    std::error_code unknown;
+    if (!self_test_ && !std::filesystem::is_regular_file(path_, unknown)) return "";
+    return "clio gate " + (self_test_ ? "--self-test" : shell_quoted(path_)) + (only_ ? " --only " + shell_quoted(*only_) : "");
+  }
+
   /// What is to be run, with the options that go before the configuration.
   struct Asked {
     gate::Config config;
@@ -133,7 +155,8 @@ class GateCommand final : public Command {
     gate::Config& config = all.config;
     if (from_) config.seeds.from = static_cast<std::uint64_t>(*from_);
     if (seeds_) config.seeds.count = static_cast<std::uint64_t>(*seeds_), config.seeds.budget.reset();
-    apply_limits(limits_.limits(), out_of_time_, config);
+    if (only_) keep_only(*only_, config);
+    apply_limits(limits_.limits(), shrink_, out_of_time_, config);
     if (const std::optional<std::string> refusal = gate::refusal(config, platform::own_program())) throw UsageError(path_ + ": " + *refusal);
     return all;
   }
@@ -145,7 +168,9 @@ class GateCommand final : public Command {
     gate::GateOptions options = session.options(out_, limits_.jobs());
     options.base = base;
     try {
-      return run(options);
+      auto result = run(options);
+      rerun_ = session.rerun(own_command());
+      return result;
     } catch (const gate::UnwritableEvidence& unwritable) {
       throw UsageError(unwritable.what());
     }
@@ -184,6 +209,9 @@ class GateCommand final : public Command {
   std::vector<std::string> merge_;
   bool self_test_ = false, json_ = false, verbose_ = false;
   std::optional<std::int64_t> seeds_, from_;
+  std::optional<int> shrink_;
+  std::optional<std::string> only_;
+  gate::Rerun rerun_;
   LimitOptions limits_;
   std::atomic<bool> out_of_time_{false};  ///< a second after a signal
   ColourOption colour_;

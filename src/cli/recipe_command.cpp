@@ -157,6 +157,7 @@ class RecipeCommand final : public Command {
         ->type_name("N")
         ->check(CLI::Range(1, kSeedsMax).description(""));
     run_->add_option("--from", from_, "The first seed")->default_str("1")->type_name("S")->check(CLI::Range(0, kSeedsMax).description(""));
+    add_shrink_option(*run_, shrink_);
     run_->add_option("--out", out_, "Save the evidence below this folder")->type_name("DIR")->default_str(out_);
     colour_.add(*run_);
     limits_.add(*run_);
@@ -206,7 +207,7 @@ class RecipeCommand final : public Command {
     for (const Side& side : sides) {
       console.out << "\n" << std::flush;
       const gate::GateResult result = result_of(side, out / (recipe.name() + "-" + side.name), console);
-      console.out << gate::text_report(result, 100, palette, gate::Caught::shown, gate::Detail::brief);
+      console.out << gate::text_report(result, 100, palette, gate::Caught::shown, gate::Detail::brief, rerun_);
       status = worse(status, exit_status_of(result));
       const auto passed = std::count_if(result.cases.begin(), result.cases.end(), [](const auto& one) { return one.passed(); });
       outcomes.push_back(std::to_string(passed) + " of " + std::to_string(result.cases.size()) +
@@ -245,7 +246,7 @@ class RecipeCommand final : public Command {
       if (side.config.cases.empty()) continue;
       if (from_) side.config.seeds.from = static_cast<std::uint64_t>(*from_);
       if (seeds_) side.config.seeds.count = static_cast<std::uint64_t>(*seeds_), side.config.seeds.budget.reset();
-      apply_limits(limits_.limits(), out_of_time_, side.config);
+      apply_limits(limits_.limits(), shrink_, out_of_time_, side.config);
       sides.push_back(std::move(side));
     }
     if (sides.empty()) throw UsageError("--only is \"" + only_.value_or("") + "\"; " + expected_word(*only_, {names.begin(), names.end()}));
@@ -256,7 +257,11 @@ class RecipeCommand final : public Command {
     if (const auto refusal = gate::refusal(side.config, platform::own_program())) throw UsageError(side.file + ": " + *refusal);
     out_of_time_ = false;
     GateSession session(console, out_of_time_);
-    return gate::run_gate(side.config, side.text, side.file, session.options(out, limits_.jobs()));
+    gate::GateResult result = gate::run_gate(side.config, side.text, side.file, session.options(out, limits_.jobs()));
+    rerun_ = session.rerun("clio recipe run " + shell_quoted(name_) + (with_ ? " --with " + shell_quoted(*with_) : "") +
+                           (only_ && *only_ != side.name ? " --only " + shell_quoted(*only_) : ""));
+    rerun_.is_editable = name_.find('/') != std::string::npos || name_ == ".";
+    return result;
   } catch (const gate::UnwritableEvidence& unwritable) {
     throw UsageError(std::string(unwritable.what()) + "; name another folder with --out");
   }
@@ -264,7 +269,8 @@ class RecipeCommand final : public Command {
   CLI::App *run_ = nullptr, *copy_ = nullptr;
   std::string name_, target_, out_ = "clio-gate";
   std::optional<std::string> with_, only_;
-  std::optional<int> seeds_, from_;
+  std::optional<int> seeds_, from_, shrink_;
+  gate::Rerun rerun_;
   LimitOptions limits_;
   ColourOption colour_;
   std::atomic<bool> out_of_time_{false};

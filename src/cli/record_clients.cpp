@@ -28,6 +28,7 @@
 #include "src/run/record.hpp"
 #include "src/run/time_units.hpp"
 #include "src/runtime/capture.hpp"
+#include "src/search/coverage_text.hpp"
 #include "src/search/shortfalls.hpp"
 #include "src/servers/system_run.hpp"
 #include "src/subjects/shell_run.hpp"
@@ -230,6 +231,7 @@ class ClientRecording {
     for (const run::HeldThread& held : made.held)
       record.schedule.insert(std::ranges::upper_bound(record.schedule, held.fault.at, {}, &run::Fault::at), held.fault);
     record.observed = made.observed;
+    if (!files_.trace.empty()) record.contacts = made.contacts;
     record.log_patterns = made.log_agreements;
     for (const std::string& line : made.log_samples) record.log_patterns.push_back(pattern_hash(secrets_.hidden_in(line)));
     for (run::Fault& fault : record.schedule) fault.until = std::max(fault.until, fault.at + 1);
@@ -291,6 +293,7 @@ class ClientRecording {
                     .folder = files_.folder,
                     .stops_at_exit = asked_.stops_at_exit,
                     .skips_checks = asked_.skips_checks,
+                    .kills_clients = asked_.kills_clients,
                     .fail_on = asked_.test.expect.fail_on,
                     .rules = asked_.test.expect.rules,
                     .capture = files_.pcap.empty() ? nullptr : &capture_};
@@ -381,7 +384,7 @@ class ClientRecording {
     for (const std::string& note : run.notes) print_lines(note, out);
     if (run.notes_left_out > 0) out << "  and " << counted(run.notes_left_out, "more such note") << '\n';
     print_lines(run::catching_up_text(coverage), out);
-    print_lines(run::still_missing_text(coverage.late), out);
+    print_lines(run::still_missing_text(coverage), out);
     print_troubles(run, out);
     for (const Warning& shortfall : run::shortfalls(coverage)) {
       if (shortfall.code == "no-fault-met" && config_.faults.swarm) continue;  // each world leaves some out

@@ -16,7 +16,7 @@ WorkProgress::~WorkProgress() {
 void WorkProgress::show(const std::function<std::string(double seconds)>& text) {
   using std::chrono::milliseconds;
   const bool terminal = console_.err_is_terminal;
-  const milliseconds pause(!terminal ? 60'000 : last_ ? 200 : 1'000);
+  const milliseconds pause(!terminal ? (last_ ? 60'000 : 20'000) : last_ ? 200 : 1'000);
   const Clock::time_point now = Clock::now();
   if (now - last_.value_or(begin_) < pause) return;
   last_ = now;
@@ -37,9 +37,14 @@ std::string runs_text(double seconds, std::uint64_t runs, std::uint64_t runs_max
                                                 : 0) +
                      " a second";
   const double left = runs_max > runs && runs > 0 ? static_cast<double>(runs_max - runs) / rate : seconds_max - seconds;
-  if (left <= 0) return text;
-  const auto [unit, name] = left < 600 ? std::pair(1, " s left") : left < 36'000 ? std::pair(60, " min left") : std::pair(3600, " h left");
-  return text + ", " + std::to_string(std::lround(left / unit)) + name;
+  return left <= 0 ? text : text + ", " + time_left_text(left);
+}
+
+std::string time_left_text(double seconds) {
+  const auto [unit, name] = seconds < 600      ? std::pair(1, " s left")
+                            : seconds < 36'000 ? std::pair(60, " min left")
+                                               : std::pair(3600, " h left");
+  return std::to_string(std::lround(seconds / unit)) + name;
 }
 
 }  // namespace clio

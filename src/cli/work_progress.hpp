@@ -10,7 +10,8 @@
 
 namespace clio {
 
-/// Tells on standard error how far many runs are. A terminal gets one line that changes; a log gets a line each minute.
+/// Tells on standard error how far many runs are. A terminal gets one line that changes; a log gets a line after 20 s, and then each
+/// minute.
 class WorkProgress {
  public:
   explicit WorkProgress(Console& console) : console_(console) {}
@@ -32,5 +33,7 @@ class WorkProgress {
 
 /// "120 of 400 runs, 2.5 a second, 112 s left". `runs_max` or else `seconds_max` tells what is left; 0 is unknown.
 [[nodiscard]] std::string runs_text(double seconds, std::uint64_t runs, std::uint64_t runs_max, double seconds_max = 0);
+/// "112 s left", "20 min left".
+[[nodiscard]] std::string time_left_text(double seconds);
 
 }  // namespace clio

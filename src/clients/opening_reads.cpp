@@ -7,6 +7,7 @@
 
 #include "adapters/text/utf8.hpp"
 #include "src/run/time_units.hpp"
+#include "src/text/words.hpp"
 
 namespace clio {
 namespace {
@@ -27,6 +28,7 @@ OpeningReads::OpeningReads(ClientSessions& sessions, const run::Scenario& config
       config_(config),
       need_values_(config.workload.opening_reads && need_values(config, plan, hooks)),
       fail_may_mean_missing_(!hooks.of_system),
+      starts_servers_(static_cast<bool>(hooks.healed)),
       readers_(sessions.size()) {
   std::vector<std::set<run::Key>> planned(readers_.size());
   for (const run::Call& call : plan) planned[call.session].insert(call.key);
@@ -62,8 +64,7 @@ void OpeningReads::answered(std::size_t place, run::Time since, const ClientAnsw
   if (answer.status == Status::ok) {
     found_.add(key, answer.value);
   } else if (need_values_ && refused && now - reader.refused_since.value_or(now) >= config_.liveness / kRefusedShare) {
-    sessions_.note(place, "reads of " + sessions_.name_of_key(key) + " failed before the run" + (why.empty() ? "" : " (" + why + ")") +
-                              ": taken to hold nothing; if an earlier run left something there, empty the store first");
+    refused_.try_emplace(key, place, why);
   } else if (need_values_ && now - since < config_.liveness) {
     return sessions_.alarm(place).after(ClientSessions::kRetryAfter, [this, place, since] { read(place, since); });
   } else if (need_values_) {
@@ -75,11 +76,22 @@ void OpeningReads::answered(std::size_t place, run::Time since, const ClientAnsw
   read_next(place);
 }
 
+/// A follower may rightly refuse a read. So only the keys that no session could read are worth a note.
+void OpeningReads::note_refused_keys() {
+  std::erase_if(refused_, [&](const auto& entry) { return found_.was_read(entry.first); });
+  if (refused_.empty()) return;
+  const auto& [place, why] = refused_.begin()->second;
+  const std::string others = refused_.size() == 1 ? "" : " and " + counted(refused_.size() - 1, "other key");
+  sessions_.note(place, "reads of " + sessions_.name_of_key(refused_.begin()->first) + others + " failed before the run" +
+                            (why.empty() ? "" : " (" + why + ")") + ": taken to hold nothing" +
+                            (starts_servers_ ? "" : "; if an earlier run left something there, empty the store first"));
+}
+
 /// If sessions have read different values of a key, all read it again after `settle`.
 void OpeningReads::end_round() {
   const std::vector<std::size_t> disputed = found_.disputed();
   finished_ = disputed.empty() || ++rounds_ == kOpeningRoundsMax;
-  if (finished_) return;
+  if (finished_) return note_refused_keys();
   readers_done_ = 0;
   for (const std::size_t key : disputed) found_.forget(key);
   for (std::size_t place = 0; place < readers_.size(); ++place) {

@@ -1,7 +1,10 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <optional>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "src/clients/client_sessions.hpp"
@@ -35,12 +38,15 @@ class OpeningReads {
   void read(std::size_t place, run::Time since);
   void answered(std::size_t place, run::Time since, const ClientAnswerLine& answer);
   void end_round();
+  void note_refused_keys();
 
   ClientSessions& sessions_;
   const run::Scenario& config_;
   bool need_values_;
   bool fail_may_mean_missing_;  ///< not from a system's program
+  bool starts_servers_;
   std::vector<Reader> readers_;
+  std::map<std::size_t, std::pair<std::size_t, std::string>> refused_;  ///< by key: the first session that gave up, and why
   FoundBefore found_;
   std::size_t readers_done_ = 0;
   int rounds_ = 0;

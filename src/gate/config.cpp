@@ -85,6 +85,7 @@ class Reader {
     seconds("run", shared_.limits.run);
     seconds("shrink", shared_.limits.shrink);
     seconds("shrink", shared_.shrink_of_processes);
+    shared_.limits.shrinks_briefly = members.find("shrink") == nullptr;
     members.nothing_else();
   }
 

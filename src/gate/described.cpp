@@ -49,7 +49,7 @@ void describe_servers(const ServersToRun& servers, Described& parts) {
 }
 
 void describe_settings(const TestDescription& test, Described& parts) {
-  const auto& [fixed, lists, fills_duration, seeds_per_start] = test.given;
+  const auto& [fixed, lists, fills_duration, seeds_per_start, calibration] = test.given;
   for (const Setting& setting : settings()) {
     if (setting.name == "seed" || !takes(test, setting.name)) continue;
     if (setting.name == "one-writer" && !fixed.contains(setting.name)) continue;  // so results from before this setting do not differ
@@ -59,6 +59,7 @@ void describe_settings(const TestDescription& test, Described& parts) {
   }
   for (const auto& [name, values] : lists) parts[name] = joined(values, ", ");
   if (test.is(kStartedServers)) parts["seeds_per_start"] = std::to_string(seeds_per_start);
+  parts["calibration"] = calibration_text(calibration);
 }
 
 void describe_reading(const run::Reading& reading, Described& parts) {
@@ -74,7 +75,7 @@ void describe_reading(const run::Reading& reading, Described& parts) {
 Described described_test(const TestDescription& test) {
   // The scenario is made of settings. The user's own faults and the roles stand in the server file.
   const auto& [what, runtime, scenario, given, expect, limits, reading, own_faults, role_counts] = test;
-  const auto& [timeout, memory_mib, run, shrink] = limits;
+  const auto& [timeout, memory_mib, run, shrink, shrinks_briefly] = limits;
   Described parts{{"runtime", runtime == RuntimeKind::sim ? "sim" : "real time"},
                   {"caught_as", joined(expect.caught_as, ", ")},
                   {"caught_by", joined(expect.caught_by, ", ")},

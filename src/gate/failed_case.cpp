@@ -7,8 +7,10 @@
 #include <sstream>
 
 #include "adapters/format.hpp"
+#include "adapters/text/shell_word.hpp"
 #include "src/gate/known_entries.hpp"
 #include "src/gate/report_words.hpp"
+#include "src/gate/timeline.hpp"
 #include "src/run/fault_table.hpp"
 #include "src/search/scenario_edits.hpp"
 #include "src/text/joined.hpp"
@@ -17,7 +19,7 @@
 namespace clio::gate {
 namespace {
 
-constexpr const char* kIndent = "    ";
+constexpr const char* kIndent = "  ";
 
 /// "1 new bug in 48 runs, and 1 known (#412, in 4 runs)".
 std::string summary_text(const CaseResult& one) {
@@ -31,13 +33,12 @@ std::string summary_text(const CaseResult& one) {
          joined(one.known, "; ", with_runs) + ")";
 }
 
-/// "lost write (linearizable), in 3 runs, first under seed 1".
+/// "linearizable is violated: lost write, in 3 runs, first under seed 1".
 std::string title_text(const CaseResult& one, const Failure& failure) {
   const bool is_named = failure.grade == Grade::not_available || failure.bug.starts_with(run::kFailedCheck);
   std::string title(is_named && !failure.bug.empty() ? failure.bug : meaning_of(failure.grade));
   if (failure.model != nullptr) title = std::string(failure.model->id) + " is violated";
-  if (failure.model != nullptr && !failure.anomaly_title.empty())
-    title = failure.anomaly_title + " (" + std::string(failure.model->id) + ")";
+  if (failure.model != nullptr && !failure.anomaly_title.empty()) title += ": " + failure.anomaly_title;
   const auto bug = std::ranges::find(one.bugs, failure.bug, &Bug::reason);
   const std::uint64_t runs = bug != one.bugs.end() ? bug->runs : failure.bug.empty() ? one.grades.at(failure.grade) : 1;
   const bool is_first = bug == one.bugs.end() || bug->first_seed == failure.seed;
@@ -55,14 +56,28 @@ std::string in_plural(const std::string& kind) {
                                       : (type->words.one.empty() ? kind : std::string(type->words.one)) + "s";
 }
 
-/// "smallest run: 7 operations in 6 rounds; it needs crashes and pauses".
-std::string smallest_text(const Failure& failure) {
-  if (failure.operations_before + failure.faults_before == 0) return failure.shrinking.empty() ? "" : "not shrunk: " + failure.shrinking;
-  std::string text =
-      "smallest run: " + counted(failure.operations_after, "operation") +
-      (failure.rounds.empty() ? " and " + counted(failure.faults_after, "fault") : " in " + counted(failure.rounds.size(), "round"));
+/// "smallest run: 7 operations, 2 crashes, 1 pause; it needs crashes, and perhaps pauses".
+std::string faults_text(const Failure& failure) {
+  const bool is_shrunk = failure.operations_before + failure.faults_before > 0;
+  const std::string faults = failure.injected.empty() ? "no faults" : joined(failure.injected, ", ");
+  if (!is_shrunk) {
+    const std::string why = failure.shrinking.empty() ? "" : "not shrunk: " + failure.shrinking;
+    return failure.injected.empty() ? why : "the whole run had " + faults + (why.empty() ? "" : "; " + why);
+  }
+  std::string text = "smallest run: " + counted(failure.operations_after, "operation") + ", " + faults;
   if (const std::string needs = needed_kinds_text(failure); !needs.empty()) text += "; it needs " + needs;
-  return failure.shrinking.empty() ? text : text + "; " + failure.shrinking;
+  return failure.shrinking.empty() || failure.shrinking == run::kShrinkLimitReached ? text : text + "; " + failure.shrinking;
+}
+
+/// Empty if more time would not help.
+std::string further_shrinking(const GateResult& result, const CaseResult& one, const Failure& failure, const Rerun& rerun) {
+  constexpr std::uint64_t kSecondsMin = 600;
+  if (rerun.command.empty() || (failure.shrinking != run::kShrinkLimitReached && !failure.shrinking.starts_with(run::kShrinkInterrupted)))
+    return "";
+  const bool is_alone = std::ranges::all_of(result.cases, [&](const CaseResult& other) { return other.subject == one.subject; });
+  return rerun.command + (is_alone || rerun.command.find(" --only ") != std::string::npos ? "" : " --only " + shell_quoted(one.subject)) +
+         " --from " + std::to_string(failure.seed) + " --seeds 1 --shrink " +
+         std::to_string(std::max(kSecondsMin, result.elapsed_ms / 1000 / 60 * 120));
 }
 
 /// The last lines of each part of the output. A part is a heading, which says whose lines follow, and the indented lines below it.
@@ -89,31 +104,52 @@ std::string output_text(const Failure& failure) {
   constexpr std::size_t kLinesMax = 8;
   if (failure.output.empty()) return "";
   const std::size_t lines_max = failure.grade == Grade::not_available ? kLinesMax : failure.grade == Grade::nothing_done ? 1 : SIZE_MAX;
-  return "\n" + indented(printable_text(ends_of_parts(failure.output, lines_max)), "      ") + "\n\n";
+  return indented(printable_text(ends_of_parts(failure.output, lines_max)), "    ") + "\n";
 }
 
-std::string bug_text(const GateResult& result, const CaseResult& one, Failure failure, std::size_t width, const Palette& palette) {
+std::string sign_of(ExitStatus outcome, const Palette& palette) {
+  return palette.sign(outcome == ExitStatus::violated ? Answer::violated : Answer::unknown) + " ";
+}
+
+std::string bug_text(const GateResult& result, const CaseResult& one, Failure failure, const Rerun& rerun, std::size_t width,
+                     const Palette& palette) {
   const auto paragraph = [&](const std::string& text) { return text.empty() ? "" : wrapped(printable(text), width, kIndent) + "\n"; };
   const auto line = [](const char* label, const std::string& text) {
     return text.empty() ? "" : kIndent + (label + printable(text)) + "\n";
   };
-  std::string text = "\n" + palette.strong(wrapped(printable(title_text(one, failure)), width, "  ")) + "\n";
+  // The timeline has the lines of its operations.
+  const auto located = [&](const std::string& text) { return with_file(text, failure.timeline.empty() ? failure.history : ""); };
+  std::string text = "\n" + sign_of(exit_status_of(failure.grade), palette) +
+                     palette.bad(wrapped(printable(one.name + ": " + title_text(one, failure)), width, kIndent).substr(2)) + "\n";
   const bool is_in_title = failure.model != nullptr && failure.names_model;
-  text += paragraph(failure.explanation);
-  if (!picture_text(failure).empty()) text += "\n" + indented(printable_lines(picture_text(failure)), "      ") + "\n\n";
+  if (failure.model != nullptr) text += timeline_text(failure, "    ");
+  text += paragraph(located(failure.explanation));
+  if (failure.timeline.empty() && !picture_text(failure).empty()) text += indented(printable_lines(picture_text(failure)), "    ") + "\n";
   const std::size_t choices =
       failure.grade == Grade::not_run ? std::min(failure.what.find(kChoiceBegin), failure.what.size()) : failure.what.size();
   text += paragraph(!is_in_title ? failure.what.substr(0, choices) : failure.further.empty() ? "" : "also: " + failure.further);
   if (choices < failure.what.size()) text += indented(printable_text(failure.what.substr(choices + 1)), kIndent) + "\n";  // to be copied
   text += output_text(failure);
+  if (failure.model == nullptr) text += timeline_text(failure, "    ");
+  const std::string faults = faults_text(failure);
   failure.meanwhile.clear();
+  failure.injected.clear();
   if (one.source != Source::simulated) failure.cause.clear();  // it lists the faults
+  for (std::string& remark : failure.remarks) remark = failure.model == nullptr ? remark : with_file(remark, failure.history);
   for (const std::string& cause : cause_paragraphs(failure)) text += paragraph(cause);
-  text += paragraph(smallest_text(failure));
+  text += paragraph(faults);
   const std::string folder = folder_of(result, failure), page = folder + "/report.html";
   std::error_code missing;
   text += (std::filesystem::exists(page, missing) ? line("report: ", page) : line("folder: ", folder)) + line("replay: ", failure.command);
-  return text + entry_lines(failure, width);
+  return text + line("shrink further: ", further_shrinking(result, one, failure, rerun)) + entry_lines(failure, width, kIndent);
+}
+
+/// The first run of each bug, and of each other kind of finding.
+std::vector<const Failure*> shown_failures(const CaseResult& one) {
+  std::vector<const Failure*> shown = distinct_failures_of(one);
+  std::set<Grade> grades;
+  std::erase_if(shown, [&](const Failure* failure) { return !grades.insert(failure->grade).second && failure->bug.empty(); });
+  return shown;
 }
 
 }  // namespace
@@ -126,35 +162,52 @@ std::string needed_kinds_text(const Failure& failure) {
     if (!needs_power || kind != name_of(run::Fault::Kind::crash)) kinds.push_back(in_plural(kind));
   }
   kinds.insert(kinds.end(), failure.needed_holds.rbegin(), failure.needed_holds.rend());
-  return listed(kinds);
+  std::vector<std::string> untested = failure.untested_kinds;
+  if (!failure.needed_holds.empty()) std::erase(untested, name_of(run::Fault::Kind::threads));
+  if (needs_power) std::erase(untested, name_of(run::Fault::Kind::crash));
+  return listed(kinds) + (kinds.empty() || untested.empty() ? "" : ", and perhaps " + listed(untested, "or", in_plural));
 }
 
-std::string entry_lines(const Failure& failure, std::size_t width) {
+std::string entry_lines(const Failure& failure, std::size_t width, const std::string& indent) {
   std::string text;
   for (std::size_t i = 0; i < failure.entries.size(); ++i) {
-    text += kIndent + std::string(i == 0 ? "to go on past it," : "and") +
-            " add to \"known\": " + printable(entry_text(failure.entries[i])) + "\n";
+    text += indent + (i == 0 ? "to suppress it," : "and") + " add to \"known\": " + printable(entry_text(failure.entries[i])) + "\n";
     if (i < failure.entry_notes.size() && !failure.entry_notes[i].empty())
-      text += wrapped(printable(failure.entry_notes[i]), width, "      ") + "\n";
+      text += wrapped(printable(failure.entry_notes[i]), width, indent + "  ") + "\n";
   }
   return text;
 }
 
-std::string failed_case_text(const GateResult& result, const CaseResult& one, std::size_t width, const Palette& palette) {
-  std::string text = palette.bad(wrapped(printable(one.name + ": " + summary_text(one)), width, "  ").substr(2)) + "\n";
-  std::vector<const Failure*> shown = distinct_failures_of(one);
-  std::set<Grade> grades;
-  std::erase_if(shown, [&](const Failure* failure) { return !grades.insert(failure->grade).second && failure->bug.empty(); });
-  CaseResult told = one;
-  told.complete = one.complete || result.interrupted;  // the last line says that
-  std::set<std::string> said;
-  for (const Check& check : checks_of(one.canary ? one : told)) {
-    const bool is_shown = !one.canary && !shown.empty() && (check.grade == Grade::violated || !check.failures.empty());
-    if (check.standing != CheckStanding::met && !is_shown && said.insert(check.message).second)
-      text += wrapped(printable(check.message), width, "  ") + "\n";
-  }
-  for (const Failure* failure : shown) text += bug_text(result, one, *failure, width, palette);
+std::string timeline_text(const Failure& failure, const std::string& indent) {
+  std::string text;
+  for (const std::string& line : failure.timeline) text += indent + printable(line) + "\n";
   return text;
+}
+
+std::string bugs_text(const GateResult& result, const CaseResult& one, const Rerun& rerun, std::size_t width, const Palette& palette) {
+  std::string text;
+  for (const Failure* failure : shown_failures(one)) text += bug_text(result, one, *failure, rerun, width, palette);
+  return text;
+}
+
+std::string case_summary_text(const GateResult& result, const CaseResult& one, std::size_t width, const Palette& palette) {
+  const bool has_bugs = !shown_failures(one).empty();
+  CaseResult told = one;
+  if (result.interrupted && !one.complete) {  // the last line says that
+    told.complete = true;
+    told.complaints.clear();
+  }
+  std::set<std::string> said;
+  std::string checks;
+  for (const Check& check : checks_of(one.canary ? one : told)) {
+    const bool is_shown = !one.canary && has_bugs && (check.grade == Grade::violated || !check.failures.empty());
+    const bool is_moot = result.interrupted && one.runs == 0;
+    if (check.standing != CheckStanding::met && !is_shown && !is_moot && said.insert(check.message).second)
+      checks += wrapped(printable(check.message), width, kIndent) + "\n";
+  }
+  if (checks.empty() && !has_bugs && result.cases.size() == 1) return "";
+  return sign_of(exit_status_of(one), palette) +
+         palette.bad(wrapped(printable(one.name + ": " + summary_text(one)), width, kIndent).substr(2)) + "\n" + checks;
 }
 
 }  // namespace clio::gate

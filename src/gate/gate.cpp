@@ -122,6 +122,8 @@ class Gate {
   }
 
   void make_runs() {
+    phase_ = Standing::Phase::running;
+    tell();
     std::vector<const run::Subject*> subjects;
     for (const Case& one : config_.cases) {
       subjects.push_back(one.runs.get());
@@ -159,6 +161,13 @@ class Gate {
     if (options_.base != nullptr) compare_to_base(result_, *options_.base);
   }
   [[nodiscard]] int signal() const { return options_.stop == nullptr ? 0 : options_.stop->load(); }
+  /// The time counts from the first call after the signal.
+  bool is_long_after_signal() {
+    constexpr std::chrono::seconds kTimeForReports{20};
+    if (signal() == 0) return false;
+    std::call_once(signal_seen_, [this] { signal_seen_at_ = Clock::now(); });
+    return Clock::now() - signal_seen_at_ > kTimeForReports;
+  }
   [[nodiscard]] std::uint64_t runs_max() const { return config_.seeds.budget ? 0 : config_.seeds.count * config_.cases.size(); }
 
   bool wants_more() {
@@ -324,7 +333,7 @@ class Gate {
     if (!options_.watch) return;
     const std::lock_guard lock(telling_);
     const std::chrono::duration<double> budget = config_.seeds.budget.value_or(std::chrono::milliseconds(0));
-    options_.watch(standing_ = {result_.runs, runs_max(), failing_, bugs_, budget.count(), std::nullopt, std::move(sighting)});
+    options_.watch(standing_ = {result_.runs, runs_max(), failing_, bugs_, budget.count(), std::nullopt, std::move(sighting), phase_});
   }
   /// Any thread may call it.
   void tell_shrinking(const run::ShrinkStanding& shrinking) {
@@ -414,6 +423,7 @@ class Gate {
     kept.watch = std::bind_front(&Gate::tell_shrinking, this);
     if (const auto first = shown_[made.which].find(kept.run.bug); first != shown_[made.which].end() && first->second != kept.run.seed) kept.shrunk_under = first->second;
     kept.usual = &usual_;
+    kept.gives_up = [this] { return is_long_after_signal(); };
     kept.may_run_again = !unusable_[made.which].load();
     for (KnownRuns& seen : result_.cases[made.which].known) {
       if (seen.first_seed == kept.run.seed) seen.folder = kept.folder;
@@ -442,11 +452,8 @@ class Gate {
   void look_into() {
     std::vector<KeptRun*> open;
     for (auto& [which, kept] : open_) open.push_back(&kept);
-    for (const KeptRun* kept : open) {
-      const run::Subject::Traits& traits = kept->one.runs->traits();
-      if (traits.repeats && !traits.in_memory && !kept->run.symptoms.empty() && !kept->shrunk_under && kept->may_run_again && kept->run.cut_short.empty() && signal() == 0)
-        tell(Sighting{kept->one.name(), kept->run.seed, "shrinking; Ctrl-C keeps the smallest run so far"});
-    }
+    phase_ = Standing::Phase::investigating;
+    tell();
     const std::vector<std::vector<ProposedEntry>> entries = advice_.entries_for(open, options_.jobs);  // first, because shrinking may never finish
     std::vector<Failure> failures = investigate(open, options_.jobs);
     for (std::size_t i = 0; i < failures.size(); ++i) {
@@ -476,6 +483,9 @@ class Gate {
   UsualLines usual_;
   Standing standing_;  ///< as it was last told; `telling_` guards it
   std::mutex telling_;
+  Standing::Phase phase_ = Standing::Phase::calibrating;
+  std::once_flag signal_seen_;
+  Clock::time_point signal_seen_at_;
   std::size_t bugs_ = 0;
   std::uint64_t failing_ = 0, elapsed_elsewhere_ = 0;
   std::ostream* shard_ = nullptr;  ///< the file of a shard, where this gate is one

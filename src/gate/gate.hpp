@@ -30,6 +30,8 @@ struct Standing {
   double seconds_max = 0;          ///< the budget; 0: there is none
   std::optional<run::ShrinkStanding> shrinking = {};  ///< once all runs are made, or to match a known failure
   std::optional<Sighting> sighting = {};              ///< if the latest run is one
+  enum class Phase : std::uint8_t { calibrating, running, investigating };
+  Phase phase = Phase::calibrating;
 };
 
 /// How a gate is run.

@@ -27,13 +27,15 @@
 #include "src/gate/known_match.hpp"
 #include "src/search/replay_script.hpp"
 #include "src/gate/run_page.hpp"
+#include "src/gate/timeline.hpp"
 #include "src/judgement/annotations.hpp"
 #include "src/judgement/judgement.hpp"
 #include "src/judgement/violations.hpp"
 #include "src/judgement/equal_times.hpp"
 #include "src/report/json.hpp"
 #include "src/search/second_run.hpp"
-#include "src/search/shortfalls.hpp"
+#include "src/search/coverage_text.hpp"
+#include "src/search/scenario_edits.hpp"
 #include "src/search/shrink.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
@@ -85,7 +87,7 @@ std::string object_file(const Case& one) { return one.runs->reading().object ? f
 
 /// Writes repro.sh and result.json. They judge `about`, or else what the case expects.
 void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
-  const auto& [one, config, evidence, run, folder, site, shrunk_under, watch, may_run_again, usual] = kept;
+  const auto& [one, config, evidence, run, folder, site, shrunk_under, watch, may_run_again, usual, gives_up] = kept;
   const run::Subject& subject = *one.runs;
   std::vector<const Model*> models = about != nullptr ? std::vector{about} : one.expect.keeps;
   for (const Model* model : about != nullptr ? std::vector<const Model*>() : one.expect.caught) {
@@ -126,10 +128,12 @@ class Investigation {
     const bool of_model = about_ != nullptr;
     if (const run::Finding* own = of_model ? nullptr : own_finding(run_, run_.findings)) take_over(*own);
     if (!run_.cut_short.empty() && run_.grade != Grade::cut_short) failure_.remarks.push_back("The run was cut short, so it is not shrunk: " + run_.cut_short + ".");
+    failure_.injected = injected_faults(run_.coverage);
     if (subject_.traits().repeats && run_.hash != 0 && run_.cut_short.empty()) repeat_and_shrink(of_model);
     failure_.model = about_;
     if (about_ != nullptr) find_core();
-    if (const std::string missing = still_missing_text(run_.coverage.late); about_ == &kEventual && !missing.empty())
+    else if (small_history_) failure_.timeline = timeline_of(*small_history_, {}, course_, failure_.history);
+    if (const std::string missing = still_missing_text(run_.coverage); about_ == &kEventual && !missing.empty())
       failure_.remarks.push_back("In the whole run, " + missing + ".");
     tell_other_symptoms();
     if (!case_.expect.names_mechanism() || run_.has_mechanism) failure_.advice = case_.advice;
@@ -167,17 +171,19 @@ class Investigation {
   }
 
   /// Whether a second run has the same history, logs and trace. A run that was made without a trace needs two more, if there is time.
-  std::optional<run::RunRecord> repeated(const run::Scenario& scenario, const run::Site& site) {
+  /// After a signal, the first run of a bug still gets one, because its report needs the trace.
+  std::optional<run::RunRecord> repeated(const run::Scenario& scenario, run::Site site) {
+    if (!kept_.shrunk_under && kept_.gives_up) site.stop = kept_.gives_up;
     const std::filesystem::path again = site.folder / run::kSecondRun;
     run::SecondRun second;
     if (std::filesystem::exists(again)) second.difference = first_difference(site.folder, again, subject_.traits().files);
     for (int left = std::filesystem::exists(site.folder / subject_.traits().files.trace) ? 1 : 2; left > 0 && second.difference.empty(); --left) {
       second = run_again(subject_, scenario, site);
       const run::Finding* const limit = second.record.find(Grade::cut_short);
-      if (time_left().count() <= 0) left = 0;
+      if (time_left().count() <= 0 || kept_.site.stopped()) left = 0;
       if (!site.stopped() && limit == nullptr) continue;
       std::filesystem::remove_all(again);  // the signal may have ended it
-      failure_.shrinking = site.stopped() ? "it was interrupted" : "when it was run again, " + limit_text(*limit);
+      failure_.shrinking = site.stopped() ? run::kShrinkInterrupted : "when it was run again, " + limit_text(*limit);
       return std::nullopt;
     }
     if (second.difference.empty()) return std::move(second.record);
@@ -198,14 +204,14 @@ class Investigation {
     site.wanted = of_model ? nullptr : own_finding(run_, run_.findings);
     std::optional<run::RunRecord> record = repeated(scenario, site);
     const run::Finding* const own = record ? own_finding(run_, record->findings) : nullptr;
-    if (record) take_rounds(*record, scenario.roles);
+    if (record) take_course(*record, as_run(scenario, *record));
     if (!record || kept_.shrunk_under || (!of_model && (own == nullptr || own->grade == Grade::undecided))) return;
     if (!of_model && !own->repeats.empty() && own->what != run_.what) {
       failure_.shrinking = "a known failure of this run differs from it only in numbers, so a smaller run might show that instead";
       return;
     }
-    if (!run_.shrunk && time_left().count() <= 0) {
-      failure_.shrinking = "the limit for shrinking was reached";
+    if (!run_.shrunk && (time_left().count() <= 0 || site.stopped())) {
+      failure_.shrinking = site.stopped() ? run::kShrinkInterrupted : run::kShrinkLimitReached;
       return;
     }
     const run::Finding wanted = of_model ? violation_to_keep(case_, run_, *about_) : *own;
@@ -213,18 +219,20 @@ class Investigation {
     options.site.environment = site.environment;  // repro.sh holds the smallest run to the same inputs
     options.watch = kept_.watch;
     options.limit = time_left();
+    options.runs_max = runs_for_shrinking(kept_);
     const std::vector<run::Finding> findings = record->findings;
     run::Trial failing = trial_of(subject_, *std::move(record), wanted, options.check);
     if (failing.outcome != run::Trial::Outcome::fails) {
-      failure_.shrinking = site.stopped() ? "it was interrupted" : "no counterexample was found within limits.timeout";
+      failure_.shrinking = site.stopped() ? run::kShrinkInterrupted : "no counterexample was found within limits.timeout";
       return;
     }
     const run::Shrunk shrunk = run_.shrunk ? *run_.shrunk : shrink(subject_, scenario, std::move(failing), options);
     options.check = options_to_explain(kept_);
+    if (kept_.gives_up) options.site.stop = kept_.gives_up;
     if (!shrunk.why_slow.empty()) failure_.remarks.push_back("Shrinking: " + shrunk.why_slow + ".");
     const std::optional<run::RunRecord> smallest = shrunk.repeats ? keep_smallest(subject_, shrunk.smallest, wanted, options) : std::nullopt;
     failure_.shrinking = shrunk.unfinished;
-    if (shrunk.repeats && !smallest) failure_.shrinking = site.stopped() ? "it was interrupted" : "the shrunk run did not fail again";
+    if (shrunk.repeats && !smallest) failure_.shrinking = site.stopped() ? run::kShrinkInterrupted : "the shrunk run did not fail again";
     if (smallest && !subject_.traits().validates) quote_smallest(findings, *smallest);
     if (smallest) take_smallest(shrunk, *smallest);
     if (const std::string& file = subject_.traits().smallest.scenario; !smallest && std::filesystem::exists(site.folder / file)) {
@@ -250,12 +258,12 @@ class Investigation {
     failure_.faults_before = shrunk.whole.schedule->size(), failure_.faults_after = shrunk.smallest.schedule->size();
     for (const run::HeldThread& held : record.held)
       std::ranges::replace(shrunk.needed, subject_.fault_text(shrunk.smallest, held.fault), text_of(held, shrunk.smallest.roles));
-    failure_.needed_faults = shrunk.needed, failure_.needed_kinds = shrunk.needed_kinds;
+    failure_.needed_faults = shrunk.needed, failure_.needed_kinds = shrunk.needed_kinds, failure_.untested_kinds = shrunk.untested_kinds;
     for (const run::Fault& fault : shrunk.needed_holds) {
       const auto held = std::ranges::find(record.held, fault, &run::HeldThread::fault);
       if (held != record.held.end()) failure_.needed_holds.push_back(text_of(*held, shrunk.smallest.roles));
     }
-    take_rounds(record, shrunk.smallest.roles);
+    take_course(record, shrunk.smallest);
     if (!subject_.traits().in_memory) failure_.cause = shrunk.needed_text();
     subject_.report_smallest(kept_.site.folder, run_.seed);
     smallest_ = shrunk.smallest, smallest_findings_ = record.findings;
@@ -267,9 +275,15 @@ class Investigation {
     small_history_ = with_lines(record.history);
   }
 
-  void take_rounds(const run::RunRecord& record, const run::Roles& roles) {
+  /// The report is about this run from now on.
+  void take_course(const run::RunRecord& record, const run::Scenario& scenario) {
+    course_ = {record.schedule, record.contacts, scenario.roles};
+    failure_.injected = injected_faults(record.coverage);
+    for (const run::Calmer& lasting : calmer_forms(scenario)) {
+      if (lasting.name != run::kPowerFailures && !record.coverage.faults.contains(lasting.name)) failure_.injected.push_back(lasting.name);
+    }
     rounds_ = record.rounds;
-    failure_.rounds = rounds_in_words(rounds_, record.schedule, roles);
+    failure_.rounds = rounds_in_words(rounds_, record.schedule, scenario.roles);
     failure_.near_rounds = rounds_near(rounds_, {});
   }
 
@@ -289,6 +303,7 @@ class Investigation {
     const Verdict verdict = check(*history_, *about_, options_to_explain(kept_));
     if (!verdict.counterexample) return;
     explain_failure(*history_, *verdict.counterexample, failure_);
+    if (case_.is_timed_by_clio()) tell_of_clients(*verdict.counterexample);
     if (const auto warning = subject_.traits().repeats ? std::nullopt : warning_on_equal_times(*history_, verdict)) failure_.remarks.push_back(with_capital(warning->text) + ".");
     core_ = verdict.counterexample->operations;
     std::vector<run::Time> moments;
@@ -298,6 +313,15 @@ class Investigation {
     const std::optional<run::Cause> cause = subject_.cause(*smallest_, *history_, *about_, *verdict.counterexample, [this](const History& other) { return violates(other); });
     if (!cause || kept_.site.stopped()) return;  // an undecided replay would pass for one that does not fail
     failure_.cause = cause->sentence, failure_.chain = cause->chain, failure_.asynchronous = cause->asynchronous;
+  }
+
+  void tell_of_clients(const Counterexample& counterexample) {
+    // The history of a subject that validates may be that of the whole run, although a smaller one has failed.
+    const Course course = smallest_ && !small_history_ ? Course() : course_;
+    failure_.timeline = timeline_of(*history_, counterexample.shown.empty() ? counterexample.operations : counterexample.shown, course, failure_.history);
+    failure_.explanation = with_clients(failure_.explanation);
+    failure_.recorded_cause = with_clients(failure_.recorded_cause);
+    for (std::string& remark : failure_.remarks) remark = with_clients(remark);
   }
 
   void write() {
@@ -336,6 +360,7 @@ class Investigation {
   const std::chrono::steady_clock::time_point began_ = std::chrono::steady_clock::now();
   Failure failure_;
   std::vector<OpId> core_;
+  Course course_;
   std::vector<run::RoundAccount> rounds_;
   std::optional<run::Scenario> smallest_;
   std::vector<run::Finding> smallest_findings_;
@@ -386,6 +411,12 @@ std::optional<run::Finding> finding_of(const Case& one, const Run& run) {
 
 run::ShrinkOptions shrink_options(const Case& one, const Config& config, const run::Site& site) {
   return {.site = site, .limit = one.limits.shrink, .check = check_options(one, config, true)};
+}
+
+std::uint64_t runs_for_shrinking(const KeptRun& kept) {
+  constexpr std::uint64_t kTimesTheFind = 5, kRunsMin = 20;
+  if (!kept.one.limits.shrinks_briefly || kept.one.runs->traits().in_memory) return 0;  // a run in memory takes milliseconds
+  return std::max(kRunsMin, kTimesTheFind * (kept.run.seed - std::min(kept.run.seed, kept.config.seeds.from) + 1));
 }
 
 CheckOptions options_to_explain(const KeptRun& kept) {

@@ -25,6 +25,7 @@ struct KeptRun {
   std::function<void(const run::ShrinkStanding&)> watch = {};
   bool may_run_again = true;  ///< false once the time for its bug is used up, or if its case cannot be run properly
   const UsualLines* usual = nullptr;
+  std::function<bool()> gives_up = {};  ///< after a signal, ends even the one run that the report needs
 };
 
 /// Makes the symptom with this identity the one that the run is shrunk for and reported by.
@@ -35,6 +36,9 @@ void turn_to(KeptRun& kept, const std::string& identity);
 
 /// How the configuration has a run of this case shrunk.
 [[nodiscard]] run::ShrinkOptions shrink_options(const Case& one, const Config& config, const run::Site& site);
+
+/// What shrinking this run may cost, in whole runs. 0: only `limits.shrink` ends it.
+[[nodiscard]] std::uint64_t runs_for_shrinking(const KeptRun& kept);
 
 /// A signal ends all judging after a second. But a kept run is still to be explained, so then each model gets a moment.
 [[nodiscard]] CheckOptions options_to_explain(const KeptRun& kept);

@@ -17,6 +17,7 @@
 #include "src/runtime/crash_reason.hpp"
 #include "src/runtime/line_patterns.hpp"
 #include "src/search/kind_trials.hpp"
+#include "src/search/second_run.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/masked_line.hpp"
 #include "src/text/words.hpp"
@@ -34,11 +35,11 @@ bool has_place(const run::Finding& finding) { return !finding.frames.empty() || 
 /// What an entry without lines and offsets cannot tell from this finding.
 std::string note_on_breadth(const run::Finding& finding) {
   if (finding.grade == Grade::not_available)
-    return "that entry also excuses every other hang that shows in this way; to narrow it, set log to a line that the server writes only "
+    return "that entry also matches every other hang that shows in this way; to narrow it, set log to a line that the server writes only "
            "in this one";
-  if (!has_place(finding)) return "that entry has no stack or source location, so it also excuses other bugs that show in the same way";
+  if (!has_place(finding)) return "that entry has no stack or source location, so it also matches other bugs that show in the same way";
   const bool has_function = !finding.frames.empty() && !finding.frames.front().function.empty();
-  return has_function ? "" : "that entry also excuses the same words from any other place in that file";
+  return has_function ? "" : "that entry also matches the same words from any other place in that file";
 }
 
 /// Entries that match the symptom, the best first. Those that survive an edit of the server come before the others.
@@ -48,7 +49,7 @@ std::vector<ProposedEntry> candidates_for(const Symptom& symptom) {
   const std::string line = logged_line(finding), masked = masked_line(finding.fatal_line);
   if (finding.code.starts_with(run::kFailedCheck)) {
     return {{.entry = {.log = "/^" + plain_pattern(finding.code) + ": /", .as = {symptom.kind}},
-             .note = "that entry excuses every failure of this check; to narrow it, add the last line of the output to log"}};
+             .note = "that entry matches every failure of this check; to narrow it, add the last line of the output to log"}};
   }
   std::vector<std::string> logs, names, places;
   if (finding.ending || !masked.empty()) logs = {whole(plain_pattern(masked)), whole(plain_pattern(masked_quotes(masked)))};
@@ -72,16 +73,23 @@ std::vector<ProposedEntry> candidates_for(const Symptom& symptom) {
   return all;
 }
 
-/// The run of the seed with its calls and faults written out. Nothing if it does not fail again.
-std::optional<run::Scenario> failing_scenario(const run::Subject& subject, std::uint64_t seed, const run::Finding& wanted,
-                                              const run::ShrinkOptions& options) {
+/// Whether the replay for this sample can also be the first repetition of the kept run, which leaves its trace in the run's folder.
+bool needs_trace(const KeptRun& kept, const std::string& identity, std::uint64_t seed) {
+  const std::filesystem::path& folder = kept.site.folder;
+  return seed == kept.run.seed && identity == kept.run.bug && kept.may_run_again && kept.run.cut_short.empty() &&
+         kept.one.simulated_servers() && !exists(folder / kept.one.runs->traits().files.trace) && !exists(folder / run::kSecondRun);
+}
+
+run::RunRecord replay(const run::Subject& subject, const run::Scenario& scenario, run::Site site, bool leaves_trace) {
+  if (leaves_trace) {
+    run::RunRecord record = run_again(subject, scenario, site).record;
+    if (site.stopped()) std::filesystem::remove_all(site.folder / run::kSecondRun);  // the signal may have ended it
+    return record;
+  }
   const TemporaryFolder folder;
-  run::Site site = options.site;
   site.folder = folder.path();
   site.keep = run::Site::Keep::nothing;
-  const run::Scenario drawn = subject.draw(seed);
-  const run::Trial trial = trial_of(subject, subject.run(drawn, site), wanted, options.check);
-  return trial.outcome == run::Trial::Outcome::fails ? std::optional(as_run(drawn, trial.record)) : std::nullopt;
+  return subject.run(scenario, site);
 }
 
 /// "exit of seed 7", or "exit 2 of seed 7" if that is taken.
@@ -142,18 +150,21 @@ std::vector<ProposedEntry> KnownAdvice::by_words(const Case& one, std::vector<Sa
   return all;
 }
 
-std::vector<ProposedEntry> KnownAdvice::by_faults(const Case& one, const Samples& samples, const run::ShrinkOptions& options) {
+std::vector<ProposedEntry> KnownAdvice::by_faults(const KeptRun& kept, const Samples& samples, const run::ShrinkOptions& options) {
+  const Case& one = kept.one;
   const auto deadline = std::chrono::steady_clock::now() + options.limit;
   std::vector<ProposedEntry> all;
   std::vector<std::uint64_t> matched;  // by each entry
   std::uint64_t tried = 0;
   for (std::size_t i = 0; i < samples.kept.size() && one.simulated() && !options.site.stopped(); ++i) {
-    if (i >= kRunsAlwaysTried && std::chrono::steady_clock::now() >= deadline) break;
+    if (i >= kRunsAlwaysTried && (std::chrono::steady_clock::now() >= deadline || options.runs_max > 0)) break;
     const Sample& sample = samples.kept[i];
     const run::Finding wanted = wanted_for(sample.symptom);
-    std::optional<run::Scenario> whole = failing_scenario(*one.runs, sample.seed, wanted, options);
-    if (!whole) continue;
-    run::KindTrials kinds(*one.runs, *std::move(whole), wanted, options);
+    const run::Scenario drawn = one.runs->draw(sample.seed);
+    const bool leaves_trace = needs_trace(kept, sample.symptom.identity, sample.seed);
+    const run::Trial whole = trial_of(*one.runs, replay(*one.runs, drawn, options.site, leaves_trace), wanted, options.check);
+    if (whole.outcome != run::Trial::Outcome::fails) continue;
+    run::KindTrials kinds(*one.runs, as_run(drawn, whole.record), wanted, options);
     const auto matches = [&](const ProposedEntry& earlier) {
       return looks_like(earlier.entry, sample.symptom) && kinds.needs_exactly(earlier.entry.by);
     };
@@ -181,18 +192,19 @@ std::vector<ProposedEntry> KnownAdvice::entries_for(const KeptRun& kept, const s
   const Case& one = kept.one;
   run::ShrinkOptions options = shrink_options(one, kept.config, kept.site);
   options.watch = kept.watch;
+  options.runs_max = runs_for_shrinking(kept);
   // The first replay notes what the run reads, before the project's files can change.
   if (identity == kept.run.bug) options.site.environment.emplace_back("CLIO_INPUTS", (kept.site.folder / run::kInputsFile).string());
   const auto found = samples_.at(&one).find(identity);
   if (found == samples_.at(&one).end()) return {};
   const Samples& samples = found->second;
   const bool is_violation = samples.kept.front().symptom.finding.grade == Grade::violated;
-  std::vector<ProposedEntry> all = is_violation ? by_faults(one, samples, options) : by_words(one, samples.kept);
+  std::vector<ProposedEntry> all = is_violation ? by_faults(kept, samples, options) : by_words(one, samples.kept);
   for (ProposedEntry& proposed : all) {
     const std::vector<std::string> others = others_like(proposed.entry, one, identity);
     if (others.empty()) continue;
     proposed.note += std::string(proposed.note.empty() ? "that entry" : ". It") +
-                     (proposed.entry.only ? " may also excuse" : " also excuses") +
+                     (proposed.entry.only ? " may also match" : " also matches") +
                      " these other failures of this gate: " + joined(others, "; ");
   }
   return all;

@@ -39,7 +39,7 @@ class KnownAdvice {
   /// The other identities of the case's subject that the entry matches, as far as that shows without replays.
   [[nodiscard]] std::vector<std::string> others_like(const KnownFailure& entry, const Case& one, const std::string& identity) const;
   [[nodiscard]] std::vector<ProposedEntry> by_words(const Case& one, std::vector<Sample> open) const;
-  [[nodiscard]] static std::vector<ProposedEntry> by_faults(const Case& one, const Samples& samples, const run::ShrinkOptions& options);
+  [[nodiscard]] static std::vector<ProposedEntry> by_faults(const KeptRun& kept, const Samples& samples, const run::ShrinkOptions& options);
 
   std::map<const Case*, std::map<std::string, Samples>> samples_;  ///< by case and identity
 };

@@ -91,7 +91,7 @@ std::string cases_markdown(const GateResult& result) {
                  latency_text(one.latency, 0.99), messages_text(one), one.staleness ? bound_text(*one.staleness) : "-"});
   }
   return rows.empty() ? ""
-                      : "\n| | case | runs | findings | caught at | available | p50 | p99 | msgs/op | staleness "
+                      : "\n| | case | runs | findings | caught at | succeeded | p50 | p99 | msgs/op | staleness "
                         "|\n|---|---|---:|---|---|---:|---:|---:|---:|---:|\n" +
                             rows;
 }
@@ -118,6 +118,7 @@ std::string failure_section(const GateResult& result, const CaseResult& one, con
     cause.front() = static_cast<char>(cause.front() - 'a' + 'A');
     text += paragraph(escaped(cause));
   }
+  if (!failure.timeline.empty()) text += "\n" + fenced(joined(failure.timeline, "\n"), "text");
   if (!picture_text(failure).empty()) text += "\n" + fenced(picture_text(failure), "text");
   text += paragraph("**" + escaped(place_text(result, failure)) + "**");
   if (const std::string shrunk = shrinking_text(failure); !shrunk.empty()) text += paragraph("Run: " + escaped(shrunk));
@@ -125,7 +126,7 @@ std::string failure_section(const GateResult& result, const CaseResult& one, con
   for (const std::string& round : failure.rounds) text += "- " + item(round) + "\n";
   for (std::size_t i = 0; i < failure.chain.size(); ++i) text += std::to_string(i + 1) + ". " + item(failure.chain[i]) + "\n";
   if (!failure.command.empty()) text += "\n" + fenced(failure.command, "sh");
-  if (!failure.entries.empty()) text += "\nTo go on past it, add to `known`:\n";
+  if (!failure.entries.empty()) text += "\nTo suppress it, add to `known`:\n";
   for (std::size_t i = 0; i < failure.entries.size(); ++i) {
     text += "\n" + fenced(entry_text(failure.entries[i]), "json");
     if (i < failure.entry_notes.size() && !failure.entry_notes[i].empty()) text += paragraph("Note: " + escaped(failure.entry_notes[i]));
@@ -154,7 +155,7 @@ std::string markdown_report(const GateResult& result) {
     for (const Warning& warning : one.warnings) warnings.push_back("in " + one.name + ": " + warning.text);
     for (const std::string& complaint : complaints_of(one)) complaints.push_back("in " + one.name + ": " + complaint);
   }
-  text += markdown_list("Calibration", calibration_lines(result)) + markdown_list("Tested", tested_lines(result)) + markdown_list("Warnings", warnings_of(result)) + markdown_list("Weaker than the base", result.weakenings) + markdown_list("Why the gate fails", complaints) + markdown_list("Bugs", bug_lines(result)) + markdown_list("Known failures", known_lines(result)) + markdown_list("Known failures that excused different things", excused_lines(result)) + markdown_list("When histories were read", warnings) + cases_markdown(result) +
+  text += markdown_list("Calibration", calibration_lines(result)) + markdown_list("Tested", tested_lines(result)) + markdown_list("Not tested", untried_lines(result)) + markdown_list("Warnings", warnings_of(result)) + markdown_list("Weaker than the base", result.weakenings) + markdown_list("Why the gate fails", complaints) + markdown_list("Bugs", bug_lines(result)) + markdown_list("Known failures", known_lines(result)) + markdown_list("Known failures that excused different things", excused_lines(result)) + markdown_list("When histories were read", warnings) + cases_markdown(result) +
           canaries_markdown(result) + markdown_list("Stable latencies, as means over the runs", stable_latencies(result)) + markdown_list("Least staleness bound, and the read that needs it", stalest_reads(result));
   for (const CaseResult& one : result.cases) {
     for (const Failure* failure : distinct_failures_of(one)) text += failure_section(result, one, *failure);

@@ -5,6 +5,8 @@
 #include "src/gate/report_words.hpp"
 
 #include <algorithm>
+#include <array>
+#include <iterator>
 #include <set>
 
 #include "adapters/format.hpp"
@@ -12,7 +14,8 @@
 #include "adapters/text/utf8.hpp"
 #include "src/gate/known_entries.hpp"
 #include "src/run/time_units.hpp"
-#include "src/search/shortfalls.hpp"
+#include "src/search/coverage_text.hpp"
+#include "src/search/survey.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/replace_all.hpp"
 #include "src/text/words.hpp"
@@ -44,6 +47,17 @@ std::vector<std::string> warnings_about_known(const GateResult& result, const Ca
   return all;
 }
 
+/// The remarks and shortfalls of a case. The second list has those about sizes and objects that were not tried, which need no action.
+std::array<std::vector<Warning>, 2> warnings_and_untried(const CaseResult& one) {
+  CaseResult rest = one;
+  std::erase_if(rest.coverage.values, [](const auto& setting) { return run::is_size_or_object(setting.first); });
+  const std::vector<Warning> urgent = shortfalls_of(rest);
+  std::array<std::vector<Warning>, 2> both;
+  for (const Warning& remark : one.remarks) both.at(remark.code == run::kNoLists ? 1 : 0).push_back(remark);
+  for (const Warning& shortfall : shortfalls_of(one)) both.at(std::ranges::count(urgent, shortfall) == 0 ? 1 : 0).push_back(shortfall);
+  return both;
+}
+
 }  // namespace
 
 std::string percent(double share) { return decimals(100 * share, 1) + "%"; }
@@ -61,12 +75,13 @@ std::vector<std::string> stalest_reads(const GateResult& result, Detail detail) 
   std::vector<std::string> all;
   std::uint64_t linearizable = 0;
   for (const CaseResult& one : result.cases) {
-    const bool is_asked_for = detail == Detail::all || one.expect.asks_about(&kEventual) || one.expect.asks_about(&kBoundedStaleness);
-    if (one.canary || !one.staleness || !is_asked_for) continue;
-    if (bound_text(*one.staleness) == "0") ++linearizable;
+    if (one.canary || !one.staleness) continue;
+    const bool is_zero = bound_text(*one.staleness) == "0";
+    if (detail == Detail::brief && !one.expect.asks_about(&kBoundedStaleness) && (is_zero || !one.expect.asks_about(&kEventual))) continue;
+    if (is_zero) ++linearizable;
     else all.push_back(one.name + ": " + bound_and_read_text(*one.staleness));
   }
-  if (linearizable > 0) all.push_back("0 (linearizable) in " + counted(linearizable, all.empty() ? "case" : "other case"));
+  if (linearizable > 0) all.push_back("0 in " + counted(linearizable, all.empty() ? "case" : "other case") + ", whose runs had no stale read");
   return all;
 }
 
@@ -83,13 +98,45 @@ std::vector<std::string> stable_latencies(const GateResult& result) {
 std::vector<std::string> warnings_of(const GateResult& result) {
   std::vector<std::string> all = result.warnings;
   for (const CaseResult& one : result.cases) {
-    for (const Warning& remark : one.remarks) all.push_back(one.name + ": " + remark.text);
-    for (const Warning& shortfall : shortfalls_of(one)) all.push_back(one.name + ": " + shortfall.text);
+    const auto both = warnings_and_untried(one);
+    for (const Warning& warning : both.front()) all.push_back(one.name + ": " + warning.text);
     for (const std::string& warning : warnings_about_known(result, one)) all.push_back(warning);
     if (one.losing == 0) continue;
     all.push_back(one.name + ": " + std::to_string(one.losing) + " of " + counted(one.runs, "run") +
                   " lost acknowledged writes against older ones (first: seed " + std::to_string(one.first_losing) +
                   "), which eventual allows; to fail on that, keep bounded-staleness or regular");
+  }
+  return all;
+}
+
+std::vector<std::string> untried_lines(const GateResult& result) {
+  std::vector<std::string> all;
+  for (const CaseResult& one : result.cases) {
+    const auto both = warnings_and_untried(one);
+    for (const Warning& untried : both.back()) all.push_back(one.name + ": " + untried.text);
+  }
+  return all;
+}
+
+std::vector<std::string> calibration_advice(const GateResult& result) {
+  std::map<std::string, Calibration> by_subject;
+  std::set<std::string> in_conflict;  // their cases have measured different values, but would share one list
+  for (const CaseResult& one : result.cases) {
+    for (const auto& [name, value] : one.calibration) {
+      if (by_subject[one.subject].emplace(name, value).first->second != value) in_conflict.insert(one.subject);
+    }
+  }
+  std::vector<std::string> lines;
+  for (const auto& [subject, values] : by_subject) {
+    if (!in_conflict.contains(subject)) lines.push_back("to skip calibration, add to " + subject + ": \"calibration\": \"" + calibration_text(values) + "\"");
+  }
+  return lines;
+}
+
+run::Coverage total_coverage(const GateResult& result) {
+  run::Coverage all;
+  for (const CaseResult& one : result.cases) {
+    if (!one.canary) all.add(one.coverage);
   }
   return all;
 }
@@ -104,15 +151,12 @@ std::vector<std::string> calibration_lines(const GateResult& result) {
   for (const auto& [text, names] : subjects) {
     if (!text.empty()) lines.push_back(listed(names) + ": " + text);
   }
+  std::ranges::move(calibration_advice(result), std::back_inserter(lines));
   return lines;
 }
 
 std::vector<std::string> tested_lines(const GateResult& result) {
-  run::Coverage all;
-  for (const CaseResult& one : result.cases) {
-    if (!one.canary) all.add(one.coverage);
-  }
-  std::vector<std::string> lines = coverage_lines(all);
+  std::vector<std::string> lines = coverage_lines(total_coverage(result));
   std::set<std::uint64_t> scales;
   for (const CaseResult& one : result.cases) {
     if (!one.canary && one.scale_us != 0) scales.insert(one.scale_us);
@@ -132,6 +176,9 @@ std::string conclusion(const GateResult& result) {
   std::uint64_t known = 0;
   for (const CaseResult& one : result.cases) known += one.grades.contains(Grade::known) ? one.grades.at(Grade::known) : 0;
   if (exit_status_of(result) == ExitStatus::holds) return "passed: " + all + (known == 0 ? "" : ", " + std::to_string(known) + " with known failures");
+  const auto has_failed = [](const CaseResult& one) { return !failures_of(one).empty(); };
+  if (result.interrupted && result.interruption != kFirstFailure && exit_status_of(result) == ExitStatus::undecided && std::ranges::none_of(result.cases, has_failed))
+    return "interrupted" + (result.interruption.empty() ? "" : " by " + result.interruption) + " after " + counted(result.runs, "run") + "; nothing has failed so far";
   std::vector<std::string> why;
   if (result.cases.empty()) why.emplace_back("there was nothing to judge");
   if (violated > 0) why.push_back(std::to_string(violated) + " of " + counted(result.cases.size(), "case") + " failed");
@@ -318,6 +365,7 @@ std::vector<std::string> cause_paragraphs(const Failure& failure) {
   if (!failure.meanwhile.empty()) all.push_back("meanwhile: " + failure.meanwhile);
   if (!failure.remarks.empty()) all.push_back("note: " + joined(failure.remarks, " "));
   if (!failure.difference.empty()) all.push_back("not repeatable: " + failure.difference);
+  if (!failure.injected.empty()) all.push_back("faults: " + joined(failure.injected, ", "));
   if (!failure.cause.empty()) all.push_back("simulator: " + failure.cause);
   for (const std::string& other : failure.also) all.push_back("also: in the whole run, " + other);
   if (!failure.advice.empty()) all.push_back("advice: " + failure.advice);

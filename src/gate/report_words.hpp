@@ -32,12 +32,18 @@ namespace clio::gate {
 /// "12.5 ms"; "-" where nothing was measured.
 [[nodiscard]] std::string latency_text(const Distribution& latency, double share);
 /// "CASE: 12.5ms (seed 7, P2 R(k0)5, op 31)" for each case that needs a bound above 0, then one line for those that need none. Not for canaries.
-/// In brief, only for cases that ask about eventual or bounded-staleness.
+/// In brief, only for cases that ask about bounded-staleness, or about eventual if they need a bound.
 [[nodiscard]] std::vector<std::string> stalest_reads(const GateResult& result, Detail detail = Detail::all);
 /// The warnings about the configuration, then for each case the simulator's remarks, and whether runs lost acknowledged writes although
 /// eventual holds.
 [[nodiscard]] std::vector<std::string> warnings_of(const GateResult& result);
-/// What calibration has taken each subject for.
+/// The numbers of nodes and the objects that no run has had, and why. They are not among the warnings.
+[[nodiscard]] std::vector<std::string> untried_lines(const GateResult& result);
+/// For each subject that was calibrated, the line for the configuration that makes this unnecessary.
+[[nodiscard]] std::vector<std::string> calibration_advice(const GateResult& result);
+/// Of all cases but the canaries.
+[[nodiscard]] run::Coverage total_coverage(const GateResult& result);
+/// What calibration has detected of each subject, and then calibration_advice().
 [[nodiscard]] std::vector<std::string> calibration_lines(const GateResult& result);
 /// What a green gate has exercised. Empty for any other.
 [[nodiscard]] std::vector<std::string> tested_lines(const GateResult& result);

@@ -120,7 +120,7 @@ CaseResult blank_result(const Case& one) {
   return {.name = one.name(), .subject = one.subject, .workload = one.workload, .faults = one.faults, .source = one.source(), .canary = one.canary, .line = one.line,
           .options = described.command + described.options, .expect = one.expect, .simulated_servers = one.simulated_servers(), .remarks = described.remarks,
           .scale_us = static_cast<std::uint64_t>(described.scale), .seeds_per_start = one.given.seeds_per_start,
-          .survey_failure = one.runs->survey_failure() != nullptr ? one.runs->survey_failure()->what : "", .description = described_test(one)};
+          .survey_failure = one.runs->survey_failure() != nullptr ? one.runs->survey_failure()->what : "", .description = described_test(one), .calibration = described.calibration};
 }
 
 std::string strength_of(const Run& run) { return std::string(!run.strength_known ? (run.grade == Grade::known ? kKnownStrength : "undecided") : run.strongest == nullptr ? "none" : run.strongest->id); }

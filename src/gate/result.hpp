@@ -91,6 +91,9 @@ struct Failure {
   std::string anomaly_title = {};           ///< the part of `title` that says what went wrong
   std::string further = {};                 ///< as in Run
   bool names_model = true;                  ///< if there is a `model`: `what` reports its violation, and then `further`
+  std::vector<std::string> timeline = {};        ///< the operations that `explanation` is about, and the faults near them, a line each
+  std::vector<std::string> injected = {};        ///< every kind of fault of the run that `history` is of, such as "2 crashes"
+  std::vector<std::string> untested_kinds = {};  ///< as in Shrunk
   bool operator==(const Failure&) const = default;
 };
 
@@ -157,6 +160,7 @@ struct CaseResult {
   std::uint64_t seeds_per_start = 1, starts = 0;
   std::string survey_failure = {};                                   ///< as SurveyFailure::what; empty: there is none
   Described description = {};                                        ///< empty in results of earlier versions
+  Calibration calibration = {};                                      ///< as in Subject::Description
   [[nodiscard]] std::uint64_t start_of(std::uint64_t seed) const { return (seed + seeds_per_start - 1) / seeds_per_start; }
   [[nodiscard]] std::uint64_t clean_runs(const Bug& bug) const { return bug.clean_starts(starts) * seeds_per_start; }
   [[nodiscard]] bool repeatable() const { return is().has_invariants || simulated_servers; }
@@ -228,8 +232,15 @@ void compare_to_base(GateResult& result, const GateResult& base, const Tolerance
 enum class Caught : std::uint8_t { hidden, shown };
 /// Whether a report tells all, or only what failed, why, and what to open.
 enum class Detail : std::uint8_t { all, brief };
+/// How the gate can be run again.
+struct Rerun {
+  std::string command = {};                           ///< without options for seeds; empty: it cannot
+  double calibration_seconds = 0, runs_seconds = 0;  ///< that this gate has taken
+  bool is_editable = true;                            ///< the configuration is the user's own
+  bool has_summary = true;                            ///< summary.md was written
+};
 /// For people, at the end of the program's output. Paragraphs are broken at `width`; tables and commands, which one copies, are not.
-[[nodiscard]] std::string text_report(const GateResult& result, std::size_t width = 100, const Palette& palette = Palette(), Caught caught = Caught::hidden, Detail detail = Detail::all);
+[[nodiscard]] std::string text_report(const GateResult& result, std::size_t width = 100, const Palette& palette = Palette(), Caught caught = Caught::hidden, Detail detail = Detail::all, const Rerun& rerun = {});
 /// One test suite for each case, one test for each of its expectations; kept failures with their cores.
 [[nodiscard]] std::string junit_report(const GateResult& result);
 /// SARIF 2.1.0: a result for each failure, located in the configuration (the subject's line) and in the kept history; rules are the findings and models.

@@ -83,6 +83,9 @@ Json failure_json(const Failure& failure) {
   if (!failure.further.empty()) json["further"] = failure.further;
   if (failure.model != nullptr) json["names_model"] = failure.names_model;
   if (!failure.also.empty()) json["also"] = failure.also;
+  if (!failure.timeline.empty()) json["timeline"] = failure.timeline;
+  if (!failure.injected.empty()) json["injected"] = failure.injected;
+  if (!failure.untested_kinds.empty()) json["untested_kinds"] = failure.untested_kinds;
   run::add_ending(json, failure.ending);
   return json;
 }
@@ -161,6 +164,7 @@ Json case_json(const CaseResult& one) {
   if (one.starts != one.runs || one.seeds_per_start != 1) json.update({{"starts", one.starts}, {"seeds_per_start", one.seeds_per_start}});
   if (!one.survey_failure.empty()) json["survey_failure"] = one.survey_failure;
   if (!one.description.empty()) json["description"] = one.description;
+  if (!one.calibration.empty()) json["calibration"] = calibration_text(one.calibration);
   if (one.scale_us != 0) json["scale_us"] = one.scale_us;
   if (one.stable.runs > 0)
     json["stable_latencies"] = {{"runs", one.stable.runs}, {"median_ms_sum", one.stable.median_ms}, {"greatest_ms_sum", one.stable.greatest_ms}};
@@ -295,6 +299,9 @@ Failure read_failure(const Json& json, const std::string& where) {
   if (failure.model != nullptr)  // results of version 0.6 have only the sentence
     failure.names_model = members.find("names_model") != nullptr ? members.yes("names_model") : failure.what.empty() || failure.what.starts_with(std::string(failure.model->id) + " is violated");
   failure.also = members.texts("also");
+  failure.timeline = members.texts("timeline");
+  failure.injected = members.texts("injected");
+  failure.untested_kinds = members.texts("untested_kinds");
   failure.ending = run::ending_in(json);
   return failure;
 }
@@ -383,6 +390,7 @@ CaseResult read_case(const Json& json, const std::string& where) {
   }
   if (members.find("mechanism_seed") != nullptr) one.mechanism_seed = members.count("mechanism_seed");
   if (members.find("scale_us") != nullptr) one.scale_us = members.count("scale_us");
+  if (const auto calibration = calibration_named(members.text("calibration"))) one.calibration = *calibration;
   if (const Json* bugs = members.find("bugs")) {
     for (const Json& bug : *bugs) {
       Required of_bug(bug, members.path("bugs"));

@@ -49,7 +49,7 @@ void drop_unconfirmed(std::optional<Trace>& trace, const Case& one, const std::v
 }  // namespace
 
 void write_page(const KeptRun& of, const Failure* failure, const History* smallest, const std::vector<run::Finding>& findings, const std::string& quoted) {
-  const auto& [one, config, evidence, run, run_folder, site, shrunk_under, watch, may_run_again, usual] = of;
+  const auto& [one, config, evidence, run, run_folder, site, shrunk_under, watch, may_run_again, usual, gives_up] = of;
   const run::Subject::Traits& traits = one.runs->traits();
   if (!run.history || traits.validates) return;
   const std::string name = one.name() + ", seed " + std::to_string(run.seed);

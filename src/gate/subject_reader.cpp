@@ -137,6 +137,11 @@ class SubjectReader {
     one.expect.known = read_known(subject_, one);
     one.expect.fail_on = subject_.texts("fail_on");
     for (const auto& [name, kind] : kLogRuleKinds) one.expect.rules.*kind = subject_.texts(std::string(name));
+    if (const std::string list = subject_.text("calibration"); !list.empty()) {
+      const Result<Calibration, std::string> calibration = calibration_named(list);
+      if (!calibration) throw WrongMember{subject_.path("calibration") + ": " + calibration.error()};
+      one.given.calibration = *calibration;
+    }
     one.limits = shared_.limits;
     if (!one.is(kProtocol)) one.limits.shrink = shared_.shrink_of_processes;
     if (const Json* const object = subject_.find("object"); object != nullptr && (!object->is_array() || !takes(one, "settings")))

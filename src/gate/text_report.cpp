@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "src/gate/failed_case.hpp"
+#include "src/gate/passed_gate.hpp"
 #include "src/gate/report_words.hpp"
 #include "src/report/violation_text.hpp"
 #include "src/text/words.hpp"
@@ -72,7 +73,7 @@ std::string cases_table(const GateResult& result, std::size_t width, const Palet
          .last = last});
   }
   if (rows.empty()) return {};
-  Row head{.cells = {"case", "runs", "passed", "available", "p50", "p99", "msgs/op"}};
+  Row head{.cells = {"case", "runs", "passed", "succeeded", "p50", "p99", "msgs/op"}};
   if (std::all_of(rows.begin(), rows.end(), [](const Row& row) { return row.cells.back() == "-"; })) {
     head.cells.pop_back();
     for (Row& row : rows) row.cells.pop_back();
@@ -113,6 +114,7 @@ std::string failure_text(const GateResult& result, const CaseResult& one, const 
   const std::string block = above + story + picture + below;
   const bool spaced = !picture.empty() && static_cast<std::size_t>(std::count(block.begin(), block.end(), '\n')) + 2 <= kViolationLinesMax;
   text += story + (spaced ? "\n" + picture + "\n" : picture) + below;
+  if (!only_violation) text += timeline_text(failure, "      ");
   const bool has_all = failure.near_rounds.size() == failure.rounds.size();
   const std::string of_run = failure.operations_after > 0 ? " of the smallest run" : "";
   if (!failure.rounds.empty()) text += paragraph(has_all ? "the rounds" + of_run + ":" : "the nearest of the " + counted(failure.rounds.size(), "round") + of_run + " (report.html has all):");
@@ -120,7 +122,7 @@ std::string failure_text(const GateResult& result, const CaseResult& one, const 
     if (place < failure.rounds.size()) text += wrapped(printable(failure.rounds[place]), width, indent + "  ").substr(2) + "\n";
   }
   if (!failure.command.empty()) text += indent + "replay: " + printable(failure.command) + "\n";
-  text += entry_lines(failure, width);
+  text += entry_lines(failure, width, indent);
   if (!can_be_debugged(one, failure)) return text;
   text += indent + "debug: " + printable(debug_commands(folder_of(result, failure)).front()) + "\n";
   text += indent + "       or --at violation with --node NODE and --run COMMAND or --gdb, or with --files DIR\n";
@@ -133,40 +135,82 @@ std::string list(const std::string& title, const std::vector<std::string>& items
   return text;
 }
 
-}  // namespace
+std::vector<std::string> reading_warnings(const GateResult& result) {
+  std::vector<std::string> all;
+  for (const CaseResult& one : result.cases) {
+    for (const Warning& warning : one.warnings) all.push_back(one.name + ": " + warning.text);
+  }
+  return all;
+}
 
-std::string text_report(const GateResult& result, std::size_t width, const Palette& palette, Caught caught, Detail detail) {
+/// A canary ends with the run that catches it.
+std::string caught_runs(const GateResult& result, std::size_t width, const Palette& palette) {
+  std::string text;
+  for (const CaseResult& one : result.cases) {
+    if (one.canary && one.passed() && !one.failures.empty()) text += failure_text(result, one, one.failures.back(), width, palette);
+  }
+  return text;
+}
+
+std::string against_base(const GateResult& result, std::size_t width) {
+  return list("weaker than the base:", result.weakenings, width) + list("changed against the base:", result.changes, width);
+}
+
+std::string last_line(const GateResult& result, const std::string& text, std::size_t width, const Palette& palette) {
+  const ExitStatus outcome = exit_status_of(result);
+  const std::string end = hanging(printable(text), width, 2);
+  return "\n" + mark(outcome, palette) + " " + (outcome == ExitStatus::holds ? palette.good(end) : palette.bad(end)) + "\n";
+}
+
+std::string full_report(const GateResult& result, std::size_t width, const Palette& palette, Caught caught) {
   const std::string name = result.name.empty() ? "gate" : "gate " + printable(result.name);
   std::string text = palette.strong(name) + (result.configuration.empty() ? "" : "  " + printable(result.configuration)) + "\n  " +
                      seeds_text(result.seeds) + ", " + counted(result.runs, "run") + " in " +
                      duration_text(std::chrono::milliseconds(result.elapsed_ms));
   if (!result.program.empty()) text += ", " + printable(result.program);
-  text += "\n";
-  const bool tells_all = detail == Detail::all;
-  text += cases_table(result, width, palette, detail) + canaries_table(result, width, palette, detail) +
+  text += "\n" + cases_table(result, width, palette, Detail::all) + canaries_table(result, width, palette, Detail::all) +
           list("stable latencies, as means over the runs:", stable_latencies(result), width) +
-          list("least staleness bound, and the read that needs it:", stalest_reads(result, detail), width);
+          list("least staleness bound, and the read that needs it:", stalest_reads(result), width);
+  std::vector<std::string> complaints;
   for (const CaseResult& one : result.cases) {
-    if (!has_row(one, detail)) text += "\n" + mark(exit_status_of(one), palette) + " " + failed_case_text(result, one, width, palette);
-    for (const Failure* failure : tells_all ? distinct_failures_of(one) : std::vector<const Failure*>()) text += failure_text(result, one, *failure, width, palette);
-    // A canary ends with the run that catches it.
-    if (caught == Caught::shown && one.canary && one.passed() && !one.failures.empty()) text += failure_text(result, one, one.failures.back(), width, palette);
-  }
-  std::vector<std::string> complaints, warnings;
-  for (const CaseResult& one : result.cases) {
-    for (const Warning& warning : one.warnings) warnings.push_back(one.name + ": " + warning.text);
+    for (const Failure* failure : distinct_failures_of(one)) text += failure_text(result, one, *failure, width, palette);
     for (const std::string& complaint : complaints_of(one)) complaints.push_back(one.name + ": " + complaint);
   }
-  text += list("warnings:", warnings_of(result), width) + list("when histories were read:", warnings, width);
-  if (tells_all || exit_status_of(result) == ExitStatus::holds) text += list("known failures:", known_lines(result), width);
-  text += list("known failures that excused different things:", excused_lines(result), width);
-  if (tells_all) text += list("bugs:", bug_lines(result), width) + list("why the gate fails:", complaints, width);
-  text += list("weaker than the base:", result.weakenings, width) +
-          list("changed against the base:", result.changes, width) + list("calibration:", calibration_lines(result), width) +
-          list("tested:", tested_lines(result), width);
-  const ExitStatus outcome = exit_status_of(result);
-  const std::string end = hanging(printable(conclusion(result)), width, 2);
-  return text + "\n" + mark(outcome, palette) + " " + (outcome == ExitStatus::holds ? palette.good(end) : palette.bad(end)) + "\n";
+  if (caught == Caught::shown) text += caught_runs(result, width, palette);
+  return text + list("warnings:", warnings_of(result), width) + list("when histories were read:", reading_warnings(result), width) +
+         list("known failures:", known_lines(result), width) + list("known failures that excused different things:", excused_lines(result), width) +
+         list("bugs:", bug_lines(result), width) + list("why the gate fails:", complaints, width) + against_base(result, width) +
+         list("calibration:", calibration_lines(result), width) + list("tested:", tested_lines(result), width) +
+         list("not tested:", untried_lines(result), width) + last_line(result, conclusion(result), width, palette);
+}
+
+/// The bugs come first. One case needs no table.
+std::string brief_report(const GateResult& result, std::size_t width, const Palette& palette, Caught caught, const Rerun& rerun) {
+  const bool has_one_case = result.cases.size() == 1 && !result.cases.front().canary && caught_text(result.cases.front()).empty();
+  std::string text, summaries, warnings;
+  for (const CaseResult& one : result.cases) {
+    if (has_row(one, Detail::brief)) continue;
+    text += bugs_text(result, one, rerun, width, palette);
+    summaries += case_summary_text(result, one, width, palette);
+  }
+  if (!has_one_case) text += cases_table(result, width, palette, Detail::brief) + canaries_table(result, width, palette, Detail::brief);
+  if (caught == Caught::shown) text += caught_runs(result, width, palette);
+  text += list("known failures that excused different things:", excused_lines(result), width) + against_base(result, width);
+  for (const std::vector<std::string>& all : {warnings_of(result), reading_warnings(result)}) {
+    for (const std::string& warning : all) warnings += hanging("warning: " + printable(warning), width, 2) + "\n";
+  }
+  if (exit_status_of(result) == ExitStatus::holds) {
+    text += "\n" + passed_gate_text(result, rerun, width, palette) + warnings;
+  } else {
+    text += "\n" + warnings + summaries + last_line(result, conclusion(result), width, palette).substr(1);
+  }
+  return text.substr(1);
+}
+
+}  // namespace
+
+std::string text_report(const GateResult& result, std::size_t width, const Palette& palette, Caught caught, Detail detail, const Rerun& rerun) {
+  return detail == Detail::all ? full_report(result, width, palette, caught) : brief_report(result, width, palette, caught, rerun);
 }
 
 }  // namespace clio::gate

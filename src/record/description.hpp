@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "checker/models/catalogue.hpp"
+#include "src/record/calibration.hpp"
 #include "src/record/settings.hpp"
 #include "src/run/reading.hpp"
 #include "src/run/world.hpp"
@@ -36,6 +37,7 @@ struct GivenSettings {
   std::vector<std::pair<std::string, std::vector<std::string>>> lists = {};  ///< each seed takes one of the values; all are valid
   bool fills_duration = false;                                               ///< the number of operations follows from the duration
   std::uint64_t seeds_per_start = 1;  ///< of servers: seeds 1 to this have the start of seed 1, the next that of seed 2
+  Calibration calibration = {};       ///< these values are not measured again
 };
 
 /// A failure that does not fail a gate. A finding matches if it meets each member that is not empty.
@@ -77,6 +79,7 @@ struct TestLimits {
   std::size_t memory_mib = 2048;              ///< of the same
   std::chrono::milliseconds run{120'000};     ///< of one run that is a process
   std::chrono::milliseconds shrink{30'000};   ///< of all further runs for one bug
+  bool shrinks_briefly = true;                ///< `shrink` is not given, so the cost of the find limits shrinking too
 };
 
 /// One test. The command line and a gate's configuration are two readers of it, and description_rules.hpp validates it for both.

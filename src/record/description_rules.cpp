@@ -23,6 +23,7 @@ constexpr TestMember kTestMembers[] = {
     {"key_prefix", kWithClients, kWithClients},
     {"choose", kOwnServers, kOwnServers},
     {"seeds_per_start", kStartedServers, kStartedServers},
+    {"calibration", kStartedServers, kStartedServers},
     {"fail_on", kStartedServers | kMaelstrom, kStartedServers | kMaelstrom},
     {"finally", kStartedServers, kStartedServers},
     {"agree", kStartedServers, kStartedServers},

@@ -142,7 +142,7 @@ std::vector<FaultType> written_fault_types() {
        .hits = links,
        .real_time = by_name,
        .words = {"held connection"}},
-      {.name = "round", .about = "", .kind = Kind::round, .scheduled = kOfServers, .hits = links},
+      {.name = "round", .about = "", .kind = Kind::round, .scheduled = kOfServers, .hits = links, .words = {"partition round"}},
       {.name = "clock",
        .about = "Clocks differ and drift, and a server's wall clock jumps by up to 10 s.",
        .kind = Kind::clock,

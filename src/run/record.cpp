@@ -2,6 +2,7 @@
 #include "src/run/record.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <sstream>
 
 #include "adapters/formats/native/native.hpp"
@@ -24,8 +25,15 @@ void RunRecord::take_course_from(RunRecord told) {
   rounds = std::move(told.rounds);
   held = std::move(told.held);
   observed = told.observed;
+  contacts = std::move(told.contacts);
   log_patterns = std::move(told.log_patterns);
   if (told.coverage.runs > 0) coverage = std::move(told.coverage);
+}
+
+Time microseconds_of(clio::Time time, const TimeUnit& unit) {
+  constexpr double kLongest = 1e18;
+  const int digits = unit.exponent.value_or(-6) + 6;
+  return digits == 0 ? time : std::llround(std::clamp(static_cast<double>(time) * std::pow(10.0, digits), -kLongest, kLongest));
 }
 
 RunRecord record_of(History history) {
@@ -38,7 +46,8 @@ RunRecord record_of(History history) {
   for (std::size_t i = 0; i < history.size(); ++i) {
     const auto op = static_cast<OpId>(i);
     record.figures.add(history.status(op));
-    if (history.timed() && history.status(op) == Status::ok) record.figures.latencies.push_back(history.response(op) - history.call(op));
+    if (history.timed() && history.status(op) == Status::ok)
+      record.figures.latencies.push_back(microseconds_of(history.response(op) - history.call(op), history.header().time_unit));
   }
   record.history = std::make_shared<const History>(std::move(history));
   return record;

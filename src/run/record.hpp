@@ -51,6 +51,7 @@ struct RunRecord {
   std::vector<RoundAccount> rounds = {};
   std::vector<HeldThread> held = {};  ///< in the order in which they were held
   Observed observed = {};
+  std::vector<Contacts> contacts = {};           ///< by the id of an operation; only a traced run of simulated servers has them
   std::vector<std::uint64_t> log_patterns = {};  ///< of what servers have logged, as pattern_hash() and NumberedLines::marks() give them
 
   std::shared_ptr<const History> history = {};  ///< null if the run has none that the checkers read
@@ -70,6 +71,9 @@ struct RunRecord {
   /// The first finding of this grade, or null.
   [[nodiscard]] const Finding* find(Grade grade) const { return first_of(findings, grade); }
 };
+
+/// Converts a time of a history. An unknown unit counts as microseconds.
+[[nodiscard]] Time microseconds_of(clio::Time time, const TimeUnit& unit);
 
 /// The record of a run that has left only a history.
 [[nodiscard]] RunRecord record_of(History history);

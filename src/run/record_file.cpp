@@ -53,13 +53,14 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RoundAccount::Lead, node, at)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RoundAccount::Update, value, is_acknowledged)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RoundAccount::Late, from, to, packets, since)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RoundAccount, at, until, side, leaders, updates, late)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Observed, claimants, first_leaders, with_peers)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Observed, claimants, first_leaders, with_peers, hubs)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Contacts, asked, heard, last_heard)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Ending, kind, number, why)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Frame, function, place)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Finding, grade, code, what, output, ending, model, remark, calls, at, keeps, line, ends_run, repeats,
                                    fatal_line, frames, released_line, follows_another, is_assertion, echo_of)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunRecord, invoked, schedule, choices, healed_at, findings, remarks, coverage, rounds, observed,
-                                   log_patterns, held)
+                                   log_patterns, held, contacts)
 
 void write_record(const std::filesystem::path& file, const RunRecord& record) {
   std::ofstream(file) << nlohmann::json(record).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);

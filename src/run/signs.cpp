@@ -42,6 +42,11 @@ bool claims_lead(std::string_view line) {
                                          "am now leader",
                                          "am now the leader",
                                          "entering leader state",
+                                         "moved to leader",
+                                         "transitioned to leader",
+                                         "transitioning to leader",
+                                         "switched to leader",
+                                         "converted to leader",
                                          "leads term",
                                          "election won",
                                          "won election",
@@ -63,7 +68,7 @@ bool gives_up_lead(std::string_view line, std::string_view claim) {
   constexpr std::string_view kWords[] = {"stepped down",       "stepping down",     "steps down",
                                          "became follower",    "became a follower", "becoming follower",
                                          "become follower",    "became candidate",  "entering follower state",
-                                         "leader -> follower", "lost leadership"};
+                                         "leader -> follower", "lost leadership",   "moved to follower"};
   const std::string lower = " " + in_lower_case(line);
   std::optional<std::string_view> before = text_before(kWords, lower);
   if (!before || !before->ends_with(' ') || before->size() == 1) return before.has_value();

@@ -14,10 +14,10 @@ namespace {
 
 class ShortRunSearch {
  public:
-  ShortRunSearch(const Subject& subject, FailingDraw failing, const ShrinkOptions& options, std::chrono::steady_clock::time_point deadline)
+  ShortRunSearch(const Subject& subject, FailingDraw failing, const ShrinkOptions& options, ShrinkBudget& budget)
       : subject_(subject),
         options_(options),
-        deadline_(deadline),
+        budget_(budget),
         wanted_(failing.trial.finding),
         world_seed_(failing.scenario.seed),
         rounds_(failing.scenario.faults.rounds.value().rounds),
@@ -46,10 +46,8 @@ class ShortRunSearch {
 
   /// If so, it is the best from now on.
   bool fails(std::uint64_t seed, std::size_t rounds) {
-    if (options_.site.stopped() || std::chrono::steady_clock::now() >= deadline_) return false;
-    const RunRecord& record = best_.trial.record;
-    if (options_.watch) options_.watch({.calls = record.invoked.size(), .faults = record.schedule.size(), .tried = best_.tried});
-    ++best_.tried;
+    if (budget_.is_used_up()) return false;
+    budget_.announce(best_.trial.record.invoked.size(), best_.trial.record.schedule.size());
     Scenario scenario = best_.scenario;
     scenario.start_seed = scenario.seed_of_start();
     scenario.fewer_rounds = {world_seed_, rounds};
@@ -59,8 +57,10 @@ class ShortRunSearch {
     site.folder = folder.path();
     site.keep = Site::Keep::nothing;
     site.wanted = &wanted_;
-    site.snapshots = snapshots_.get();
-    Trial trial = trial_of(subject_, subject_.run(scenario, site), wanted_, options_.check);
+    RunRecord record = subject_.run(scenario, site);
+    const std::size_t size = ShrinkBudget::size_of(record);
+    Trial trial = trial_of(subject_, std::move(record), wanted_, options_.check);
+    budget_.count(size, trial.outcome);
     if (trial.outcome != Trial::Outcome::fails || site.stopped()) return false;
     rounds_ = rounds;
     best_.scenario = std::move(scenario);
@@ -70,19 +70,17 @@ class ShortRunSearch {
 
   const Subject& subject_;
   const ShrinkOptions& options_;
-  const std::chrono::steady_clock::time_point deadline_;
+  ShrinkBudget& budget_;
   const Finding wanted_;
   const std::uint64_t world_seed_;
   std::size_t rounds_;  ///< of the best
   FailingDraw best_;
-  const std::unique_ptr<KeptSnapshots> snapshots_ = subject_.snapshots(1);
 };
 
 }  // namespace
 
-FailingDraw with_fewer_rounds(const Subject& subject, FailingDraw failing, const ShrinkOptions& options,
-                              std::chrono::steady_clock::time_point deadline) {
-  return ShortRunSearch(subject, std::move(failing), options, deadline).shortest();
+FailingDraw with_fewer_rounds(const Subject& subject, FailingDraw failing, const ShrinkOptions& options, ShrinkBudget& budget) {
+  return ShortRunSearch(subject, std::move(failing), options, budget).shortest();
 }
 
 }  // namespace clio::run

@@ -7,39 +7,12 @@
 
 #include "src/run/fault_table.hpp"
 #include "src/run/time_units.hpp"
+#include "src/search/coverage_words.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::run {
 namespace {
-
-template <class Value, class Predicate>
-std::vector<std::string> names_where(const Coverage::ByName<Value>& all, Predicate holds) {
-  std::vector<std::string> names;
-  for (const auto& [name, value] : all) {
-    if (holds(value)) names.push_back(name);
-  }
-  return names;
-}
-
-/// "1,412".
-std::string with_commas(std::uint64_t number) {
-  std::string text = std::to_string(number);
-  for (std::size_t end = text.size(); end > 3; end -= 3) text.insert(end - 3, ",");
-  return text;
-}
-
-/// "1,412 crashes".
-std::string many(std::uint64_t count, std::string_view one, std::string_view several = {}) {
-  return with_commas(count) + " " + (count == 1 ? std::string(one) : several.empty() ? std::string(one) + "s" : std::string(several));
-}
-
-/// Rounds down, so 100 % means all.
-std::string percentage(const Coverage::Share& share) { return std::to_string(100 * share.answered / share.asked) + " %"; }
-
-bool serves(const Coverage::OfNode& node) {
-  return std::any_of(node.operations.begin(), node.operations.end(), [](const auto& kind) { return kind.second.answered > 0; });
-}
 
 std::string unusable_text(const Coverage& coverage) {
   const auto& all = coverage.unusable_answers;
@@ -56,9 +29,12 @@ std::string advice_on_starving(const Coverage& coverage) {
     return entry.second.came > 0 && (type == nullptr || (type->kind && type->chance.ratio == nullptr));
   };
   std::string advice;
+  const std::size_t serving = names_where(coverage.nodes, serves).size();
+  if (serving > 0 && serving < coverage.nodes.size())
+    advice = "; some nodes served none, so let a client try the next node after a refusal";
   if (coverage.slowest_us >= kMillisecond) {
-    advice = "; syncs took up to " + milliseconds_text(coverage.slowest_us) +
-             ", and if that is too slow, lower slow_sync among the faults, or slowest in a swarm";
+    advice += "; syncs took up to " + milliseconds_text(coverage.slowest_us) +
+              ", and if that is too slow, lower slow_sync among the faults, or slowest in a swarm";
   }
   const bool had_faults = std::any_of(coverage.faults.begin(), coverage.faults.end(), comes_and_goes);
   return advice + (had_faults || advice.empty() ? "; if faults are the cause, try fewer or shorter ones" : "");
@@ -74,13 +50,13 @@ void add_shortfalls_of_operations(const Coverage& coverage, std::vector<Warning>
   const Coverage::Share earlier =
       mostly_final ? Coverage::Share{all.asked - finals->second.asked, all.answered - finals->second.answered} : all;
   if (is_mostly_unanswered(all, had_rounds)) {
-    found.push_back({"unanswered", "only " + percentage(all) + " of the operations were answered" + advice_on_starving(coverage)});
+    found.push_back({"unanswered", "only " + percentage(all) + " of the operations succeeded" + advice_on_starving(coverage)});
   } else if (coverage.quiet_runs * 2 > coverage.runs || (coverage.quiet_runs > 1 && coverage.quiet_runs * 10 > coverage.runs)) {
     found.push_back({"unanswered", "no update succeeded in " + with_commas(coverage.quiet_runs) + " of " + many(coverage.runs, "run") +
                                        advice_on_starving(coverage)});
   } else if (is_mostly_unanswered(earlier, had_rounds)) {
-    found.push_back({"unanswered", "only " + percentage(earlier) + " of the operations before the final reads were answered" +
-                                       advice_on_starving(coverage)});
+    found.push_back({"unanswered",
+                     "only " + percentage(earlier) + " of the operations before the final reads succeeded" + advice_on_starving(coverage)});
   }
   if (!never.empty() && all.answered > 0)
     found.push_back({"kind-unanswered", "no " + listed(never, "or") + " ever succeeded; read the clients' why, or give more ops or seeds"});
@@ -215,37 +191,6 @@ void add_shortfalls_of_assertions(const Coverage& coverage, std::vector<Warning>
                                       (count > kNamedMax ? ", and more (result.json and --tested have all)" : "")});
 }
 
-std::string faults_line(const Coverage& coverage) {
-  std::vector<std::string> events, amounts;
-  for (const auto& [kind, effect] : coverage.faults) {
-    const bool is_users = kind == name_of(Fault::Kind::threads) && coverage.sites.empty();
-    const FaultType* const type = is_users ? nullptr : fault_type_named(kind);
-    if (type != nullptr && type->family == kMembersName && coverage.member_changes.asked > 0) continue;  // these have a line of their own
-    const FaultType::Words words = type == nullptr || type->words.one.empty() ? FaultType::Words{kind} : type->words;
-    if (effect.had_effect > 0)
-      (words.by_amount ? amounts : events).push_back(many(words.by_amount ? effect.amount : effect.had_effect, words.one, words.several));
-  }
-  events.insert(events.end(), amounts.begin(), amounts.end());
-  return joined(events, ", ");
-}
-
-/// Those that `all` and `swarm` leave out.
-std::string untried_faults(const Coverage& coverage) {
-  if (coverage.simulated_runs == 0) return "";
-  std::vector<std::string> kinds;
-  for (const FaultType& type : fault_table()) {
-    if (type.by_name && type.hits == FaultType::Hits::disk && !coverage.faults.contains(type.name)) kinds.emplace_back(type.name);
-  }
-  std::vector<std::string> parts;
-  if (!kinds.empty())
-    parts.push_back(listed(kinds) + "; a store that is made for " + (kinds.size() == 1 ? "it" : "them") + " can ask, as in swarm," +
-                    kinds.back());
-  if (coverage.sites.empty())
-    parts.push_back(std::string(kinds.empty() ? "threads. " : "") + "Races in memory were not looked for" +
-                    (coverage.faults.contains("threads") ? "" : "; swarm,threads does that"));
-  return joined(parts, ". ");
-}
-
 }  // namespace
 
 bool is_mostly_unanswered(const Coverage::Share& operations, bool had_rounds) {
@@ -315,108 +260,6 @@ std::vector<Warning> shortfalls(const Coverage& coverage, std::span<const Model*
   if (coverage.majority_served.asked > 0 && coverage.majority_served.answered == 0)
     found.push_back({"majority-untested", "no update succeeded while a minority was cut off"});
   return found;
-}
-
-std::string followed_lines(const Coverage& coverage) {
-  const auto quoted = [](const auto& entry) { return "\"" + entry.first + "\" (" + many(entry.second, "time") + ")"; };
-  return coverage.leader_lines.empty() ? "" : "rounds saw a new leader in " + joined(coverage.leader_lines, " and ", quoted);
-}
-
-std::string catching_up_text(const Coverage& coverage) {
-  if (coverage.late.runs == 0) return "";
-  return "updates arrived late" +
-         (coverage.runs == 1 ? "; the run"
-                             : " in " + with_commas(coverage.late.runs) + " of " + many(coverage.runs, "run") + "; the slowest") +
-         " needed " + milliseconds_text(coverage.late.needed_us) + " to show everything";
-}
-
-std::string still_missing_text(const Lateness& late) {
-  if (late.missing_us == 0) return "";
-  const std::string text = "a value stayed missing for " + milliseconds_text(late.missing_us) + " after the faults and updates had ended";
-  if (4 * late.changed_us > 3 * late.missing_us) return text + ", but others were still arriving; it may only be late, so raise liveness";
-  return text + ", and nothing else arrived " +
-         (late.changed_us == 0 ? "meanwhile" : "after the first " + milliseconds_text(late.changed_us)) +
-         "; if your system retries later than that, raise liveness";
-}
-
-std::string calibration_text(const Coverage& coverage) {
-  constexpr std::pair<const char*, const char*> kWords[] = {
-      {kWithLeader, "taken for a cluster with a leader"},
-      {kWithoutLeader, "taken for an application"},
-      {kPeersTalk, "taken for a store without a leader"},
-      {kNodesApart, "taken for an application, because nodes of one role never talk to each other"},
-      {kOneServer, "taken for a single server"},
-      {kUninterrupted, "no stop of a node interrupted the updates, so the time scale could not be measured"}};
-  std::vector<std::string> parts;
-  for (const auto& [code, words] : kWords) {
-    const bool is_refined = std::string_view(code) == kWithoutLeader && coverage.calibration.contains(kPeersTalk);
-    if (coverage.calibration.contains(code) && !is_refined) parts.emplace_back(words);
-  }
-  return joined(parts, "; ");
-}
-
-std::vector<std::string> coverage_lines(const Coverage& coverage) {
-  const Coverage::Share all = coverage.all_operations();
-  if (all.asked == 0) return {};
-  const std::string faults = faults_line(coverage);
-  std::vector<std::string> lines{!faults.empty()                        ? faults
-                                 : coverage.member_changes.answered > 0 ? "no fault but changes of members"
-                                 : coverage.faults.empty()              ? "no fault that Clio made"
-                                                                        : "no fault had an effect",
-                                 percentage(all) + " of " + many(all.asked, "operation") + " answered"};
-  const bool has_roles = !coverage.nodes.empty() && coverage.nodes.begin()->first.find('-') != std::string::npos;
-  if (const std::size_t serving = names_where(coverage.nodes, serves).size(); coverage.nodes.size() > 1)
-    lines.back() += ", by " + (serving == coverage.nodes.size() ? "all " : with_commas(serving) + " of ") +
-                    many(coverage.nodes.size(), "node") + (has_roles ? " that clients ask" : "");
-  if (const auto kinds = names_where(coverage.left_out, [](std::uint64_t runs) { return runs > 0; }); !kinds.empty())
-    lines.push_back("no " + listed(kinds, "or") +
-                    ", which needs a client that answers it, and no kept model but linearizable or sequential");
-  std::vector<std::string> at_end;
-  if (const Coverage::Share& keys = coverage.written_keys; keys.answered > 0)
-    at_end.push_back("a final read of " + with_commas(keys.answered) + " of " + many(keys.asked, "written key"));
-  if (const Coverage::Share& writes = coverage.write_after_faults; writes.asked > 0)
-    at_end.push_back("a successful write in " + with_commas(writes.answered) + " of " + many(writes.asked, "run"));
-  if (!at_end.empty()) lines.push_back("at the end, " + listed(at_end));
-  if (coverage.late.runs > 0) lines.push_back(catching_up_text(coverage));
-  if (coverage.late.watched_us > 0)
-    lines.push_back("a duplicate more than " + milliseconds_text(coverage.late.watched_us) +
-                    " after the last update may be missed; raise settle to look for one");
-  if (const Coverage::Share& served = coverage.majority_served; served.asked > 0)
-    lines.push_back("with a minority cut off, a successful update in " + with_commas(served.answered) + " of " + many(served.asked, "run"));
-  if (const Coverage::Share& back = coverage.rejoined; back.asked > 0)
-    lines.push_back("with each node needed in turn, updates in " + with_commas(back.answered) + " of " + many(back.asked, "run"));
-  if (const Coverage::Share& changes = coverage.member_changes; changes.asked > 0)
-    lines.push_back("changes of members: " + with_commas(changes.answered) + " done, " + with_commas(changes.asked - changes.answered) +
-                    " in doubt");
-  if (const Coverage::Share& mixed = coverage.mixed_versions; mixed.asked > 0)
-    lines.push_back("mixed versions in " + with_commas(mixed.answered) + " of " + many(mixed.asked, "run"));
-  if (const Coverage::Share& whole = coverage.whole_upgrades; whole.asked > 0)
-    lines.push_back("all nodes on the newest version in " + with_commas(whole.answered) + " of " + many(whole.asked, "run"));
-  for (const auto& [check, runs] : coverage.finally)
-    lines.push_back("\"" + check + "\" held in " + with_commas(runs.answered) + " of " + many(coverage.runs, "run"));
-  for (const auto& [pattern, runs] : coverage.fail_on)
-    lines.push_back("the logs of " + many(runs, "run") + " searched for \"" + pattern + "\"");
-  for (const auto& [check, runs] : coverage.unchecked) lines.push_back("not checked in " + many(runs, "run") + ": " + check);
-  for (const auto& [role, sites] : coverage.sites) {
-    if (sites.locks + sites.others == 0) continue;
-    std::set<std::string> files;
-    for (const auto* held : {&sites.held_locks, &sites.held_others}) {
-      for (const std::string& site : *held) files.insert(site.substr(0, site.rfind('+')));
-    }
-    lines.push_back("threads of the " + role + " held at " + with_commas(sites.held_locks.size()) + " of " + many(sites.locks, "site") +
-                    " with a lock, and at " + with_commas(sites.held_others.size()) + " of " + many(sites.others, "other") +
-                    (files.empty() ? "" : ", in " + joined(files, ", ")));
-  }
-  if (const std::string untried = untried_faults(coverage); !untried.empty()) lines.push_back("not tried: " + untried);
-  if (!coverage.goals.empty()) {
-    const std::size_t met = names_where(coverage.goals, [](std::uint64_t runs) { return runs > 0; }).size();
-    lines.push_back(with_commas(met) + " of " + many(coverage.goals.size(), "assertion") + " of the servers met");
-  }
-  for (const auto& [rule, count] : coverage.rules) {
-    if (count > 0) lines.push_back(many(count, "line") + " held to " + rule);
-  }
-  if (!coverage.leader_lines.empty()) lines.push_back(followed_lines(coverage));
-  return lines;
 }
 
 }  // namespace clio::run

@@ -2,7 +2,7 @@
 //
 // A try is a whole run. It costs more the longer it lasts and the more calls it has, and with other people's programs there is time for
 // few. So the passes that may remove most come first: the run is cut after the failure, and the counterexample is tried alone or with a
-// little around it. Delta debugging (leave_out.hpp) then goes over faults and calls. A whole round without a change is the end. The clock
+// little around it. Delta debugging (leave_out.hpp) then goes over faults and calls. A whole round without a change is the end. The budget
 // only ends the search.
 //
 // Chance comes from named streams (src/run/random.hpp), so a run with something less differs only by what follows from that. But nodes are
@@ -44,12 +44,11 @@ bool shrink_one_round(Shrinker& shrinker) {
          fewer_calls(shrinker) || any_changes(shrinker, {fewer_steps, fewer_sessions_and_keys, shorter_gaps, fewer_nodes, shorter_faults});
 }
 
-/// Runs the best scenario without each of its faults, unless that was done before. True if one could go: then the others must be tested
+/// Runs the best scenario without each kind of fault, unless that was done before. True if one could go: then the others must be tested
 /// again.
-bool name_faults(Shrinker& shrinker, Shrunk& shrunk) {
-  shrunk.needed.clear();
-  shrunk.untested.clear();
+bool name_kinds(Shrinker& shrinker, Shrunk& shrunk) {
   shrunk.needed_kinds.clear();
+  shrunk.untested_kinds.clear();
   shrunk.needed_holds.clear();
   const std::vector<HeldThread> held = shrinker.record().held;
   for (std::size_t i = 1; i <= std::min(kHoldsNamedMax, held.size()); ++i) {
@@ -60,12 +59,18 @@ bool name_faults(Shrinker& shrinker, Shrunk& shrunk) {
   }
   std::set<std::string> kinds{kPowerFailure};
   for (const Fault& fault : *shrinker.best().schedule) kinds.insert(family_of(fault));
-  kinds.erase(std::string(name_of(Fault::Kind::round)));
   for (const std::string& kind : kinds) {
     const Scenario without = without_faults(shrinker.best(), kind);
     if (shrinker.try_out(without)) return true;
-    if (shrinker.is_known_to_pass(without)) shrunk.needed_kinds.push_back(kind);
+    if (without != shrinker.best()) (shrinker.is_known_to_pass(without) ? shrunk.needed_kinds : shrunk.untested_kinds).push_back(kind);
   }
+  return false;
+}
+
+/// The same for each single fault.
+bool name_faults(Shrinker& shrinker, Shrunk& shrunk) {
+  shrunk.needed.clear();
+  shrunk.untested.clear();
   const auto can_go = [&](const std::string& name, const Scenario& without) {
     if (shrinker.try_out(without)) return true;
     (shrinker.is_known_to_pass(without) ? shrunk.needed : shrunk.untested).push_back(name);
@@ -118,15 +123,18 @@ std::string Shrunk::needed_text() const {
   return joined(sentences, " ");
 }
 
-Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, const ShrinkOptions& options) {
-  const auto began = std::chrono::steady_clock::now();
+Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, ShrinkOptions options) {
+  const std::unique_ptr<KeptSnapshots> snapshots = subject.snapshots(2);  // a try with fewer nodes needs another start than the best run
+  options.site.snapshots = snapshots.get();
   const bool keeps_calls = failing.finding.keeps == Finding::Keeps::all_calls;
   Shrunk shrunk{.whole = as_run(scenario, failing.record)};
+  ShrinkBudget budget(options, failing.record);
   FailingDraw drawn{scenario, std::move(failing)};
-  if (scenario.calls_on_demand() && !keeps_calls) drawn = with_fewer_rounds(subject, std::move(drawn), options, began + options.limit / 2);
-  Shrinker shrinker(subject, drawn.scenario, std::move(drawn.trial), options, began + options.limit);
+  budget.begin_phase(0.5);
+  if (scenario.calls_on_demand() && !keeps_calls) drawn = with_fewer_rounds(subject, std::move(drawn), options, budget);
+  Shrinker shrinker(subject, drawn.scenario, std::move(drawn.trial), options, budget);
 
-  shrinker.set_deadline(began + options.limit / 5 * 4);  // the rest is for naming the faults of a run that could not be finished
+  budget.begin_phase(0.8);  // the rest is for naming the faults of a run that could not be finished
   const bool smaller = keeps_calls ? passes::fewer_faults(shrinker) : passes::pin_and_cut(shrinker);
   shrunk.repeats = smaller || shrinker.late() || shrinker.fails_again() || shrinker.late();
   if (shrunk.repeats && !smaller && !keeps_calls) passes::cut(shrinker);
@@ -134,19 +142,26 @@ Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, c
   while (shrunk.repeats && !keeps_calls && !shrinker.late() && shrink_one_round(shrinker)) {
   }
   const bool late = shrinker.late();
-  shrinker.set_deadline(began + options.limit);
+  budget.begin_phase(1);
   // Even an unfinished run should end at its failure.
   if (shrunk.repeats && !keeps_calls && !passes::end_at_violation(shrinker) && late && passes::without_final_reads(shrinker))
     passes::end_at_violation(shrinker);
-  while (shrunk.repeats && name_faults(shrinker, shrunk)) {
+  while (shrunk.repeats && (name_kinds(shrinker, shrunk) || name_faults(shrinker, shrunk))) {
+  }
+  if (shrunk.repeats && options.runs_max > 0 && !shrunk.untested_kinds.empty()) {  // a report needs the kinds, and there are few
+    budget.stop_counting_runs();
+    while (name_kinds(shrinker, shrunk)) {
+    }
+    budget.begin_phase(0);
+    name_faults(shrinker, shrunk);
   }
 
   if (keeps_calls) shrunk.unfinished = "the finding is about all operations of the run, so only faults were left out";
-  if (late) shrunk.unfinished = "the limit for shrinking was reached";
-  if (options.site.stopped()) shrunk.unfinished = "it was interrupted";
+  if (late) shrunk.unfinished = kShrinkLimitReached;
+  if (options.site.stopped()) shrunk.unfinished = kShrinkInterrupted;
   if (!shrunk.repeats) shrunk.unfinished = "the run does not fail again";
   shrunk.smallest = shrinker.best();
-  shrunk.tried = drawn.tried + shrinker.tried();
+  shrunk.tried = budget.tried();
   shrunk.why_slow = shrinker.why_slow();
   return shrunk;
 }

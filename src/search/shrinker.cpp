@@ -10,9 +10,8 @@
 
 namespace clio::run {
 
-Shrinker::Shrinker(const Subject& subject, const Scenario& scenario, Trial failing, const ShrinkOptions& options,
-                   std::chrono::steady_clock::time_point end)
-    : subject_(subject), options_(options), wanted_(failing.finding), end_(end) {
+Shrinker::Shrinker(const Subject& subject, const Scenario& scenario, Trial failing, const ShrinkOptions& options, ShrinkBudget& budget)
+    : subject_(subject), options_(options), budget_(budget), wanted_(failing.finding) {
   if (wanted_.keeps == Finding::Keeps::its_call) kept_call_ = failing.record.invoked.at(wanted_.calls.front());
   std::size_t place = 0;
   for (Invoked& one : failing.record.invoked) {
@@ -46,21 +45,21 @@ bool Shrinker::is_known_to_pass(const Scenario& scenario) const {
 }
 
 Trial::Outcome Shrinker::run(const Scenario& candidate) {
-  ++tried_;
   std::optional<TemporaryFolder> folder;
   Site site = options_.site;
   site.folder = subject_.traits().in_memory ? std::filesystem::path() : folder.emplace().path();
   site.keep = Site::Keep::nothing;
   site.wanted = &wanted_;
-  site.stop = [this] { return options_.site.stopped() || std::chrono::steady_clock::now() >= end_; };
-  site.snapshots = snapshots_.get();
-  if (snapshots_ && candidate != best_ && same_start(best_, candidate)) site.shared_until = same_until(best_, candidate);
-  if (options_.watch) options_.watch({.calls = best_.plan->size(), .faults = best_.schedule->size(), .tried = tried_ - 1});
+  site.stop = [this] { return budget_.is_out_of_time(); };
+  if (site.snapshots != nullptr && candidate != best_ && same_start(best_, candidate)) site.shared_until = same_until(best_, candidate);
+  budget_.announce(best_.plan->size(), best_.schedule->size());
   RunRecord record = subject_.run(candidate, site);
   for (const Warning& remark : record.remarks) {
     if (remark.code == kNoSnapshot) why_slow_ = remark.text;
   }
+  const std::size_t size = ShrinkBudget::size_of(record);
   Trial trial = trial_of(subject_, std::move(record), wanted_, options_.check);
+  budget_.count(size, trial.outcome);
   if (site.stopped()) return Trial::Outcome::unknown;  // the signal may have hit the run
   if (trial.outcome != Trial::Outcome::fails) return trial.outcome;
   if (kept_call_) {

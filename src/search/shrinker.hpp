@@ -1,22 +1,19 @@
 #pragma once
 
-#include <chrono>
 #include <cstddef>
 #include <functional>
 #include <map>
 #include <vector>
 
-#include "src/search/shrink.hpp"
+#include "src/search/shrink_budget.hpp"
 
 namespace clio::run {
 
 /// The state of shrinking: the smallest scenario that is known to fail, what its run showed, and which others did not fail. The passes
-/// (passes.hpp) propose candidates to it. It borrows the subject and the options.
+/// (passes.hpp) propose candidates to it. It borrows the subject, the options and the budget.
 class Shrinker {
  public:
-  /// A try that is under way at `end` is given up.
-  Shrinker(const Subject& subject, const Scenario& scenario, Trial failing, const ShrinkOptions& options,
-           std::chrono::steady_clock::time_point end = std::chrono::steady_clock::time_point::max());
+  Shrinker(const Subject& subject, const Scenario& scenario, Trial failing, const ShrinkOptions& options, ShrinkBudget& budget);
 
   [[nodiscard]] const Subject& subject() const { return subject_; }
   [[nodiscard]] const Scenario& best() const { return best_; }
@@ -33,13 +30,11 @@ class Shrinker {
   [[nodiscard]] bool fails_again();
   /// Whether a run of this scenario was judged, and did not fail.
   [[nodiscard]] bool is_known_to_pass(const Scenario& scenario) const;
-  [[nodiscard]] std::size_t tried() const { return tried_; }
   /// As in Shrunk.
   [[nodiscard]] const std::string& why_slow() const { return why_slow_; }
 
-  /// No try begins after this.
-  void set_deadline(std::chrono::steady_clock::time_point deadline) { deadline_ = deadline; }
-  [[nodiscard]] bool late() const { return options_.site.stopped() || std::chrono::steady_clock::now() >= deadline_; }
+  /// Whether no further try may begin.
+  [[nodiscard]] bool late() const { return budget_.is_used_up(); }
 
  private:
   [[nodiscard]] Trial::Outcome run(const Scenario& candidate);
@@ -47,17 +42,13 @@ class Shrinker {
 
   const Subject& subject_;
   const ShrinkOptions& options_;
+  ShrinkBudget& budget_;
   const Finding wanted_;
   std::optional<Invoked> kept_call_;  ///< of Finding::Keeps::its_call
   Scenario best_;
   Trial failing_;
   std::map<std::size_t, Trial::Outcome> refuted_;  ///< by fingerprint
-  std::size_t tried_ = 0;
-  /// A try may need another start than best(), as one with fewer nodes does.
-  const std::unique_ptr<KeptSnapshots> snapshots_ = subject_.snapshots(2);
   std::string why_slow_;
-  std::chrono::steady_clock::time_point deadline_;
-  const std::chrono::steady_clock::time_point end_;
 };
 
 }  // namespace clio::run

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <functional>
 #include <iosfwd>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -111,6 +112,8 @@ class Subject {
     std::string options = {};           ///< of `clio record`, for the seed if one is given
     Time scale = 0;                     ///< of its swarm
     std::vector<Warning> remarks = {};  ///< what its swarm has found out, and users should know
+    /// With these values, its swarm needs no calibration runs. Empty if it has made none.
+    std::map<std::string, std::string, std::less<>> calibration = {};
   };
 
   Subject(Traits traits, Reading reading) : traits_(std::move(traits)), reading_(std::move(reading)) {}

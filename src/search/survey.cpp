@@ -80,7 +80,8 @@ RunRecord Survey::run(Scenario& scenario) try {
     record.invoked.clear();
     const std::string& cause = why->ending && !why->remark.empty() ? why->remark : why->what;
     if (!doubt_ && !site.stopped())
-      doubt_ = {kDoubtfulSurvey, "a calibration run did not come to its end, so the swarm may test less: " + cause};
+      doubt_ = {kDoubtfulSurvey,
+                "a calibration run did not come to its end, so the swarm may test less: " + cause.substr(0, cause.find('\n'))};
   }
   has_run_ = has_run_ || record.why_unfinished() == nullptr;  // else the first seed's run says why
   claimants_ = claimants_.with(record.observed.claimants);
@@ -178,7 +179,6 @@ Time Survey::slowest_sync(Scenario calm, Time scale) {
 Survey::Ability Survey::appends(Scenario calm, Time scale) {
   const Time start = std::max(kTimeToStart, 2 * scale);
   calm.workload.object = "list";
-  calm.workload.sessions = calm.workload.keys = 1;
   calm.schedule.emplace();
   // The first append may only find out who leads.
   calm.plan = {{.operation = Operation::write, .value = 1, .at = start},
@@ -227,6 +227,7 @@ Failover Survey::failover(Scenario calm, bool real_time) {
     calm.workload.operations = calm.plan->size();
     RunRecord record = run(calm);
     judge(calm, record, is_allowed);
+    claimants_ = claimants_.with(record.observed.hubs);
     return OutageCalls{std::move(record.invoked), record.observed.first_leaders};
   });
 }
@@ -236,12 +237,12 @@ const char* Survey::design(const Cluster& cluster, const Failover& failover) con
     return group.takes_faults() && group.size > 1 && with_peers_.intersected(group.nodes()).empty();
   };
   if (std::ranges::any_of(cluster.groups(), is_apart)) return kNodesApart;
-  return !claimants_.empty() || (failover.takes_over && !with_peers_.empty()) ? kWithLeader : kWithoutLeader;
+  if (!claimants_.empty() || (failover.takes_over && !with_peers_.empty())) return kWithLeader;
+  return with_peers_.empty() ? kWithoutLeader : kPeersTalk;
 }
 
 Survey::Ability Survey::cas(Scenario calm) {
-  calm.workload.sessions = std::min<std::size_t>(2, sessions_max_);
-  const std::size_t other = calm.workload.sessions - 1;
+  const std::size_t other = std::min<std::size_t>(2, calm.workload.sessions) - 1;
   calm.schedule.emplace();
   // A second session expects nothing in the key, so its cas must not succeed.
   calm.plan = {{.operation = Operation::write, .value = 1, .at = kTimeToStart},

@@ -11,6 +11,9 @@
 
 namespace clio::run {
 
+/// The code of the remark that a swarm uses no lists.
+inline constexpr const char* kNoLists = "no-lists";
+
 /// A run of the cluster of `like` without any fault, at whose end each minority is paused in turn.
 [[nodiscard]] Scenario with_only_pauses(Scenario like);
 
@@ -30,7 +33,6 @@ class Survey {
   /// As in src/run/time_scale.hpp.
   [[nodiscard]] Failover failover(Scenario calm, bool real_time);
   /// What that and the runs so far say of the system, as one of the codes in src/run/coverage.hpp.
-  [[nodiscard]] bool has_talking_peers() const { return !with_peers_.empty(); }
   [[nodiscard]] const char* design(const Cluster& cluster, const Failover& failover) const;
   /// The longest syncs under which servers still commit and elect, if packets take half as long. It is at most a twelfth of the scale.
   [[nodiscard]] Time slowest_sync(Scenario calm, Time scale);
@@ -74,8 +76,8 @@ class Survey {
   std::optional<SurveyFailure> failure_;
   std::optional<Warning> doubt_;
   std::optional<TemporaryFolder> folder_;  ///< of the latest run
-  const std::unique_ptr<KeptSnapshots> snapshots_ = subject_.snapshots(1);
-  NodeSet claimants_, with_peers_;  ///< as in Observed, of all runs
+  const std::unique_ptr<KeptSnapshots> snapshots_ = subject_.snapshots(2);
+  NodeSet claimants_, with_peers_;  ///< as in Observed, of all runs; a hub counts as a claimant
   bool has_run_ = false, has_answer_ = false;
   bool serves_early_ = false;  ///< the first session need not wait for an election
 };

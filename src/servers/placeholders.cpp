@@ -9,6 +9,7 @@
 #include <stdexcept>
 
 #include "adapters/names/names.hpp"
+#include "checker/support/listed.hpp"
 #include "checker/support/nearest.hpp"
 #include "src/runtime/runtime.hpp"
 #include "src/text/joined.hpp"
@@ -141,8 +142,10 @@ class PlaceholderFiller {
 
   void expect_role_for(std::string_view name) const {
     if (!cluster_.has_roles() || view_.node < launch_.nodes) return;
-    throw std::runtime_error("{" + std::string(name) + "} needs a role here; write such as {" + launch_.roles.back().name + "." +
-                             std::string(name) + "}");
+    const auto in_role = [&](const run::Role& role) { return "{" + role.name + "." + std::string(name) + "}"; };
+    throw std::runtime_error(
+        "{" + std::string(name) + "} needs a role here; write " + listed(launch_.roles, "or", in_role) +
+        (launch_.roles.size() == 1 ? "" : ". Each reaches only its own role, so name every role that serves requests"));
   }
 
   std::optional<std::string> own_value_of(std::string_view inside, const std::string& shown) {

@@ -36,14 +36,16 @@ Launch::Texts environment_of_node(const Launch& launch, std::size_t node, const 
 
 using Sizes = std::set<std::pair<std::uintmax_t, std::string>>;  // of files, with their paths
 
-/// The regular files below `folder`, without those that Clio writes for the node.
+/// The regular files below `folder`, without those that Clio writes for the node, unless they have grown.
 Sizes written_files(const ServerNode& node, const std::filesystem::path& folder) {
   Sizes files;
   std::error_code unknown;
   for (std::filesystem::recursive_directory_iterator entry(folder, unknown), end; entry != end; entry.increment(unknown)) {
     const std::string name = entry->path().lexically_relative(folder).string();
-    const bool is_given = std::ranges::count(node.files, name, &Launch::Texts::value_type::first) > 0;
-    if (!is_given && std::filesystem::is_regular_file(entry->symlink_status(unknown))) files.emplace(entry->file_size(unknown), name);
+    if (!std::filesystem::is_regular_file(entry->symlink_status(unknown))) continue;
+    const auto given = std::ranges::find(node.files, name, &Launch::Texts::value_type::first);
+    const std::uintmax_t size = entry->file_size(unknown);
+    if (given == node.files.end() || size > node.fill(given->second).size()) files.emplace(size, name);
   }
   return files;
 }

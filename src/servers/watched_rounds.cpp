@@ -88,7 +88,10 @@ void WatchedRounds::taken(const run::Arrival& arrival) {
   constexpr std::size_t kTalkersPerNode = 16;
   talkers_.insert(talkers_.end(), {arrival.from, arrival.to});
   while (talkers_.size() > kTalkersPerNode * config_.nodes) talkers_.pop_front();
-  if (config_.cluster().group_of(arrival.to).nodes().contains(arrival.from)) observed_.with_peers.insert(arrival.to);
+  if (config_.cluster().group_of(arrival.to).nodes().contains(arrival.from)) {
+    observed_.with_peers.insert(arrival.to);
+    if (!had_fault_) last_data_[std::minmax(arrival.from, arrival.to)] = runtime_.now();
+  }
   if (under_way_ == 0) return;
   const bool is_late = !accounts_.empty() && arrival.at < accounts_.back().at;
   if (is_late) {
@@ -117,8 +120,23 @@ void WatchedRounds::change_ended(run::Node node) {
   if (adversary_) adversary_->change_ended(now(), node);
 }
 
+/// In a calibration run, no client is active in the last eighth of the time before the first fault. So this sees a leader's heartbeats.
+void WatchedRounds::find_hubs() {
+  std::map<run::Node, std::size_t> peers;
+  for (const auto& [link, at] : last_data_) {
+    if (link.first != link.second && at >= runtime_.now() - now() / 8) ++peers[link.first], ++peers[link.second];
+  }
+  const run::Cluster cluster = config_.cluster();
+  for (const auto& [node, count] : peers) {
+    const run::NodeSet others = cluster.group_of(node).nodes().without(node);
+    std::size_t spokes = 0;
+    for (const run::Node other : others) spokes += peers.contains(other) && peers.at(other) == 1 ? 1 : 0;
+    if (count > 1 && count == others.size() && spokes == count) observed_.hubs.insert(node);
+  }
+}
+
 std::size_t WatchedRounds::announce(const run::Fault& fault, bool begins) {
-  had_fault_ = true;
+  if (!std::exchange(had_fault_, true)) find_hubs();
   if (fault.kind == run::Fault::Kind::crash && begins) sync_ends_[index(fault.node())].cancel();
   if (fault.kind == run::Fault::Kind::round || fault.kind == run::Fault::Kind::hold) runtime_.ask_again();
   if (fault.kind != run::Fault::Kind::round) return 0;

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <deque>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -48,6 +49,7 @@ class WatchedRounds {
   [[nodiscard]] bool tells_of(const run::Fault& fault) const;
 
  private:
+  void find_hubs();
   [[nodiscard]] run::Time now() const { return runtime_.now() - began_; }
   [[nodiscard]] bool is_between_rounds(const run::Fault& round) const;
   void account_for_leader(run::Node node);
@@ -68,6 +70,7 @@ class WatchedRounds {
   run::Coverage heard_;               ///< only its leader_lines
   run::Observed observed_;
   bool had_fault_ = false;
+  std::map<std::pair<run::Node, run::Node>, run::Time> last_data_;  ///< between two nodes of one role, before the first fault
   std::vector<run::RoundAccount> accounts_;
   std::size_t under_way_ = 0;
   run::Time last_end_ = 0;  ///< on the runtime's clock

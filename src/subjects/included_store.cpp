@@ -107,7 +107,7 @@ RunRecord IncludedStore::simulated(const Scenario& scenario, const Site& site) c
     write_file(site.folder / traits().files.trace, json_lines(made.trace));
   }
   add_calls(config, made, record);
-  if (site.wanted == nullptr) record.coverage = clio::coverage_of(made, config, *record.history);  // shrinking has no use for it
+  if (site.wanted == nullptr || config.trace) record.coverage = clio::coverage_of(made, config, *record.history);  // no use in shrinking
   worlds_.account_for(scenario, record.coverage);
   add_bound(record, reading().staleness);
   record.schedule = made.schedule;

@@ -1,6 +1,7 @@
 // Tested by tests/search/subject_test.cpp.
 #include "src/subjects/subject_of.hpp"
 
+#include "src/search/coverage_text.hpp"
 #include "src/search/shortfalls.hpp"
 #include "src/subjects/command.hpp"
 #include "src/subjects/included_store.hpp"

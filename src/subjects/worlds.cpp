@@ -66,7 +66,12 @@ const std::string& Worlds::value_of(const std::string& setting, const std::vecto
   };
   const Scenario first = start_with(values.front());
   const bool of_start = std::ranges::any_of(values, [&](const std::string& value) { return start_with(value) != first; });
-  return values[dealt(setting, (of_start ? start_of(seed) : seed) - 1, values.size())];
+  const std::uint64_t turn = (of_start ? start_of(seed) : seed) - 1;
+  if (setting != "nodes" || test_.is(kProtocol)) return values[dealt(setting, turn, values.size())];
+  std::vector<const std::string*> by_size;  // the smallest cluster comes first, because it finds most bugs at the least cost
+  for (const std::string& value : values) by_size.push_back(&value);
+  std::ranges::sort(by_size, {}, [](const std::string* value) { return std::stoul(*value); });
+  return *by_size[turn % by_size.size()];
 }
 
 TestDescription Worlds::of_seed(std::uint64_t seed) const {
@@ -96,7 +101,7 @@ TestDescription Worlds::of_seed(std::uint64_t seed) const {
     const bool needs_opening = !test.simulated() || (workload.has_registers() && !starts_empty_);
     if (!fixed_.contains("opening-reads"))
       workload.opening_reads = needs_opening || dealt("opening-reads", config.seed_of_start() - 1, kStartsPerBoot) != 0;
-    if (!fixed_.contains("rejoin")) config.rejoin = rejoining_sizes_.contains(config.roles.empty() ? config.nodes : test_.scenario.nodes);
+    if (!fixed_.contains("rejoin")) config.rejoin = rejoins_from_ != 0 && (!config.roles.empty() || config.nodes >= rejoins_from_);
     draw_world(config, fixed_, shape_of_start(test));
     return test;
   }
@@ -180,6 +185,8 @@ void Worlds::survey(const Subject& subject, const Site& site, bool real_time) co
     calm.majority_serves = calm.rejoin = false;
     calm.workload.opening_reads = true;
     calm.faults = {.forgets = !test_.is(kProtocol) && !real_time ? 1U : 0U};
+    if (!test_.is(kProtocol) && !fixed_.contains("clients")) calm.workload.sessions = std::max<std::size_t>(3, majority(calm.nodes));
+    measured_ = test_.given.calibration;
     Survey survey(subject, site, *test_.scenario.faults.swarm, sessions_max_of(test_));
     const bool has_stopped_nodes = survey_failover(survey, calm, real_time);
     const bool has_scale = test_.scenario.faults.swarm->scale != 0;  // then a client of lists alone can still be served
@@ -192,7 +199,19 @@ void Worlds::survey(const Subject& subject, const Site& site, bool real_time) co
       survey_rejoining(survey, calm);
     survey_failure_ = survey.failure();
     if (survey.doubt() && survey.has_run() && !survey_failure_) remarks_.push_back(*survey.doubt());
+    if (!survey.has_run() || survey.is_unanswered() || survey.doubt() || survey_failure_ || measured_ == test_.given.calibration)
+      measured_.clear();
   });
+}
+
+std::int64_t Worlds::given_or(const char* name, const std::function<std::int64_t()>& measure) const {
+  if (!measured_.contains(name)) measured_.emplace(name, std::to_string(measure()));
+  return std::stoll(measured_.at(name));
+}
+
+bool Worlds::is_given_or(const char* name, const std::function<bool()>& measure) const {
+  if (!measured_.contains(name)) measured_.emplace(name, measure() ? "yes" : "no");
+  return measured_.at(name) == "yes";
 }
 
 bool Worlds::survey_failover(Survey& survey, const Scenario& calm, bool real_time) const {
@@ -208,20 +227,25 @@ bool Worlds::survey_failover(Survey& survey, const Scenario& calm, bool real_tim
     several.nodes = nodes_in(several.roles);
   }
   const bool stops_nodes = swarm.scale == 0 || (adapts && several.nodes > 1);
-  const Failover failover = stops_nodes ? survey.failover(several, real_time) : Failover();
+  const bool is_given = measured_.contains("scale");
+  Failover failover = !stops_nodes ? Failover() : is_given ? Failover{.is_measured = true} : survey.failover(several, real_time);
+  std::string design = several.nodes == 1 ? kOneServer : survey.design(several.cluster(), failover);
+  if (failover.is_measured) {
+    failover.scale = given_or("scale", [&] { return failover.scale; });
+    design = measured_.emplace("design", design).first->second;
+    if (!is_given && !failover.interrupts) measured_["interrupts"] = "no";
+    failover.interrupts = !measured_.contains("interrupts") || measured_.at("interrupts") == "yes";
+  }
   if (swarm.scale == 0) scale_ = failover.scale;
-  const char* const design = several.nodes == 1 ? kOneServer : survey.design(several.cluster(), failover);
-  const bool is_leaderless_store = std::string_view(design) == kWithoutLeader && survey.has_talking_peers();
-  if (adapts)
-    suits_rounds_ = std::string_view(design) == kWithLeader || is_leaderless_store || (several.nodes > 1 && !failover.is_measured);
+  if (adapts) suits_rounds_ = design == kWithLeader || design == kPeersTalk || (several.nodes > 1 && !failover.is_measured);
   if (adapts && (several.nodes == 1 || failover.is_measured)) calibrated_.calibration[design] = 1;
-  if (adapts && is_leaderless_store && failover.is_measured) calibrated_.calibration[kPeersTalk] = 1;
+  if (calibrated_.calibration.contains(kPeersTalk)) calibrated_.calibration[kWithoutLeader] = 1;
   if (swarm.scale == 0 && failover.is_measured && !failover.interrupts) {
     calibrated_.calibration[kUninterrupted] = 1;
     // What was measured is only the time of an update. Timeouts and retries take longer.
     if (test_.simulated() && !test_.is(kProtocol) && scale_ < kUsualScale) scale_min_ = std::exchange(scale_, kUsualScale);
   }
-  return stops_nodes;
+  return stops_nodes && !is_given;
 }
 
 void Worlds::survey_rejoining(Survey& survey, Scenario calm) const {
@@ -230,11 +254,15 @@ void Worlds::survey_rejoining(Survey& survey, Scenario calm) const {
   const Scenario drawn = of_seed(1).scenario;
   calm.workload.object = drawn.workload.object;
   calm.settle = drawn.settle, calm.liveness = drawn.liveness;
-  for (const std::size_t nodes : calm.roles.empty() ? cluster_sizes().front() : std::vector{calm.nodes}) {
-    calm.nodes = nodes;
-    if (!fixed_.contains("clients")) calm.workload.sessions = std::max<std::size_t>(3, majority(nodes));  // the fewest of any world
-    if (nodes >= 3 && !survey.needs_some_minority(calm)) rejoining_sizes_.insert(nodes);
-  }
+  // Larger clusters are not tried. If one of them stops, a run without faults checks whether it may.
+  rejoins_from_ = static_cast<std::size_t>(given_or("rejoin", [&]() -> std::int64_t {
+    for (const std::size_t nodes : calm.roles.empty() ? cluster_sizes().front() : std::vector{calm.nodes}) {
+      calm.nodes = nodes;
+      if (!fixed_.contains("clients")) calm.workload.sessions = std::max<std::size_t>(3, majority(nodes));  // the fewest of any world
+      if (nodes >= 3 && !survey.needs_some_minority(calm)) return static_cast<std::int64_t>(nodes);
+    }
+    return 0;
+  }));
 }
 
 std::string Worlds::why_no_rejoining(const Scenario& scenario, const RunRecord& record) const {
@@ -252,7 +280,10 @@ std::string Worlds::why_no_rejoining(const Scenario& scenario, const RunRecord& 
 }
 
 void Worlds::survey_servers(Survey& survey, Scenario calm, bool real_time) const {
-  if (slowest_ == 0) slowest_ = real_time ? scale_ / 4 : survey.slowest_sync(calm, scale_);
+  if (slowest_ == 0) slowest_ = real_time ? scale_ / 4 : given_or("slowest", [&] { return survey.slowest_sync(calm, scale_); });
+  // With these settings, one of the following runs shares its cluster start with the run that pauses minorities.
+  const Scenario drawn = of_seed(1).scenario;
+  calm.settle = drawn.settle, calm.liveness = drawn.liveness;
   const auto lists = [&](std::string_view setting, std::string_view value) {
     return std::ranges::any_of(test_.given.lists, [&](const auto& list) {
       return list.first == setting && (value.empty() || std::ranges::count(list.second, value) > 0);
@@ -260,20 +291,20 @@ void Worlds::survey_servers(Survey& survey, Scenario calm, bool real_time) const
   };
   const bool asks_for_cas = calm.workload.cas > 0 || lists("cas-ratio", "");
   if (!fixed_.contains("object") && !asks_for_cas && calm.workload.transaction_max == 1) {
-    const Survey::Ability appends = survey.appends(calm, scale_);
-    draws_lists_ = appends.has_it;
-    if (!draws_lists_ && survey.has_run()) {
-      remarks_.push_back({"no-lists",
-                          "the client did not append to a list and read it back, so the swarm draws only registers, which hide most lost "
-                          "writes. Teach it to (docs/clients.md), or set the object to register" +
-                              (appends.trouble.empty() ? "" : ". When it was asked to, " + appends.trouble)});
+    Survey::Ability appends;
+    draws_lists_ = is_given_or("lists", [&] { return (appends = survey.appends(calm, scale_)).has_it; });
+    if (!draws_lists_ && (survey.has_run() || test_.given.calibration.contains("lists"))) {
+      remarks_.push_back({kNoLists,
+                          "the client did not append to a list and read it back, so the swarm uses only registers, which hide most lost "
+                          "writes. Add the operation append (docs/clients.md), or set the object to register"});
     }
+    if (!appends.trouble.empty()) remarks_.push_back({"append-failed", "when the client was asked to append, " + appends.trouble});
   }
   const bool registers = calm.workload.has_registers() || lists("object", "register");
   calm.workload.object.clear();
   if (!fixed_.contains("cas-ratio") && registers) {
-    const Survey::Ability cas = survey.cas(calm);
-    lacks_cas_ = !cas.has_it;
+    Survey::Ability cas;
+    lacks_cas_ = !is_given_or("cas", [&] { return (cas = survey.cas(calm)).has_it; });
     if (!cas.trouble.empty())
       remarks_.push_back(
           {"no-cas", "the swarm draws no cas. Fix it, or set cas-ratio to 0: when the client was asked for one, " + cas.trouble});
@@ -284,7 +315,7 @@ void Worlds::survey_servers(Survey& survey, Scenario calm, bool real_time) const
   if (real_time || draws_lists_ || !registers || fixed_.contains("opening-reads") || lists("keys", "")) return;
   const bool has_many_keys = std::ranges::count(shapes_for(test_, calm.workload), Shape::many_keys) > 0;
   if (!fixed_.contains("keys")) calm.workload.keys = has_many_keys ? kManyKeys : kDrawnKeysMax;
-  starts_empty_ = calm.workload.is_plain() && survey.starts_empty(calm);
+  starts_empty_ = calm.workload.is_plain() && is_given_or("empty", [&] { return survey.starts_empty(calm); });
 }
 
 }  // namespace clio::run

@@ -1,9 +1,9 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <mutex>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -46,12 +46,16 @@ class Worlds {
   /// Only its member `calibration`.
   [[nodiscard]] const Coverage& calibrated() const { return calibrated_; }
   /// As in Subject::Description.
+  [[nodiscard]] const Calibration& measured() const { return measured_; }
   [[nodiscard]] const std::vector<Warning>& remarks() const { return remarks_; }
 
  private:
   [[nodiscard]] std::uint64_t start_of(std::uint64_t seed) const;
   /// Which of a list's values the seed gets.
   [[nodiscard]] const std::string& value_of(const std::string& setting, const std::vector<std::string>& values, std::uint64_t seed) const;
+  /// The value that the test gives for this name, or else what `measure` returns.
+  std::int64_t given_or(const char* name, const std::function<std::int64_t()>& measure) const;
+  bool is_given_or(const char* name, const std::function<bool()>& measure) const;
   /// False if it needs no run.
   bool survey_failover(Survey& survey, const Scenario& calm, bool real_time) const;
   void survey_servers(Survey& survey, Scenario calm, bool real_time) const;
@@ -64,12 +68,13 @@ class Worlds {
   mutable Time slowest_ = 0;                  ///< as in Swarm
   mutable std::optional<bool> suits_rounds_;  ///< likewise
   mutable Coverage calibrated_;
+  mutable Calibration measured_;
   mutable bool draws_lists_ = false, lacks_cas_ = false;
   mutable std::vector<Warning> remarks_;
   mutable std::optional<SurveyFailure> survey_failure_;
   mutable bool starts_empty_ = false;  ///< its registers
-  /// The numbers of nodes with which a paused minority has not stopped the updates. With roles, the first counts stand for all.
-  mutable std::set<std::size_t> rejoining_sizes_;
+  /// The fewest nodes with which a paused minority has not stopped the updates; 0: none. With roles, the first counts stand for all.
+  mutable std::size_t rejoins_from_ = 0;
 };
 
 }  // namespace clio::run

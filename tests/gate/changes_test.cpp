@@ -169,7 +169,7 @@ TEST_F(ChangingServers, AreCountedByAGreenGateAndNamedByARedOne) {
   subject().update({{"server_file", "servers.json"}, {"nodes", 3}});
   subject().erase("client");
   config_["faults"]["f"] = "members,versions,command_every=1s,command_for=200ms";
-  ASSERT_EQ(gate(), 0) << said();
+  ASSERT_EQ(gate("gate.json --verbose"), 0) << said();
   for (const char* text : {" done, 0 in doubt", "mixed versions in 1 of 1 run", "not tried: corrupt, io-error and full"}) expect_said(text);
   subject()["fail_on"] = {"runs b"};
   ASSERT_EQ(gate(), 1) << said();

@@ -1,10 +1,10 @@
 """A store of lists for the tests of rounds, whose nodes talk over UDP. It imports little, so that it starts fast.
 
-    python3 -S copying_store.py server ID PORTS [early] [mute]
+    python3 -S copying_store.py server ID PORTS [early] [mute] [beats]
     python3 -S copying_store.py client PORTS
 
 n0 orders all appends, and answers once another node has a copy. Reads go to n0 too. With the flaw `early` it answers at once, and reads go
-to n1. With `mute` it does not say that it leads.
+to n1. With `mute` it does not say that it leads. With `beats` it sends heartbeats.
 """
 import _socket
 import sys
@@ -28,8 +28,15 @@ def serve(node):
     log, copied, waiting = [], 0, {}
     if node == 0 and "mute" not in flaws:
         print("became leader", flush=True)
+    if node == 0 and "beats" in flaws:
+        door.settimeout(0.05)
     while True:
-        port, (what, *rest) = receive()
+        try:
+            port, (what, *rest) = receive()
+        except TimeoutError:
+            for other in ports[1:]:
+                send(other, "copy", *log)
+            continue
         if what == "append":
             log.append(rest[1])
             waiting[len(log)] = port, rest[0]

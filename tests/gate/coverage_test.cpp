@@ -4,6 +4,7 @@
 #include "adapters/formats/native/native.hpp"
 #include "src/gate/checks.hpp"
 #include "src/run/coverage_json.hpp"
+#include "src/search/coverage_text.hpp"
 #include "src/search/shortfalls.hpp"
 #include "tests/gate/gate_of_servers.hpp"
 
@@ -86,7 +87,7 @@ TEST(Coverage, ARefusalOfALockIsAnAnswerButNoService) {
   const std::string padded = text + std::string(kPaddingBytes, '\0');
   const History history = read_native(std::string_view(padded).substr(0, text.size())).value();
   const std::vector<std::string> nodes{"n0", "n1", "n2"};
-  EXPECT_EQ(coverage_lines(run::coverage_of(history, nodes)).at(1), "100 % of 2 operations answered, by 1 of 3 nodes");
+  EXPECT_EQ(coverage_lines(run::coverage_of(history, nodes)).at(1), "100 % of 2 operations succeeded, at 1 of 3 nodes");
 }
 
 TEST(Coverage, AGapOfOneRunIsClosedByAnother) {

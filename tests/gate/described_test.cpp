@@ -44,7 +44,7 @@ std::string other_value(const TestDescription& test, const Setting& setting) {
 // A new member does not compile here until it has its place in one of the tests below.
 TEST(Accounts, CoverEveryMemberOfADescription) {
   [[maybe_unused]] const auto [what, runtime, scenario, given, expect, limits, reading, own_faults, role_counts] = test_of_servers("swarm");
-  [[maybe_unused]] const auto& [fixed, lists, fills_duration, seeds_per_start] = given;
+  [[maybe_unused]] const auto& [fixed, lists, fills_duration, seeds_per_start, calibration] = given;
   [[maybe_unused]] const auto& [keeps, caught, invariants, breaks_invariant, available, staleness, majority, fail_on, rules, caught_as,
                                 caught_by, known] = expect;
   [[maybe_unused]] const auto& [agree, never_falls] = rules;
@@ -86,6 +86,13 @@ TEST(Accounts, NameEachListedValueThatNoRunHad) {
   test.scenario.roles = {{.name = "db", .nodes = 3}};
   test.role_counts = {{3, 5}};
   EXPECT_NE(warnings_after_seed_1(test).find("no run had db.nodes = "), std::string::npos);
+}
+
+TEST(Accounts, DescribeGivenValuesOfCalibration) {
+  TestDescription test = test_of_servers("swarm");
+  const Described measuring = described_test(test);
+  test.given.calibration = {{"lists", "no"}};
+  EXPECT_NE(described_test(test), measuring);
 }
 
 TEST(Accounts, NameEachKindOfOperationThatNeverSucceeded) {

@@ -17,7 +17,7 @@ TEST_F(GateOfServers, TellsExitsApartByTheirLastWords) {
   const CaseResult one = result().cases.at(0);
   ASSERT_EQ(one.bugs.size(), 2U) << said();
   EXPECT_NE((one.bugs[0].reason + one.bugs[1].reason).find("cannot go on: gap #"), std::string::npos);
-  EXPECT_LT(said().find("clio: tiny / w, seed 1: the server of n0 was killed"), said().find("2 bugs in 4 runs")) << said();
+  EXPECT_LT(said().find("clio: found in tiny / w, seed 1: the server of n0 was killed"), said().find("2 bugs in 4 runs")) << said();
 }
 
 TEST_F(GateOfServers, EndsARunWhoseServerKeepsEnding) {

@@ -26,7 +26,7 @@ TEST_F(Finally, IsRepeatedUntilItSucceeds) {
   for (const char* runtime : {"sim", "tcp"}) {
     root_.write("a project/tries", "");
     subject()["runtime"] = runtime;
-    EXPECT_EQ(gate(), 0) << said();
+    EXPECT_EQ(gate("gate.json --verbose"), 0) << said();
     EXPECT_TRUE(has_said(R"("it serves" held in 1 of 1 run)")) << said();
   }
 }
@@ -118,7 +118,7 @@ TEST_F(Finally, IsRefusedIfItCannotJudge) {
 
 TEST_F(Finally, IsNotNeededBesideFailOn) {
   use_file({{"processes", processes()}, {"fail_on", {"panic"}}});
-  EXPECT_EQ(gate(), 0) << said();
+  EXPECT_EQ(gate("gate.json --verbose"), 0) << said();
   EXPECT_TRUE(has_said(R"(the logs of 1 run searched for "panic")")) << said();
 }
 

@@ -61,7 +61,7 @@ constexpr const char* kSplits = "partition,partition_every=1000000,partition_for
 
 INSTANTIATE_TEST_SUITE_P(All, GalleryOfStores,
                          testing::ValuesIn<std::vector<Exhibit>>({
-                             {"none", 0, "of 132 operations answered, by all 3 nodes", R"({"nodes": 3})",
+                             {"none", 0, "107 successful operations, 13 crashes", R"({"nodes": 3})",
                               std::string(kRestarts) + "," + kSplits},
                              {"reads-time-out", 3, "no answer was checked", R"({"available": false, "settings": {"read-ratio": 0.1}})"},
                              {"reads-starve", 3, "no read was answered", R"({"settings": {"read-ratio": 0.1}})"},
@@ -81,7 +81,7 @@ INSTANTIATE_TEST_SUITE_P(All, GalleryOfStores,
                              {"fails-but-writes", 1, "linearizable is violated"},
                              {"keeps-nothing", 0, "no crash came", R"({"settings": {"think": 0}})", "crash"},
                              {"keeps-nothing", 1, "linearizable is violated", "{}", kRestarts},
-                             {"mostly-silent", 0, "of the operations were answered"},
+                             {"mostly-silent", 0, "of the operations succeeded"},
                              {"cas-fails", 0, "no cas ever succeeded", R"({"settings": {"cas-ratio": 0.3}})"},
                              {"cas-never-swaps", 0, "no cas ever succeeded", R"({"settings": {"cas-ratio": 0.3}})"},
                              {"takes-one-write", 0, "nothing shows that the servers recover"},
@@ -113,8 +113,8 @@ TEST_P(GalleryOfNodes, IsToldForWhatItIs) {
 
 INSTANTIATE_TEST_SUITE_P(All, GalleryOfNodes,
                          testing::ValuesIn<std::vector<Exhibit>>({
-                             {"none", 0, "operations answered", "lin-kv"},
-                             {"none", 0, "operations answered", "txn-rw-register"},
+                             {"none", 0, "successful operations", "lin-kv"},
+                             {"none", 0, "successful operations", "txn-rw-register"},
                              {"goes-silent", 1, "went silent", "lin-kv"},
                              {"goes-silent", 1, "went silent", "unique-ids"},
                              {"ignores-read", 1, "read", "lin-kv"},

@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "src/gate/evidence.hpp"
+#include "src/gate/timeline.hpp"
 #include "src/judgement/annotations.hpp"
 #include "tests/gate/files.hpp"
 #include "tests/support/paths.hpp"
@@ -84,7 +85,7 @@ TEST_F(Gates, TellTheCauseAndTheFaultsAsCheckDoesForTheHistoryThatTheyKeep) {
   ASSERT_TRUE(loaded);
   const Verdict verdict = check(loaded->history, *failure.model);
   ASSERT_TRUE(verdict.counterexample);
-  EXPECT_EQ(failure.explanation, verdict.counterexample->explanation);
+  EXPECT_EQ(failure.explanation, with_clients(verdict.counterexample->explanation));
   EXPECT_EQ(verdict.counterexample->cause, failure.recorded_cause);
   EXPECT_EQ(failure.meanwhile, meanwhile_text(loaded->history, *verdict.counterexample));
   EXPECT_EQ(loaded->history.annotations().empty(), failure.faults_after == 0);
@@ -94,7 +95,7 @@ TEST_F(Gates, TellTheCauseAndTheFaultsAsCheckDoesForTheHistoryThatTheyKeep) {
   }
   const GateResult again = recheck(folder_ / "latest", 1);
   EXPECT_FALSE(again.cases.at(0).failures.at(0).recorded_cause.empty()) << "--recheck tells the cause too";
-  const std::string text = text_report(result);
+  const std::string text = text_report(result, 100, Palette(), Caught::hidden, Detail::brief);
   const std::size_t begin = text.find(failure.title), end = text.find("replay: ", begin);
   EXPECT_LE(std::count(text.begin() + static_cast<std::ptrdiff_t>(begin), text.begin() + static_cast<std::ptrdiff_t>(end), '\n'), 20) << text;
 }

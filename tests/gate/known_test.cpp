@@ -104,7 +104,7 @@ TEST_F(KnownFailures, AnyLineCountsForARunThatDidNotRecover) {
   EXPECT_FALSE(has_said("could not be decided")) << said();
   subject()["known"][0]["as"] = {"exit"};
   EXPECT_EQ(gate(), 1) << said();
-  EXPECT_TRUE(has_said("also excuses every other hang")) << said();
+  EXPECT_TRUE(has_said("also matches every other hang")) << said();
 }
 
 TEST_F(KnownFailures, NeedTheirFaults) {
@@ -133,7 +133,7 @@ TEST_F(KnownFailures, TellOneAnomalyApartByItsFaults) {
     set_flaws(first);
     ASSERT_EQ(gate(), 1) << said();
     const std::string bug = failure().bug;
-    EXPECT_TRUE(has_said(": shrinking; ")) << said();
+    EXPECT_TRUE(has_said("clio: found in tiny")) << said();
     paste();
     EXPECT_EQ(gate(), 0) << said();
     set_flaws(second);

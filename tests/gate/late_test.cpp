@@ -35,7 +35,7 @@ TEST_F(LateUpdates, AreNotLost) {
   for (const char* object : {"list", "set", "register", "counter", "text", "queue"}) {
     SCOPED_TRACE(object);
     use(object);
-    ASSERT_EQ(gate(), 0) << said();
+    ASSERT_EQ(gate("gate.json --verbose"), 0) << said();
     EXPECT_GT(late().needed_us, 7 * run::kSecond);
     EXPECT_LT(late().needed_us, 12 * run::kSecond);
     EXPECT_TRUE(has_said("to show everything")) << said();
@@ -135,10 +135,10 @@ function workload(client) return client.reads and {op = "read"} or {op = "add", 
 TEST_F(LateUpdates, SayHowToLookForALaterDuplicate) {
   use("list");
   workload()["settle"] = "10s";
-  ASSERT_EQ(gate(), 0) << said();
+  ASSERT_EQ(gate("gate.json --verbose"), 0) << said();
   EXPECT_TRUE(has_said("raise settle to look for one")) << said();
   workload()["settle"] = "30s";
-  ASSERT_EQ(gate(), 0) << said();
+  ASSERT_EQ(gate("gate.json --verbose"), 0) << said();
   EXPECT_FALSE(has_said("raise settle")) << said();
 }
 

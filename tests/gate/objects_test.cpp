@@ -40,6 +40,9 @@ TEST_F(GateOfObjects, ShrinksWithinTransactions) {
   workload().update({{"object", "list"}, {"transactions", 4}});
   subject()["keeps"] = {"strict-serializable"};
   ASSERT_EQ(gate(), 1) << said();
+  const std::string further = "gate.json --from 1 --seeds 1 --shrink 600";
+  ASSERT_TRUE(has_said("shrink further: clio gate " + further)) << said();
+  ASSERT_EQ(gate(further), 1) << said();
   EXPECT_EQ(failure().grade, Grade::violated);
   EXPECT_EQ(failure().shrinking, "");
   ASSERT_EQ(failure().needed_faults.size(), 1U);

@@ -56,7 +56,7 @@ TEST_F(PlantedChange, IsNamedAsAWeakeningWithTheSmallestRunThatShowsIt) {
   const auto says = [&, &text = after](const char* pattern) { return std::regex_search(text, std::regex(pattern)); };
   EXPECT_TRUE(says("primary-backup / mixed / all: linearizable before, [a-z-]+ now \\(seed")) << after;
   EXPECT_TRUE(says("Asynchronous replication|applied the write of [0-9]+")) << after;
-  EXPECT_TRUE(says("smallest run: [0-9] operations and [0-9] fault")) << after;
+  EXPECT_TRUE(says("smallest run: [0-9] operations, [0-9] [a-z]+")) << after;
   EXPECT_TRUE(says("replay: .*record --scenario ")) << after;
 }
 

@@ -73,11 +73,12 @@ TEST_F(GateOfRounds, AreAScenarioThatMakesTheSameRun) {
 }
 
 TEST_F(GateOfRounds, ArePlayedWithAndWithoutALeaderIfTheNodesTalk) {
-  for (const auto& [flaws, words] : {std::pair{"", "a cluster with a leader"}, {"mute", "a store without a leader"}}) {
+  for (const auto& [flaws, words] :
+       {std::pair{"", "detected as a cluster with a leader"}, {"mute", "treated as a store without a leader"}}) {
     use_copying_store(flaws);
     config_["faults"]["f"] = "swarm,-crash,slowest=10ms";
-    EXPECT_EQ(gate(), 0) << said();
-    EXPECT_TRUE(has_said(std::string("tiny: taken for ") + words)) << said();
+    EXPECT_EQ(gate("gate.json --verbose"), 0) << said();
+    EXPECT_TRUE(has_said(std::string("tiny: ") + words)) << said();
     EXPECT_TRUE(result().cases.at(0).coverage.faults.contains("round"));
     EXPECT_FALSE(has_said("no line of a log named a new leader")) << said();
   }
@@ -90,7 +91,7 @@ TEST_F(GateOfRounds, SayIfNodesNeverTalkAndNoStopInterrupts) {
                     {"client", "exec /usr/bin/python3 -S tiny_store.py client {port}"}});
   set_flaws("");
   config_["faults"] = {{"f", "swarm,slowest=1ms"}};
-  (void)gate();
+  (void)gate("gate.json --verbose");
   EXPECT_TRUE(has_said("never talk to each other; no stop of a node interrupted the updates")) << said();
   EXPECT_FALSE(result().cases.at(0).coverage.faults.contains("round"));
 }
@@ -119,7 +120,7 @@ TEST_F(GateOfRounds, DrawListsIfTheClientAppendsAndSaySoOnceIfNot) {
   EXPECT_TRUE(has_said("--object list") && !has_said("did not append")) << said();
 
   EXPECT_EQ(gate(), 0) << said();
-  EXPECT_NE(said().find("no run had object = register"), std::string::npos) << said();
+  EXPECT_NE(said().find("not tested: registers"), std::string::npos) << said();
 
   set_flaws("");
   subject().update({{"nodes", 1}, {"client", "exec /usr/bin/python3 -S tiny_store.py client {ports}"}});

@@ -80,11 +80,11 @@ class Holds(unittest.TestCase):
         self.assertIn(done.returncode, statuses, said)
         return said
 
-    def gate(self, server, status, faults="swarm,threads", seeds=16, **subject):
+    def gate(self, server, status, faults="swarm,threads", seeds=16, options=(), **subject):
         config = {"clio_gate": 1, "seeds": {"count": seeds}, "stop": "first", "run_twice": 1, "faults": {"f": faults + ",scale=500ms,slowest=40ms"},
                   "subjects": [{"name": "s", "nodes": 1, "server": server, "client": CLIENT, "keeps": ["linearizable"], **subject}]}
         (self.folder / "gate.json").write_text(json.dumps(config))
-        return self.run_program(PROGRAMS / "clio", "gate", "gate.json", "--jobs", "1", statuses=[status])
+        return self.run_program(PROGRAMS / "clio", "gate", "gate.json", "--jobs", "1", *options, statuses=[status])
 
     def record(self, server, *options, **more):
         return self.run_program(PROGRAMS / "clio", "record", "--runtime", "sim", "--server", server, "--client", CLIENT, "-o", "h.jsonl",
@@ -114,8 +114,9 @@ class Holds(unittest.TestCase):
         self.gate(STORE + "append-gap", 0, seeds=seed, known=[entry])
 
     def test_a_green_gate_says_whether_races_were_looked_for(self):
-        self.assertRegex(self.gate(STORE + "none", 0, seeds=8), r"threads of the server held at [1-9]\d* of \d+ sites with a lock")
-        self.assertIn("Races in memory were not looked for", self.gate(STORE + "none", 0, faults="swarm", seeds=1))
+        said = self.gate(STORE + "none", 0, seeds=8, options=["--verbose"])
+        self.assertRegex(said, r"threads of the server held at [1-9]\d* of \d+ sites with a lock")
+        self.assertRegex(self.gate(STORE + "none", 0, faults="swarm", seeds=1), "not tested: .*race conditions")
 
     def test_a_server_without_sites_is_not_counted(self):
         tiny = f"exec /usr/bin/python3 -S '{HERE.parent}/gate/tiny_store.py'"

@@ -104,6 +104,30 @@ TEST_F(ScenarioShrinking, FollowsTheCounterexampleAndIgnoresOtherFindings) {
   EXPECT_TRUE(shrunk(loses_a_write).smallest == result.smallest);
 }
 
+TEST_F(ScenarioShrinking, StopsAtItsBudgetOfRunsAndStillNamesTheKindsOfFault) {
+  const auto needs_every_tenth = [](const Scenario& scenario, RunRecord& made) {
+    if (std::ranges::count_if(numbers(scenario), [](std::int64_t number) { return number % 10 == 0; }) == 60) loses_a_write(scenario, made);
+  };
+  const Shrunk brief = shrunk(needs_every_tenth, {.runs_max = 5});
+  EXPECT_EQ(brief.unfinished, kShrinkLimitReached);
+  EXPECT_LT(operations_run_, (5 + 3) * whole_.plan->size());
+  EXPECT_EQ(brief.needed_kinds, std::vector<std::string>{"crash"});
+  EXPECT_TRUE(brief.untested_kinds.empty());
+  EXPECT_TRUE(shrunk(needs_every_tenth, {.runs_max = 5}).smallest == brief.smallest);
+}
+
+TEST_F(ScenarioShrinking, StopsWithoutProgressUnlessOnlyTimeLimitsIt) {
+  whole_.plan->resize(60);
+  const auto needs_all = [](const Scenario& scenario, RunRecord& made) {
+    if (scenario.plan->size() == 60) made.findings.push_back(found("exited"));
+  };
+  const Shrunk brief = shrunk(needs_all, {.runs_max = 10'000}), thorough = shrunk(needs_all);
+  EXPECT_EQ(brief.unfinished, kShrinkLimitReached);
+  EXPECT_LT(brief.tried, 60U);
+  EXPECT_EQ(thorough.unfinished, "");
+  EXPECT_GT(thorough.tried, 100U);
+}
+
 TEST_F(ScenarioShrinking, KeepsWhatTheCounterexampleDoesNotName) {
   const Shrunk result = shrunk([](const Scenario& scenario, RunRecord& made) {
     if (place(scenario, 33)) loses_a_write(scenario, made);

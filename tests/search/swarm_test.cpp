@@ -158,7 +158,7 @@ TEST(Swarm, DrawsNoShapeAgainstWhatIsGiven) {
 TEST(Swarm, FinalReadsOfManyKeysHideNoUnansweredOperations) {
   Coverage coverage{.runs = 1, .operations = {{"write", {100, 20}}, {"final read", {900, 900}}}};
   ASSERT_EQ(shortfalls(coverage).size(), 1U);
-  EXPECT_TRUE(shortfalls(coverage).front().text.starts_with("only 20 % of the operations before the final reads were answered"));
+  EXPECT_TRUE(shortfalls(coverage).front().text.starts_with("only 20 % of the operations before the final reads succeeded"));
   coverage.operations["write"].answered = 80;
   EXPECT_TRUE(shortfalls(coverage).empty());
 }

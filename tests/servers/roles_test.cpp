@@ -80,7 +80,9 @@ TEST_F(RolesOfServers, FillPlaceholdersWithNamesInTheSimulatorAndWithFreePortsIn
   EXPECT_EQ(filled("{master.cluster[1]} {hosts[0]} {gate-way.nodes}", volume), "master-1=master-1:2380 volume-0 1");
   EXPECT_EQ(filled("{id} {volume.address}", client), "6 volume-1:8080");
   EXPECT_EQ(filled("{{master.host}} {self.port} {.Name} {1..3} ${a.b}", client), "{master.host} {self.port} {.Name} {1..3} ${a.b}");
-  EXPECT_EQ(filled("{addresses}", client), "{addresses} needs a role here; write such as {gate-way.addresses}");
+  EXPECT_EQ(filled("{addresses}", client),
+            "{addresses} needs a role here; write {master.addresses}, {volume.addresses} or {gate-way.addresses}. Each reaches only its "
+            "own role, so name every role that serves requests");
   EXPECT_EQ(filled("{masters.host}", client),
             "{masters.host} names no role; expected one of master, volume, gate-way, as in {master.hosts[0]}");
   EXPECT_EQ(filled("{volume_address}", client), "{volume_address} is no placeholder; did you mean {volume.address}?");

@@ -19,8 +19,13 @@ std::string KeyTeller::some_of(std::span<const Value> values) const {
 }
 
 std::string KeyTeller::last_sight(OpId seen, OpId missing) const {
-  if (in_real_time_order(history_, missing, seen))
-    return "A later read" + where(seen) + " shows it, so the store may not have settled yet.";
+  if (in_real_time_order(history_, missing, seen)) {
+    // Another replica may have had the value all along.
+    const bool is_same_reader = history_.node(seen) == history_.node(missing) &&
+                                (history_.node(seen) != kNoNode || history_.process(seen) == history_.process(missing));
+    return is_same_reader ? "A later read" + where(seen) + " shows it, so the store may not have settled yet."
+                          : "A later read by " + process(seen) + where(seen) + " shows it.";
+  }
   if (history_.marked_final(seen)) return process(seen) + "'s final read" + where(seen) + " shows it.";
   return "It was last seen by " + process(seen) + where(seen) + ".";
 }
