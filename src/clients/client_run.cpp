@@ -54,7 +54,8 @@ struct PlannedUpdates {
 
 /// Precondition: `answer` is ok, and answers as_transaction().
 ClientAnswerLine answer_of_its_read(ClientAnswerLine answer) {
-  answer.value = *answer.answer.front().second.as_array()->front().member("value");
+  const auto steps = std::ranges::find(answer.answer, "txn", [](const auto& member) { return std::string_view(member.first); });
+  answer.value = *steps->second.as_array()->front().member("value");
   answer.answer = {{"value", answer.value}};
   return answer;
 }

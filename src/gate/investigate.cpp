@@ -277,7 +277,7 @@ class Investigation {
 
   /// The report is about this run from now on.
   void take_course(const run::RunRecord& record, const run::Scenario& scenario) {
-    course_ = {record.schedule, record.contacts, scenario.roles};
+    course_ = {record.schedule, record.contacts, scenario.roles, case_.simulated_servers() && scenario.faults.forgets != 0};
     failure_.injected = injected_faults(record.coverage);
     for (const run::Calmer& lasting : calmer_forms(scenario)) {
       if (lasting.name != run::kPowerFailures && !record.coverage.faults.contains(lasting.name)) failure_.injected.push_back(lasting.name);

@@ -177,6 +177,11 @@ std::vector<ProposedEntry> KnownAdvice::by_faults(const KeptRun& kept, const Sam
     ++tried;
   }
   const Sample& first = samples.kept.front();
+  if (all.empty() && options.site.stopped()) {
+    const std::string note =
+        "that entry matches every " + anomaly_in_words(first.symptom.kind) + "; without an interruption, it is narrower";
+    return {{{.as = {first.symptom.kind}}, first.seed, note}};
+  }
   if (all.empty()) return {{{.as = {first.symptom.kind}}, first.seed, note_on_breadth(first.symptom.finding)}};
   const std::uint64_t runs = samples.kept.size() + samples.dropped;
   for (std::size_t i = 0; i < all.size(); ++i) {

@@ -59,7 +59,7 @@ std::string passed_gate_text(const GateResult& result, const Rerun& rerun, std::
   std::vector<std::string> untested = run::untested_in_brief(coverage);
   const auto lacks_lists = [](const CaseResult& one) { return std::ranges::count(one.remarks, run::kNoLists, &Warning::code) > 0; };
   if (std::ranges::any_of(result.cases, lacks_lists) && !coverage.operations.contains("append"))
-    untested.insert(untested.begin(), "lists (the client has no append)");
+    untested.insert(untested.begin(), "lists (calibration shows no append)");
 
   if (coverage.all_operations().asked > 0) text += paragraph("tested: " + run::tested_in_brief(coverage));
   if (!untested.empty()) text += paragraph("not tested: " + joined(untested, ", "));

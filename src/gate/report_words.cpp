@@ -130,6 +130,12 @@ std::vector<std::string> calibration_advice(const GateResult& result) {
   for (const auto& [subject, values] : by_subject) {
     if (!in_conflict.contains(subject)) lines.push_back("to skip calibration, add to " + subject + ": \"calibration\": \"" + calibration_text(values) + "\"");
   }
+  std::set<std::string> told;
+  for (const CaseResult& one : result.cases) {
+    const auto given = one.description.find("calibration");
+    if (given != one.description.end() && !given->second.empty() && told.insert(one.subject).second)
+      lines.push_back("the calibration of " + one.subject + " was given, not measured; remove it after changing timeouts or the client");
+  }
   return lines;
 }
 

@@ -40,6 +40,7 @@ namespace clio::gate {
 /// The numbers of nodes and the objects that no run has had, and why. They are not among the warnings.
 [[nodiscard]] std::vector<std::string> untried_lines(const GateResult& result);
 /// For each subject that was calibrated, the line for the configuration that makes this unnecessary.
+/// Then a reminder for each subject that has such a line.
 [[nodiscard]] std::vector<std::string> calibration_advice(const GateResult& result);
 /// Of all cases but the canaries.
 [[nodiscard]] run::Coverage total_coverage(const GateResult& result);

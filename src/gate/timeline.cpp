@@ -58,6 +58,13 @@ TimelineRow row_of(const History& history, const Words& words, OpId op, const Co
           .place = history.line(op) == 0 ? "" : file + ":" + std::to_string(history.line(op))};
 }
 
+std::string fault_text(const run::Fault& fault, const Course& course) {
+  if (fault.kind == run::Fault::Kind::round && fault.side.size() > 1)
+    return "round in which only " + joined(fault.side, ", ", [&](run::Node node) { return node_name(node, course.roles); }) + " can talk";
+  const bool loses_power = fault.kind == run::Fault::Kind::crash && !fault.kill && course.has_power_failures;
+  return label_of(fault, course.roles) + (loses_power ? " (power failure)" : "");
+}
+
 /// All faults if there are few, or else those that overlap the operations, if these are few.
 void add_faults(std::vector<TimelineRow>& rows, const Course& course) {
   std::vector<run::Fault> faults = course.faults;
@@ -65,9 +72,13 @@ void add_faults(std::vector<TimelineRow>& rows, const Course& course) {
     const run::Time begin = std::ranges::min(rows, {}, &TimelineRow::begin).begin, end = std::ranges::max(rows, {}, &TimelineRow::end).end;
     std::erase_if(faults, [&](const run::Fault& fault) { return fault.at > end || std::max(fault.at, fault.until) < begin; });
   }
-  if (faults.size() > kFaultsShown) return;
-  for (const run::Fault& fault : faults)
-    rows.push_back({fault.at, fault.is_instant() ? fault.at : fault.until, label_of(fault, course.roles)});
+  if (faults.size() > kFaultsShown) {
+    const run::Time first = std::ranges::min(faults, {}, &run::Fault::at).at;
+    if (!rows.empty())
+      rows.push_back({first, first, "the first of " + counted(faults.size(), "fault") + " in this time; the report has them"});
+    return;
+  }
+  for (const run::Fault& fault : faults) rows.push_back({fault.at, fault.is_instant() ? fault.at : fault.until, fault_text(fault, course)});
 }
 
 }  // namespace

@@ -14,6 +14,7 @@ struct Course {
   std::vector<run::Fault> faults = {};
   std::vector<run::Contacts> contacts = {};  ///< as in RunRecord
   run::Roles roles = {};
+  bool has_power_failures = false;  ///< each crash is one, unless it is only a kill
 };
 
 /// A line for each of these operations, with its times, its client, the nodes that responded, and its line in `file`. The faults are

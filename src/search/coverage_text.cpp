@@ -206,7 +206,7 @@ std::vector<std::string> untested_in_brief(const Coverage& coverage) {
   if (const std::vector<std::string> kinds = untried_disk_faults(coverage); !kinds.empty())
     all.push_back("disk errors (" + joined(kinds, ", ") + ")");
   if (coverage.late.watched_us > 0)
-    all.push_back("duplicates more than " + milliseconds_text(coverage.late.watched_us) + " after the last update (raise settle)");
+    all.push_back("duplicated updates over " + milliseconds_text(coverage.late.watched_us) + " late (see settle)");
   return all;
 }
 

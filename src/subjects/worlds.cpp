@@ -273,6 +273,7 @@ std::string Worlds::why_no_rejoining(const Scenario& scenario, const RunRecord& 
   if (!scenario.workload.final_reads) return "final reads are off";
   if (!scenario.rejoin && (fixed_.contains("rejoin") || !swarm)) return "rejoin is not set to yes";
   if (!scenario.rejoin && swarm->find("pause") == nullptr) return "the swarm has no pauses";
+  if (!scenario.rejoin && test_.given.calibration.contains("rejoin")) return "the given calibration rules it out";
   if (!scenario.rejoin) return "updates stop while a minority is paused, even without faults";
   if (record.coverage.write_after_faults.answered > 0 && std::ranges::none_of(record.findings, &Finding::ends_run))
     return "the object need not always take an update";
@@ -293,7 +294,9 @@ void Worlds::survey_servers(Survey& survey, Scenario calm, bool real_time) const
   if (!fixed_.contains("object") && !asks_for_cas && calm.workload.transaction_max == 1) {
     Survey::Ability appends;
     draws_lists_ = is_given_or("lists", [&] { return (appends = survey.appends(calm, scale_)).has_it; });
-    if (!draws_lists_ && (survey.has_run() || test_.given.calibration.contains("lists"))) {
+    if (!draws_lists_ && test_.given.calibration.contains("lists")) {
+      remarks_.push_back({kNoLists, "the given calibration has lists=no, so the swarm uses only registers, which hide most lost writes"});
+    } else if (!draws_lists_ && survey.has_run()) {
       remarks_.push_back({kNoLists,
                           "the client did not append to a list and read it back, so the swarm uses only registers, which hide most lost "
                           "writes. Add the operation append (docs/clients.md), or set the object to register"});

@@ -35,8 +35,6 @@ class Description : public std::enable_shared_from_this<Description> {
   [[nodiscard]] virtual Outcome read(Call& call, const Buffers& into);
   /// All of write(2) and writev(2), waiting and SIGPIPE included.
   [[nodiscard]] virtual Outcome write(Call& call, const Buffers& from);
-  /// Call it before a real descriptor's position is moved other than by read() or write().
-  virtual void forget_position() {}
   /// For fstat(2): S_IFSOCK, S_IFIFO, S_IFCHR, or 0 for the likes of epoll. S_IFREG and S_IFDIR mean that the descriptor is real, and
   /// that calls which the simulator has no reason to answer go to the kernel.
   [[nodiscard]] virtual mode_t type() const { return 0; }

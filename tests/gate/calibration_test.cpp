@@ -44,7 +44,7 @@ TEST_F(CalibratedGate, MakesTheSameRunsWithThePrintedValues) {
   ASSERT_TRUE(has_said("add to tiny: \"calibration\": \"" + values + "\"")) << said();
   subject()["calibration"] = values;
   ASSERT_EQ(gate(), 0) << said();
-  EXPECT_FALSE(has_said("calibration")) << said();
+  EXPECT_TRUE(has_said("was given, not measured") && !has_said("to skip calibration")) << said();
   EXPECT_TRUE(result().cases.at(0).coverage == measured.coverage);
   EXPECT_EQ(result().cases.at(0).scale_us, measured.scale_us);
 }

@@ -38,6 +38,14 @@ TEST_F(TimelineOfFailure, NamesTimesClientsNodesAndLines) {
                                      "12.000 to 12.001 s  client 1 at n1  found no value  h.jsonl:3"}));
 }
 
+TEST_F(TimelineOfFailure, TellsAPowerFailureFromAKill) {
+  course_.has_power_failures = true;
+  course_.faults = {crash_at(2 * run::kSecond), crash_at(3 * run::kSecond)};
+  course_.faults.back().kill = true;
+  EXPECT_TRUE(timeline(stale_).at(1).ends_with("crash of n0 (power failure)"));
+  EXPECT_TRUE(timeline(stale_).at(2).ends_with("crash of n0"));
+}
+
 TEST_F(TimelineOfFailure, ShowsMicrosecondsIfMillisecondsHideTheOrder) {
   const Lines lines = timeline(R"({"process":0,"op":"write","key":"k0","value":35,"call":1000000,"return":1000100}
 {"process":1,"op":"read","key":"k0","value":null,"call":1000200,"return":1000300}
@@ -58,6 +66,8 @@ TEST_F(TimelineOfFailure, ClaimsNoResponseOfANodeThatWasOnlyAsked) {
 TEST_F(TimelineOfFailure, ShowsOnlyTheNearFaultsIfThereAreMany) {
   for (run::Time second = 11; second < 30; ++second) course_.faults.push_back(crash_at(second * run::kSecond));
   EXPECT_EQ(timeline(stale_).size(), 4U);
+  for (run::Time second = 2; second < 11; ++second) course_.faults.push_back(crash_at(second * run::kSecond));
+  EXPECT_EQ(timeline(stale_).at(1), " 2.000 s            the first of 11 faults in this time; the report has them");
 }
 
 TEST(WordsOfFailure, SayClientAndFileButLeaveValuesAlone) {

@@ -143,7 +143,8 @@ async function observe({ call, replies, then }, extra) {
     try {
       const [target, options] = eval(`[${call}]`);
       const reply = await fetchText(target, { signal, ...options, ...extra });
-      results.push({ ok: reply.ok, status: reply.status, headers: [...reply.headers], cookies: reply.headers.getSetCookie() });
+      const { ok, status, headers } = reply, cheap = [headers.getSetCookie(), headers.get("Set-Cookie"), headers.has("Content-Length")];
+      results.push({ ok, status, cheap, headers: [...headers], isReal: headers instanceof Headers, copy: [...new Headers(headers)] });
       results.push(reply.text);
     } catch (error) {
       const kind = error instanceof Unknown || error instanceof Refused ? error.constructor.name : error.name;
@@ -287,12 +288,13 @@ class JavaScriptAnswers(SharedRules, unittest.TestCase):
             "url, { method: 'POST' }", "url, { method: 'PUT', body: '' }", "url, { method: 'PATCH', body: null, signal: undefined }",
             "url, { method: 'DELETE' }", "url, { method: 'DELETE', body: '' }", "url, { method: 'DELETE', body: 'x' }",
             "url, { method: 'OPTIONS' }", "url, { method: 'POST', body: Buffer.from([0, 255]) }",
-            "url, { method: 'POST', body: '{}', headers: { 'Content-Type': 'application/json', Accept: ' a ', 'X-N': 1, 'X-L': [1, 'é'] } }")))
+            "url, { method: 'POST', body: '{}', headers: { 'Content-Type': 'application/json', Accept: 'a b', 'X-N': 1, 'X-L': [1, 2] } }")))
 
     def test_other_requests_go_through_fetch(self):
         self.compare_with_fetch(
             *(exchange(call=call, fast=False) for call in (
                 "new Request(url)", "url, { headers: new Headers({ a: 'b' }) }", "url, { headers: [['a', 'b']] }", "url, { cache: 'no-store' }",
+                "url, { headers: { a: ' b ' } }", "url, { headers: { a: 'é' } }", "url, { headers: { a: 'b', A: 'c' } }",
                 "url, { headers: { 'If-Match': 'x' } }", "url, { method: 'PURGE' }", "url, { method: 'POST', body: new URLSearchParams('a=b') }")),
             *(exchange("TypeError", call, fast=False) for call in (
                 "url, { body: 'x' }", "url, { method: 'TRACE' }", "url.replace('//', '//a:b@')", "url, { headers: { 'a b': 'c' } }")),

@@ -42,7 +42,6 @@ Outcome send_file(Call& call) {
   constexpr std::size_t kPiece = std::size_t{12} * 1024;
   const std::shared_ptr<Description> source = call.description(call.integer(1));
   if (!call.file() || call.file()->is_real() || (source && !source->is_real())) return call.refuse_silently(EINVAL);
-  if (source) source->forget_position();
   const Address piece = call.scratch(std::string(kPiece, '\0'));
   std::optional<Outcome> last;
   while (!last) last = send_piece_of_file(call, piece, std::min(call.argument(3) - call.progress, kPiece));

@@ -107,7 +107,6 @@ Outcome list_folder(FileSystem& files, Call& call) {
 
 Outcome seek_descriptor(Call& call) {
   Description* const file = call.file().get();
-  if (file != nullptr) file->forget_position();
   if (file == nullptr || file->type() == S_IFREG) return pass();
   if (auto* const folder = dynamic_cast<OpenFolder*>(file)) return folder->seek(static_cast<long>(call.argument(1)), call.integer(2));
   return file->type() == S_IFSOCK || file->type() == S_IFIFO ? fail(ESPIPE) : answer(0);

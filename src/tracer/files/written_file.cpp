@@ -57,7 +57,6 @@ WrittenFile* WrittenFile::at(const Call& call, int descriptor) { return dynamic_
 
 ByteRange WrittenFile::admit(Call& call, const WriteRequest& request) {
   const Buffers& from = request.from;
-  const std::optional<off_t> expected_position = request.offset ? std::nullopt : std::exchange(end_of_append_, std::nullopt);
   if ((flags & O_DIRECT) != 0 && (request.offset.value_or(0) % kSector != 0 || !std::all_of(from.begin(), from.end(), is_aligned)))
     throw Failure{EINVAL};
   const auto length = static_cast<off_t>(size_of(from));
@@ -66,11 +65,9 @@ ByteRange WrittenFile::admit(Call& call, const WriteRequest& request) {
   const FoundFile file = place_of_descriptor(call, request.descriptor).file();
   // On Linux even pwrite(2) appends to a file that has O_APPEND.
   const bool appends = (flags & O_APPEND) != 0 || (request.flags & RWF_APPEND) != 0;
-  const off_t size = file.status.st_size;
-  const off_t at = appends || expected_position == size ? size : request.offset ? *request.offset : position_of(call, request.descriptor);
+  const off_t at = appends ? file.status.st_size : request.offset ? *request.offset : position_of(call, request.descriptor);
   if (length < 0 || length > ByteRange().end - at) throw Failure{EINVAL};
   const ByteRange bytes{at, at + disk->before_write(file, at, length)};
-  if (!request.offset && bytes.end > std::max(at, size)) end_of_append_ = bytes.end;
   if ((flags & O_DIRECT) != 0) disk->hand_to_device(key, bytes);
   return bytes;
 }

@@ -33,8 +33,7 @@ class WrittenFile final : public Description {
 
   [[nodiscard]] unsigned events() const override { return POLLIN | POLLOUT; }
   [[nodiscard]] mode_t type() const override { return S_IFREG; }
-  [[nodiscard]] Outcome read(Call& /*call*/, const Buffers& /*into*/) override { return forget_position(), pass(); }
-  void forget_position() override { end_of_append_.reset(); }
+  [[nodiscard]] Outcome read(Call& /*call*/, const Buffers& /*into*/) override { return pass(); }
   [[nodiscard]] Outcome write(Call& call, const Buffers& from) override { return write_at(call, {call.integer(0), from}); }
 
   /// A whole call.
@@ -60,9 +59,6 @@ class WrittenFile final : public Description {
   std::string path_;  ///< by which it was opened, real and absolute
   std::uint64_t failures_told_;
   std::uint64_t on_disk_at_ = files_.name_changes;  ///< when the file was last found on its disk
-  /// Where the last write without an offset should have ended, if it extended the file. If the file has this size, the write was complete,
-  /// and this is the descriptor's position.
-  std::optional<off_t> end_of_append_;
   std::map<const Call*, WriteResult> syncing_;
 };
 
