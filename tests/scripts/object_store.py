@@ -18,7 +18,7 @@ def apply(request):
     """Carries out the request, and returns the members of its answer."""
     key, name = request.get("key"), request["op"]
     if name == "txn":
-        return {"op": "txn", "txn": [{**step, **apply(step)} for step in request["txn"]]}  # a client may repeat the request
+        return {"txn": [{**step, **apply(step)} for step in request["txn"]]}
     if name == "read":
         return {"value": values.get(key, empty)}
     if name == "scan":
