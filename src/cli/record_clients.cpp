@@ -293,7 +293,6 @@ class ClientRecording {
                     .folder = files_.folder,
                     .stops_at_exit = asked_.stops_at_exit,
                     .skips_checks = asked_.skips_checks,
-                    .kills_clients = asked_.kills_clients,
                     .fail_on = asked_.test.expect.fail_on,
                     .rules = asked_.test.expect.rules,
                     .capture = files_.pcap.empty() ? nullptr : &capture_};

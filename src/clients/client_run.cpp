@@ -439,7 +439,7 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
   if (!config.workload.final_reads && hooks.recovered && config.faults != run::Faults())
     result.remarks.push_back({"recovery-untested", "final reads are off, so nothing shows that the servers recover from the faults"});
   if (!goes_on) result.stopped = sessions.failure().value_or(result.stopped);
-  sessions.end(hooks.kills_clients ? 0 : kClientEndingMax);
+  sessions.end(kClientEndingMax);
   return result;
 }
 

@@ -230,8 +230,6 @@ struct ClientRunHooks {
   std::function<std::optional<History>()> recorded = {};
   /// Asked again and again after the history, and before the closing update: whether the user's own checks are over.
   std::function<bool()> checked = {};
-  /// Whether the clients are killed at the end, without time to exit. The history is the same, but their exit handlers do not run.
-  bool kills_clients = false;
 };
 
 /// The plan that run_clients() follows: the given one, or else the one that the seed draws. It is empty if calls come on demand.

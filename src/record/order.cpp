@@ -58,10 +58,10 @@ TestDescription test_in_json(const nlohmann::json& json) {
 }  // namespace
 
 void Order::write(const std::filesystem::path& file) const {
-  const nlohmann::json json{{"test", json_of_test(test)},   {"scenario_file", scenario_file},
-                            {"outputs", outputs},           {"stops_at_exit", stops_at_exit},
-                            {"goes_on", goes_on},           {"moments", moments},
-                            {"skips_checks", skips_checks}, {"kills_clients", kills_clients}};
+  const nlohmann::json json{{"test", json_of_test(test)},  {"scenario_file", scenario_file},
+                            {"outputs", outputs},          {"stops_at_exit", stops_at_exit},
+                            {"goes_on", goes_on},          {"moments", moments},
+                            {"skips_checks", skips_checks}};
   std::ofstream out(file, std::ios::binary);
   nlohmann::json::to_cbor(json, out);
   if (!out.flush()) throw std::runtime_error(file.string() + " cannot be written");
@@ -74,7 +74,6 @@ Order Order::read(const std::filesystem::path& file) try {
           .outputs = json.at("outputs"),
           .stops_at_exit = json.at("stops_at_exit"),
           .skips_checks = json.at("skips_checks"),
-          .kills_clients = json.at("kills_clients"),
           .goes_on = json.at("goes_on"),
           .moments = json.at("moments")};
 } catch (const nlohmann::json::exception&) {

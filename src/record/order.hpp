@@ -26,7 +26,6 @@ struct Order {
   RecordOutputs outputs = {};
   bool stops_at_exit = false;  ///< as in SystemRun
   bool skips_checks = false;   ///< likewise
-  bool kills_clients = false;  ///< likewise
 
   /// Further runs will be ordered, which go on from snapshots. The process reads the file again after each byte on its standard input.
   /// When a run is over, it writes the run's wait status to kAnswers, as an int. A status of kOrderRefused means that no snapshot fits,

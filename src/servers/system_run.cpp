@@ -131,7 +131,6 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   hooks.homes_of = [&launch](std::size_t session) { return launch.homes_of(session); };
   hooks.command_of = [&servers](std::size_t session) { return servers->client_command(session); };
   hooks.reads_all_keys = run.runtime == RuntimeKind::sim;
-  hooks.kills_clients = run.kills_clients && run.runtime == RuntimeKind::sim;
   if (run.at_moment) {
     hooks.at_moment = [&](std::optional<run::Time> now) {
       const std::optional<run::Time> next = run.at_moment(*runtime.snapshots(), now);

@@ -19,7 +19,6 @@ struct SystemRun {
   std::string folder = {};                ///< for their data ("n0", ...) and logs ("logs"); empty: a temporary one
   bool stops_at_exit = false;             ///< the run ends when a server has ended by itself, or broken an assertion
   bool skips_checks = false;              ///< those of `finally`
-  bool kills_clients = false;             ///< as in ClientRunHooks; only in the simulator
   std::vector<std::string> fail_on = {};  ///< beside those of the server file
   LogRules rules = {};                    ///< as well; none is wrong
   Capture* capture = nullptr;             ///< gets the packets of a simulated run; borrowed

@@ -87,9 +87,6 @@ Order ServersSubject::order_of(const Scenario& scenario, const Site& site, const
   order.outputs.folder = data;
   if (site.captures && traits().repeats) order.outputs.pcap = folder / files.capture;
   order.skips_checks = site.skips_checks;
-  // A violation needs only the history. But a server may exit because of how its clients leave.
-  const bool wants_violation = site.keep == Site::Keep::nothing && site.wanted != nullptr && site.wanted->grade == Grade::violated;
-  order.kills_clients = site.skips_checks || wants_violation;
   order.stops_at_exit = may_stop_at_exit(site);
   if (site.keep == Site::Keep::everything || (site.keep == Site::Keep::history && !traits().repeats))
     order.outputs.trace = folder / files.trace;
