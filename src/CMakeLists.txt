@@ -61,7 +61,6 @@ file(GLOB clio_record_sources CONFIGURE_DEPENDS runtime/*.cpp clients/*.cpp serv
 add_library(clio_record STATIC ${clio_record_sources})
 target_link_libraries(clio_record PUBLIC clio_store clio_store_net clio_tracer clio_adapters clio_checker PRIVATE nlohmann_json::nlohmann_json clio_build_options)
 clio_optimise_little(clio_record)
-target_compile_options(clio_record PRIVATE -fno-semantic-interposition)
 
 # Jepsen's checkers, and Elle's names and view of histories.
 file(GLOB clio_jepsen_sources CONFIGURE_DEPENDS jepsen/*.cpp)

@@ -79,6 +79,7 @@ class GateCommand final : public Command {
   }
 
  private:
+  static constexpr const char* kDefaultOut = "clio-gate";
   static constexpr const char* kInstead = "Instead of CONFIG";
   static constexpr const char* kConfigured = "as CONFIG says, else ";
 
@@ -131,7 +132,7 @@ class GateCommand final : public Command {
   [[nodiscard]] std::string own_command() const {
     std::error_code unknown;
     if (!self_test_ && !std::filesystem::is_regular_file(path_, unknown)) return "";
-    return "clio gate " + (self_test_ ? "--self-test" : shell_quoted(path_)) + (only_ ? " --only " + shell_quoted(*only_) : "");
+    return "clio gate " + (self_test_ ? "--self-test" : shell_quoted(path_)) + (only_ ? " --only " + shell_quoted(*only_) : "") + (out_ == kDefaultOut ? "" : " --out " + shell_quoted(out_));
   }
 
   /// What is to be run, with the options that go before the configuration.
@@ -205,7 +206,7 @@ class GateCommand final : public Command {
     return part.interruption.empty() ? ExitStatus::holds : ExitStatus::undecided;
   }
 
-  std::string path_, recheck_, shard_, base_, out_ = "clio-gate";
+  std::string path_, recheck_, shard_, base_, out_ = kDefaultOut;
   std::vector<std::string> merge_;
   bool self_test_ = false, json_ = false, verbose_ = false;
   std::optional<std::int64_t> seeds_, from_;

@@ -72,6 +72,8 @@ std::string faults_text(const Failure& failure) {
 /// Empty if more time would not help.
 std::string further_shrinking(const GateResult& result, const CaseResult& one, const Failure& failure, const Rerun& rerun) {
   constexpr std::uint64_t kSecondsMin = 600;
+  constexpr std::uint64_t kSmallEnough = 4;  // operations and faults
+  if (failure.operations_before > 0 && failure.operations_after + failure.faults_after <= kSmallEnough) return "";
   if (rerun.command.empty() || (failure.shrinking != run::kShrinkLimitReached && !failure.shrinking.starts_with(run::kShrinkInterrupted)))
     return "";
   const bool is_alone = std::ranges::all_of(result.cases, [&](const CaseResult& other) { return other.subject == one.subject; });

@@ -190,9 +190,10 @@ std::string conclusion(const GateResult& result) {
   if (violated > 0) why.push_back(std::to_string(violated) + " of " + counted(result.cases.size(), "case") + " failed");
   if (open > 0) why.push_back(counted(open, "case") + " not judged");
   if (!result.weakenings.empty()) why.push_back(counted(result.weakenings.size(), "weakening") + " against the base");
-  const bool stopped_as_asked = result.interruption == kFirstFailure && !why.empty();
-  if (result.interrupted && !stopped_as_asked) why.push_back("interrupted" + (result.interruption.empty() ? "" : " by " + result.interruption));
-  return "FAILED: " + listed(why) + " (" + (violated > 0 ? counted(result.runs, "run") : all) + ")" + (stopped_as_asked ? "; stopped at the first failure" : "");
+  const std::string interruption = "interrupted" + (result.interruption.empty() ? "" : " by " + result.interruption);
+  const std::string end = why.empty() ? "" : result.interruption == kFirstFailure ? "; stopped at the first failure" : result.interrupted ? "; " + interruption : "";
+  if (result.interrupted && why.empty()) why.push_back(interruption);
+  return "FAILED: " + listed(why) + " (" + (violated > 0 ? counted(result.runs, "run") : all) + ")" + end;
 }
 
 std::string seeds_text(const Seeds& seeds) {

@@ -126,6 +126,8 @@ TEST_F(GateOfObjects, MakesFinalReadsAfterTransactions) {
   EXPECT_EQ(said(), "4\n") << "two sessions read two keys";
   subject()["client"] = "grep --line-buffered -e txn -e ready | " + kClient;
   EXPECT_EQ(gate(), 0) << "a client that gets only transactions must do: " << said();
+  subject()["client"] = kClient + R"( | sed -u 's/"txn"/"note": 1, &/')";
+  EXPECT_EQ(gate(), 0) << "the operations need not be the first member of an answer: " << said();
 }
 
 TEST_F(GateOfObjects, AScenarioSendsTheRequestsThatItHolds) {

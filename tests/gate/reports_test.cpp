@@ -92,7 +92,7 @@ TEST(Conclusion, NeverPassesWhereSomethingWasNotJudged) {
   result.interrupted = true;
   result.interruption = "SIGTERM";
   EXPECT_EQ(conclusion(result), "interrupted by SIGTERM after 104 runs; nothing has failed so far");
-  EXPECT_EQ(conclusion(test::made_result()), "FAILED: 3 of 8 cases failed, 3 cases not judged and interrupted by SIGINT (507 runs)");
+  EXPECT_EQ(conclusion(test::made_result()), "FAILED: 3 of 8 cases failed and 3 cases not judged (507 runs); interrupted by SIGINT");
 }
 
 TEST(Words, TellShrinkingAndWhyItMayNotBeTheSmallest) {

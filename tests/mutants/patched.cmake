@@ -13,6 +13,7 @@ function(patched_text root file find replace name result)
 endfunction()
 
 # Of a function that is defined twice the linker takes the first, the patched one. The archive's calls go by name, too, since its code is position-independent.
+# With -fno-semantic-interposition they would not, and a mutant would silently run the original code.
 set(take_the_patched_one "LINKER:--allow-multiple-definition")
 
 # The tables of mutants: every other file of this folder that is not one of these.

@@ -334,8 +334,15 @@ class JavaScriptAnswers(SharedRules, unittest.TestCase):
             *(exchange("AbortError", replies=reply, then="abort") for reply in cut_off),
             *(exchange(network_error, "url, { method: 'PUT' }", [http_reply(), ""], then) for then in ("close", "reset")),
             *(exchange(network_error, replies=reply, then="close") for reply in (
-                start, "nonsense\r\n\r\n", "HTTP/1.1 101 X\r\nConnection: upgrade\r\nUpgrade: x\r\n\r\n")),
-            exchange("TypeError, ECONNREFUSED", then="refuse"))
+                start, "HTTP/1.1 101 X\r\nConnection: upgrade\r\nUpgrade: x\r\n\r\n")),
+            exchange(network_error, replies=http_reply(status=407)), exchange("TypeError, ECONNREFUSED", then="refuse"),
+            exchange(network_error, replies="nonsense\r\n\r\n", then="close"))  # last, because it ends the fast path
+
+    def test_a_response_that_only_fetch_can_parse_ends_the_fast_path(self):
+        row = exchange(replies=[http_reply("Name : value")] * 2)
+        ended = subprocess.run(["node", "-e", FETCH_TWICE], input=json.dumps([row]), capture_output=True, text=True, cwd=RECIPES, timeout=120)
+        actual, reference = json.loads(ended.stdout)
+        self.assertEqual(actual["results"][-1], reference["results"][-1])
 
 
 if __name__ == "__main__":
