@@ -29,6 +29,7 @@ nav:
       - Watch a test: docs/watch.md
       - Replace elle-cli: docs/elle-cli.md
   - Test servers:
+      - With one command: docs/try.md
       - In ten minutes: docs/own-server.md
       - Test an application: docs/application.md
       - If you know Jepsen: docs/jepsen.md

@@ -11,8 +11,8 @@ fuzz() {
   reader=$1 seconds=$2 found=build-fuzz/corpus/$1 log=build-fuzz/logs/$1
   mkdir -p "$found" build-fuzz/crashes build-fuzz/logs
   case $reader in
-    any) seeds=$(printf '%s\n' tests/fuzz/corpus/* | grep -v -e /frames -e /store_messages -e /certificate -e /maelstrom_scenario) ;;
-    frames | store_messages | certificate | maelstrom_scenario) seeds="tests/fuzz/corpus/$reader" ;;
+    any) seeds=$(printf '%s\n' tests/fuzz/corpus/* | grep -v -e /frames -e /store_messages -e /certificate -e /maelstrom_scenario -e /api_response) ;;
+    frames | store_messages | certificate | maelstrom_scenario | api_response) seeds="tests/fuzz/corpus/$reader" ;;
     *) seeds="tests/fuzz/corpus/$reader tests/adapters/malformed/$(printf %s "$reader" | tr _ -)" ;;
   esac
   status=0
@@ -35,7 +35,7 @@ fi
 
 seconds=${1:-60}
 [ $# -eq 0 ] || shift
-readers=${*:-native columnar schedule lecture jepsen_log recording plume awdit dbcop_json dbcop_text dbcop_bincode cobra etcd viper timekiller limo axe fastlin fptlin csv json jepsen_edn jepsen_json maelstrom porcupine_kv any frames store_messages certificate maelstrom_scenario}
+readers=${*:-native columnar schedule lecture jepsen_log recording plume awdit dbcop_json dbcop_text dbcop_bincode cobra etcd viper timekiller limo axe fastlin fptlin csv json jepsen_edn jepsen_json maelstrom porcupine_kv any frames store_messages certificate maelstrom_scenario api_response}
 cmake --preset fuzz >/dev/null
 cmake --build --preset fuzz --target clio_fuzzers
 rm -f build-fuzz/logs/*.failed

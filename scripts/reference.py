@@ -114,7 +114,8 @@ def main() -> None:
 
     tables = {
         DOCS / "runs.md": {"faults": printed("--faults")},
-        DOCS / "formats" / "gate.md": {"gate": table_of_members(gate), "subject": table_of_subjects(gate["$defs"])},
+        DOCS / "formats" / "gate.md": {"gate": table_of_members(gate), "subject": table_of_subjects(gate["$defs"]),
+                                       "api": table_of_members(gate["$defs"]["api"])},
         DOCS / "formats" / "server-file.md": {"servers": table_of_members(servers),
                                               "process": table_of_members(servers["properties"]["processes"]["items"]),
                                               "role": table_of_members(servers["properties"]["roles"]["additionalProperties"])},

@@ -56,10 +56,18 @@ add_library(clio_certificate STATIC ${clio_certificate_sources})
 target_link_libraries(clio_certificate PUBLIC clio_verify clio_checker PRIVATE ${CLIO_CADICAL} clio_build_options)
 clio_optimise_little(clio_certificate ONCE)
 
+# The built-in client, and the probe of `clio try`.
+find_package(Boost 1.74 REQUIRED)
+file(GLOB clio_api_sources CONFIGURE_DEPENDS api/*.cpp)
+add_library(clio_api STATIC ${clio_api_sources} ${PROJECT_SOURCE_DIR}/adapters/systems/timed_socket.cpp)
+target_include_directories(clio_api SYSTEM PRIVATE ${Boost_INCLUDE_DIRS})
+target_link_libraries(clio_api PUBLIC clio_run PRIVATE clio_build_options)
+clio_optimise_little(clio_api ONCE)
+
 # What `clio record` runs: the runtimes, clients and servers, and its settings and scenario files.
 file(GLOB clio_record_sources CONFIGURE_DEPENDS runtime/*.cpp clients/*.cpp servers/*.cpp record/*.cpp)
 add_library(clio_record STATIC ${clio_record_sources})
-target_link_libraries(clio_record PUBLIC clio_store clio_store_net clio_tracer clio_adapters clio_checker PRIVATE nlohmann_json::nlohmann_json clio_build_options)
+target_link_libraries(clio_record PUBLIC clio_api clio_store clio_store_net clio_tracer clio_adapters clio_checker PRIVATE nlohmann_json::nlohmann_json clio_build_options)
 clio_optimise_little(clio_record)
 
 # Jepsen's checkers, and Elle's names and view of histories.

@@ -10,7 +10,7 @@ if(NOT OpenSSL_FOUND)
   return()
 endif()
 
-add_library(clio_systems STATIC access.cpp stream.cpp system.cpp)
+add_library(clio_systems STATIC access.cpp stream.cpp system.cpp timed_socket.cpp)
 target_sources(clio_systems PRIVATE $<TARGET_OBJECTS:clio_platform>)
 set_target_properties(clio_systems PROPERTIES EXCLUDE_FROM_ALL TRUE)
 target_include_directories(clio_systems PUBLIC ${PROJECT_SOURCE_DIR})

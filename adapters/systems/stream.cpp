@@ -1,25 +1,16 @@
-// One socket that never blocks, and poll() for the timeouts. OpenSSL reads and writes buffers in memory and never the socket, so both
-// kinds of connection wait and fail in the same way, and no write raises SIGPIPE. A plain connection calls nothing of OpenSSL.
+// OpenSSL reads and writes buffers in memory and never the socket, so both kinds of connection wait and fail in the same way, and no
+// write raises SIGPIPE. A plain connection calls nothing of OpenSSL.
 //
 // Tested by tests/systems/record_at_test.cpp.
 #include "adapters/systems/stream.hpp"
 
-#include <arpa/inet.h>
-#include <fcntl.h>
-#include <netdb.h>
-#include <netinet/in.h>
-#include <netinet/tcp.h>
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
-#include <poll.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
-#include <cerrno>
-#include <chrono>
 #include <cstdlib>
 #include <cstring>
 #include <map>
@@ -31,7 +22,6 @@
 namespace clio::systems {
 namespace {
 
-using StreamClock = std::chrono::steady_clock;
 using TlsContext = std::unique_ptr<SSL_CTX, decltype(&SSL_CTX_free)>;
 
 std::string tls_reason(unsigned long error) {
@@ -104,109 +94,6 @@ bool rejects_certificate(unsigned long error) {
 }
 
 }  // namespace
-
-/// A TCP connection. Its calls throw Lost.
-class TimedSocket {
- public:
-  TimedSocket(std::string address, int timeout_ms) : address_(std::move(address)), timeout_(timeout_ms) {}
-  ~TimedSocket() { close(); }
-  TimedSocket(const TimedSocket&) = delete;
-  TimedSocket& operator=(const TimedSocket&) = delete;
-
-  /// Tries each address of the host.
-  void connect() {
-    const auto [host, port] = host_and_port(address_);
-    addrinfo wanted{};
-    wanted.ai_socktype = SOCK_STREAM;
-    wanted.ai_flags = AI_NUMERICSERV;
-    addrinfo* first = nullptr;
-    if (const int error = getaddrinfo(host.c_str(), std::to_string(port).c_str(), &wanted, &first); error != 0) lose(gai_strerror(error));
-    const std::unique_ptr<addrinfo, decltype(&freeaddrinfo)> found(first, freeaddrinfo);
-    int error = 0;
-    for (const addrinfo* place = first; place != nullptr; place = place->ai_next) {
-      error = connect_to(*place);
-      if (error == 0) return;
-    }
-    lose(std::strerror(error));
-  }
-
-  void start_timeout() { end_ = StreamClock::now() + timeout_; }
-  /// From now on the server may have got a request.
-  void begin_requests() { sent_ = true; }
-
-  void send(std::string_view bytes) {
-    while (!bytes.empty()) {
-      const ssize_t size = ::send(socket_, bytes.data(), bytes.size(), MSG_NOSIGNAL);
-      if (size >= 0) {
-        bytes.remove_prefix(static_cast<std::size_t>(size));
-      } else if (errno != EAGAIN && errno != EINTR) {
-        fail(errno);
-      } else if (!wait_for(POLLOUT)) {
-        lose("no answer in time");
-      }
-    }
-  }
-
-  std::size_t receive(std::span<char> into) {
-    for (;;) {
-      if (!wait_for(POLLIN)) lose("no answer in time");
-      const ssize_t size = recv(socket_, into.data(), into.size(), 0);
-      if (size > 0) {
-        heard_ = true;
-        return static_cast<std::size_t>(size);
-      }
-      if (size == 0 || (errno != EAGAIN && errno != EINTR)) fail(size == 0 ? 0 : errno);
-    }
-  }
-
-  [[nodiscard]] bool heard() const { return heard_; }
-  [[nodiscard]] const std::string& address() const { return address_; }
-  [[noreturn]] void lose(std::string_view why) const { throw Lost{address_ + ": " + std::string(why), sent_}; }
-
- private:
-  /// `error` is 0 at the end of the stream.
-  [[noreturn]] void fail(int error) const {
-    if (!heard_ && (error == 0 || error == ECONNRESET || error == EPIPE)) lose(kClosedWithoutAnswer);
-    lose(error == 0 ? "the server closed the connection" : std::strerror(error));
-  }
-
-  /// Returns an errno, or 0.
-  int connect_to(const addrinfo& place) {
-    close();
-    start_timeout();
-    socket_ = socket(place.ai_family, place.ai_socktype, place.ai_protocol);
-    if (socket_ < 0 || fcntl(socket_, F_SETFL, O_NONBLOCK) != 0) return errno;
-    const int on = 1;
-    setsockopt(socket_, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
-    if (::connect(socket_, place.ai_addr, place.ai_addrlen) == 0) return 0;
-    if (errno != EINPROGRESS && errno != EINTR) return errno;
-    if (!wait_for(POLLOUT)) return ETIMEDOUT;
-    int error = 0;
-    socklen_t size = sizeof error;
-    return getsockopt(socket_, SOL_SOCKET, SO_ERROR, &error, &size) == 0 ? error : errno;
-  }
-
-  /// False at the end of the timeout.
-  [[nodiscard]] bool wait_for(short events) const {
-    for (;;) {
-      const auto left = std::chrono::ceil<std::chrono::milliseconds>(end_ - StreamClock::now()).count();
-      pollfd watched{.fd = socket_, .events = events, .revents = 0};
-      const int ready = poll(&watched, 1, left > 0 ? static_cast<int>(left) : 0);
-      if (ready >= 0 || errno != EINTR) return ready > 0;
-    }
-  }
-
-  void close() {
-    if (socket_ >= 0) ::close(std::exchange(socket_, -1));
-  }
-
-  std::string address_;
-  std::chrono::milliseconds timeout_;
-  StreamClock::time_point end_;
-  int socket_ = -1;
-  bool sent_ = false;
-  bool heard_ = false;  ///< whether any byte has arrived
-};
 
 /// The client's side of TLS on a socket.
 class TlsSession {

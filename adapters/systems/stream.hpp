@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "adapters/systems/access.hpp"
+#include "adapters/systems/timed_socket.hpp"
 
 namespace clio::systems {
 
@@ -32,9 +33,6 @@ class Stream {
   struct State;
   std::unique_ptr<State> state_;
 };
-
-/// Follows the address in a Lost if a server ends a connection before its first answer, as it does if it expects TLS.
-inline constexpr std::string_view kClosedWithoutAnswer = "the server closed the connection without an answer";
 
 /// Whether the server takes part in a TLS handshake, whatever its certificate.
 [[nodiscard]] bool speaks_tls(const std::string& address, int timeout_ms);

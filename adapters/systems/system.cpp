@@ -269,15 +269,7 @@ int run(System& system, int argc, char** argv) {
   return 2;
 }
 
-std::pair<std::string, int> host_and_port(std::string_view address) {
-  const std::size_t colon = address.rfind(':');
-  int port = 0;
-  const char* const end = address.data() + address.size();
-  const bool number = colon != std::string_view::npos && colon > 0 && std::from_chars(address.data() + colon + 1, end, port).ptr == end;
-  if (!number || port < 1 || port > 65535) throw std::invalid_argument("--at: found \"" + std::string(address) + "\"; expected HOST:PORT");
-  const bool brackets = address.starts_with('[') && address[colon - 1] == ']';
-  return {std::string(brackets ? address.substr(1, colon - 2) : address.substr(0, colon)), port};
-}
+Answer Lost::outcome() const { return sent ? Answer::unknown(why) : Answer::refused(why); }
 
 Json value_of(std::string_view text) {
   Json value = parse_shallow<Json>(text, nullptr, false);

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "adapters/systems/access.hpp"
+#include "adapters/systems/timed_socket.hpp"
 
 namespace clio::systems {
 
@@ -93,13 +94,6 @@ class Answer {
   Json members_;
 };
 
-/// No answer came. `sent`: whether anything may have reached the server.
-struct Lost {
-  std::string why;
-  bool sent;
-  [[nodiscard]] Answer outcome() const { return sent ? Answer::unknown(why) : Answer::refused(why); }
-};
-
 class Client {
  public:
   virtual ~Client() = default;
@@ -127,8 +121,6 @@ class System {
 /// The main() of a system's program.
 [[nodiscard]] int run(System& system, int argc, char** argv);
 
-/// "127.0.0.1:6379" in two parts. Throws std::invalid_argument.
-[[nodiscard]] std::pair<std::string, int> host_and_port(std::string_view address);
 /// What a store kept of a value, or, if that is no JSON, the text itself.
 [[nodiscard]] Json value_of(std::string_view text);
 /// The number of the session that this client is (docs/clients.md): sessions begin with different servers.

@@ -22,7 +22,7 @@ namespace clio {
 namespace {
 
 std::string option_called(std::string_view name) {
-  std::string option = "--" + std::string(name);
+  std::string option = name == "api" ? "--client-api" : "--" + std::string(name);
   std::ranges::replace(option, '_', '-');
   return option;
 }

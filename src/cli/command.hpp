@@ -28,6 +28,7 @@ class Command {
 [[nodiscard]] std::unique_ptr<Command> add_record(CLI::App& program);
 [[nodiscard]] std::unique_ptr<Command> add_compare(CLI::App& program);
 [[nodiscard]] std::unique_ptr<Command> add_gate(CLI::App& program);
+[[nodiscard]] std::unique_ptr<Command> add_try(CLI::App& program);
 [[nodiscard]] std::unique_ptr<Command> add_recipe(CLI::App& program);
 [[nodiscard]] std::unique_ptr<Command> add_debug(CLI::App& program);
 [[nodiscard]] std::unique_ptr<Command> add_node(CLI::App& program);
@@ -35,6 +36,8 @@ class Command {
 [[nodiscard]] std::unique_ptr<Command> add_draw(CLI::App& program);
 [[nodiscard]] std::unique_ptr<Command> add_models(CLI::App& program);
 [[nodiscard]] std::unique_ptr<Command> add_elle_cli(CLI::App& program);
+/// Hidden: the built-in client, which Clio starts for each session.
+[[nodiscard]] std::unique_ptr<Command> add_client(CLI::App& program);
 /// Hidden: what the build runs to write the completion scripts and the manual page.
 [[nodiscard]] std::unique_ptr<Command> add_completion(CLI::App& program);
 [[nodiscard]] std::unique_ptr<Command> add_man(CLI::App& program);

@@ -15,8 +15,7 @@ class GraceAfterSignal {
     thread_.start([this, &over] {
       while (!StopOnSignal::asked().load() && thread_.sleep(std::chrono::milliseconds(50))) {
       }
-      thread_.sleep(std::chrono::seconds(1));
-      over.store(true);
+      if (thread_.sleep(std::chrono::seconds(1))) over.store(true);
     });
   }
 

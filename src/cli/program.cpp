@@ -29,7 +29,7 @@ namespace {
 constexpr const char* kProgramFooter = R"(Examples:
   clio check history.jsonl                  show which models hold, and explain the violations
   clio check -m linearizable history.jsonl  exit with 1 if the history is not linearizable
-  clio recipe copy starter-http my-server   begin a test of your own server
+  clio try --help                           test your own key-value store with one command
   clio gate gate.json                       run a test under many seeds, and shrink what fails
   clio recipe run redis                     see how Redis loses acknowledged writes
   clio check --help                         show the options, examples and exit statuses of check
@@ -53,11 +53,11 @@ constexpr const char* kToCheckOtherwise = "Check in other ways";
 constexpr Named kCommands[] = {
     {"check", add_check, kToCheck}, {"watch", add_watch, kToCheck}, {"outcomes", add_outcomes, kToCheck}, {"models", add_models, kToCheck},
     {"lint", add_lint, kToInspect}, {"stats", add_stats, kToInspect}, {"draw", add_draw, kToInspect}, {"convert", add_convert, kToInspect},
-    {"recipe", add_recipe, kToRun}, {"record", add_record, kToRun}, {"gate", add_gate, kToRun}, {"debug", add_debug, kToRun}, {"maelstrom", add_maelstrom, kToRun}, {"compare", add_compare, kToRun}, {"node", add_node, kToRun},
+    {"try", add_try, kToRun}, {"recipe", add_recipe, kToRun}, {"record", add_record, kToRun}, {"gate", add_gate, kToRun}, {"debug", add_debug, kToRun}, {"maelstrom", add_maelstrom, kToRun}, {"compare", add_compare, kToRun}, {"node", add_node, kToRun},
     {"explore", add_explore, kToRun},
     {"verify", add_verify, kToCheckOtherwise}, {"litmus", add_litmus, kToCheckOtherwise}, {"elle-cli", add_elle_cli, kToCheckOtherwise},
     {"playground", add_playground, kToCheckOtherwise},
-    {"completion", add_completion, ""}, {"man", add_man, ""}};
+    {"client", add_client, ""}, {"completion", add_completion, ""}, {"man", add_man, ""}};
 
 /// The command line: the commands and what CLI11 knows of them.
 class Program {

@@ -255,7 +255,6 @@ class RecipeCommand final : public Command {
 
   gate::GateResult result_of(const Side& side, const fs::path& out, Console& console) try {
     if (const auto refusal = gate::refusal(side.config, platform::own_program())) throw UsageError(side.file + ": " + *refusal);
-    out_of_time_ = false;
     GateSession session(console, out_of_time_);
     gate::GateResult result = gate::run_gate(side.config, side.text, side.file, session.options(out, limits_.jobs()));
     rerun_ = session.rerun("clio recipe run " + shell_quoted(name_) + (with_ ? " --with " + shell_quoted(*with_) : "") +

@@ -74,7 +74,7 @@ void add_words_of(const std::string& command, std::size_t nodes, std::vector<std
 
 /// The user's commands, and the text of the server file, which holds more of them.
 std::vector<std::string> commands_in(const ServersToRun& servers) {
-  std::vector<std::string> commands{servers.client, servers.server, servers.system};
+  std::vector<std::string> commands{servers.client, servers.api, servers.server, servers.first_server, servers.system};
   for (const auto& [name, command] : servers.finally) commands.push_back(command);
   std::error_code unknown;
   if (std::filesystem::is_regular_file(servers.server_file, unknown)) commands.push_back(usable(configuration_text(servers.server_file)));
@@ -171,7 +171,7 @@ class ClientRecording {
   [[nodiscard]] std::vector<std::string> named_files(const std::vector<std::string>& commands) const {
     std::vector<std::string> files{asked_.scenario_file, servers_.server_file, object_.name.empty() ? config_.workload.object : ""};
     for (const std::string& command : commands) {
-      if (command != servers_.system) add_words_of(command, config_.nodes, files);
+      if (command != servers_.system && command != servers_.api) add_words_of(command, config_.nodes, files);
     }
     if (!servers_.at.empty())
       add_words_of(servers_.system.substr(std::min(servers_.system.find(' '), servers_.system.size())) + servers_.login_options(), 0,
@@ -210,6 +210,8 @@ class ClientRecording {
     coverage.drop_unasked_roles(config_.cluster());
     run::Coverage beside = run.coverage;
     for (const auto& [reason, times] : std::exchange(beside.unusable_answers, {})) beside.count_unusable(secrets_.hidden_in(reason), times);
+    for (const auto& [text, times] : std::exchange(beside.unmatched, {})) beside.count_unmatched(secrets_.hidden_in(text), times);
+    for (auto& [field, text] : beside.changed_fields) text = secrets_.hidden_in(text);
     for (const auto& [goal, times] : std::exchange(beside.goals, {})) beside.goals[printable(secrets_.hidden_in(goal))] = times;
     for (const auto& [line, times] : std::exchange(beside.sdk_unreadable, {})) beside.sdk_unreadable[secrets_.hidden_in(line)] = times;
     for (const auto& [line, times] : std::exchange(beside.leader_lines, {}))

@@ -17,6 +17,7 @@
 #include "src/cli/output_file.hpp"
 #include "src/cli/record_by_hand.hpp"
 #include "src/cli/record_output.hpp"
+#include "src/cli/start_options.hpp"
 #include "src/cli/world_text.hpp"
 #include "src/record/expectations.hpp"
 #include "src/record/history_of_run.hpp"
@@ -34,6 +35,7 @@ constexpr const char* kRecordFooter = R"(Placeholders in --server and its --clie
   {folder}              this node's data, which is kept over restarts
   {port}, {address}     where this node listens: its port, or 127.0.0.1:PORT
   {ports}, {addresses}  the ports, or HOST:PORT, of all nodes, separated by commas
+  {other_addresses}     the same without this node; also {other_ports} and {other_ids}
   {peer_port}, {peer_ports}, {peer_addresses}  a second set, for traffic between the nodes
   {host}, {ROLE.hosts}, {ROLE.addresses}, ...  with the roles of a server file
 
@@ -80,6 +82,8 @@ class RecordCommand final : public Command {
     command.add_option("--server", request_.servers.server, "Your own server, started and broken by Clio; needs --client. A shell runs the command once for each node (docs/own-server.md)")->type_name("COMMAND")->group(kOwnServer);
     command.add_option("--client", request_.servers.client, "The client of your server. A shell runs the command once for each client. Without --server, the server must run already (docs/clients.md)")->type_name("COMMAND")->group(kOwnServer);
     command.add_option("--server-file", request_.servers.server_file, "Instead of --server, for servers that need more than one command (docs/formats/server-file.md)")->type_name("FILE")->group(kOwnServer);
+    command.add_option("--client-api", request_.servers.api, "Instead of --client, use the built-in client with these templates and rules (docs/try.md)")->type_name("JSON")->group(kOwnServer);
+    add_start_options(command, request_.servers, kOwnServer);
     command.add_option("-o,--out", request_.outputs.history, "Write the history to this file; - is standard output. Required, except with --scenario")->type_name("OUT")->group(kOutput);
     command.add_option("--folder", request_.outputs.folder, "Keep the servers' data in DIR/NODE and their logs in DIR/logs. The included store has data only with --runtime tcp")->type_name("DIR")->default_str("a temporary one")->group(kOutput);
     command.add_option("--trace", request_.outputs.trace, "Also write a trace of messages, faults and what the nodes did or logged")->type_name("OUT")->group(kOutput);

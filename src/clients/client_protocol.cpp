@@ -126,6 +126,8 @@ Result<ClientAnswerLine, std::string> read_answer(std::string_view line, const C
       const std::string* why = member.scalar.as_string();
       if (why == nullptr) return wrong("\"why\" is " + member.description() + "; expected a string");
       answer.why = *why;
+    } else if ((name == "unmatched" || name == "changed_field") && member.scalar.as_string() != nullptr) {
+      (name == "unmatched" ? answer.unmatched : answer.changed_field) = *member.scalar.as_string();
     } else {
       return wrong("found the unknown field " + quoted(std::string_view(name)) + "; expected id, status, value, success, node, version or why");
     }

@@ -36,6 +36,7 @@ struct ClientAnswerLine {
   std::optional<Value> node;
   std::optional<std::int64_t> version;
   std::string why;       ///< of fail and unknown: for people
+  std::string unmatched, changed_field;  ///< only from the built-in client, as in api::Interpretation
 };
 /// Reads a client's line as the answer to `request`. The error says what was found and what was expected: another id, an unknown field, an answer
 /// that is missing or that this operation has not, ...

@@ -118,6 +118,9 @@ void ClientSessions::ask(std::size_t place, ClientRequestLine request,
   const auto replied = [this, place, &client, then = std::move(then)](const SessionClient::Reply& reply) {
     const ClientRequestLine& asked = client.request();
     runtime_.operation_ended();
+    if (reply && !reply->unmatched.empty()) result_.coverage.count_unmatched(reply->unmatched);
+    if (reply && !reply->changed_field.empty() && result_.coverage.changed_fields.empty())
+      result_.coverage.changed_fields.emplace(reply->changed_field, reply->unmatched);
     if (history_is_over_) return then(asked, reply ? *reply : ClientAnswerLine{.why = "the client " + reply.error().why});
     if (!reply) {
       if (!reply.error().garbled.empty()) note_garbled(client, reply.error().garbled);

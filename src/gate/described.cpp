@@ -33,12 +33,18 @@ void describe_server_file(const std::string& path, Described& parts) try {
 
 void describe_servers(const ServersToRun& servers, Described& parts) {
   // `reads` is a setting.
-  const auto& [system, at, login, reads, server, server_file, client, choose, leader, path, key_prefix, finally] = servers;
+  const auto& [system, at, login, reads, server, server_file, client, api, first_server, start, choose, leader, path, key_prefix, finally] =
+      servers;
   parts.insert({{"system", system},
                 {"at", at},
                 {"server", server},
                 {"server_file", server_file},
                 {"client", client},
+                {"api", api},
+                {"first_server", first_server},
+                {"first_id", start.first_id == 0 ? "" : std::to_string(start.first_id)},
+                {"start_in_order", start.in_order ? "yes" : ""},
+                {"own_directory", start.own_directory ? "yes" : ""},
                 {"choose", joined(choose, ", ")},
                 {"leader", leader},
                 {"path", joined(path, ":")},

@@ -20,6 +20,7 @@
 #include "adapters/input/temporary.hpp"
 #include "checker/support/ordered_work.hpp"
 #include "src/gate/checks.hpp"
+#include "src/gate/client_doubts.hpp"
 #include "src/gate/evidence.hpp"
 #include "src/gate/investigate.hpp"
 #include "src/gate/known.hpp"
@@ -454,7 +455,11 @@ class Gate {
     for (auto& [which, kept] : open_) open.push_back(&kept);
     phase_ = Standing::Phase::investigating;
     tell();
-    const std::vector<std::vector<ProposedEntry>> entries = advice_.entries_for(open, options_.jobs);  // first, because shrinking may never finish
+    std::vector<std::vector<ProposedEntry>> entries = advice_.entries_for(open, options_.jobs);  // first, because shrinking may never finish
+    for (std::size_t i = 0; i < open.size(); ++i) {  // a mistake of the client must not be suppressed
+      const Run& run = open[i]->run;
+      if (run.grade == Grade::violated && run.history && !remark_on_wrapped_values(*run.history).empty() && open[i]->one.is(kOwnServers | kClientAlone)) entries[i].clear();
+    }
     std::vector<Failure> failures = investigate(open, options_.jobs);
     for (std::size_t i = 0; i < failures.size(); ++i) {
       for (const ProposedEntry& proposed : entries[i]) failures[i].entries.push_back(proposed.entry), failures[i].entry_notes.push_back(proposed.note);

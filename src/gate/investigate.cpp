@@ -24,6 +24,7 @@
 #include "checker/support/ordered_work.hpp"
 #include "src/draw/sketch.hpp"
 #include "src/gate/check_line.hpp"
+#include "src/gate/client_doubts.hpp"
 #include "src/gate/known_match.hpp"
 #include "src/search/replay_script.hpp"
 #include "src/gate/run_page.hpp"
@@ -306,6 +307,11 @@ class Investigation {
     if (case_.is_timed_by_clio()) tell_of_clients(*verdict.counterexample);
     if (const auto warning = subject_.traits().repeats ? std::nullopt : warning_on_equal_times(*history_, verdict)) failure_.remarks.push_back(with_capital(warning->text) + ".");
     core_ = verdict.counterexample->operations;
+    if (case_.is(kOwnServers | kClientAlone)) {
+      const std::string& api = case_.servers().api;
+      const std::string doubt = api.empty() ? remark_on_wrapped_values(*run_.history) : remark_on_rules(api, *history_, core_);
+      if (!doubt.empty()) failure_.remarks.push_back(doubt);
+    }
     std::vector<run::Time> moments;
     for (const OpId op : rounds_.empty() ? std::vector<OpId>() : verdict.counterexample->shown) moments.push_back(history_->call(op));
     failure_.near_rounds = rounds_near(rounds_, moments);

@@ -53,7 +53,11 @@ std::array<std::vector<Warning>, 2> warnings_and_untried(const CaseResult& one) 
   std::erase_if(rest.coverage.values, [](const auto& setting) { return run::is_size_or_object(setting.first); });
   const std::vector<Warning> urgent = shortfalls_of(rest);
   std::array<std::vector<Warning>, 2> both;
-  for (const Warning& remark : one.remarks) both.at(remark.code == run::kNoLists ? 1 : 0).push_back(remark);
+  const bool writes_outside = std::ranges::count(one.remarks, run::kDataOutside, &Warning::code) > 0;
+  for (const Warning& remark : one.remarks) {
+    const bool is_consequence = writes_outside && remark.code == run::kNoSnapshot;
+    both.at(remark.code == run::kNoLists || is_consequence ? 1 : 0).push_back(remark);
+  }
   for (const Warning& shortfall : shortfalls_of(one)) both.at(std::ranges::count(urgent, shortfall) == 0 ? 1 : 0).push_back(shortfall);
   return both;
 }

@@ -19,6 +19,7 @@
 #include "src/judgement/advice.hpp"
 #include "src/judgement/leniency.hpp"
 #include "src/judgement/violations.hpp"
+#include "src/search/unmatched_responses.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
@@ -74,6 +75,10 @@ void conclude(Run& run, const run::RunRecord& record, const Case& one, const std
   if (!run.cut_short.empty()) return find(Grade::cut_short, run.cut_short + "; its " + counted(run.operations, "operation") + " until then showed no violation of a kept model");
   if (validates && (run.broken || takes_own(Grade::undecided) || takes_own(Grade::nothing_done) || (one.expect.keeps.empty() && one.expect.caught.empty()))) return;
   if (!run.history) return find(Grade::not_run, "the models that the subject names cannot be judged: " + record.why_no_history.substr(0, record.why_no_history.find('\n')));
+  // A store may only seem to be unavailable, because its responses have changed.
+  const bool seems_unavailable = one.expect.available && first_of(run.findings, Grade::not_available) != nullptr;
+  if (!run.coverage.changed_fields.empty() || (seems_unavailable && !run.coverage.unmatched.empty()))
+    return find(Grade::undecided, unmatched_text(run.coverage));
   if (run.ok > 0 && only_failed_updates(*run.history)) return find(Grade::nothing_done, "no write succeeded, so nothing is proved");
   if (run.ok == 0) return find(Grade::nothing_done, run.operations == 0 ? "the run has no operations" : "none of " + counted(run.operations, "operation") + " was answered");
   if (one.expect.available && takes_own(Grade::not_available)) return;

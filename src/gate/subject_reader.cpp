@@ -11,6 +11,7 @@
 #include "adapters/names/names.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "adapters/text/shell_word.hpp"
+#include "src/api/api.hpp"
 #include "src/gate/expectation_reader.hpp"
 #include "src/gate/known_entries.hpp"
 #include "src/gate/maelstrom_options.hpp"
@@ -86,9 +87,12 @@ class SubjectReader {
                          .server = subject_.text("server"),
                          .server_file = subject_.text("server_file"),
                          .client = subject_.text("client"),
+                         .first_server = subject_.text("first_server"),
+                         .start = start_options_in(subject_),
                          .leader = subject_.text("leader"),
                          .path = shared_.path,
                          .finally = final_checks_in(subject_)};
+    if (const Json* const api = subject_.find("api")) servers.api = json_of(api::api_in(Members(*api, subject_.path("api")))).dump();
     for (std::string member : {"user", "password_file", "tls_ca", "tls_cert", "tls_key"}) {
       const std::string value = subject_.text(member);
       std::ranges::replace(member, '_', '-');
@@ -238,6 +242,17 @@ class SubjectReader {
     members.nothing_else();
   }
 
+  /// The built-in client has only registers, so calibration need not ask it for more.
+  static void limit_to_templates(Case& one) {
+    const api::Api api = api::api_in(Members(parsed(one.servers().api), ""));
+    const auto set_default = [&](const char* name, const std::string& value) {
+      if (!one.given.fixed.contains(name)) set_value(*setting_named(name), value, name, one);
+    };
+    set_default("object", "register");
+    if (api.cas.empty()) set_default("cas-ratio", "0");
+    set_default("deadline", std::to_string(api.timeout.count() + 1000) + "ms");
+  }
+
   /// Sets a setting that may also stand as a member of the subject.
   void set_member(const std::string& name, Case& one) {
     const Json* const value = subject_.find(name);
@@ -252,6 +267,7 @@ class SubjectReader {
       one.workload = workload->first;
       set_all(workload->second, "workloads." + one.workload, {"protocol", "seed", "start-seed", "faults", "mutant"}, one);
     }
+    if (one.is(kOwnServers) && !one.servers().api.empty()) limit_to_templates(one);
     if (const Json* const own = subject_.find("settings"))
       set_all(*own, subject_.path("settings"), {"protocol", "seed", "start-seed", "faults"}, one);
     set_member("nodes", one);

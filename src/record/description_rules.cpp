@@ -113,8 +113,16 @@ std::optional<std::string> objection_to(const ServersToRun& servers, const Spell
   if (!servers.client.empty() && !servers.system.empty())
     return name("client") + " and " + name("system") + " exclude each other: a system has its own client";
   if (!servers.at.empty() && servers.system.empty()) return name("at") + " goes with " + name("system") + ", such as redis";
-  if (!servers.server.empty() && servers.client.empty())
+  if (!servers.server.empty() && servers.client.empty() && servers.api.empty())
     return own + " needs " + name("client") + ", a program that sends the operations to the servers (docs/own-server.md)";
+  if (!servers.api.empty() && !servers.client.empty()) return name("api") + " and " + name("client") + " exclude each other";
+  if (!servers.first_server.empty() && servers.server.empty()) return name("first_server") + " goes with " + name("server");
+  for (const auto& [member, is_given] : {std::pair("api", !servers.api.empty()),
+                                         {"first_id", servers.start.first_id != 0},
+                                         {"start_in_order", servers.start.in_order},
+                                         {"own_directory", servers.start.own_directory}}) {
+    if (is_given && !servers.are_own()) return name(member) + " goes with " + name("server") + " or " + name("server_file");
+  }
   if (!servers.choose.empty() && servers.server_file.empty())
     return name("choose") + " goes with " + name("server_file") + ", which has the choices";
   if (const auto wrong = wrong_pattern(servers.leader)) return name("leader") + ": " + *wrong;

@@ -16,7 +16,9 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FewerRounds, world_seed, rounds)
 
 namespace clio {
 
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServersToRun, system, at, login, server, server_file, client, choose, leader, path, finally)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StartOptions, first_id, in_order, own_directory)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServersToRun, system, at, login, server, server_file, client, api, first_server, start, choose, leader,
+                                   path, finally)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(LogRules, agree, never_falls)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RecordOutputs, history, trace, tested, pcap, folder, record)
 

@@ -50,6 +50,11 @@ std::string options_of(const TestDescription& test, const run::Scenario& usual, 
   if (!servers.server.empty()) add("server", servers.server);
   if (!servers.server_file.empty()) add("server-file", servers.server_file);
   if (!servers.client.empty()) add("client", servers.client);
+  if (!servers.api.empty()) add("client-api", servers.api);
+  if (!servers.first_server.empty()) add("first-server", servers.first_server);
+  if (servers.start.first_id != 0) add("first-id", std::to_string(servers.start.first_id));
+  if (servers.start.in_order) text += " --start-in-order";
+  if (servers.start.own_directory) text += " --own-directory";
   if (!servers.system.empty()) add("system", servers.system);
   if (!servers.at.empty()) add("at", servers.at);
   text += servers.login_options();
@@ -81,7 +86,8 @@ std::string options_of(const TestDescription& test, const run::Scenario& usual, 
 
 TestDescription without_passwords(TestDescription test) {
   auto& servers = std::get<ServersToRun>(test.what);
-  for (std::string* command : {&servers.system, &servers.server, &servers.client}) *command = Secrets(*command).command();
+  for (std::string* command : {&servers.system, &servers.server, &servers.first_server, &servers.client, &servers.api})
+    *command = Secrets(*command).command();
   for (auto& [name, command] : servers.finally) command = Secrets(command).command();
   servers.at = urls_without_passwords(servers.at);
   return test;

@@ -113,6 +113,10 @@ void Coverage::count_unusable(const std::string& reason, std::uint64_t times) {
   entry_for(unusable_answers, reason, kReasonsKeptMax) += times;
 }
 
+void Coverage::count_unmatched(const std::string& response, std::uint64_t times) {
+  entry_for(unmatched, response, kReasonsKeptMax) += times;
+}
+
 void Lateness::add(const Lateness& other) {
   runs += other.runs;
   for (const auto longest : {&Lateness::needed_us, &Lateness::missing_us, &Lateness::changed_us})
@@ -133,6 +137,8 @@ void Coverage::add(const Coverage& other) {
     node.final_reads += theirs.final_reads;
   }
   for (const auto& [reason, times] : other.unusable_answers) count_unusable(reason, times);
+  for (const auto& [response, times] : other.unmatched) count_unmatched(response, times);
+  if (changed_fields.empty()) changed_fields = other.changed_fields;
   for (const auto& [kind, theirs] : other.faults) {
     FaultEffect& effect = faults[kind];
     effect.came += theirs.came, effect.had_effect += theirs.had_effect, effect.amount += theirs.amount;

@@ -105,12 +105,16 @@ struct Coverage {
   ByName<Share> finally = {};          ///< by check: the runs in which it ran, and those in which it succeeded
   ByName<std::uint64_t> fail_on = {};  ///< by pattern: the runs whose logs were searched for it
   ByName<SiteCoverage> sites = {};     ///< with the fault threads: by role, or under "server"
+  /// The responses that match no rule of the built-in client and do not look like errors, and how many operations got each.
+  ByName<std::uint64_t> unmatched = {};
+  ByName<std::string> changed_fields = {};  ///< by field: such a response that differs from a rule only in that number
 
   /// Counts an operation of a single run. `answering` are those of `asked` that replied.
   void count(std::string_view kind, Outcome outcome, const Names& asked, const Names& answering, bool final = false);
   /// Notes which of a setting's values a single run had.
   void count_value(const std::string& setting, const Names& all, const std::string& its);
   void count_unusable(const std::string& reason, std::uint64_t times = 1);
+  void count_unmatched(const std::string& response, std::uint64_t times = 1);
   void count_leader_line(const std::string& line, std::uint64_t times = 1);
   /// Clients need not ask every role: the others serve through those that they do ask.
   void drop_unasked_roles(const Cluster& cluster);

@@ -16,7 +16,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Coverage, runs, quiet_runs, oper
                                                 exposed_us, write_after_faults, written_keys, final_reads, gaps, goals, majority_served,
                                                 rules, slowest_us, leader_named, values, left_out, logs_heard, sdk_heard, sdk_cut_off,
                                                 sdk_unreadable, rejoined, overlaps, leader_lines, member_changes, mixed_versions,
-                                                simulated_runs, whole_upgrades, unchecked, late, finally, fail_on, calibration, sites)
+                                                simulated_runs, whole_upgrades, unchecked, late, finally, fail_on, calibration, sites,
+                                                unmatched, changed_fields)
 
 /// The text of a file such as tested.json.
 [[nodiscard]] inline std::string json_text(const Coverage& coverage) {

@@ -94,5 +94,7 @@ inline constexpr const char* kNotBack = "a node has not come back";
 inline constexpr const char* kSurveyUnanswered = "survey-unanswered";
 /// The code of the remark that servers allow no snapshot.
 inline constexpr const char* kNoSnapshot = "no-snapshot";
+/// The code of the remark that a server has written a file outside its folder.
+inline constexpr const char* kDataOutside = "data-outside";
 
 }  // namespace clio::run

@@ -8,6 +8,7 @@
 #include "src/run/fault_table.hpp"
 #include "src/run/time_units.hpp"
 #include "src/search/coverage_words.hpp"
+#include "src/search/unmatched_responses.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
@@ -60,6 +61,8 @@ void add_shortfalls_of_operations(const Coverage& coverage, std::vector<Warning>
   }
   if (!never.empty() && all.answered > 0)
     found.push_back({"kind-unanswered", "no " + listed(never, "or") + " ever succeeded; read the clients' why, or give more ops or seeds"});
+  if (!coverage.unmatched.empty() && !rules_are_in_doubt(coverage))
+    found.push_back({"unmatched-responses", unmatched_text(coverage)});
   if (!coverage.unusable_answers.empty() && coverage.unusable_ok == 0) found.push_back({"unusable-answers", unusable_text(coverage)});
 }
 
@@ -201,6 +204,7 @@ std::optional<Warning> why_untested(const Coverage& coverage, const Model& model
   if (coverage.runs == 0) return std::nullopt;
   if (coverage.unusable_ok > 0)
     return Warning{"unusable-answers", unusable_text(coverage) + ", and a violation may hide in them; fix the server or its client"};
+  if (rules_are_in_doubt(coverage)) return Warning{"unmatched-responses", unmatched_text(coverage)};
   const Need* const need = coverage.gaps.first(&model);
   if (need == nullptr) {
     const auto transactions = coverage.operations.find("txn");

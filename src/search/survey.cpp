@@ -14,6 +14,7 @@ constexpr Time kTimeToStart = 3 * kSecond;  // a first election may still be und
 constexpr const char* kDoubtfulSurvey = "calibration-failed";
 
 bool has_succeeded(const Invoked& one) { return one.outcome == "ok"; }
+bool is_successful_update(const Invoked& one) { return has_succeeded(one) && one.call.operation != Operation::read; }
 
 bool reads_an_element(const History& history) {
   for (std::size_t i = 0; i < history.size(); ++i) {
@@ -56,7 +57,9 @@ bool gives_times(const Swarm& swarm) {
 Scenario with_only_pauses(Scenario like) {
   like.faults = {};
   like.schedule.emplace();
-  like.plan = {{.operation = Operation::write, .value = 1, .at = kTimeToStart}};
+  like.plan.emplace();
+  for (std::size_t session = 0; session < like.workload.sessions; ++session)  // some sessions may ask followers
+    like.plan->push_back({.session = session, .operation = Operation::write, .value = std::ssize(*like.plan) + 1, .at = kTimeToStart});
   like.workload.final_reads = like.rejoin = true;
   like.workload.on_demand = like.majority_serves = false;
   like.reseed.reset(), like.fewer_rounds.reset();
@@ -86,7 +89,9 @@ RunRecord Survey::run(Scenario& scenario) try {
   has_run_ = has_run_ || record.why_unfinished() == nullptr;  // else the first seed's run says why
   claimants_ = claimants_.with(record.observed.claimants);
   with_peers_ = with_peers_.with(record.observed.with_peers);
-  const auto is_early_answer = [](const Invoked& one) { return has_succeeded(one) && one.call.session == 0 && one.ended < kTimeToStart; };
+  const auto is_early_answer = [](const Invoked& one) {
+    return is_successful_update(one) && one.call.session == 0 && one.ended < kTimeToStart;
+  };
   serves_early_ = serves_early_ || std::ranges::any_of(record.invoked, is_early_answer);
   has_answer_ = has_answer_ || std::ranges::any_of(record.invoked, has_succeeded);
   return record;
@@ -112,12 +117,38 @@ void Survey::judge(const Scenario& scenario, const RunRecord& record, bool is_al
     doubt_ = {kDoubtfulSurvey, "a calibration run failed, but it had faults or clients that this gate does not allow: " + what};
 }
 
-bool Survey::needs_some_minority(const Scenario& calm) {
+std::optional<bool> Survey::needs_some_minority(const Scenario& calm) {
   Scenario scenario = with_only_pauses(calm);
   RunRecord record = run(scenario);
+  const auto is_untested = [&] { return record.coverage.rejoined.asked == 0; };
+  if (is_untested() && record.findings.empty()) {  // the leader has no session, or was not yet elected
+    scenario = calm;
+    ask_every_node(scenario);
+    scenario = with_only_pauses(scenario);
+    for (Call& call : *scenario.plan) call.at = std::max(call.at, calm.liveness / 2);
+    record = run(scenario);
+  }
   const bool stops = std::erase_if(record.findings, [](const Finding& finding) { return finding.code == kNotBack; }) > 0;
   judge(scenario, record);
-  return stops;
+  return is_untested() && !stops ? std::nullopt : std::optional(stops);
+}
+
+void Survey::ask_every_node(Scenario& calm) const {
+  const std::size_t largest_role = std::ranges::max(calm.cluster().groups(), {}, &Cluster::Group::size).size;
+  calm.workload.sessions = std::max(calm.workload.sessions, std::min(largest_role, sessions_max_));
+}
+
+/// A store of registers rejects appends, and returns null for a list. That ends the run, but is no reason for doubt.
+RunRecord Survey::run_on_lists(Scenario& calm) {
+  const std::optional<Warning> earlier_doubt = doubt_;
+  RunRecord record = run(calm);
+  if (record.why_unfinished() == nullptr) return record;
+  Scenario only_appends = calm;
+  std::erase_if(*only_appends.plan, [](const Call& call) { return call.operation == Operation::read; });
+  RunRecord second = run(only_appends);
+  if (second.why_unfinished() != nullptr || std::ranges::any_of(second.invoked, has_succeeded)) return record;
+  doubt_ = earlier_doubt;
+  return second;
 }
 
 /// Nobody has promised that a server survives an operation which it does not know.
@@ -185,17 +216,20 @@ Survey::Ability Survey::appends(Scenario calm, Time scale) {
                {.operation = Operation::write, .value = 2, .think = scale},
                {.operation = Operation::write, .value = 3},
                {.think = scale}};
-  RunRecord record = run(calm);
+  RunRecord record = run_on_lists(calm);
   const auto has_lists = [&] { return !record.invoked.empty() && reads_an_element(*record.history); };
   if (!has_lists() && !record.invoked.empty() && !serves_early_ &&
-      news_in(record).empty()) {  // a store may refuse until an election is over
+      news_in(record).empty()) {  // a follower may reject updates, and so may every node until an election is over
     constexpr std::int64_t kTries = 10;
+    ask_every_node(calm);
     calm.plan->clear();
     for (std::int64_t i = 1; i <= kTries; ++i) {
-      calm.plan->push_back({.operation = Operation::write, .value = i, .at = i * start});
-      calm.plan->push_back({.think = scale});
+      for (std::size_t session = 0; session < calm.workload.sessions; ++session) {
+        calm.plan->push_back({.session = session, .operation = Operation::write, .value = std::ssize(*calm.plan) + 1, .at = i * start});
+        calm.plan->push_back({.session = session, .think = scale});
+      }
     }
-    record = run(calm);
+    record = run_on_lists(calm);
   }
   return ability(has_lists(), calm, record);
 }
@@ -249,8 +283,22 @@ Survey::Ability Survey::cas(Scenario calm) {
                {.operation = Operation::cas, .value = 2},
                {.session = other, .operation = Operation::cas, .value = 3, .at = 2 * kTimeToStart},
                {.session = other}};
-  const RunRecord record = run(calm);
+  RunRecord record = run(calm);
   const auto is_answered_cas = [](const Invoked& one) { return one.call.operation == Operation::cas && has_succeeded(one); };
+  if (!record.invoked.empty() && std::ranges::none_of(record.invoked, is_successful_update) && news_in(record).empty()) {
+    // Not even the write has succeeded. Each session gets enough tries for a client that moves on after a rejection.
+    ask_every_node(calm);
+    calm.plan->clear();
+    for (std::size_t session = 0; session < calm.workload.sessions; ++session) {
+      for (std::size_t i = 0; i <= calm.nodes; ++i) {
+        calm.plan->push_back({.session = session,
+                              .operation = i < calm.nodes ? Operation::write : Operation::cas,
+                              .value = std::ssize(*calm.plan) + 1,
+                              .at = static_cast<Time>(session + 2) * kTimeToStart});
+      }
+    }
+    record = run(calm);
+  }
   // Some clients answer a cas that does not match with fail. One answer is enough, because it may be wrong.
   const Ability found = ability(std::any_of(record.invoked.begin(), record.invoked.end(), is_answered_cas), calm, record);
   // A cas that is refused must not write. A client that takes it for a write gives no usable answer.

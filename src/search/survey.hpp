@@ -43,7 +43,8 @@ class Survey {
   /// Whether all registers of the workload are empty at first.
   [[nodiscard]] bool starts_empty(Scenario calm);
   /// Whether updates stop while some minority is paused, even without faults. No store has promised that they go on.
-  [[nodiscard]] bool needs_some_minority(const Scenario& calm);
+  /// Nothing if no update has succeeded before the pauses.
+  [[nodiscard]] std::optional<bool> needs_some_minority(const Scenario& calm);
 
   /// Whether one of its runs has come to its end.
   [[nodiscard]] bool has_run() const { return has_run_; }
@@ -64,6 +65,10 @@ class Survey {
   [[nodiscard]] RunRecord run(Scenario& scenario);
   /// `is_allowed`: the test allows the run's kinds of fault.
   void judge(const Scenario& scenario, const RunRecord& record, bool is_allowed = true);
+  /// Lets every node have a session, as far as the test allows, because a client may ask only its own node and that may be a follower.
+  void ask_every_node(Scenario& calm) const;
+  /// Runs a plan of appends and reads.
+  [[nodiscard]] RunRecord run_on_lists(Scenario& calm);
   /// The findings that are not known.
   [[nodiscard]] std::vector<Finding> news_in(const RunRecord& record) const;
   [[nodiscard]] Ability ability(bool has_it, const Scenario& scenario, const RunRecord& record);
@@ -79,7 +84,7 @@ class Survey {
   const std::unique_ptr<KeptSnapshots> snapshots_ = subject_.snapshots(2);
   NodeSet claimants_, with_peers_;  ///< as in Observed, of all runs; a hub counts as a claimant
   bool has_run_ = false, has_answer_ = false;
-  bool serves_early_ = false;  ///< the first session need not wait for an election
+  bool serves_early_ = false;  ///< the first session can update at once, so it asks no follower
 };
 
 }  // namespace clio::run

@@ -31,7 +31,8 @@ std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has
   const run::Faults& faults = config.faults;
   has_data = has_data && in_tmp.empty();
   const Warning no_data{"no-data", in_tmp.empty()
-                                       ? "no server keeps a file in its {folder}, so the faults disk and replace take nothing away"
+                                       ? "no server keeps a file in its {folder}, so the faults disk and replace take nothing away. "
+                                         "If the store is meant to forget its data in a crash, test it with the faults swarm,-crash"
                                        : "a server keeps more in /tmp than in its {folder}, such as " + in_tmp +
                                              ", and the faults disk and replace take nothing from there; keep its data in {folder}"};
   if (faults.preempts == 0 && faults.threads_for > 0)

@@ -11,6 +11,7 @@
 #include "checker/support/result.hpp"
 #include "src/run/scenario.hpp"
 #include "src/runtime/log_rules.hpp"
+#include "src/servers/servers_to_run.hpp"
 
 namespace clio {
 
@@ -86,6 +87,7 @@ struct Launch {
   std::vector<MemberCommands> members = {};
   Versions versions = {};
   Texts finally = {};  ///< commands that must succeed after the faults
+  StartOptions start = {};
 
   /// As they are at the start of a run.
   [[nodiscard]] run::Changes changes() const;

@@ -41,8 +41,8 @@ NodeProcesses::NodeProcesses(Runtime& runtime, const Launch& launch, const run::
   }
 }
 
-void NodeProcesses::start_all() {
-  for (Node& node : nodes_) run_node(node);
+void NodeProcesses::start(std::size_t count) {
+  for (std::size_t node = 0; node < count; ++node) run_node(nodes_[node]);
 }
 
 void NodeProcesses::set_started() {

@@ -28,7 +28,8 @@ class NodeProcesses {
   NodeProcesses(Runtime& runtime, const Launch& launch, const run::Scenario& config, const std::filesystem::path& folder,
                 run::Changes& changes, NodeDisks& disks, Assertions& assertions, RunEvents& events, Hooks hooks);
 
-  void start_all();
+  /// Starts the first `count` nodes, unless they run already.
+  void start(std::size_t count);
   /// Until then, a process that ends is a failure of the start.
   void set_started();
   /// These nodes have served a request that was sent at this time of the runtime.

@@ -17,7 +17,7 @@
 namespace clio {
 namespace {
 
-constexpr std::string_view kAdvertised = "advertised_";
+constexpr std::string_view kAdvertised = "advertised_", kOthers = "other_";
 constexpr std::string_view kPortForms[] = {"port", "ports", "address", "addresses"};
 /// What newcomers guess. A server would accept these as they are: all nodes would share a folder named {data}, for example.
 constexpr std::string_view kGuessedPlaceholders[] = {"data", "dir", "datadir", "directory", "peers", "seed"};
@@ -100,7 +100,7 @@ class PlaceholderFiller {
     std::vector<std::string> entries;
     for (std::size_t id = 0; id < group().size; ++id) {
       if (view_.changes->members.is_in(group().node(id)) || view_.at_home == group().first + id)
-        entries.push_back(all.empty() ? std::to_string(id) : all[id]);
+        entries.push_back(all.empty() ? id_text(id) : all[id]);
     }
     return entries;
   }
@@ -133,8 +133,20 @@ class PlaceholderFiller {
     }
     const std::string hint = did_you_mean(shown, std::vector<std::string_view>(of_roles.begin(), of_roles.end()));
     if (!hint.empty()) throw std::runtime_error(shown + " is no placeholder; " + hint);
-    throw std::runtime_error(shown + " is no placeholder; expected " + joined(known, ", ", braced) +
+    throw std::runtime_error(shown + " is no placeholder; expected " + joined(known, ", ", braced) + ", {other_addresses} and the like" +
                              (of_roles.empty() ? "" : ", or one of these after a role, as in {" + launch_.roles.front().name + ".hosts}"));
+  }
+
+  [[nodiscard]] std::string id_text(std::size_t id) const { return std::to_string(launch_.start.first_id + id); }
+
+  /// {other_NAME} is the list {NAME} without this node's entry, and {other_ids} has the ids. Nothing for other names.
+  std::optional<std::vector<std::string>> list_of_others(std::string_view name, std::string& separator) {
+    if (!name.starts_with(kOthers) || view_.node >= launch_.nodes) return std::nullopt;
+    std::vector<std::string> entries = list(name.substr(kOthers.size()), separator);
+    for (std::size_t id = entries.size(); name == "other_ids" && id < group().size; ++id) entries.push_back(id_text(id));
+    if (entries.empty()) return std::nullopt;
+    entries.erase(entries.begin() + static_cast<std::ptrdiff_t>(view_.node - group().first));
+    return entries;
   }
 
   /// The nodes that lists have.
@@ -162,8 +174,11 @@ class PlaceholderFiller {
       return value;
     }
     std::string separator = ",";
-    const std::vector<std::string> entries = is_list_of_members(name) ? list_of_members(name, separator) : list(name, separator);
-    if (entries.empty()) {
+    std::vector<std::string> entries = is_list_of_members(name) ? list_of_members(name, separator) : list(name, separator);
+    if (const auto others = entries.empty() ? list_of_others(name, separator) : std::nullopt) {
+      if (others->empty() && !index.empty()) throw std::runtime_error(shown + " names no node, because there is only one");
+      entries = *others;
+    } else if (entries.empty()) {
       if (!looks_like_placeholder(name, known) && !(cluster_.has_roles() && names::plain_word(name) == "hostname")) return std::nullopt;
       refuse(shown, known);
     }
@@ -176,12 +191,12 @@ class PlaceholderFiller {
   }
 
   std::optional<std::string> single(std::string_view name, std::size_t node) {
-    if (name == "id") return std::to_string(view_.id);
+    if (name == "id") return view_.is_client ? std::to_string(view_.id) : id_text(view_.id);
     if (name == "nodes") return std::to_string(group().size);
     if (name == "version" && !launch_.versions.order.empty())
       return launch_.versions.order[node < launch_.nodes ? view_.changes->versions.of(run::node_at(node)) : 0];
     if (name == "identity" && !launch_.members.empty() && node < launch_.nodes)
-      return std::to_string(node - group().first + group().size * view_.changes->members.returns_of(run::node_at(node)));
+      return id_text(node - group().first + group().size * view_.changes->members.returns_of(run::node_at(node)));
     const std::string called = node_name(run::node_at(node), launch_.roles);
     if (name == "folder") return runtime_ == nullptr ? "" : runtime_->seen_folder() + "/" + called;
     const bool simulated = runtime_ != nullptr && runtime_->kind() == RuntimeKind::sim;
@@ -242,7 +257,7 @@ PointOfView view_of_node(const Launch& launch, std::size_t node, const run::Chan
 }
 
 PointOfView view_of_client(const Launch& launch, std::size_t session) {
-  return {.id = session, .node = launch.roles.empty() ? session % launch.nodes : launch.nodes};
+  return {.id = session, .node = launch.roles.empty() ? session % launch.nodes : launch.nodes, .is_client = true};
 }
 
 std::uint16_t own_port_of(const Launch& launch, Runtime& runtime, const std::string& name, std::size_t node) {

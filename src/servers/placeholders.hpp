@@ -26,6 +26,7 @@ struct PointOfView {
   /// The node that gets its own port, not the one that leads there through the network. Nothing for clients.
   std::optional<std::size_t> at_home = {};
   const run::Changes* changes = &run::kNoChanges;  ///< so far
+  bool is_client = false;                          ///< `id` is a session, so Launch::start does not shift it
 };
 
 /// For a command that is about the node. Its own processes also set `at_home`.

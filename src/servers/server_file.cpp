@@ -284,6 +284,12 @@ auto read_server_file(const std::string& path, const Read& read) -> Result<declt
 
 }  // namespace
 
+StartOptions start_options_in(Members& members) {
+  return {.first_id = static_cast<std::size_t>(members.number("first_id", 0, kFirstIdMax, 0)),
+          .in_order = members.truth("start_in_order", false),
+          .own_directory = members.truth("own_directory", false)};
+}
+
 Launch::Texts final_checks_in(Members& members) {
   Launch::Texts checks;
   const LaunchJson entries = named_entries(members, "finally");
@@ -315,6 +321,7 @@ Launch launch_in(Members& file, std::size_t nodes, const run::Roles& roles) {
   for (const auto& [name, kind] : kLogRuleKinds) launch.rules.*kind = file.texts(std::string(name));
   if (const auto wrong = wrong_rule_in(launch.rules)) throw WrongMember{wrong->first + ": " + wrong->second};
   launch.finally = final_checks_in(file);
+  launch.start = start_options_in(file);
   launch.leader = file.text("leader");
   if (const auto wrong = wrong_pattern(launch.leader)) throw WrongMember{"leader: " + *wrong};
   (void)file.text("$schema");

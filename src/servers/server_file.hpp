@@ -25,6 +25,8 @@ struct ServerFileOutline {
 [[nodiscard]] Result<Launch, std::string> launch_of_file(const std::string& path, std::size_t nodes, const run::Roles& roles = {});
 /// The same for the members of a file. Throws WrongMember.
 [[nodiscard]] Launch launch_in(Members& file, std::size_t nodes, const run::Roles& roles = {});
+/// The members `first_id`, `start_in_order` and `own_directory` of a server file or a subject. Throws WrongMember.
+[[nodiscard]] StartOptions start_options_in(Members& members);
 /// The member `finally` of a server file or a subject. Throws WrongMember.
 [[nodiscard]] Launch::Texts final_checks_in(Members& members);
 

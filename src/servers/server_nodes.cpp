@@ -9,6 +9,8 @@
 #include <vector>
 
 #include "adapters/text/utf8.hpp"
+#include "src/run/finding.hpp"
+#include "src/runtime/own_output.hpp"
 #include "src/servers/placeholders.hpp"
 #include "src/servers/sdk_output.hpp"
 
@@ -50,6 +52,23 @@ Sizes written_files(const ServerNode& node, const std::filesystem::path& folder)
   return files;
 }
 
+/// Lets relative paths to programs and configuration files work in a node's folder. A directory without files is probably meant for
+/// data, so the node gets its own.
+void link_working_directory(const std::filesystem::path& folder) {
+  namespace fs = std::filesystem;
+  const auto is_hidden = [](const fs::directory_entry& entry) { return entry.path().filename().string().starts_with('.'); };
+  for (const fs::directory_entry& entry : fs::directory_iterator(fs::current_path())) {
+    const fs::path link = folder / entry.path().filename();
+    std::error_code unreadable;
+    if (fs::exists(link)) continue;
+    if (entry.is_directory(unreadable) && std::ranges::all_of(fs::directory_iterator(entry, unreadable), is_hidden)) {
+      fs::create_directory(link);
+    } else if (!is_own_output(entry)) {
+      fs::create_symlink(entry, link);
+    }
+  }
+}
+
 }  // namespace
 
 std::optional<std::string> ServerNode::renew_folder() const {
@@ -60,6 +79,7 @@ std::optional<std::string> ServerNode::renew_folder() const {
       std::filesystem::create_directories((folder / file).parent_path());
       if (!(std::ofstream(folder / file, std::ios::binary) << fill(text) << std::flush)) return file + " cannot be written";
     }
+    if (runs_in_folder) link_working_directory(folder);
     return std::nullopt;
   } catch (const std::filesystem::filesystem_error& error) {
     return error.code().message();
@@ -75,7 +95,7 @@ Runtime::Command ServerNode::next_start(ServerProcess& process, bool has_returne
   const std::string& line = has_returned && !process.join_command.empty() ? process.join_command
                             : first_start.empty()                         ? process.command
                                                                           : first_start;
-  Runtime::Command command{.name = process.title, .line = fill(line)};
+  Runtime::Command command{.name = process.title, .line = fill(runs_in_folder ? "cd {folder} || exit; " + line : line)};
   for (const auto& [variable, value] : environment) command.environment.emplace_back(variable, fill(value));
   return command;
 }
@@ -109,6 +129,23 @@ std::string data_in_tmp(const std::deque<ServerNode>& nodes, tracer::Machines& m
     if (bytes(temporary) > bytes(written_files(node, node.folder))) return "/tmp/" + temporary.rbegin()->second + " of " + node.name;
   }
   return "";
+}
+
+std::optional<Warning> data_outside(const std::deque<ServerNode>& nodes, tracer::Machines& machines) {
+  for (const ServerNode& node : nodes) {
+    const std::filesystem::path file = machines.file_written_outside(static_cast<tracer::HostId>(node.number));
+    if (file.empty()) continue;
+    const std::string relative = file.lexically_relative(std::filesystem::current_path()).string();
+    const bool is_local = !relative.starts_with("../");
+    const char* const advice = !is_local || node.runs_in_folder
+                                   ? "make the server write to {folder}"
+                                   : "make the server write to {folder}, or set own_directory (--own-directory)";
+    return Warning{run::kDataOutside, "a server wrote " + (is_local ? relative : file.string()) +
+                                          ", which is outside {folder}. All nodes and runs share that file, and power failures do not "
+                                          "affect it. If it contains data, delete it and " +
+                                          advice};
+  }
+  return std::nullopt;
 }
 
 void remark_on_refusals(std::deque<ServerNode>& nodes) {
@@ -168,6 +205,7 @@ std::deque<ServerNode> nodes_of_launch(const Launch& launch, const run::Changes&
       node.name = name;
       node.folder = folder / name;
       node.fill = fill;
+      node.runs_in_folder = launch.start.own_directory;
       node.environment = environment_of_node(launch, process.node, fill);
       const std::string& own_setup = launch.of_node(process.node).setup;
       const std::string& setup = own_setup.empty() ? launch.setup : own_setup;

@@ -34,6 +34,7 @@ struct ServerNode {
   std::deque<ServerProcess> processes;                       ///< the set-up command comes first, if there is one
   int down = 0, paused = 0;                                  ///< how many faults say so
   bool set_up = false;                                       ///< false while its folder is new
+  bool runs_in_folder = false;                               ///< as StartOptions::own_directory
   bool traced_as_running = true;
   bool has_left = false;              ///< it has exited while it was out, and stays down until it is added
   std::optional<run::Time> stopping;  ///< since when its processes are asked to end
@@ -54,6 +55,8 @@ struct ServerNode {
 [[nodiscard]] bool have_data(const std::deque<ServerNode>& nodes);
 /// "/tmp/log of n0": the largest file there of a node that keeps more in its own /tmp than in its folder. Empty if there is none.
 [[nodiscard]] std::string data_in_tmp(const std::deque<ServerNode>& nodes, tracer::Machines& machines);
+/// Warns of a file that a node has written outside its folder, because all nodes and runs share that file.
+[[nodiscard]] std::optional<Warning> data_outside(const std::deque<ServerNode>& nodes, tracer::Machines& machines);
 /// As Runtime::Program::remark_on_refusals(), for all that run.
 void remark_on_refusals(std::deque<ServerNode>& nodes);
 /// "server of n1 keeps ending", with its last lines. Nothing if all run.

@@ -82,7 +82,11 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   StartedServers& operator=(const StartedServers&) = delete;
 
   std::optional<std::string> start() override {
-    processes_.start_all();
+    for (std::size_t node = 0; launch_.start.in_order && node + 1 < launch_.nodes; ++node) {
+      processes_.start(node + 1);
+      if (std::optional<std::string> failure = give_head_start(node)) return failure;
+    }
+    processes_.start(nodes_.size());
     std::optional<std::string> why_not = launch_.init.empty() ? std::nullopt : form_cluster();
     if (!why_not) why_not = await(readiness_);
     if (!why_not) processes_.set_started();
@@ -214,6 +218,8 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       result.unavailable = "the " + processes_.exits().keeps_ending() + " keeps ending";
     if (!result.unavailable.empty()) remark_on_refusals(nodes_);
     result.remarks.insert(result.remarks.end(), remarks_.begin(), remarks_.end());
+    if (const auto outside = runtime_.machines() != nullptr ? data_outside(nodes_, *runtime_.machines()) : std::nullopt)
+      result.remarks.push_back(*outside);
     if (healed_at_) {
       const std::string in_tmp = runtime_.machines() != nullptr ? data_in_tmp(nodes_, *runtime_.machines()) : "";
       for (Warning& remark : faults_without_effect(config_, have_data(nodes_), in_tmp)) result.remarks.push_back(std::move(remark));
@@ -296,6 +302,21 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if (step.ready()) return std::nullopt;
     remark_on_refusals(nodes_);
     return why_not_ready(step) + step.advice();
+  }
+
+  /// Waits until the node listens, and then a little longer, because it may have to elect itself before others can join.
+  std::optional<std::string> give_head_start(std::size_t node) {
+    constexpr run::Time kHeadStart = 3 * run::kSecond;
+    const std::optional<std::string>& failure = processes_.start_failure();
+    const run::Time last = runtime_.now() + config_.liveness;
+    for (bool listens = false; !listens && runtime_.now() < last;) {
+      listens = !readiness_.silent_node({.first = node, .size = 1});
+      const run::Time until = runtime_.now() + (listens ? kHeadStart : kLookEvery);
+      runtime_.at(until, [] {});
+      const std::optional<std::string> stopped = runtime_.run_until([&] { return failure || runtime_.now() >= until; });
+      if (stopped || failure) return stopped ? stopped : failure;
+    }
+    return std::nullopt;
   }
 
   std::optional<std::string> form_cluster() {

@@ -1,11 +1,21 @@
 #pragma once
 
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 namespace clio {
+
+inline constexpr int kFirstIdMax = 1'000'000;
+
+/// What a store may expect of the way its nodes start (docs/formats/server-file.md).
+struct StartOptions {
+  std::size_t first_id = 0;    ///< the {id} of the first node
+  bool in_order = false;       ///< at the start of a run, each node waits until the previous one listens
+  bool own_directory = false;  ///< a node's commands run in its {folder}, which has links to the files of the working directory
+};
 
 /// Other people's servers with their client. At most one of `system`, `server` and `server_file` is set. With none of them, the client
 /// finds its servers itself.
@@ -20,6 +30,9 @@ struct ServersToRun {
   std::string server = {};       ///< a command for each node, with placeholders
   std::string server_file = {};  ///< or the path of a file that describes them
   std::string client = {};
+  std::string api = {};                  ///< instead of `client`: the templates and rules of the built-in client, as JSON
+  std::string first_server = {};         ///< replaces `server` on the first node
+  StartOptions start = {};               ///< what is set here overrides the server file
   std::vector<std::string> choose = {};  ///< each is NAME=VALUE, and fixes a choice of the server file
 
   std::string leader = {};             ///< the line by which a node says that it leads, as LinePatterns takes it

@@ -10,6 +10,7 @@
 
 #include "adapters/text/shell_word.hpp"
 #include "checker/platform/platform.hpp"
+#include "src/api/api.hpp"
 #include "src/run/finding.hpp"
 #include "src/runtime/capture.hpp"
 #include "src/runtime/visit.hpp"
@@ -73,6 +74,15 @@ Result<Launch, std::string> with_checks_of(const ServersToRun& run, Result<Launc
   return launch;
 }
 
+/// The command gets the Api in a variable, so that its placeholders are not mistaken for those of servers.
+Result<std::string, std::string> built_in_client(const std::string& api) try {
+  const std::string addresses = api::api_in(Members(parsed(api), "api"), api::Rules::optional).addresses;
+  return "exec " + shell_quoted(platform::own_program().string()) + " client --addresses " +
+         shell_quoted(addresses.empty() ? "{addresses}" : addresses);
+} catch (const WrongMember& wrong) {
+  return Unexpected(wrong.message);
+}
+
 Result<Launch, std::string> launch_of_run(const ServersToRun& run, const run::Scenario& config) {
   const std::size_t nodes = config.nodes;
   if (!run.are_own()) {
@@ -89,24 +99,42 @@ Result<Launch, std::string> launch_of_run(const ServersToRun& run, const run::Sc
   }
   Result<Launch, std::string> launch =
       run.server.empty() ? launch_of_file(run.server_file, nodes, config.roles) : launch_of_command(run.server, nodes);
-  if (launch && !run.client.empty()) launch->client = run.client;
-  if (launch && launch->client.empty())
+  if (!launch) return launch;
+  if (!run.first_server.empty()) launch->processes.front().command = run.first_server;
+  if (run.start.first_id != 0) launch->start.first_id = run.start.first_id;
+  launch->start.in_order = launch->start.in_order || run.start.in_order;
+  launch->start.own_directory = launch->start.own_directory || run.start.own_directory;
+  const Result<std::string, std::string> client = run.api.empty() ? run.client : built_in_client(run.api);
+  if (!client) return Unexpected(client.error());
+  if (!client->empty()) launch->client = *client;
+  if (launch->client.empty())
     return Unexpected(std::string("the servers need a client: give --client COMMAND") +
                       (run.server.empty() ? ", or \"client\" in the server file" : ""));
   return launch;
 }
 
+std::vector<std::string> data_folders_of(const Launch& launch) {
+  std::vector<std::string> folders = launch.cluster().names();
+  if (std::ranges::count(launch.processes, launch.nodes, &Launch::Process::node) > 0)
+    folders.push_back(node_name(run::node_at(launch.nodes)));
+  return folders;
+}
+
+/// Throws std::runtime_error if this machine cannot simulate.
+std::unique_ptr<Runtime> runtime_for(const run::Scenario& config, const SystemRun& run, const RunFolder& folder) {
+  if (run.runtime != RuntimeKind::sim) return real_runtime(folder.path(), config.roles);
+  Result<std::unique_ptr<Runtime>, std::string> made = simulated_runtime(folder.path(), config);
+  if (!made) throw std::runtime_error(made.error());
+  return std::move(made).value();
+}
+
 /// Throws std::runtime_error if there is no folder or no port, or a placeholder is wrong.
 Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& config, const SystemRun& run, const Launch& launch,
                                                       ClientRunHooks hooks) {
-  std::vector<std::string> data_folders = launch.cluster().names();
-  if (std::ranges::count(launch.processes, launch.nodes, &Launch::Process::node) > 0)
-    data_folders.push_back(node_name(run::node_at(launch.nodes)));
-  RunFolder folder(run.folder, data_folders);
-  const Result<std::unique_ptr<Runtime>, std::string> made =
-      run.runtime == RuntimeKind::sim ? simulated_runtime(folder.path(), config) : real_runtime(folder.path(), config.roles);
-  if (!made) return Unexpected(made.error());
-  Runtime& runtime = **made;
+  RunFolder folder(run.folder, data_folders_of(launch));
+  const std::unique_ptr<Runtime> made = runtime_for(config, run, folder);
+  Runtime& runtime = *made;
+  if (!run.servers.api.empty()) hooks.environment.emplace_back(api::kApiVariable, run.servers.api);
   if (run.capture != nullptr) runtime.capture_into(*run.capture);
   const std::unique_ptr<Servers> servers = Servers::make(runtime, launch, folder.path(), config);
 
@@ -199,6 +227,45 @@ std::optional<std::string> mistake_in(const ServersToRun& servers, const run::Sc
   }
   const std::optional<std::string> wrong = wrong_placeholder(*launch);
   return wrong && servers.server.empty() ? servers.server_file + ": " + *wrong : wrong;
+}
+
+Result<CommandBesideServers, std::string> run_client_once(const run::Scenario& config, const SystemRun& run,
+                                                          const std::string& arguments) try {
+  Result<Launch, std::string> launch = launch_of_run(run.servers, config);
+  if (!launch) return Unexpected(launch.error());
+  RunFolder folder("", data_folders_of(*launch));
+  const std::unique_ptr<Runtime> runtime = runtime_for(config, run, folder);
+  const std::unique_ptr<Servers> servers = Servers::make(*runtime, *launch, folder.path(), config);
+  std::optional<std::string> failure = servers->start();
+  if (failure) failure->insert(0, kNotStarted);
+
+  CommandBesideServers done;
+  std::optional<run::Ending> ending;
+  if (!failure) {
+    const auto program = runtime->start({.name = "client",
+                                         .line = servers->client_command(0) + " " + arguments,
+                                         .environment = {{api::kApiVariable, run.servers.api}},
+                                         .output = [&](std::string_view bytes) { done.output += bytes; },
+                                         .ended = [&](const run::Ending& how) { ending = how; }});
+    // The simulator's limit on messages is per operation. The client's operations are not visible here, so each second counts as one.
+    run::Time next = 0;
+    const auto has_ended = [&] {
+      if (runtime->now() >= next) runtime->operation_ended(), next = runtime->now() + run::kSecond;
+      return ending.has_value();
+    };
+    failure = program ? runtime->run_until(has_ended) : program.error();
+  }
+  ClientRunResult result;
+  servers->finish(result);
+  done.remarks = runtime->remarks();
+  std::ranges::copy(result.remarks, std::back_inserter(done.remarks));
+  if (!result.exits.empty()) done.remarks.push_back({"server-exited", result.exits.front().text()});
+  if (failure || !ending->has_status(0)) done.logs = folder.keep_logs();
+  if (!failure) return done;
+  for (const Warning& remark : done.remarks) *failure += "\n" + remark.text;
+  return Unexpected(*failure + "\nthe servers' logs are in " + done.logs);
+} catch (const std::runtime_error& error) {
+  return Unexpected(std::string(error.what()));
 }
 
 Result<ClientRunResult, std::string> run_system(const run::Scenario& config, const SystemRun& run, ClientRunHooks hooks) {

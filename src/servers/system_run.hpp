@@ -32,6 +32,18 @@ struct SystemRun {
 /// What is wrong with the user's server file or commands, as far as that shows without a run.
 [[nodiscard]] std::optional<std::string> mistake_in(const ServersToRun& servers, const run::Scenario& config);
 
+/// What a command has printed while the servers ran.
+struct CommandBesideServers {
+  std::string output;
+  std::vector<Warning> remarks;  ///< of the simulator, and on servers that have exited
+  std::string logs;              ///< the folder of the servers' logs, if they were kept
+};
+
+/// Starts the user's servers without faults, and runs the client's command once with further arguments. The logs are kept unless that
+/// succeeds. The error says why the servers could not be started, or why the run has stopped.
+[[nodiscard]] Result<CommandBesideServers, std::string> run_client_once(const run::Scenario& config, const SystemRun& run,
+                                                                        const std::string& arguments);
+
 /// run_clients() with the system's own client. Servers that it started are gone when this returns. The error also says why these could not
 /// be started.
 [[nodiscard]] Result<ClientRunResult, std::string> run_system(const run::Scenario& config, const SystemRun& run, ClientRunHooks hooks);

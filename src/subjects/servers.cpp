@@ -178,7 +178,7 @@ void ServersSubject::keep_output_and_logs(const fs::path& data, const fs::path& 
   // `clio record` hides the passwords in its logs only when it ends well, and not in a run from a snapshot.
   const ServersToRun& run = servers();
   const Result<std::string, std::string> commands = run.server_file.empty() ? run.server + run.system : configuration_text(run.server_file);
-  hide_secrets_in_logs(folder / traits().files.logs, {run.client, commands ? *commands : ""});
+  hide_secrets_in_logs(folder / traits().files.logs, {run.client, run.api, run.first_server, commands ? *commands : ""});
 }
 
 Result<Scenario, std::string> ServersSubject::scenario_in(std::string_view text, std::uint64_t /*seed*/) const {

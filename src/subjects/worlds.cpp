@@ -259,7 +259,9 @@ void Worlds::survey_rejoining(Survey& survey, Scenario calm) const {
     for (const std::size_t nodes : calm.roles.empty() ? cluster_sizes().front() : std::vector{calm.nodes}) {
       calm.nodes = nodes;
       if (!fixed_.contains("clients")) calm.workload.sessions = std::max<std::size_t>(3, majority(nodes));  // the fewest of any world
-      if (nodes >= 3 && !survey.needs_some_minority(calm)) return static_cast<std::int64_t>(nodes);
+      const std::optional<bool> needs_minority = nodes >= 3 ? survey.needs_some_minority(calm) : true;
+      is_rejoining_untested_ = is_rejoining_untested_ || !needs_minority.has_value();
+      if (needs_minority == false) return static_cast<std::int64_t>(nodes);
     }
     return 0;
   }));
@@ -274,6 +276,7 @@ std::string Worlds::why_no_rejoining(const Scenario& scenario, const RunRecord& 
   if (!scenario.rejoin && (fixed_.contains("rejoin") || !swarm)) return "rejoin is not set to yes";
   if (!scenario.rejoin && swarm->find("pause") == nullptr) return "the swarm has no pauses";
   if (!scenario.rejoin && test_.given.calibration.contains("rejoin")) return "the given calibration rules it out";
+  if (!scenario.rejoin && is_rejoining_untested_) return "calibration could not test whether the store tolerates a paused minority";
   if (!scenario.rejoin) return "updates stop while a minority is paused, even without faults";
   if (record.coverage.write_after_faults.answered > 0 && std::ranges::none_of(record.findings, &Finding::ends_run))
     return "the object need not always take an update";

@@ -75,6 +75,7 @@ class Worlds {
   mutable bool starts_empty_ = false;  ///< its registers
   /// The fewest nodes with which a paused minority has not stopped the updates; 0: none. With roles, the first counts stand for all.
   mutable std::size_t rejoins_from_ = 0;
+  mutable bool is_rejoining_untested_ = false;
 };
 
 }  // namespace clio::run

@@ -86,6 +86,8 @@ class Machines {
   virtual void adopt_files(HostId host) = 0;
   /// The real path of the host's own /tmp, which no fault hits. Empty if it has none.
   [[nodiscard]] virtual std::string temporary_folder(HostId host) = 0;
+  /// The real path of a file with content that the host has written outside the run's folders. Empty if there is none.
+  [[nodiscard]] virtual std::string file_written_outside(HostId host) = 0;
   /// What programs have written so far becomes durable, and corrupt_file() spares it unless they write it again.
   virtual void end_setup(HostId host) = 0;
 

@@ -1,5 +1,6 @@
 // Most programs try calls that the simulator lacks, and go on without them. A refusal is forgotten if the thread's next call is the usual
-// fallback, if the child process that met it succeeds, or if the program takes a new request.
+// fallback, if the child process that met it succeeds, or if the program takes a new request. A refused socket option is also
+// forgotten once the program uses the socket without it.
 //
 // Tested by tests/tracer/refusals_test.cpp.
 #include "src/tracer/refusals.hpp"
@@ -34,6 +35,11 @@ bool falls_back(long refused, long next) {
   return std::ranges::count(kFallbacks, std::pair(refused, next)) > 0;
 }
 
+bool transfers_data(long number) {
+  constexpr long kTransfers[] = {SYS_read, SYS_readv, SYS_recvfrom, SYS_recvmsg, SYS_write, SYS_writev, SYS_sendto, SYS_sendmsg};
+  return std::ranges::count(kTransfers, number) > 0;
+}
+
 bool is_refusal(const Call& call, long error) {
   // glibc and libnuma ask these whenever a program starts.
   if (call.number() == SYS_rseq || call.number() == SYS_get_mempolicy) return false;
@@ -52,7 +58,14 @@ void Refusals::before_call(const Call& call, long previous) {
 void Refusals::after_call(const Call& call, Outcome outcome) {
   if (outcome.kind != Outcome::Kind::answered) return;
   if (outcome.value < 0 && is_refusal(call, -outcome.value))
-    latest_[call.number()] = {static_cast<int>(-outcome.value), call.process().id, call.now()};
+    latest_[call.number()] = {static_cast<int>(-outcome.value), call.process().id, call.now(), call.integer(0)};
+  if (outcome.value > 0 && !latest_.empty() && transfers_data(call.number())) {
+    std::erase_if(latest_, [&](const auto& entry) {
+      const auto& [number, refusal] = entry;
+      return (number == SYS_setsockopt || number == SYS_getsockopt) && refusal.process == call.process().id &&
+             refusal.descriptor == call.integer(0);
+    });
+  }
   if (outcome.value >= 0 && (call.number() == SYS_accept || call.number() == SYS_accept4)) forget_before(call.now() - kExitTakes);
 }
 

@@ -24,6 +24,7 @@ class Refusals {
     int error = 0;
     int process = 0;
     Nanos at = 0;
+    int descriptor = 0;  ///< the first argument
   };
 
   std::map<long, Refusal> latest_;  ///< by the call's number

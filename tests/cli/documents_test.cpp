@@ -115,7 +115,7 @@ TEST_P(Documents, ShowWhatTheProgramDoes) {
 
 INSTANTIATE_TEST_SUITE_P(All, Documents,
                          testing::Values("README.md", "docs/usage.md", "docs/models.md", "docs/store.md", "docs/own-server.md",
-                                         "docs/maelstrom.md", "docs/gate.md"),
+                                         "docs/maelstrom.md", "docs/gate.md", "docs/try.md"),
                          [](const auto& param) { return replaced(fs::path(param.param).stem().string(), "-", "_"); });
 
 }  // namespace

@@ -46,6 +46,11 @@ add_library(clio_fuzzed_scenario STATIC ${PROJECT_SOURCE_DIR}/src/maelstrom/scen
             ${PROJECT_SOURCE_DIR}/src/maelstrom/test.cpp maelstrom_scenario_property.cpp)
 target_link_libraries(clio_fuzzed_scenario PUBLIC clio_fuzzed_run PRIVATE nlohmann_json::nlohmann_json)
 
+set(clio_api_parts api/api.cpp api/pattern.cpp api/request.cpp api/response.cpp api/rules.cpp json/members.cpp)
+list(TRANSFORM clio_api_parts PREPEND ${PROJECT_SOURCE_DIR}/src/)
+add_library(clio_fuzzed_api STATIC ${clio_api_parts} ${PROJECT_SOURCE_DIR}/adapters/systems/timed_socket.cpp api_response_property.cpp)
+target_link_libraries(clio_fuzzed_api PUBLIC clio_fuzzed PRIVATE nlohmann_json::nlohmann_json)
+
 add_custom_target(clio_fuzzers)
 function(clio_add_fuzzer name library)
   add_executable(clio_fuzz_${name} target/fuzz_target.cpp)
@@ -62,3 +67,4 @@ foreach(part frames store_messages)
 endforeach()
 clio_add_fuzzer(certificate clio_fuzzed_verify)
 clio_add_fuzzer(maelstrom_scenario clio_fuzzed_scenario)
+clio_add_fuzzer(api_response clio_fuzzed_api)

@@ -35,24 +35,26 @@ const std::vector<std::pair<std::string, Folders>> kLayers{
     {"jepsen", {"checker", "adapters", "text"}},
     // Running.
     {"tracer", {}},
+    {"api", {"checker", "adapters", "text", "json"}},
     {"run", {"checker", "adapters", "text"}},
     {"store", {"checker", "run"}},
     {"runtime", {"checker", "adapters", "text", "run", "tracer"}},
     {"clients", {"checker", "adapters", "text", "run", "runtime"}},
-    {"servers", {"checker", "adapters", "text", "json", "tracer", "run", "runtime", "clients"}},
+    {"servers", {"checker", "adapters", "text", "json", "api", "tracer", "run", "runtime", "clients"}},
     {"record", {"checker", "adapters", "text", "json", "run", "runtime", "servers", "store"}},
     {"maelstrom", {"checker", "adapters", "text", "json", "judgement", "report", "jepsen", "tracer", "run", "runtime"}},
     {"search", {"checker", "adapters", "text", "run"}},
     {"subjects", {"checker", "adapters", "text", "run", "runtime", "servers", "store", "record", "maelstrom", "search"}},
     {"compare", {"checker", "adapters", "text", "judgement", "runtime", "servers", "store", "record", "search", "subjects"}},
     {"gate",
-     {"checker", "adapters", "text", "json", "judgement", "draw", "report", "jepsen", "run", "runtime", "servers", "store", "record",
+     {"checker", "adapters", "text", "json", "api", "judgement", "draw", "report", "jepsen", "run", "runtime", "servers", "store", "record",
       "maelstrom", "search", "subjects"}},
     // Programs and libraries.
     {"c_api", {"checker", "adapters", "judgement", "report"}},
     {"playground", {"checker", "adapters", "text", "json", "judgement", "report", "run", "store", "record"}},
-    {"cli", {"checker", "adapters", "text",    "verify",  "certificate", "judgement", "draw",   "report",   "watch",   "jepsen", "run",
-             "store",   "runtime",  "clients", "servers", "record",      "maelstrom", "search", "subjects", "compare", "gate"}}};
+    {"cli",
+     {"checker", "adapters", "text",    "verify", "certificate", "judgement", "draw",     "report",  "watch", "jepsen", "run", "store",
+      "runtime", "clients",  "servers", "record", "maelstrom",   "search",    "subjects", "compare", "gate",  "json",   "api"}}};
 
 /// "checker" for checker/check.hpp, and "gate" for src/gate/gate.hpp.
 std::string folder_of(const fs::path& file) { return (*file.begin() == "src" ? *std::next(file.begin()) : *file.begin()).string(); }

@@ -34,9 +34,10 @@ struct FileSystem {
   /// Call it whenever a program changes the content of a file. `path` leads the tracer to it.
   void modified(const Call& call, const FileKey& file, const std::string& path);
   /// Call it for every file that a program opens for writing, with the absolute path.
-  void writes_to(const std::string& path);
+  void writes_to(const Call& call, const std::string& path);
   /// As in Files.
   [[nodiscard]] std::string changed_outside() const;
+  [[nodiscard]] std::string file_written_outside(HostId host) const;
   void reseed(std::uint64_t seed);
   [[nodiscard]] std::string folder_of(HostId host) const;
   [[nodiscard]] Disk& disk_of(HostId host);
@@ -66,7 +67,7 @@ struct FileSystem {
   Agenda& agenda_;
   std::uint64_t seed_ = options.seed;
   std::map<HostId, Disk> disks_;
-  std::set<std::string> written_outside_;  ///< of the data folder
+  std::map<std::string, HostId> written_outside_;  ///< of the data folder, with the first writer
 };
 
 [[nodiscard]] inline Nanos wall_time(const Call& call) { return call.host().reading(CLOCK_REALTIME, call.now()); }

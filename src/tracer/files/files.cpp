@@ -85,6 +85,7 @@ class SimulatedFiles final : public Files {
   [[nodiscard]] Disk& disk_of(HostId host) override { return files_.disk_of(host); }
   [[nodiscard]] const std::string& data_folder() const override { return files_.paths.data(); }
   [[nodiscard]] std::string changed_outside() const override { return files_.changed_outside(); }
+  [[nodiscard]] std::string file_written_outside(HostId host) const override { return files_.file_written_outside(host); }
   [[nodiscard]] const std::set<FileKey>& named_later() const override { return files_.named_later; }
   void reseed(std::uint64_t seed) override { files_.reseed(seed); }
 
@@ -159,15 +160,25 @@ void FileSystem::created(const FileStatus& status, Nanos wall) {
   for (auto& [host, disk] : disks_) disk.drop(key_of(status));
 }
 
-void FileSystem::writes_to(const std::string& path) {
+void FileSystem::writes_to(const Call& call, const std::string& path) {
   constexpr std::size_t kNotedMax = 10'000;
-  if (!is_within(path, paths.data()) && written_outside_.size() < kNotedMax) written_outside_.insert(path);
+  if (!is_within(path, paths.data()) && written_outside_.size() < kNotedMax) written_outside_.emplace(path, call.host().id);
 }
 
 std::string FileSystem::changed_outside() const {
-  const auto exists = [](const std::string& path) { return ::access(path.c_str(), F_OK) == 0; };
+  const auto exists = [](const auto& entry) { return ::access(entry.first.c_str(), F_OK) == 0; };
   const auto found = std::find_if(written_outside_.begin(), written_outside_.end(), exists);
-  return found == written_outside_.end() ? "" : *found;
+  return found == written_outside_.end() ? "" : found->first;
+}
+
+std::string FileSystem::file_written_outside(HostId host) const {
+  for (const auto& [path, writer] : written_outside_) {
+    const bool is_of_runtime = path.find("/hsperfdata_") != std::string::npos || path.find("/__pycache__/") != std::string::npos;
+    FileStatus status{};
+    if (writer == host && !is_of_runtime && ::stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) && status.st_size > 0)
+      return path;
+  }
+  return "";
 }
 
 void FileSystem::reseed(std::uint64_t seed) {
@@ -177,7 +188,7 @@ void FileSystem::reseed(std::uint64_t seed) {
 
 void FileSystem::named(const Call& call, const std::string& path) {
   ++name_changes;
-  writes_to(path);
+  writes_to(call, path);
   if (FileStatus folder{}; ::stat(path.substr(0, path.rfind('/') + 1).c_str(), &folder) == 0)
     inodes.set_modified(key_of(folder), wall_time(call));
 }

@@ -35,6 +35,8 @@ class Files {
   [[nodiscard]] virtual const std::string& data_folder() const = 0;
   /// A file outside of it that programs have made or written, and that is still there. Empty if there is none.
   [[nodiscard]] virtual std::string changed_outside() const = 0;
+  /// As in Machines.
+  [[nodiscard]] virtual std::string file_written_outside(HostId host) const = 0;
   /// The files that were opened with O_TMPFILE, and have got a name since.
   [[nodiscard]] virtual const std::set<FileKey>& named_later() const = 0;
   virtual void reseed(std::uint64_t seed) = 0;

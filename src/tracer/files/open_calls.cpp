@@ -103,7 +103,7 @@ Outcome open_real(FileSystem& files, Call& call, const OpenRequest& request, con
     description = folder_description(place);
   } else if (request.writes()) {
     const std::string name = link_target(call.path_of(descriptor));
-    files.writes_to(name);
+    files.writes_to(call, name);
     description = std::make_shared<WrittenFile>(files, key_of(opened.status), disk, name);
   }
   if (description) {

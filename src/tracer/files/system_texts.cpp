@@ -15,7 +15,7 @@ const std::map<std::string_view, std::string_view>& fixed_system_texts() {
   static const std::map<std::string_view, std::string_view> texts{
       {"/etc/gai.conf", "precedence ::ffff:0:0/96 100\n"},  // localhost is 127.0.0.1 first, like the addresses of nodes
       {"/etc/host.conf", "multi on\n"},
-      {"/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files\nnetworks: files\nprotocols: files\nservices: files\n"},
+      {"/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files dns\nnetworks: files\nprotocols: files\nservices: files\n"},
       {"/etc/resolv.conf", "nameserver 127.0.0.1\noptions timeout:1 attempts:1\n"},
       {"/proc/loadavg", "0.00 0.00 0.00 1/1 1\n"},
       {"/proc/meminfo",
@@ -45,7 +45,12 @@ std::string hosts_text(const Kernel& kernel) {
   constexpr HostId kStep = 64;
   std::string text = "127.0.0.1 localhost\n::1 localhost\n";
   const HostId listed = kernel.has_named_hosts() ? (kernel.host_count() / kStep + 2) * kStep : 0;
-  for (HostId host = 0; host < listed; ++host) text += address_of(host) + " " + kernel.host_name(host) + "\n";
+  for (HostId host = 0; host < listed; ++host) {
+    // The only node of a role also has the role's name, as a service of a Compose file does.
+    const std::string name = kernel.host_name(host), role = name.substr(0, name.rfind('-'));
+    const bool is_alone = name == role + "-0" && kernel.host_name(host + 1) != role + "-1";
+    text += address_of(host) + " " + name + (is_alone ? " " + role : "") + "\n";
+  }
   return text;
 }
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "src/tracer/network/internet_socket.hpp"
+#include "src/tracer/network/name_server.hpp"
 
 namespace clio::tracer {
 namespace {
@@ -85,7 +86,13 @@ class UdpSocket final : public InternetSocket {
     if (size > (to->is_v4() ? kLargestDatagramV4 : kLargestDatagramV6)) return -EMSGSIZE;
     if (error_ != 0) return -take_error();
     if (shut_for_writing_) return -EPIPE;
-    send_datagram(source(*to), *to, call.gather(message.buffers, 0, size));
+    const std::string bytes = call.gather(message.buffers, 0, size);
+    const bool asks_dns = to->port == kDnsPort && to->is_local() && ports_.receiver(source(*to), *to) == nullptr;
+    if (const std::optional<std::string> response = asks_dns ? reject_dns_query(call, bytes) : std::nullopt) {
+      binding_.take(*to, *response);
+    } else {
+      send_datagram(source(*to), *to, bytes);
+    }
     return static_cast<long>(size);
   }
 

@@ -2,6 +2,7 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "tests/fuzz/api_response_property.hpp"
 #include "tests/fuzz/certificate_property.hpp"
 #include "tests/fuzz/maelstrom_scenario_property.hpp"
 #include "tests/fuzz/properties.hpp"

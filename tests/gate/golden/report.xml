@@ -2,10 +2,10 @@
 <testsuites name="clio">
   <testsuite name="store" tests="2" failures="0" errors="1" skipped="0" time="12.300000">
     <testcase classname="store" name="runs everything that is asked" time="0.000000">
-      <error type="interrupted" message="FAILED: 3 of 8 cases failed, 3 cases not judged and interrupted by SIGINT (507 runs)"/>
+      <error type="interrupted" message="FAILED: 3 of 8 cases failed and 3 cases not judged (507 runs); interrupted by SIGINT"/>
     </testcase>
     <testcase classname="store" name="is no weaker than its base" time="0.000000"/>
-    <system-out>FAILED: 3 of 8 cases failed, 3 cases not judged and interrupted by SIGINT (507 runs)
+    <system-out>FAILED: 3 of 8 cases failed and 3 cases not judged (507 runs); interrupted by SIGINT
 </system-out>
   </testsuite>
   <testsuite name="quorum / mixed / all" tests="9" failures="0" errors="0" skipped="0" time="0.000000">

@@ -1,0 +1,7 @@
+find_package(Python3 COMPONENTS Interpreter)
+if(Python3_FOUND)
+  foreach(class IN ITEMS Probe Verdicts EveryApi RealStores)
+    add_test(NAME Try.${class} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/try_test.py ${class})
+    set_tests_properties(Try.${class} PROPERTIES LABELS api TIMEOUT 3600 SKIP_REGULAR_EXPRESSION "skipped=" ENVIRONMENT "CLIO=$<TARGET_FILE:clio>")
+  endforeach()
+endif()

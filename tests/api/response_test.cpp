@@ -1,0 +1,94 @@
+#include <gtest/gtest.h>
+
+#include "src/api/rules.hpp"
+
+namespace clio::api {
+namespace {
+
+using State = Response::State;
+
+TEST(Responses, OfHttpKeepOnlyWhatCanMatter) {
+  const std::string bytes =
+      "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\nDate: today\r\nX-Term: 3\r\nTransfer-Encoding: chunked\r\n\r\n"
+      "8\r\n{\"b\": 1,\r\n9\r\n \"a\": 2}\n\r\n0\r\n\r\n";
+  const Response response = parse_response(Protocol::http, bytes, false);
+  EXPECT_EQ(response.state, State::framed);
+  EXPECT_EQ(response.text, R"(200 (X-Term: 3) {"a":2,"b":1})");
+  for (std::size_t length = 0; length < bytes.size(); ++length)
+    EXPECT_EQ(parse_response(Protocol::http, bytes.substr(0, length), true).state, State::incomplete) << length;
+}
+
+TEST(Responses, WithoutALengthEndWithTheConnection) {
+  EXPECT_EQ(parse_response(Protocol::http, "HTTP/1.0 200 OK\r\n\r\n4", false).state, State::incomplete);
+  EXPECT_EQ(parse_response(Protocol::http, "HTTP/1.0 200 OK\r\n\r\n4", true).state, State::unframed);
+}
+
+TEST(Responses, OfHandWrittenServersAreAccepted) {
+  for (const char* bytes : {"HTTP/1.1 200 OK\nX-Request-Id: a\nContent-Length: 3\n\na\nb", "HTTP/1.1 200\r\nContent-Length: 3\r\n\r\na\nb"})
+    EXPECT_EQ(parse_response(Protocol::http, bytes, false).text, "200 a b") << bytes;
+}
+
+TEST(Responses, OfRespEndWithTheirLastItem) {
+  const std::string bytes = "*3\r\n$4\r\na\r\nb\r\n$-1\r\n*1\r\n:7\r\n";
+  EXPECT_EQ(parse_response(Protocol::resp, bytes + "+OK\r\n", false).text, "*3 $4 a b $-1 *1 :7");
+  for (std::size_t length = 0; length < bytes.size(); ++length)
+    EXPECT_EQ(parse_response(Protocol::resp, bytes.substr(0, length), true).state, State::incomplete) << length;
+}
+
+TEST(Responses, ThatAreMalformedOrHugeHaveNotArrived) {
+  for (const Protocol protocol : kProtocols)
+    EXPECT_EQ(parse_response(protocol, std::string(kResponseBytesMax + 1, '+'), false).state, State::malformed);
+  EXPECT_EQ(parse_response(Protocol::http, "hello\r\n\r\n", false).state, State::malformed);
+  EXPECT_EQ(parse_response(Protocol::http, "HTTP/1.1 200 OK\r\nContent-Length: 99999999999\r\n\r\na", false).state, State::malformed);
+  EXPECT_EQ(parse_response(Protocol::resp, "$x\r\n", false).state, State::malformed);
+  EXPECT_EQ(parse_response(Protocol::lines, "\x1b\xff\n", false).text, "<1B><FF>");
+}
+
+Interpretation interpreted(Meaning meaning, const std::string& rule, const std::string& text) {
+  const Request request = meaning == Meaning::acknowledged ? Request{Kind::write, "k1", 35} : Request{Kind::read, "k1"};
+  return RuleSet({.rules = {{meaning, {rule}}}}).interpret(request, {State::framed, text});
+}
+
+TEST(Patterns, FindTheValueInItsPlace) {
+  const std::string rule = R"(200 {"key": "{key}", "old": {number}, "new": {value}})";
+  EXPECT_EQ(interpreted(Meaning::value, rule, R"(200 {"key":"k1","old":731000034,"new":731000035})").value, 35);
+  EXPECT_EQ(interpreted(Meaning::value, rule, R"(200 {"key":"k10","old":731000034,"new":731000035})").meaning, std::nullopt);
+  EXPECT_EQ(interpreted(Meaning::value, "200 {any} v={value64} {any}", "200 a v=b v=NzMxMDAwMDM1").value, 35);
+  EXPECT_EQ(interpreted(Meaning::value, "200 {value}", "200 {value}").meaning, std::nullopt);
+}
+
+TEST(Patterns, AcknowledgeOnlyTheValueThatWasWritten) {
+  EXPECT_EQ(interpreted(Meaning::acknowledged, "200 {value}", "200 731000035").meaning, Meaning::acknowledged);
+  EXPECT_EQ(interpreted(Meaning::acknowledged, "200 {value}", "200 731000034").meaning, std::nullopt);
+}
+
+TEST(Patterns, MatchNoZeroOrNegativeAsANumber) {
+  for (const char* text : {"200 index 0", "200 index -1"})
+    EXPECT_EQ(interpreted(Meaning::acknowledged, "200 index {number}", text).meaning, std::nullopt) << text;
+  EXPECT_EQ(interpreted(Meaning::acknowledged, "200 at {word}", "200 at 2023-11-14T22:13:20.731000001Z").meaning, Meaning::acknowledged);
+}
+
+TEST(UnmatchedResponses, AreReportedUnlessTheyLookLikeErrors) {
+  const auto of = [](const std::string& text) { return interpreted(Meaning::acknowledged, R"(200 {"code":1,"copies":3})", text); };
+  EXPECT_EQ(of(R"(200 {"code":1,"copies":2})").changed_field, "copies");
+  EXPECT_EQ(of(R"(200 {"error":null,"term":7})").unmatched, R"(200 {"error":null,"term":{number}})");
+  for (const char* error :
+       {R"(200 {"code":5,"copies":3})", R"(503 {"code":1,"copies":3})", R"(200 {"error":"no leader"})", R"(200 {"ok":false})"})
+    EXPECT_EQ(of(error).unmatched, "") << error;
+}
+
+TEST(UnmatchedResponses, ThatResembleAResultAreNeverSilent) {
+  const auto of_line = [](Meaning meaning, const std::string& rule, const std::string& line) {
+    const Request request{meaning == Meaning::value ? Kind::read : Kind::write, "k1", 35};
+    return RuleSet({.protocol = Protocol::lines, .rules = {{meaning, {rule}}}})
+        .interpret(request, parse_response(Protocol::lines, line, true));
+  };
+  EXPECT_EQ(of_line(Meaning::acknowledged, "OK 3", "OK 2\n").changed_field, "OK");
+  EXPECT_EQ(of_line(Meaning::value, "OK {value}", "OK 73100\n").changed_field, "{value}");
+  EXPECT_EQ(of_line(Meaning::value, "OK {value}", "OK 73100").changed_field, "") << "a crash may have cut it off";
+  EXPECT_EQ(of_line(Meaning::value, "VALUE {value}", "VALUE \n").unmatched, "VALUE");
+  EXPECT_EQ(interpreted(Meaning::missing, "404 error at alpha", "404 error at beta").unmatched, "404 error at beta");
+}
+
+}  // namespace
+}  // namespace clio::api
