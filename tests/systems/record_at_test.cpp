@@ -101,9 +101,10 @@ TEST_F(RecordAt, AKeyThatCannotBeReadIsNotTakenForEmpty) {
 TEST_F(RecordAt, SaysIfAServerAnsweredNoFinalRead) {
   add_program("other", answering_script(R"sh(answer='"status":"ok","node":"n'$((CLIO_SESSION % UP))'"'
 case $line in *'"read"'*) answer=$answer',"value":null' ;; esac)sh"));
-  const std::string arguments = "--system other --at a:1,b:2 --reads any";
-  EXPECT_TRUE(record(arguments, "UP=1").has("warning: only 1 of 2 servers answered the final reads"));
-  EXPECT_FALSE(record(arguments, "UP=2").has("warning"));
+  // This client forgets every write, so the final reads are repeated for all of --liveness.
+  const std::string arguments = "--system other --at a:1,b:2 --reads any --clients 3 --ops 30 --settle 0 --deadline 60s --liveness 6s -o -";
+  EXPECT_TRUE(test::clio_record(arguments, in_folder() + "UP=1").has("warning: only 1 of 2 servers answered the final reads"));
+  EXPECT_FALSE(test::clio_record(arguments, in_folder() + "UP=2").has("warning"));
 }
 
 TEST_F(RecordAt, APasswordFileMustBeReadableMoreThanOnce) {

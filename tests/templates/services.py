@@ -57,6 +57,8 @@ class Project:
         configuration = json.loads((TEMPLATES / "clio/gate.json").read_text())
         configuration["seeds"]["count"] = SHARDS
         configuration["workloads"]["mixed"].update(clients=1, ops=20, keys=1)
+        if lag:  # the final reads wait this long for writes that never arrive
+            configuration["subjects"][0]["settings"] = {"liveness": "3s"}
         (self.repository / "clio/gate.json").write_text(json.dumps(configuration))
         write_script(self.repository / "our-server", f"""echo >>'{folder}/starts'
             if [ "$(wc -l <'{folder}/starts')" = {broken_start} ]; then echo 'no space left'; exit 1; fi
