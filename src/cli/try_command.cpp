@@ -40,7 +40,7 @@ Examples:
            --write 'PUT /kv/{key} {value}' --read 'GET /kv/{key}'
   clio try --server './kv {port} {other_ports}' --api lines \
            --write 'put {key} {value}' --read 'get {key}'
-  clio try --nodes 1 --server 'redis-server --port {port} --appendonly yes' --api resp
+  clio try --nodes 1 --server 'redis-server --port {port}' --api resp --faults swarm,-crash
 
 Exit status:
   0  no run failed

@@ -47,8 +47,8 @@ ENDINGS = {r"^(clio watch .*)": r"\1 --idle 0", r"--test-count 100": "--test-cou
 # These show a violation.
 FAILING = ("clio explore --protocol paxos --approach", "clio explore --protocol quorum", "clio explore --protocol async",
            "clio elle-cli --model list-append", "clio elle-cli --model set-full")
-# These need a real store, a desktop, or a person who ends them. Only their options are checked.
-NOT_RUN = r"recipe run|--system |compare systems|clio debug|clio node|clio playground|man -l"
+# These need a real store or the user's own, a desktop, or a person who ends them. Only their options are checked.
+NOT_RUN = r"recipe run|--system |clio try --(server|nodes)|compare systems|clio debug|clio node|clio playground|man -l"
 
 
 def printed(*arguments):
