@@ -4,7 +4,8 @@
 // operation looks at few places of a list, near its ends. So the text may only have
 // - fields by name, and list[1], list[#list], list[#list - 1];
 // - comparisons with nil, and of #list with a whole number: no number and no text is nil, and a number has no length;
-// - list[#list + 1] = ..., list[#list] = ..., table.insert(list, ...), table.remove(list), table.remove(list, 1): these leave no gaps.
+// - list[#list + 1] = ..., list[#list] = ..., table.insert(list, ...), table.insert(list, 1, ...), table.remove(list),
+//   table.remove(list, 1): these leave no gaps.
 // Who relies on it tries numbers as values, and a number in the place of a list raises an error. Tested by
 // tests/objects/as_built_in_test.cpp.
 #include "adapters/objects/lua_text.hpp"
@@ -99,7 +100,7 @@ class Keeping {
     const bool last = size == i - list + 1;
     return !(t_[end + 1] == "=") || last || behind_last(end - 1) ? size + 2 : 0;
   }
-  /// table.insert(list, ...), table.insert(list, #list + 1, ...), table.remove(list), table.remove(list, 1)
+  /// table.insert(list, ...), table.insert(list, 1, ...), table.insert(list, #list + 1, ...), table.remove(list), table.remove(list, 1)
   std::size_t library_call(std::size_t i) {
     const bool inserts = t_[i + 2] == "insert";
     const std::size_t list = i + 4, size = path(list), end = list + size;
@@ -108,8 +109,8 @@ class Keeping {
     ++lists_;
     if (inserts && arguments(i + 3) == 2) return t_[end] == "," ? end + 1 - i : 0;
     const std::size_t place_size = t_[end] == "," ? place(end + 1, list, size) : 0;
-    if (inserts)
-      return place_size == size + 3 && behind_last(end + place_size) && t_[end + 1 + place_size] == "," ? place_size + end + 2 - i : 0;
+    const bool at_an_end = (place_size == 1 && t_[end + 1] == "1") || (place_size == size + 3 && behind_last(end + place_size));
+    if (inserts) return at_an_end && t_[end + 1 + place_size] == "," ? place_size + end + 2 - i : 0;
     const std::size_t last = place_size == 0 ? end : end + 1 + place_size;
     return t_[last] == ")" ? last + 1 - i : 0;
   }

@@ -142,6 +142,16 @@ std::vector<OpId> core_up_to(const AnswerPrefixes& prefixes, std::size_t count) 
   return core;
 }
 
+/// True if `built_in` is the list that the script of `history` was recognised as, and has its answers in reverse.
+bool reverses_answers(const History& built_in, const History& history) {
+  if (built_in.object() != Object::list || history.object() != Object::user) return false;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (built_in.kind(op) == Kind::read && built_in.status(op) == Status::ok && built_in.value_at(built_in.value(op)) != history.value_at(history.value(op))) return true;
+  }
+  return false;
+}
+
 class Explainer {
  public:
   Explainer(const History& history, const History& judged, const Model& model, const Decide& decide, const Limits& limits, std::chrono::nanoseconds verdict_time,
@@ -221,6 +231,7 @@ class Explainer {
     std::optional<Story> story = story_of_teller(told_as);
     if (!story) story = story_of_answer(told_as);
     if (told_as.object() != told.object()) story->cycle.clear();
+    if (reverses_answers(told_as, told)) story->remarks.emplace_back("Lists are shown with their oldest element first, although the script returns the newest first.");
     if (!history_.transactional() && model_.unit != Unit::transaction) story->phenomenon.reset();
     if (weaker) add_remarks(*weaker, *story);
     if (std::string remark = remark_on_source(history_, model_, counterexample_.operations, *story); !remark.empty()) story->remarks.push_back(std::move(remark));

@@ -3,7 +3,8 @@
 // What an operation does with its values is the same for all values (UserObject::alike_from). So let x1, x2, ... be any values that
 // differ, and let a state be what puts x1 ... xn, in this order, into the empty object. If taking one out of each of these states answers
 // x1 and leaves the state of x2 ... xn, then by induction over the operations every state that can be reached is one of these, and all
-// answers are those of a queue. The same for the last one and a stack; and for all of them, which stay there, and a list.
+// answers are those of a queue. The same for the last one and a stack; and for all of them, which stay there, and a list. A list may
+// also answer with its newest value first.
 //
 // This need not be tried for every n. The object looks at few places, near the ends of lists, so that from some length on it does the same
 // with one element more. If its state differs by that element alone, so does the next, and so on.
@@ -73,7 +74,7 @@ class Comparison {
     if (!object || !answers_fit(*object)) return std::nullopt;
     std::vector<OpId> all;
     for (std::size_t i = 0; i < history_.size(); ++i) all.push_back(id_at<OpId>(i));
-    return told_as(*object, history_, all, empty_.value_or(Value()));
+    return told_as(*object, history_, all, empty_.value_or(Value()), newest_first_);
   }
 
  private:
@@ -170,7 +171,7 @@ class Comparison {
     if (!note_empty()) return std::nullopt;
     const std::size_t most = *std::max_element(put_.begin(), put_.end()), alike_from = history_.header().user->alike_from();
     if (most > alike_from && !grows_evenly(alike_from)) return std::nullopt;
-    bool queue = true, stack = true, list = !history_.transactional();
+    bool queue = true, stack = true, list = !history_.transactional(), reversed = list;
     std::string fewer = initial_, all, without_first = initial_;  // the states of x1 ... xn-1, x1 ... xn and x2 ... xn
     Value::Array values;
     for (std::size_t n = 1; n <= std::min(most, alike_from + 1); ++n, fewer = std::move(all)) {
@@ -189,10 +190,12 @@ class Comparison {
         queue = queue && reply_.state == without_first && answered(kFirst + 1);
         stack = stack && reply_.state == fewer && answered(last);
         list = list && reply_.state == all && answered(values);
-        if (!queue && !stack && !list) return std::nullopt;
+        reversed = reversed && reply_.state == all && answered(Value::Array(values.rbegin(), values.rend()));
+        if (!queue && !stack && !list && !reversed) return std::nullopt;
       }
     }
-    return list ? Object::list : queue ? Object::queue : Object::stack;  // of one value the last two are the same
+    newest_first_ = reversed && !list;
+    return list || reversed ? Object::list : queue ? Object::queue : Object::stack;  // of one value the last two are the same
   }
 
   /// Whether the built-in object understands the answers alike. Of a list: only lists are answers. Otherwise null is one that nothing was
@@ -218,6 +221,7 @@ class Comparison {
   std::vector<std::size_t> put_;  // by key: how many values
   std::string initial_, bytes_;
   std::optional<Value> empty_;  // nothing: who finds nothing waits
+  bool newest_first_ = false;
   UserObject::Server::Reply reply_;
 };
 
@@ -230,7 +234,7 @@ std::optional<History> as_built_in(const History& history) try {
   return std::nullopt;
 }
 
-History told_as(Object object, const History& history, std::span<const OpId> operations, const Value& empty) {
+History told_as(Object object, const History& history, std::span<const OpId> operations, const Value& empty, bool newest_first) {
   const Kind put = object == Object::queue ? Kind::enqueue : object == Object::stack ? Kind::push : Kind::append;
   const Kind take = object == Object::queue ? Kind::dequeue : object == Object::stack ? Kind::pop : Kind::read;
   Header header = timing_of(history);
@@ -243,6 +247,8 @@ History told_as(Object object, const History& history, std::span<const OpId> ope
                   const bool nothing = take != Kind::read && answer == empty;
                   row.kind = value != nullptr ? put : take;
                   row.value = value != nullptr ? builder.value(*value) : nothing ? kNull : builder.value(answer);
+                  if (const Value::Array* const list = answer.as_array(); newest_first && value == nullptr && list != nullptr)
+                    row.value = builder.value(Value::Array(list->rbegin(), list->rend()));
                   row.expected = kNull;
                   row.success = true;
                 })

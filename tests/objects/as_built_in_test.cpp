@@ -64,6 +64,26 @@ TEST(AsBuiltIn, SeesQueuesStacksAndListsHoweverTheyAreWritten) {
       << "the answer of a list that is not there is an empty list";
 }
 
+TEST(AsBuiltIn, ReversesTheAnswersOfAListThatInsertsAtTheFront) {
+  const std::string insert = "table.insert(state, 1, op.value)";
+  EXPECT_EQ(like(object_with(insert, "return table.remove(state)")), "queue");
+  EXPECT_EQ(like(object_with(insert, "return table.remove(state, 1)")), "stack");
+
+  HistoryBuilder builder({.object = Object::user, .user = object_of(object_with(insert, "return state"))});
+  const auto call = [&](Value::Members asked, const Value& answer) {
+    builder.add({.kind = Kind::call,
+                 .process = builder.process(0),
+                 .key = builder.key("k"),
+                 .value = builder.value(answer),
+                 .expected = builder.value(Value::object(std::move(asked)))});
+  };
+  for (int i = 1; i <= 3; ++i) call({{"op", "put"}, {"value", i}}, {});
+  call({{"op", "take"}}, Value::Array{3, 2, 1});
+  const std::optional<History> list = as_built_in(std::move(builder).build().value());
+  ASSERT_TRUE(list);
+  EXPECT_EQ(list->value_at(list->value(id_at<OpId>(3))), Value(Value::Array{1, 2, 3}));
+}
+
 TEST(AsBuiltIn, TakesNothingForAQueueThatIsNone) {
   const std::string insert = "table.insert(state, op.value)", first = "return table.remove(state, 1)";
   const std::vector<std::pair<std::string, std::string>> others = {
@@ -105,7 +125,7 @@ TEST(AsBuiltIn, IsRightAboutTextsMadeByChance) {
                                            "if state[2] == nil then state.few = true else state.few = nil end ",
                                            "state.used = true ",
                                            "if not state[1] then state.used = nil end "},
-                                 put = {"table.insert(state, op.value)", "state[#state + 1] = op.value",
+                                 put = {"table.insert(state, op.value)", "state[#state + 1] = op.value", "table.insert(state, 1, op.value)",
                                         "table.insert(state, op.value) table.insert(state, table.remove(state))"},
                                  take = {"return table.remove(state, 1)",
                                          "return table.remove(state)",
@@ -202,7 +222,7 @@ TEST(AsBuiltIn, DoesNotTrustATextThatLooksAtValues) {
                                   "local n = #state if n == 5 then end ",
                                   "state[3] = nil ",
                                   "state[2], state[1] = state[1], state[2] ",
-                                  "table.insert(state, 1, op.value) ",
+                                  "table.insert(state, 2, op.value) ",
                                   "table.remove(state, state.n) ",
                                   "table.concat(state) ",
                                   "if #state == 500 then return end ",
