@@ -15,6 +15,7 @@
 #include "adapters/formats/elle/elles_reading.hpp"
 #include "adapters/formats/jepsen/read_maps.hpp"
 #include "adapters/input/input_text.hpp"
+#include "checker/history/parts.hpp"
 #include "checker/history/scan.hpp"
 #include "src/cli/command.hpp"
 #include "src/cli/elle_cli_names.hpp"
@@ -22,6 +23,7 @@
 #include "src/cli/options.hpp"
 #include "src/cli/output_file.hpp"
 #include "src/jepsen/checkers.hpp"
+#include "src/jepsen/elle_anomalies.hpp"
 #include "src/jepsen/elle_history.hpp"
 #include "src/report/html/page.hpp"
 #include "src/report/json.hpp"
@@ -199,6 +201,7 @@ class ElleCliCommand final : public Command {
   struct Judged {
     Judgement judgement;
     Answer answer = Answer::unknown;
+    std::set<std::string> anomaly_types = {};  ///< only with --verbose
   };
 
   OutputFile& open_in_directory(Outputs& outputs, const std::string& name, std::optional<Derived> kind) const {
@@ -287,30 +290,46 @@ class ElleCliCommand final : public Command {
   [[nodiscard]] Judged judge_file(const std::string& file, const ElleChecker& checker, Console& console) const {
     Result<elle::Readings, std::vector<InputError>> readings = read_file(file, checker);
     if (!readings) return {.judgement = judge(file, Unexpected(std::move(readings).error()), {})};
-    Judged judged = judge_history(file, std::move(readings->history), checker);
+    Judged judged = judge_with_anomalies(file, std::move(readings->history), checker);
     if (judged.answer != Answer::satisfied || !readings->as_elle) return judged;
     HistoryOrErrors& other = *readings->as_elle;
-    if (other && judge_history(file, std::move(other).value(), checker).answer == Answer::satisfied) return judged;
+    if (other && judge_history(file, std::move(other).value(), checker, asked_, false).answer == Answer::satisfied) return judged;
     console.err << file << ": unknown, because elle-cli may read the file differently: it takes real time from the order of the events, "
                 << "not from :time, and it believes the reads of :info transactions. 'clio check' does neither.\n";
     judged.answer = Answer::unknown;
     return judged;
   }
 
+  /// Judges further models if an anomaly may settle an unknown answer, or if --verbose has to list the anomalies.
+  [[nodiscard]] Judged judge_with_anomalies(const std::string& file, History history, const ElleChecker& checker) const {
+    const bool explains = verbose_ || !directory_.empty(), may_refute = std::any_of(asked_.begin(), asked_.end(), forbids_g_single);
+    if (!checker.of_elle || (!verbose_ && !may_refute)) return judge_history(file, std::move(history), checker, asked_, explains);
+    const auto copy = [&] { return copy_with_header(history, all_operations(history), history.header()); };
+    const JudgeElleModel judge_one = [&](const ElleModel& model) { return judge_history(file, copy(), checker, {model}, true).judgement; };
+    Judged judged = judge_history(file, copy(), checker, asked_, explains);
+    if (!judged.judgement.judged()) return judged;
+    if (judged.answer == Answer::unknown && may_refute) {
+      if (std::optional<Judgement> refutation = find_g_single(judge_one)) judged = {*std::move(refutation), Answer::violated};
+    }
+    if (judged.answer == Answer::violated && verbose_) judged.anomaly_types = elle_anomaly_types(asked_, judged.judgement, judge_one);
+    return judged;
+  }
+
   /// Models without sessions get a history of their own. The evidence is that of the worse answer.
-  [[nodiscard]] Judged judge_history(const std::string& file, History history, const ElleChecker& checker) const {
-    std::vector<ElleModel> models = models_for(history), sessionless = models;
+  [[nodiscard]] Judged judge_history(const std::string& file, History history, const ElleChecker& checker,
+                                     const std::vector<ElleModel>& asked, bool explains) const {
+    std::vector<ElleModel> models = models_for(history, asked), sessionless = models;
     std::erase_if(models, [](const ElleModel& model) { return !model.sessions; });
     std::erase_if(sessionless, [](const ElleModel& model) { return model.sessions; });
-    if (sessionless.empty()) return judge_models(file, std::move(history), checker, models);
-    Judged judged = judge_models(file, without_sessions(history), checker, sessionless);
+    if (sessionless.empty()) return judge_models(file, std::move(history), checker, models, explains);
+    Judged judged = judge_models(file, without_sessions(history), checker, sessionless, explains);
     if (models.empty() || judged.answer == Answer::violated || !judged.judgement.judged()) return judged;
-    Judged other = judge_models(file, std::move(history), checker, models);
+    Judged other = judge_models(file, std::move(history), checker, models, explains);
     return other.answer == Answer::satisfied ? std::move(judged) : std::move(other);
   }
 
   [[nodiscard]] Judged judge_models(const std::string& file, History history, const ElleChecker& checker,
-                                    const std::vector<ElleModel>& models) const {
+                                    const std::vector<ElleModel>& models, bool explains) const {
     Judged judged;
     if (history.object() != checker.object && !reads_nothing(history)) {
       judged.judgement.path = file;
@@ -328,8 +347,7 @@ class ElleCliCommand final : public Command {
     Question question;
     question.models = checker.of_elle ? rows_of(models) : std::vector{&kLinearizable};
     question.options.limits = limits_.limits();
-    question.options.explain = question.options.keep_witnesses = verbose_ || !directory_.empty();
-    question.warn = verbose_ || !directory_.empty();
+    question.options.explain = question.options.keep_witnesses = question.warn = explains;
     const std::optional<ElleDependencies> dependencies = checker.of_elle ? std::optional(ElleDependencies(history)) : std::nullopt;
     if (checker.object == Object::mutex) history = mutex_as_register(history);
     if (question.models.front() == &kReadUncommitted)
@@ -353,8 +371,7 @@ class ElleCliCommand final : public Command {
   }
 
   /// The models that were asked, with the rows that can judge this history.
-  [[nodiscard]] std::vector<ElleModel> models_for(const History& history) const {
-    std::vector<ElleModel> models = asked_;
+  static std::vector<ElleModel> models_for(const History& history, std::vector<ElleModel> models) {
     for (ElleModel& model : models) {
       if (model.holds_with == &kReadUncommitted && appends_twice(history)) model = {model.name, &kAdyaReadCommitted, nullptr};
       for (const Model** row : {&model.holds_with, &model.violated_with}) {
@@ -384,7 +401,7 @@ class ElleCliCommand final : public Command {
   }
 
   ExitStatus report(const Judged& judged, Console& console) const {
-    const auto& [judgement, answer] = judged;
+    const auto& [judgement, answer, anomaly_types] = judged;
     if (!judgement.judged()) {
       console.out << std::flush;
       console.err << (judgement.error ? error_text(judgement.path, *judgement.error)
@@ -392,8 +409,10 @@ class ElleCliCommand final : public Command {
                   << '\n';
       return exit_status_of(judgement);
     }
+    const std::string types = Value(Value::Array(anomaly_types.begin(), anomaly_types.end())).to_json();
     if (verbose_)
-      console.out << validity_json(answer) << R"(,"clio":)" << judgement_json(judgement) << "}\n";
+      console.out << validity_json(answer) << (anomaly_types.empty() ? "" : R"(,"anomaly-types":)" + types) << R"(,"clio":)"
+                  << judgement_json(judgement) << "}\n";
     else
       console.out << judgement.path << " \t " << elle_word(answer) << '\n';
     console.out << std::flush;

@@ -69,6 +69,16 @@ const std::vector<ElleCliCase> kElleCliCases{
     {"StrongSessionSerializableKeepsThem", {"-m", "list-append", "-c", "strong-session-serializable"}, kOwnAppendMissed, "false", 1},
     {"TheDefaultIsStrictSerializable", {"-m", "list-append"}, kOwnAppendMissed, "false", 1},
     {"BetweenTwoRowsBothMustAgree", {"-m", "list-append", "-c", "update-serializable"}, kListWriteSkew, "unknown", 3},
+    {"AFracturedReadRefutesParallelSnapshots", {"-m", "rw-register", "-c", "parallel-snapshot-isolation"}, kFractured, "false", 1},
+    {"AFracturedReadRefutesAConsistentView", {"-m", "rw-register", "-c", "consistent-view"}, kFractured, "false", 1},
+    {"ALongForkRefutesNoConsistentView", {"-m", "rw-register", "-c", "consistent-view"}, kForked, "unknown", 3},
+    {"ACycleThroughTheOrderOfAListRefutesAConsistentView",
+     {"-m", "list-append", "-c", "consistent-view"},
+     together("[[:append :x 1] [:append :y 1]]", "[[:r :x nil] [:append :y 2]]", "[[:append :x 1] [:append :y 1]]",
+              "[[:r :x []] [:append :y 2]]") +
+         txn(2, "[[:r :y [1 2]]]"),
+     "false",
+     1},
     {"AllModelsMustHold", {"-m", "list-append", "-c", "read-committed,repeatable-read"}, kListWriteSkew, "false", 1},
     {"RwRegisterSatisfied",
      {"-m", "rw-register"},
@@ -194,6 +204,18 @@ TEST(ElleCliReadings, AreUnknownWhereOnlyTheReadsOfAnInfoTransactionShowAnAnomal
   };
   EXPECT_EQ(judged_as_lists(history("[2 1]")).status, 3);
   EXPECT_EQ(judged_as_lists(history("[1 2]")).status, 0);
+}
+
+TEST(ElleCliAnomalyTypes, NameTheWorseAnomalyBehindAWriteSkew) {
+  const TemporaryFolder folder;
+  const std::string fractured = txn(5, "[[:append :a 1] [:append :b 1]]") + txn(6, "[[:r :b []] [:r :a [1]]]");
+  const auto verbose = [&](const std::string& history, const std::string& model) {
+    return run_clio({"elle-cli", "-m", "list-append", "-c", model, "--verbose", folder.write("history.edn", history)}).text;
+  };
+  EXPECT_TRUE(verbose(kListWriteSkew, "serializable").starts_with(R"({"valid?":false,"anomaly-types":["G2-item"],)"));
+  for (const char* model : {"serializable", "strict-serializable", "consistent-view"})
+    EXPECT_NE(verbose(kListWriteSkew + fractured, model).find(R"("anomaly-types":["G-single-item")"), std::string::npos) << model;
+  EXPECT_EQ(verbose(kListWriteSkew, "snapshot-isolation").find("anomaly-types"), std::string::npos);
 }
 
 INSTANTIATE_TEST_SUITE_P(Histories, ElleCli, testing::ValuesIn(kElleCliCases), [](const auto& one) { return one.param.name; });
