@@ -61,8 +61,7 @@ void add_shortfalls_of_operations(const Coverage& coverage, std::vector<Warning>
   }
   if (!never.empty() && all.answered > 0)
     found.push_back({"kind-unanswered", "no " + listed(never, "or") + " ever succeeded; read the clients' why, or give more ops or seeds"});
-  if (!coverage.unmatched.empty() && !rules_are_in_doubt(coverage))
-    found.push_back({"unmatched-responses", unmatched_text(coverage)});
+  if (!coverage.unmatched.empty() && !rules_are_in_doubt(coverage)) found.push_back({"unmatched-responses", unmatched_text(coverage)});
   if (!coverage.unusable_answers.empty() && coverage.unusable_ok == 0) found.push_back({"unusable-answers", unusable_text(coverage)});
 }
 

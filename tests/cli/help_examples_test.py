@@ -76,7 +76,8 @@ class Examples(unittest.TestCase):
         if re.search(NOT_RUN, example):
             known = re.findall(r"--[a-z-]+", "".join(re.sub(r"\nExamples:\n(.+\n)+", "", printed(*one.split(), "--help"))
                                                      for one in commands() if one.startswith(command)))
-            return self.assertLessEqual(set(re.findall(r" (--[a-z-]+)", example)), set(known))
+            without_server = re.sub(r"--server '[^']*'", "--server", example)
+            return self.assertLessEqual(set(re.findall(r" (--[a-z-]+)", without_server)), set(known))
         for beginning, script in BEFORE.items():
             if example.startswith(beginning):
                 self.shell(script, folder)

@@ -40,9 +40,8 @@ TEST_F(GateOfObjects, ShrinksWithinTransactions) {
   workload().update({{"object", "list"}, {"transactions", 4}});
   subject()["keeps"] = {"strict-serializable"};
   ASSERT_EQ(gate(), 1) << said();
-  const std::string further = "gate.json --from 1 --seeds 1 --shrink 600";
-  ASSERT_TRUE(has_said("shrink further: clio gate " + further)) << said();
-  ASSERT_EQ(gate(further), 1) << said();
+  EXPECT_FALSE(has_said("shrink further")) << "two operations and one fault are small enough: " << said();
+  ASSERT_EQ(gate("gate.json --from 1 --seeds 1 --shrink 600"), 1) << said();
   EXPECT_EQ(failure().grade, Grade::violated);
   EXPECT_EQ(failure().shrinking, "");
   ASSERT_EQ(failure().needed_faults.size(), 1U);
@@ -126,7 +125,7 @@ TEST_F(GateOfObjects, MakesFinalReadsAfterTransactions) {
   EXPECT_EQ(said(), "4\n") << "two sessions read two keys";
   subject()["client"] = "grep --line-buffered -e txn -e ready | " + kClient;
   EXPECT_EQ(gate(), 0) << "a client that gets only transactions must do: " << said();
-  subject()["client"] = kClient + R"( | sed -u 's/"txn"/"note": 1, &/')";
+  subject()["client"] = kClient + R"( | sed -u 's/"txn"/"node": "n0", &/')";
   EXPECT_EQ(gate(), 0) << "the operations need not be the first member of an answer: " << said();
 }
 

@@ -52,8 +52,9 @@ TEST_F(SharedStarts, FallBackToPlainRunsAndSayWhy) {
   set_flaws("");
   subject()["server"] = "echo >outside; " + subject()["server"].get<std::string>();
   config_["run_twice"] = 1, config_["seeds"]["count"] = 2;
-  ASSERT_EQ(gate(), 0) << said();
+  ASSERT_EQ(gate("gate.json --verbose"), 0) << said();
   EXPECT_EQ(result().cases.at(0).run_twice, 2U);
+  EXPECT_NE(said().find("a server wrote outside"), std::string::npos) << said();
   EXPECT_NE(said().find("runs are slower"), std::string::npos) << said();
 }
 

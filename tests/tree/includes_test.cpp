@@ -32,7 +32,7 @@ const std::vector<std::pair<std::string, Folders>> kLayers{
     {"draw", {"checker", "adapters", "text", "judgement"}},
     {"report", {"checker", "adapters", "text", "judgement", "draw"}},
     {"watch", {"checker", "adapters", "judgement"}},
-    {"jepsen", {"checker", "adapters", "text"}},
+    {"jepsen", {"checker", "adapters", "text", "judgement"}},
     // Running.
     {"tracer", {}},
     {"api", {"checker", "adapters", "text", "json"}},
@@ -52,9 +52,8 @@ const std::vector<std::pair<std::string, Folders>> kLayers{
     // Programs and libraries.
     {"c_api", {"checker", "adapters", "judgement", "report"}},
     {"playground", {"checker", "adapters", "text", "json", "judgement", "report", "run", "store", "record"}},
-    {"cli",
-     {"checker", "adapters", "text",    "verify", "certificate", "judgement", "draw",     "report",  "watch", "jepsen", "run", "store",
-      "runtime", "clients",  "servers", "record", "maelstrom",   "search",    "subjects", "compare", "gate",  "json",   "api"}}};
+    {"cli", {"checker", "adapters", "text",    "verify",  "certificate", "judgement", "draw",   "report",   "watch",   "jepsen", "run",
+             "store",   "runtime",  "clients", "servers", "record",      "maelstrom", "search", "subjects", "compare", "gate",   "api"}}};
 
 /// "checker" for checker/check.hpp, and "gate" for src/gate/gate.hpp.
 std::string folder_of(const fs::path& file) { return (*file.begin() == "src" ? *std::next(file.begin()) : *file.begin()).string(); }
