@@ -162,7 +162,7 @@ Response send_request(const Api& api, const Request& request, const std::string&
   for (;;) {
     const std::optional<std::size_t> size = left().count() > 0 ? socket.try_receive(buffer) : std::nullopt;
     bytes.append(buffer.data(), size.value_or(0));
-    const Response response = parse_response(api.protocol, bytes, size == 0U);
+    Response response = parse_response(api.protocol, bytes, size == 0U);
     if (response.state == State::incomplete) {
       if (!size) return {State::incomplete, bytes.empty() ? "no response in time" : "no complete response in time"};
       if (size == 0U)

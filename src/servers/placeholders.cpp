@@ -17,7 +17,7 @@
 namespace clio {
 namespace {
 
-constexpr std::string_view kAdvertised = "advertised_", kOthers = "other_";
+constexpr std::string_view kAdvertised = "advertised_", kOtherPrefix = "other_";
 constexpr std::string_view kPortForms[] = {"port", "ports", "address", "addresses"};
 /// What newcomers guess. A server would accept these as they are: all nodes would share a folder named {data}, for example.
 constexpr std::string_view kGuessedPlaceholders[] = {"data", "dir", "datadir", "directory", "peers", "seed"};
@@ -141,8 +141,8 @@ class PlaceholderFiller {
 
   /// {other_NAME} is the list {NAME} without this node's entry, and {other_ids} has the ids. Nothing for other names.
   std::optional<std::vector<std::string>> list_of_others(std::string_view name, std::string& separator) {
-    if (!name.starts_with(kOthers) || view_.node >= launch_.nodes) return std::nullopt;
-    std::vector<std::string> entries = list(name.substr(kOthers.size()), separator);
+    if (!name.starts_with(kOtherPrefix) || view_.node >= launch_.nodes) return std::nullopt;
+    std::vector<std::string> entries = list(name.substr(kOtherPrefix.size()), separator);
     for (std::size_t id = entries.size(); name == "other_ids" && id < group().size; ++id) entries.push_back(id_text(id));
     if (entries.empty()) return std::nullopt;
     entries.erase(entries.begin() + static_cast<std::ptrdiff_t>(view_.node - group().first));
