@@ -49,6 +49,18 @@ bool looks_like_placeholder(std::string_view word, const std::vector<std::string
   return std::any_of(known.begin(), known.end(), is_near) || std::any_of(std::begin(kPortForms), std::end(kPortForms), is_port);
 }
 
+/// Older versions rejected {other_ports} and the like, but kept {other_ids} as text, such as a variable of Python. So the other lists that
+/// begin with "other_" are placeholders only beside one of ports or addresses.
+bool has_other_ports(std::string_view text, const Launch& launch) {
+  for (const std::string& prefix : port_prefixes(launch)) {
+    for (const char* form : {"ports", "addresses"}) {
+      const std::string name = std::string(kOtherPrefix) + prefix + form;
+      if (text.find("{" + name) != std::string_view::npos || text.find("." + name) != std::string_view::npos) return true;
+    }
+  }
+  return false;
+}
+
 class PlaceholderFiller {
  public:
   /// Without a runtime, it only checks the placeholders.
@@ -58,6 +70,7 @@ class PlaceholderFiller {
   std::string filled(std::string_view text) {
     std::string in_name = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-[]";
     if (cluster_.has_roles() || !launch_.members.empty()) in_name += '.';
+    has_other_ports_ = has_other_ports(text, launch_);
     std::string result;
     for (std::size_t at = 0; at < text.size(); ++at) {
       const bool opens = text[at] == '{' && (at == 0 || text[at - 1] != '$');
@@ -121,6 +134,7 @@ class PlaceholderFiller {
         launch_, runtime_,
         {.id = view_.id % group->size, .node = index(group->node(view_.id)), .at_home = view_.at_home, .changes = view_.changes});
     of_role.in_list_ = in_list_;
+    of_role.has_other_ports_ = has_other_ports_;
     if (std::optional<std::string> value = of_role.own_value_of(inside, shown)) return value;
     refuse(shown, known);
   }
@@ -142,6 +156,7 @@ class PlaceholderFiller {
   /// {other_NAME} is the list {NAME} without this node's entry, and {other_ids} has the ids. Nothing for other names.
   std::optional<std::vector<std::string>> list_of_others(std::string_view name, std::string& separator) {
     if (!name.starts_with(kOtherPrefix) || view_.node >= launch_.nodes) return std::nullopt;
+    if (!has_other_ports_ && !name.ends_with("_ports") && !name.ends_with("_addresses")) return std::nullopt;
     std::vector<std::string> entries = list(name.substr(kOtherPrefix.size()), separator);
     for (std::size_t id = entries.size(); name == "other_ids" && id < group().size; ++id) entries.push_back(id_text(id));
     if (entries.empty()) return std::nullopt;
@@ -244,6 +259,7 @@ class PlaceholderFiller {
   }
 
   const Launch& launch_;
+  bool has_other_ports_ = false;  ///< of the text that is being filled
   Runtime* runtime_;
   PointOfView view_;
   const run::Cluster cluster_;

@@ -74,6 +74,10 @@ class Starting(GateTest):
         self.gate(0, "print(*ARGUMENTS)", "{id} {other_ids} {other_ports} {other_addresses[1]} '{id+1}'", first_id=1)
         self.assertIn("2 1,3 20000,20002 127.0.0.1:20002 {id+1}\n", self.log_of("n1"))
 
+    def test_a_command_that_had_other_ids_as_text_keeps_it(self):
+        self.gate(0, "print(*ARGUMENTS)", "{id} {other_ids}")
+        self.assertIn("1 {other_ids}\n", self.log_of("n1"))
+
     def test_nodes_may_start_in_order_and_the_first_with_another_command(self):
         joins = "time.sleep(1) if ARGUMENTS == ['first'] else socket.create_connection((b'127.0.0.1', int(ARGUMENTS[0]))).close()"
         first = "exec python3 -S server.py {port} first"
