@@ -64,6 +64,28 @@ bool one_longer(const Value& a, const Value& b, std::size_t least) {
          std::equal(fewer->begin(), fewer->end(), more->begin());
 }
 
+/// As told_as(). With `newest_first`, the object returns its lists in reverse.
+History translated(Object object, const History& history, std::span<const OpId> operations, const Value& empty, bool newest_first) {
+  const Kind put = object == Object::queue ? Kind::enqueue : object == Object::stack ? Kind::push : Kind::append;
+  const Kind take = object == Object::queue ? Kind::dequeue : object == Object::stack ? Kind::pop : Kind::read;
+  Header header = timing_of(history);
+  header.object = object;
+  return retold(history, operations, std::move(header),
+                [&](Operation& row, HistoryBuilder& builder) {
+                  const Value* const value = given(history.values().entry(row.expected));
+                  Value small;
+                  const Value& answer = history.values().at(row.status == Status::ok ? row.value : kNull, small);
+                  const bool nothing = take != Kind::read && answer == empty;
+                  row.kind = value != nullptr ? put : take;
+                  row.value = value != nullptr ? builder.value(*value) : nothing ? kNull : builder.value(answer);
+                  if (const Value::Array* const list = answer.as_array(); newest_first && value == nullptr && list != nullptr)
+                    row.value = builder.value(Value::Array(list->rbegin(), list->rend()));
+                  row.expected = kNull;
+                  row.success = true;
+                })
+      .history;
+}
+
 class Comparison {
  public:
   explicit Comparison(const History& history) : history_(history), server_(history.header().user->serve()) {}
@@ -74,7 +96,7 @@ class Comparison {
     if (!object || !answers_fit(*object)) return std::nullopt;
     std::vector<OpId> all;
     for (std::size_t i = 0; i < history_.size(); ++i) all.push_back(id_at<OpId>(i));
-    return told_as(*object, history_, all, empty_.value_or(Value()), newest_first_);
+    return translated(*object, history_, all, empty_.value_or(Value()), newest_first_);
   }
 
  private:
@@ -234,25 +256,8 @@ std::optional<History> as_built_in(const History& history) try {
   return std::nullopt;
 }
 
-History told_as(Object object, const History& history, std::span<const OpId> operations, const Value& empty, bool newest_first) {
-  const Kind put = object == Object::queue ? Kind::enqueue : object == Object::stack ? Kind::push : Kind::append;
-  const Kind take = object == Object::queue ? Kind::dequeue : object == Object::stack ? Kind::pop : Kind::read;
-  Header header = timing_of(history);
-  header.object = object;
-  return retold(history, operations, std::move(header),
-                [&](Operation& row, HistoryBuilder& builder) {
-                  const Value* const value = given(history.values().entry(row.expected));
-                  Value small;
-                  const Value& answer = history.values().at(row.status == Status::ok ? row.value : kNull, small);
-                  const bool nothing = take != Kind::read && answer == empty;
-                  row.kind = value != nullptr ? put : take;
-                  row.value = value != nullptr ? builder.value(*value) : nothing ? kNull : builder.value(answer);
-                  if (const Value::Array* const list = answer.as_array(); newest_first && value == nullptr && list != nullptr)
-                    row.value = builder.value(Value::Array(list->rbegin(), list->rend()));
-                  row.expected = kNull;
-                  row.success = true;
-                })
-      .history;
+History told_as(Object object, const History& history, std::span<const OpId> operations, const Value& empty) {
+  return translated(object, history, operations, empty, false);
 }
 
 }  // namespace clio

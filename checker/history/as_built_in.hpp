@@ -13,8 +13,7 @@ namespace clio {
 [[nodiscard]] std::optional<History> as_built_in(const History& history);
 
 /// Operations of a user's object, told as those of a queue, a stack or a list: what is given a value puts it in, everything else takes one
-/// out or reads them. `empty`: what a server answers that has none to give out. `newest_first`: lists are answered in reverse.
-[[nodiscard]] History told_as(Object object, const History& history, std::span<const OpId> operations, const Value& empty = {},
-                              bool newest_first = false);
+/// out or reads them. `empty`: what a server answers that has none to give out.
+[[nodiscard]] History told_as(Object object, const History& history, std::span<const OpId> operations, const Value& empty = {});
 
 }  // namespace clio
