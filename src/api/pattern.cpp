@@ -145,6 +145,13 @@ std::string field_of(const Tokens& tokens, std::size_t place) {
   return "number";
 }
 
+bool is_node_name(const Tokens& tokens, std::size_t place) {
+  static const std::set<std::string> kFields{"coordinator", "host", "leader", "node", "owner", "primary", "replica", "server"};
+  if (place < 2 || !is_word_character(tokens[place].text.front())) return false;
+  const std::string& separator = tokens[place - (tokens[place - 1].text == "\"" ? 2 : 1)].text;
+  return (separator == ":" || separator == "=") && kFields.contains(last_word_of(field_of(tokens, place)));
+}
+
 std::string usual_wildcard(const Tokens& tokens, std::size_t place) {
   static const std::set<std::string> kCounters{"ballot", "commit", "epoch",   "generation", "id",    "idx", "index",
                                                "lsn",    "offset", "rev",     "revision",   "round", "seq", "sequence",
@@ -214,7 +221,8 @@ std::vector<std::size_t> other_numbers(const Tokens& pattern, const Tokens& resp
   if (pattern.size() != response.size()) return {};
   for (std::size_t i = 0; i < pattern.size(); ++i) {
     if (fits(pattern[i], response[i], 0)) continue;
-    if (!response[i].has_digit() || !(pattern[i].has_digit() || pattern[i].is_value())) return {};
+    const bool are_numbers = response[i].has_digit() && (pattern[i].has_digit() || pattern[i].is_value());
+    if (!are_numbers && !(is_node_name(pattern, i) && is_node_name(response, i))) return {};
     places.push_back(i);
   }
   return places;

@@ -31,6 +31,8 @@ using Tokens = std::vector<Token>;
 
 /// The name of the field that a token belongs to. It is the nearest word before it, or "number" if there is none.
 [[nodiscard]] std::string field_of(const Tokens& tokens, std::size_t place);
+/// True if the token is the value of a field such as "leader", so that it may change like a number does.
+[[nodiscard]] bool is_node_name(const Tokens& tokens, std::size_t place);
 /// The wildcard for a token whose field or form shows that it varies, such as a term or a timestamp. Empty for other tokens.
 [[nodiscard]] std::string usual_wildcard(const Tokens& tokens, std::size_t place);
 /// True if the response has a word such as "error" or "queued", other than in "error": null.
@@ -40,7 +42,7 @@ using Tokens = std::vector<Token>;
 [[nodiscard]] std::optional<std::int64_t> match(const Tokens& pattern, const Tokens& response, std::int64_t written = 0);
 /// True if the response could still match after more tokens have arrived.
 [[nodiscard]] bool is_beginning_of(const Tokens& pattern, const Tokens& response);
-/// The places of the numbers in which the response differs from the pattern. Empty if it differs in anything else.
+/// The places of the numbers and node names in which the response differs from the pattern. Empty if it differs in anything else.
 [[nodiscard]] std::vector<std::size_t> other_numbers(const Tokens& pattern, const Tokens& response);
 
 }  // namespace clio::api

@@ -16,6 +16,11 @@ bool is_error_code(const Tokens& response, std::size_t place) {
                              [&](const char* end) { return boost::iends_with(field, end); });
 }
 
+/// True if the response is the pattern without its value.
+bool lacks_only_value(Tokens pattern, const Tokens& response) {
+  return std::erase_if(pattern, [](const Token& token) { return token.is_value(); }) > 0 && match(pattern, response);
+}
+
 }  // namespace
 
 bool looks_like_error(Protocol protocol, const Tokens& response) {
@@ -45,8 +50,15 @@ Interpretation RuleSet::interpret(const Request& request, const Response& respon
     if (const auto value = match(pattern, tokens, is_update ? request.value : 0)) return {meaning, *value};
   }
   const bool may_be_cut = response.state == Response::State::unframed && response.lines == 0;
-  const auto is_truncation_of = [&](const Rule& rule) { return is_beginning_of(rule.pattern, tokens); };
-  if (may_be_cut && std::ranges::any_of(of_kind(request.kind), is_truncation_of)) return {};
+  const auto truncations =
+      std::ranges::count_if(of_kind(request.kind), [&](const Rule& rule) { return is_beginning_of(rule.pattern, tokens); });
+  const auto is_empty_value = [&](const Rule& rule) { return rule.meaning == Meaning::value && lacks_only_value(rule.pattern, tokens); };
+  if (may_be_cut && truncations > 0) return {};
+  // A crash can also end a response after a whole line, such as a greeting with which several rules begin.
+  const bool may_be_greeting = response.state == Response::State::unframed && truncations > 1;
+  if (!tokens.empty() && std::ranges::any_of(of_kind(request.kind), is_empty_value))
+    return {.unmatched = text_of(tokens), .changed_field = may_be_greeting ? "" : "{value}"};
+  if (may_be_greeting) return {};
 
   Interpretation unmatched;
   bool is_error = looks_like_error(protocol_, tokens);

@@ -16,7 +16,8 @@ struct Interpretation {
   std::int64_t value = 0;               ///< with Meaning::value
   /// If no rule matches and the response does not look like an error: a pattern for it. Such a response may hide a success.
   std::string unmatched = {};
-  /// If that response differs from a rule only in numbers: the field of the first one. It is "{value}" for a value that nobody wrote.
+  /// If that response differs from a rule only in numbers or node names: the field of the first one. It is "{value}" for a value that
+  /// nobody wrote, or an empty one.
   std::string changed_field = {};
 };
 

@@ -47,7 +47,8 @@ void add_shapes(const Family& family, std::size_t first_place, const std::vector
         wildcard = token.text == "{value}" ? "{number}" : "{word}";
       if (token.has_digit() && wildcard.empty() && varies[i] && token.text != "0")
         wildcard = token.is_positive_number() ? "{number}" : "{word}";
-      if (token.has_digit() && std::ranges::count(varying_fields, field_of(tokens, i)) > 0) wildcard = "{word}";
+      if ((token.has_digit() || is_node_name(tokens, i)) && std::ranges::count(varying_fields, field_of(tokens, i)) > 0)
+        wildcard = "{word}";
       if (!wildcard.empty()) pattern[i].text = wildcard;
     }
     by_text.try_emplace(text_of(pattern), Shape{kind, pattern}).first->second.seen.push_back(one);

@@ -25,12 +25,12 @@ std::string unmatched_text(const Coverage& coverage) {
   if (!coverage.changed_fields.empty()) {
     const auto& [field, response] = *coverage.changed_fields.begin();
     if (field == "{value}") {
-      return "a read returned a number that no client wrote: " + shell_quoted(response) +
+      return "a read returned a value that no client wrote: " + shell_quoted(response) +
              ". The store may have corrupted a value. If the response has another meaning, pass it as --missing or --unknown to clio try, "
              "or add it to the gate's rules";
     }
-    return "the response " + shell_quoted(response) + " differs from a rule only in the number after " + field +
-           ". If that number may change, pass --varies " + shell_quoted(field) +
+    return "the response " + shell_quoted(response) + " differs from a rule only in what follows " + field +
+           ". If that may change, pass --varies " + shell_quoted(field) +
            " to clio try, or write {word} for it in the gate's rules. If the response promises less, pass it as --unknown, or add it to "
            "\"unknown\"";
   }

@@ -86,8 +86,14 @@ TEST(UnmatchedResponses, ThatResembleAResultAreNeverSilent) {
   EXPECT_EQ(of_line(Meaning::acknowledged, "OK 3", "OK 2\n").changed_field, "OK");
   EXPECT_EQ(of_line(Meaning::value, "OK {value}", "OK 73100\n").changed_field, "{value}");
   EXPECT_EQ(of_line(Meaning::value, "OK {value}", "OK 73100").changed_field, "") << "a crash may have cut it off";
-  EXPECT_EQ(of_line(Meaning::value, "VALUE {value}", "VALUE \n").unmatched, "VALUE");
+  EXPECT_EQ(of_line(Meaning::value, "VALUE {value}", "VALUE \n").changed_field, "{value}");
+  EXPECT_EQ(interpreted(Meaning::missing, "404 error: no key, leader: alpha", "404 error: no key, leader: beta").changed_field, "leader");
   EXPECT_EQ(interpreted(Meaning::missing, "404 error at alpha", "404 error at beta").unmatched, "404 error at beta");
+}
+
+TEST(UnmatchedResponses, ThatEndAfterAGreetingAreTruncated) {
+  const RuleSet rules({.protocol = Protocol::lines, .rules = {{Meaning::value, {"hello {value} end"}}, {Meaning::missing, {"hello end"}}}});
+  EXPECT_EQ(rules.interpret({Kind::read, "k1"}, parse_response(Protocol::lines, "hello\n", true)).unmatched, "");
 }
 
 }  // namespace
