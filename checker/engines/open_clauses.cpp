@@ -8,6 +8,8 @@ std::vector<int> OpenClauses::show(std::size_t number, std::span<const int> lite
   std::vector<int> clause(literals.begin(), literals.end());
   if (first_[number] != 0) clause.push_back(first_[number]);
   first_[number] = 0;
+  if (is_partly_shown_[number]) std::erase(partly_shown_, number);  // the caller shows more without being asked
+  is_partly_shown_[number] = more;
   if (more) {
     const int others = solver_.new_variable();
     solver_.prefer(-others);
@@ -24,6 +26,7 @@ std::vector<std::size_t> OpenClauses::take_blamed() {
   const auto blamed = std::stable_partition(partly_shown_.begin(), partly_shown_.end(), [&](std::size_t number) { return !solver_.blames(first_[number]); });
   std::vector<std::size_t> taken(blamed, partly_shown_.end());
   partly_shown_.erase(blamed, partly_shown_.end());
+  for (const std::size_t number : taken) is_partly_shown_[number] = false;
   return taken;
 }
 

@@ -21,6 +21,7 @@ class OpenClauses {
   /// Another clause, of which nothing is shown yet; it holds if `unless` does (0: never for that reason). Answers its number: 0, 1, 2 ...
   std::size_t open(int unless) {
     first_.push_back(unless);
+    is_partly_shown_.push_back(false);
     return first_.size() - 1;
   }
   /// Shows these literals of the clause to the solver, the last ones unless `more` are to come. Answers what was added.
@@ -45,6 +46,7 @@ class OpenClauses {
   SatSolver& solver_;
   std::vector<int> first_;                  // by clause, what its next part starts with: `unless`, or that it is none of the others after all
   std::vector<std::size_t> partly_shown_;
+  std::vector<bool> is_partly_shown_;  // by clause
 };
 
 }  // namespace clio
