@@ -33,7 +33,7 @@ bool a_member_holds(const store::Cluster& cluster, const store::Recorded& write)
   for (const store::Node member : cluster.view().members) {
     const auto* replica = replica_at<store::PrimaryBackup>(cluster, member);
     if (replica == nullptr) continue;
-    const store::primary_backup::LogEntry* entry = replica->entry(write.version);
+    const store::primary_backup::LogEntry* entry = replica->entry(write.version % store::kVersionsPerView);
     if (entry != nullptr && entry->token.session == write.session && entry->command == write.command) return true;
     if (replica->content().value(write.command.key) == write.command.value) return true;
   }

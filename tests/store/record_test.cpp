@@ -106,7 +106,9 @@ TEST(RunHistory, HoldsWhatClientsSawAndReadsBackFromAFile) {
     EXPECT_EQ(history.call(op), recorded.call);
     EXPECT_EQ(history.status(op) == Status::ok, recorded.status == store::Completed::Status::ok);
     if (history.status(op) == Status::ok) {
-      EXPECT_EQ(history.version(op), static_cast<std::int64_t>(recorded.version));
+      // Version 0 is recorded only for a read that found nothing. Otherwise it means that the replica does not know the version.
+      const bool is_known = recorded.version != 0 || (history.kind(op) == Kind::read && history.value(op) == kNull);
+      EXPECT_EQ(history.version(op), is_known ? std::optional(static_cast<std::int64_t>(recorded.version)) : std::nullopt);
     }
   }
   std::ostringstream text;

@@ -23,13 +23,16 @@ class Replicas {
  public:
   Replicas(const store::RunConfig& config, const store::RunResult& run) : has_primary_(!config.protocol->any_writer) {
     std::map<std::tuple<run::Session, std::uint64_t, run::Node>, Log> at_answer;
+    bool has_failed_over = false;
     for (const run::TraceEvent& event : run.trace) {
       if (event.what == What::noted && event.note.what == run::Note::What::applied) apply(event.node, event.note);
+      if (event.what == What::noted && event.note.what == run::Note::What::view && event.note.version > 1) has_failed_over = true;
       if (event.what == What::answered) at_answer[{event.token.session, event.token.request, event.node}] = logs_[event.node];
       if (event.what != What::completed || run.operations[event.operation].command.operation != run::Operation::read) continue;
       const store::Recorded& read = run.operations[event.operation];
       Log& log = before_read[event.operation] = std::move(at_answer[{event.token.session, event.token.request, read.node}]);
-      log.resize(read.version);
+      // The trace may show the answer after later updates. A read's version is its replica's position only until a failover.
+      log.resize(has_failed_over ? last_position_with_version(log, read) : read.version);
     }
   }
 
@@ -40,11 +43,20 @@ class Replicas {
   bool ordered_twice = false;
 
  private:
+  /// The length of the longest prefix in which the read's key still has the version that the read returned.
+  std::size_t last_position_with_version(const Log& log, const store::Recorded& read) const {
+    if (read.value && read.version == 0) return log.size();  // the replica did not know the version
+    std::size_t position = read.version % store::kVersionsPerView;
+    while (position < log.size() && key_of_.at(log[position]) != read.command.key) ++position;
+    return position;
+  }
+
   void apply(run::Node node, const run::Note& note) {
     Log& log = logs_[node];
     if (!note.value) log = logs_[note.node];  // a snapshot of that node
     log.resize(note.version - (note.value ? 1 : 0));
     if (!note.value) return;
+    key_of_[*note.value] = note.key;
     if (before_update.emplace(*note.value, log).second) {
       std::size_t time = has_primary_ ? stamps.size() : 0;
       for (const std::int64_t earlier : log) time = std::max(time, stamps.at(earlier).first);
@@ -56,6 +68,7 @@ class Replicas {
 
   const bool has_primary_;
   std::map<run::Node, Log> logs_;
+  std::map<std::int64_t, store::Key> key_of_;  ///< by value
 };
 
 /// The value of the newest update of its key that its replica had applied; 0 if there is none.

@@ -35,6 +35,9 @@ enum class Reads : std::uint8_t {
 };
 inline constexpr Reads kLastReads = Reads::lease;
 
+/// An asynchronous failover reuses places in the order of writes. So its answers add this much to a place for each view after the first.
+inline constexpr Version kVersionsPerView = 1'000'000'000;
+
 /// What a session has seen and carries along from replica to replica: nothing, a version (one number), or a vector clock (one number a node).
 /// A replica that shows a session less than its context breaks what the session was shown before.
 using Context = std::vector<std::uint64_t>;
@@ -52,7 +55,7 @@ struct Answer {
   Outcome outcome = Outcome::ok;
   bool success = true;      ///< of a cas
   Value value;              ///< of a read; of a failed cas what the key held
-  Version version = 0;      ///< how much the answering replica had applied
+  Version version = 0;      ///< a write's place in the order, or how much the answering replica had applied; see kVersionsPerView
   Node redirect = kNobody;
   Context context;          ///< what the session has now seen
 

@@ -185,7 +185,7 @@ void Replica::apply(Effects& effects) {
 }
 
 void Replica::answer(const Proposal& proposal, const Done& done, Effects& effects) {
-  effects.reply(proposal.token, {.success = done.success, .value = done.value, .version = std::max(done.version, state_.applied())});
+  effects.reply(proposal.token, {.success = done.success, .value = done.value, .version = done.version});
 }
 
 /// Sends what is under way again to those who have not accepted it.

@@ -64,8 +64,9 @@ namespace {
 /// What a session has been shown: the length of a prefix of the order of writes.
 Version shown(const Context& context) { return context.empty() ? 0 : context.front(); }
 
-Answer answer_of(const Command& command, const Done& done) {
-  return {.outcome = Outcome::ok, .success = command.operation != Operation::cas || done.success, .value = done.found, .version = done.version,
+Answer answer_of(const Command& command, const Done& done, Version version) {
+  if (!done.success && version > kVersionsPerView) version = 0;  // it is a read, and would claim to have seen the writes that were lost
+  return {.outcome = Outcome::ok, .success = command.operation != Operation::cas || done.success, .value = done.found, .version = version,
           .redirect = kNobody, .context = {done.version}};
 }
 
@@ -107,7 +108,7 @@ void PrimaryBackup::write(Time now, const ClientRequest& request, Effects& effec
   if (token.request == asked.ordered && leads()) {
     const auto done = state_.done.find(token.session);
     if (done == state_.done.end() || done->second.request != token.request) asked.waiting = token.request;
-    else if (may_serve(now)) effects.reply(token, answer_of(request.command, done->second));
+    else if (may_serve(now)) effects.reply(token, answer_of(request.command, done->second, reported(done->second.version)));
     else turn_away(request, effects);
     return;
   }
@@ -143,12 +144,13 @@ void PrimaryBackup::read_locally(Time now, const ClientRequest& request, Effects
 
 void PrimaryBackup::answer_read(Token token, Key key, Effects& effects) const {
   explain(effects, self_, " answers from its own copy", leads() ? "" : ", without asking the primary");
-  Answer answer{.outcome = Outcome::ok, .success = true, .value = state_.value(key), .version = applied_, .redirect = kNobody, .context = {applied_}};
+  Answer answer{.outcome = Outcome::ok, .success = true, .value = state_.value(key), .version = reported_for(key, applied_), .redirect = kNobody, .context = {applied_}};
   if (bugs_.serve_uncommitted) {
     for (std::size_t i = applied_ - base_; i < log_.size(); ++i) {
       if (log_[i].command.key == key && log_[i].command.operation == Operation::write) answer.value = log_[i].command.value;
     }
-    answer.context = {answer.version = end()};
+    answer.context = {end()};
+    answer.version = reported_for(key, end());
   }
   effects.reply(token, std::move(answer));
 }
@@ -186,12 +188,13 @@ void PrimaryBackup::apply_up_to(Version version, Time now, Effects& effects) {
     const LogEntry& entry = log_[applied_ - base_];
     ++applied_;
     const Done& done = state_.apply(applied_, entry.token, entry.command);
+    if (done.success && !policy_.synchronous) version_of_key_[entry.command.key] = reported(applied_);
     effects.note({.what = Note::What::applied, .token = entry.token, .key = entry.command.key, .value = entry.command.value, .version = applied_, .text = {}});
     if (!serves()) continue;
     effects.note({.what = Note::What::committed, .token = entry.token, .key = entry.command.key, .value = entry.command.value, .version = applied_, .text = {}});
     if (Asked& asked = asked_[entry.token.session]; asked.waiting == entry.token.request) {
       asked.waiting = 0;
-      effects.reply(entry.token, answer_of(entry.command, done));
+      effects.reply(entry.token, answer_of(entry.command, done, reported(done.version)));
     }
   }
   if (applied_ >= recorded_ + snapshot_every_) persist_record(effects);
@@ -208,6 +211,17 @@ std::string PrimaryBackup::state() const {
   out += ", applied " + std::to_string(applied_) + " of " + std::to_string(end()) + ", values ";
   wire::Describer(out).put(state_.values);
   return out;
+}
+
+Version PrimaryBackup::reported(Version place) const {
+  if (policy_.synchronous) return place;
+  return view_at(place) == 0 ? 0 : (view_at(place) - 1) * kVersionsPerView + place;
+}
+
+Version PrimaryBackup::reported_for(Key key, Version place) const {
+  if (policy_.synchronous || view_at(place) <= 1) return reported(place);
+  const auto found = version_of_key_.find(key);
+  return found == version_of_key_.end() || place != applied_ ? 0 : found->second;
 }
 
 const LogEntry* PrimaryBackup::entry(Version version) const { return version > base_ && version <= end() ? &log_[version - base_ - 1] : nullptr; }

@@ -115,6 +115,11 @@ class PrimaryBackup final : public ManagedProtocol {
   [[nodiscard]] Version shows() const { return bugs_.serve_uncommitted ? end() : applied_; }
   [[nodiscard]] Version committable() const;
   [[nodiscard]] std::uint64_t view_at(Version version) const;
+  /// The version that clients are told for a place in the order; 0 if the write's view is no longer in memory.
+  [[nodiscard]] Version reported(Version place) const;
+  /// The same for a read at that place. After an asynchronous failover it is the version of the value, or 0 if that is unknown, because
+  /// the replica's position would also cover the writes that were lost.
+  [[nodiscard]] Version reported_for(Key key, Version place) const;
   [[nodiscard]] bool matches(const primary_backup::Report& report) const;
 
   const Node self_;
@@ -126,6 +131,7 @@ class PrimaryBackup final : public ManagedProtocol {
   // What is held: a state at applied_, and the log from base_ (at most applied_) to end().
   primary_backup::State state_;
   Version applied_ = 0;
+  std::map<Key, Version> version_of_key_;  ///< as reported; only of the writes applied since the last restart or snapshot received
   Version base_ = 0;
   std::uint64_t base_view_ = 0;  ///< of the write at base_
   std::deque<primary_backup::LogEntry> log_;

@@ -262,6 +262,7 @@ void PrimaryBackup::on(Time now, Node from, const Bring& bring, Effects& effects
     if (bring.snapshot) {
       if (bring.snapshot->version != bring.from) return ignore(bring.view, effects);
       state_ = bring.snapshot->state;
+      version_of_key_.clear();
       applied_ = base_ = bring.from;
       base_view_ = bring.snapshot->view;
       log_.clear();
