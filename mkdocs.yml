@@ -25,6 +25,7 @@ nav:
       - Check a history: docs/usage.md
       - Your own logs: adapters/table/README.md
       - Library: docs/library.md
+      - Use version numbers: docs/version-order.md
       - Your own objects: docs/objects.md
       - Watch a test: docs/watch.md
       - Replace elle-cli: docs/elle-cli.md

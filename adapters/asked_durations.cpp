@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "adapters/declared_versions.hpp"
 #include "adapters/lint.hpp"
 #include "adapters/moved_times.hpp"
 #include "checker/explain/rounded_time.hpp"
@@ -72,6 +73,9 @@ HistoryOrErrors with_asked_durations(History history, const Format* format, cons
   const auto refuse = [](const char* flag, const std::string& why) {
     return Unexpected(std::vector<InputError>{{0, std::string(flag) + " cannot be applied: " + why}});
   };
+  HistoryOrErrors declared = with_declared_versions(std::move(history), options);
+  if (!declared) return declared;
+  history = *std::move(declared);
   if (options.staleness) {
     const Result<Time, std::string> bound = history.empty() ? Time{0} : steps_of(*options.staleness, Rounding::down, history, format);
     if (!bound) return refuse("--staleness", bound.error());

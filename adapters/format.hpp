@@ -61,6 +61,7 @@ struct ReadOptions {
   std::vector<table::Doubt>* doubts = nullptr;           ///< borrowed; if set, unknown words are only listed there
   std::optional<Object> built_in = std::nullopt;         ///< for readers of tables; load() and read_text() set it if `object` names a built-in one
   bool is_for_a_gate = false;                            ///< advice shows the JSON of a gate's subject instead of a command line
+  bool version_order = false;                            ///< declares Header::version_order, whatever the file says
 };
 
 /// Begins each option in the message of a rejection. Any other line break in a message comes from the user's file.

@@ -255,6 +255,7 @@ void Linter::look_at_unwritten_values() {
 }
 
 void Linter::look_at_repeated_values() {
+  if (history_.header().version_order && !history_.columns().version.empty()) return;
   if (history_.object() == Object::set || history_.object() == Object::counter || history_.object() == Object::mutex ||
       history_.object() == Object::text || history_.object() == Object::user) {
     return;  // what repeats there has no one source anyway

@@ -36,6 +36,7 @@ Rereading::Outcome Rereading::attempt_one(ReadOptions& options) {
   options.read_as = nullptr;
   std::vector<table::Doubt> doubts;  // the question about one always has an answer
   options.doubts = &doubts;
+  options.version_order = false;
   options.staleness = options.settled_after = std::nullopt;  // they may need another mapping, but the file does not
   const std::size_t successes = successes_;
   std::optional<InputError> error;

@@ -57,6 +57,10 @@ std::vector<Verdict> decide_with_doubts(const BaseRelations& relations, std::spa
 }  // namespace
 
 std::string not_applicable(const History& history, const Model& model) {
+  if (history.header().version_order) {
+    if (history.object() != Object::register_ || history.has_scans()) return "the version order is supported only for registers, without scans";
+    if (textbook::is_schedule_model(model)) return "it judges the order of a schedule's steps, and not versions";
+  }
   if (textbook::is_schedule_model(model)) return textbook::not_applicable(history);
   if (model == kKafka || kafka::is_kafka(history.header())) return kafka::not_applicable(history, model);
   if (std::string why = history.transactional() ? "" : scans::not_applicable(history, model); !why.empty()) return why;
@@ -97,7 +101,7 @@ std::vector<Verdict> classify(const History& history, const CheckOptions& option
 
 std::vector<Verdict> classify(const BaseRelations& relations, const CheckOptions& options) {
   std::vector<const Model*> models;
-  if (textbook::not_applicable(relations.history()).empty()) models = {&kConflictSerializable, &kViewSerializable};
+  if (not_applicable(relations.history(), kConflictSerializable).empty()) models = {&kConflictSerializable, &kViewSerializable};
   for (const Model* model : relations.history().transactional() ? transaction_models() : operation_models()) {
     if (not_applicable(relations.history(), *model).empty()) models.push_back(model);
   }

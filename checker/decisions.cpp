@@ -28,6 +28,7 @@
 #include "checker/support/assert.hpp"
 #include "checker/textbook/textbook.hpp"
 #include "checker/validate/validate.hpp"
+#include "checker/validate/versions.hpp"
 #include "checker/views/process_views.hpp"
 
 namespace clio {
@@ -290,7 +291,8 @@ class Decisions {
     if (finding.answer == Answer::satisfied) {
       validate(verdict, finding, limits);
     } else if (options_.explain) {
-      if (model == kLinearizable && history_.object() == Object::register_ && !history_.transactional()) {
+      if (model == kLinearizable && history_.object() == Object::register_ && !history_.transactional() &&
+          !history_.header().version_order) {
         finding.core = earliest_core(history_, std::move(finding.core), decide_by_schedule, limits);
       }
       verdict.counterexample =
@@ -316,6 +318,9 @@ class Decisions {
     if (verdict.model->agreed_by != Agreement::everyone) {
       const std::size_t steps_max = options_.witness ? kViewStepsMax : kUnaskedViewStepsMax;
       verdict.unchecked = validate_by_views(relations_, *verdict.model, finding.sources, limits, steps_max);
+      if (!history_.header().version_order) return;
+      CLIO_ASSERT(validate::wrong_by_versions(history_, *verdict.model, {}, finding.sources).empty());
+      if (is_session_guarantee(*verdict.model)) verdict.unchecked = "with the version order, only the sources of the reads are checked";
       return;
     }
     Budget budget(limits);
@@ -361,7 +366,10 @@ std::vector<Verdict> decide_models(const BaseRelations& relations, std::span<con
   const auto by_offsets = [&](const Model& model) { return model == kKafka || kafka::is_kafka(relations.history().header()); };
   for (std::size_t i = 0; i < models.size(); ++i) {
     verdicts[i].model = models[i];
-    if (textbook::is_schedule_model(*models[i])) {
+    if (relations.history().header().version_order && !not_applicable(relations.history(), *models[i]).empty() &&
+        models[i]->change == Change::none) {
+      staged.push_back(&verdicts[i]);  // which says why
+    } else if (textbook::is_schedule_model(*models[i])) {
       verdicts[i] = textbook::decide(relations.history(), *models[i], options);
       if (options.decided) options.decided(verdicts[i]);
     } else if (by_offsets(*models[i])) {

@@ -22,7 +22,10 @@ namespace clio {
 }
 
 /// implies(), but for this history: rows over transactions also ask of plain lists that each read begins the longest one.
+/// With Header::version_order, a session guarantee needs one order of the writes of all keys that follows the versions.
 [[nodiscard]] inline bool implies_on(const History& history, const Model& stronger, const Model& weaker, bool gaps) {
+  if (history.header().version_order && is_session_guarantee(weaker) && stronger.unit == Unit::operation)
+    return implies(stronger, kSequential, gaps) || (stronger == kRegular && weaker == kReadYourWrites && gaps);
   return implies(stronger, weaker, gaps) && !(judged_as_plain_lists(stronger, history) && weaker.unit == Unit::transaction);
 }
 

@@ -73,7 +73,8 @@ Schedule::Schedule(const BaseRelations& relations, std::vector<const Model*> ask
       tiny_(relations.participant_count() <= at_once_max),
       certain_(sources_are_certain(relations)),
       chosen_(chosen),
-      transactional_(relations) {}
+      transactional_(relations),
+      by_versions_(relations) {}
 
 bool Schedule::asked(const Model& model) const {
   return std::any_of(asked_.begin(), asked_.end(), [&](const Model* other) { return *other == model; });
@@ -86,6 +87,7 @@ unsigned Schedule::stages_of(const Model& model) const {
   if (!asked(model)) return stages_of_helper(model);
   const History& history = relations_->history();
   if (tiny_ || judged_by_bounds(model, history)) return kFastStage;
+  if (history.header().version_order) return kFastStage | kSearchStage;
   const bool alone = asked_.size() == 1;
   if (model == kLinearizable) {
     const bool helped = !certain_ && history.object() == Object::register_;
@@ -99,6 +101,7 @@ unsigned Schedule::stages_of(const Model& model) const {
 
 unsigned Schedule::stages_of_helper(const Model& model) const {
   const History& history = relations_->history();
+  if (history.header().version_order) return model == kLinearizable && !tiny_ && not_applicable(history, model).empty() ? kFastStage : 0;
   if (tiny_ || certain_ || !not_applicable(history, model).empty()) return 0;
   if (model == kLinearizable) {
     // Lists and sets may have one source for each read, which only the fast stage of the model itself finds out.
@@ -145,6 +148,7 @@ bool Schedule::fast_covers(const Model& stronger, const Model& model) const {
 bool Schedule::only_takes_turns(const Model& model, Stage stage) { return stage == Stage::trial && !orders_sessions(model); }
 
 bool Schedule::concurrent() {
+  if (relations_->history().header().version_order) return false;
   return std::none_of(asked_.begin(), asked_.end(), [&](const Model* model) { return over_transactions(*model); }) ||
          transactional_.rows_apart();
 }
@@ -193,6 +197,10 @@ Finding Schedule::attempt(const Model& model, Stage stage, Budget& budget) {
 
 Finding Schedule::by_engine(const Model& model, Stage stage, Budget& budget) {
   const bool at_once = asked(model) && stages_of(model) == bit_of(stage);
+  if (relations_->history().header().version_order) {
+    if (!asked(model)) return by_versions_.guess_linearization(budget);
+    return by_versions_.decide(model, budget, at_once ? Path::automatic : stage == Stage::fast ? Path::fast : Path::search);
+  }
   // A guess that fails takes a tenth of a second, while the search for sources often needs only a few rounds.
   if (stage == Stage::guess && asked(model) && relations_->history().object() == Object::register_) {
     Finding finding = search_for_a_turn(model, first_turn(*relations_), budget);

@@ -10,6 +10,7 @@
 #include "checker/engines/sequential/parts.hpp"
 #include "checker/engines/stage.hpp"
 #include "checker/inference.hpp"
+#include "checker/versions/version_engine.hpp"
 
 namespace clio {
 
@@ -62,6 +63,7 @@ class Schedule {
   bool tiny_, certain_;
   Chosen chosen_;
   TransactionalEngine transactional_;
+  versions::Engine by_versions_;
   std::optional<sequential::Parts> sequential_, cache_;
 };
 

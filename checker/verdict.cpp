@@ -7,12 +7,12 @@ namespace {
 
 constexpr std::array<std::string_view, 3> kAnswers{"satisfied", "violated", "unknown"};
 constexpr std::array<std::string_view, 6> kRelations{"session-order", "reads-from", "write-order", "anti-dependency", "real-time", "visibility"};
-constexpr std::array<std::string_view, 30> kAnomalies{
+constexpr std::array<std::string_view, 33> kAnomalies{
     "thin-air-read", "aborted-read", "future-read", "stale-read", "lost-update", "non-monotonic-read", "read-your-writes-violation",
     "monotonic-writes-violation", "writes-follow-reads-violation", "causality-violation", "divergence", "store-buffering", "long-fork",
     "order-violation", "double-success", "circular-causality", "other-cycle", "intermediate-read", "own-write-missed", "non-repeatable-read",
     "duplicate-elements", "incompatible-order", "dirty-write", "circular-information-flow", "fractured-read", "read-skew", "write-skew", "lost-write",
-    "phantom", "predicate-many-preceders"};
+    "phantom", "predicate-many-preceders", "version-conflict", "version-mismatch", "version-regression"};
 constexpr std::array<std::string_view, 20> kPhenomena{
     "G0", "G0-process", "G0-realtime", "G1a", "G1b", "G1c", "G1c-process", "G1c-realtime", "G-single", "G-single-process", "G-single-realtime",
     "G-nonadjacent", "G-nonadjacent-process", "G-nonadjacent-realtime", "G2-item", "G2-item-process", "G2-item-realtime",
@@ -27,7 +27,7 @@ constexpr std::array<Enum, N> all_of_enum() {
 constexpr auto kAllRelations = all_of_enum<Relation, kRelations.size()>();
 constexpr auto kAllAnomalies = all_of_enum<Anomaly, kAnomalies.size()>();
 constexpr auto kAllPhenomena = all_of_enum<Phenomenon, kPhenomena.size()>();
-static_assert(kAnomalies.size() == static_cast<std::size_t>(Anomaly::predicate_many_preceders) + 1);
+static_assert(kAnomalies.size() == static_cast<std::size_t>(Anomaly::version_regression) + 1);
 static_assert(kPhenomena.size() == static_cast<std::size_t>(Phenomenon::g2_realtime) + 1);
 
 }  // namespace

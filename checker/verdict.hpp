@@ -54,6 +54,10 @@ enum class Anomaly : std::uint8_t {
   // Of scans.
   phantom,                   ///< a scan missed a row, and no order of the transactions lets it
   predicate_many_preceders,  ///< one scan of a transaction shows what another transaction did, and another scan of it does not
+  // With Header::version_order.
+  version_conflict,          ///< two acknowledged updates of a key have one version and different values
+  version_mismatch,          ///< a read's value matches neither its version nor a timed-out update
+  version_regression,        ///< an update has a lower version than one that came before it
 };
 
 /// Adya's class of a cycle (1999; Cerone and Gotsman's G-nonadjacent), or of a read whose value should not have been seen. "Process": session order is part of the cycle; "realtime": real time is.

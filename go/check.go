@@ -71,6 +71,8 @@ type Verdict struct {
 type Options struct {
 	Timeout time.Duration // the answer is Unknown after that
 	Flags   []string      // more options of `clio check`, such as "--report=report.html" or "--staleness=500ms"
+	// VersionOrder declares that the versions order the updates of each key, as `clio check --version-order` does.
+	VersionOrder bool
 }
 
 // TB is the part of testing.TB that Require uses.
@@ -146,6 +148,9 @@ func (o Options) check(history History, consistency string) (Verdict, *input, er
 		o.Timeout = 0
 	} else if o.Timeout > 0 {
 		arguments = append(arguments, fmt.Sprintf("--timeout=%.9f", o.Timeout.Seconds()))
+	}
+	if o.VersionOrder {
+		arguments = append(arguments, "--version-order")
 	}
 	verdict, err := in.judge(append(arguments, o.Flags...), o.Timeout)
 	if err != nil {

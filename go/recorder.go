@@ -26,6 +26,7 @@ type Call struct {
 	input, output any
 	status        string // empty until it is completed
 	call, done    int64
+	version       *int64
 	// outputOf checks the answer and copies it, since the caller may reuse its buffers.
 	outputOf func(status string, answer []any) (any, error)
 }
@@ -78,6 +79,15 @@ func (j *journal) snapshot() ([]Call, error) {
 // With a Recorder, the answer is what read, dequeue or pop returned (nil: nothing was there), or whether cas or contains succeeded.
 // The other operations of built-in objects have none. With a ModelRecorder, it is the output that the model's Step gets.
 func (c *Call) Ok(answer ...any) { c.complete("ok", answer) }
+
+// Version records the version that the store returned, for Options.VersionOrder, and returns the call: call.Version(17).Ok().
+// Only a Recorder uses it.
+func (c *Call) Version(version int64) *Call {
+	c.journal.mutex.Lock()
+	defer c.journal.mutex.Unlock()
+	c.version = &version
+	return c
+}
 
 // Fail says that the operation did not take effect, and never will. A timeout or a broken connection is Unknown.
 func (c *Call) Fail() { c.complete("fail", nil) }
@@ -252,6 +262,9 @@ func (c *Call) line() map[string]any {
 	}
 	if c.status == "ok" || c.status == "fail" {
 		line["return"] = c.done
+	}
+	if c.version != nil {
+		line["version"] = *c.version
 	}
 	if c.status == "fail" {
 		line["status"] = c.status

@@ -230,3 +230,15 @@ func TestOnlyTheJSONLetsAHistoryPass(t *testing.T) {
 		expectFailure(t, staleRead(), "linearizable", phrase)
 	}
 }
+
+func TestVersionsShowAStaleReadOfARepeatedValue(t *testing.T) {
+	var recorder clio.Recorder
+	recorder.Invoke(0, "write", "x", 1).Version(1).Ok()
+	recorder.Invoke(0, "write", "x", 1).Version(2).Ok()
+	recorder.Invoke(1, "read", "x").Version(1).Ok(1)
+	for declared, expected := range map[bool]clio.Answer{false: clio.Satisfied, true: clio.Violated} {
+		if verdict, err := (clio.Options{VersionOrder: declared}).Check(&recorder, "linearizable"); err != nil || verdict.Answer != expected {
+			t.Errorf("%v: %v, %v", declared, verdict, err)
+		}
+	}
+}

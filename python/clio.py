@@ -440,18 +440,18 @@ Duration = Union[str, int, float]  # "500ms", or a number in the unit of the his
 @overload
 def check(history: History, models: str, *, object: Union[str, "os.PathLike[str]", None] = None, format: Optional[str] = None,
           columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None, memory: Optional[int] = None,
-          staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None) -> Verdict: ...
+          staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None, version_order: bool = False) -> Verdict: ...
 
 
 @overload
 def check(history: History, models: Union[List[str], Tuple[str, ...], None] = None, *, object: Union[str, "os.PathLike[str]", None] = None,
           format: Optional[str] = None, columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None, memory: Optional[int] = None,
-          staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None) -> Verdicts: ...
+          staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None, version_order: bool = False) -> Verdicts: ...
 
 
 def check(history: History, models: Union[str, List[str], Tuple[str, ...], None] = None, *, object: Union[str, "os.PathLike[str]", None] = None,
           format: Optional[str] = None, columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None,
-          memory: Optional[int] = None, staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None) -> Union[Verdict, Verdicts]:
+          memory: Optional[int] = None, staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None, version_order: bool = False) -> Union[Verdict, Verdicts]:
     """Judges a history by a model, by a list of models, or by every model that applies.
 
         clio.check("history.rec", "linearizable")
@@ -470,6 +470,7 @@ def check(history: History, models: Union[str, List[str], Tuple[str, ...], None]
     memory  -- MiB for the search tables of each model; the answer is unknown beyond that
     staleness -- the bound of bounded-staleness: "500ms", or a number in the unit of the history's times
     settled_after -- for eventual: a read is final if it was called at least this long after the last ok update of its key had returned
+    version_order -- the versions order the updates of each key, and name the update that each read observed
 
     Raises Error if the history cannot be read or a model is not known.
     """
@@ -483,9 +484,9 @@ def check(history: History, models: Union[str, List[str], Tuple[str, ...], None]
         if limit is not None and not limit > 0:
             raise Error(f"the limit {limit} is not greater than 0")
     source = _source(history, format, None if object is None else os.fsdecode(object))
-    source = source._replace(staleness=_duration(staleness), settled_after=_duration(settled_after))
+    source = source._replace(staleness=_duration(staleness), settled_after=_duration(settled_after), version_order=version_order)
     library = _library()
-    if library is not None and not columns:
+    if library is not None and not columns and (not version_order or hasattr(library, "clio_declare_version_order")):
         judged = _interruptible(partial(_judged_by_library, library, source, ",".join(names), timeout, memory))
     else:
         judged = _judged_by_program(source, ",".join(names), columns, timeout, memory)
@@ -509,6 +510,7 @@ class _Source(NamedTuple):
     object: Optional[str] = None  # a file or a name
     staleness: Optional[str] = None
     settled_after: Optional[str] = None
+    version_order: bool = False
 
     @property
     def place(self) -> str:
@@ -622,6 +624,8 @@ def _judged_by_library(library: ctypes.CDLL, source: _Source, models: str, timeo
             status = library.clio_load_text_with(ctypes.byref(reading), source.text, ctypes.c_size_t(len(source.text)), ctypes.byref(history), ctypes.byref(text))
         else:
             status = library.clio_load_file_with(ctypes.byref(reading), source.path, ctypes.byref(history), ctypes.byref(text))
+        if status == 0 and source.version_order:
+            status = library.clio_declare_version_order(history, ctypes.byref(text))
         if status == 0:
             options = _Options(timeout or 0, memory or 0, os.cpu_count() or 1, 0)
             library.clio_check(history, models.encode(), ctypes.byref(options), ctypes.byref(text))
@@ -643,6 +647,7 @@ def _judged_by_program(source: _Source, models: str, columns: Optional[Dict[str,
     options = {"--model": models, "--object": source.object, "--format": source.format, "--columns": columns and json.dumps(columns), "--timeout": timeout, "--memory": memory,
                "--staleness": source.staleness, "--settled-after": source.settled_after}
     command = [program, "check", "--json", *(f"{option}={value}" for option, value in options.items() if value)]
+    command += ["--version-order"] if source.version_order else []
     run = subprocess.run([*command, "--", source.path or "-"], input=source.text, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
     try:
         judged: List[Dict[str, Any]] = [json.loads(line) for line in run.stdout.splitlines()]
@@ -659,7 +664,7 @@ def _judged_by_program(source: _Source, models: str, columns: Optional[Dict[str,
 
 
 # Fields of a native history.
-_OF_HEADER = {"clio", "name", "about", "object", "initial", "expect", "clock", "time_unit", "staleness"}
+_OF_HEADER = {"clio", "name", "about", "object", "initial", "expect", "clock", "time_unit", "staleness", "version_order"}
 _OF_OPERATION = {"process", "op", "key", "expected", "value", "success", "call", "return", "status", "node", "version", "txn", "final",
                  "from", "to", "prefix", "limit", "where", "descending"}
 

@@ -10,7 +10,8 @@
 // A list is the keys below KEY/, in the order of their creation. So an append is one put and a read is one range, and appends never
 // conflict. With compare-and-swap on one key, every conflict would cost another commit.
 //
-// Each answer names the member that was asked and the revision that it had applied.
+// Each answer names the member that was asked and the revision that it had applied. For a put, header.revision is the
+// revision that the put created, so histories of registers may declare the version order.
 //
 // Tested by tests/systems/.
 #include <algorithm>

@@ -515,6 +515,13 @@ std::string TableReader::read_result_of_change(Operation& row) {
   return {};
 }
 
+std::string TableReader::read_version(Operation& row) {
+  if (!given(Field::version) || calls_) return {};
+  row.version = Times().of(cell(Field::version).text);
+  if (row.version && *row.version != std::numeric_limits<std::int64_t>::min()) return {};
+  return "found the version " + shown(cell(Field::version).text) + "; expected an integer of 64 bits";
+}
+
 std::string TableReader::add(const Operation& read) {
   Operation row = read;
   Value name_read;
@@ -522,11 +529,7 @@ std::string TableReader::add(const Operation& read) {
     if (std::string wrong = read_name(cell(Field::node), name_read); !wrong.empty()) return "as the node " + wrong;
     row.node = builder_.node(name_read);
   }
-  if (given(Field::version) && !calls_) {
-    row.version = Times().of(cell(Field::version).text);
-    if (!row.version || *row.version == std::numeric_limits<std::int64_t>::min())
-      return "found the version " + shown(cell(Field::version).text) + "; expected an integer of 64 bits";
-  }
+  if (std::string wrong = read_version(row); !wrong.empty()) return wrong;
   kinds_ |= 1u << static_cast<unsigned>(row.kind);
   if (std::string wrong = given(Field::txn) ? look_at_id(row) : std::string(); !wrong.empty()) return wrong;
   if (given(Field::txn)) return statements_.add(row, cell(Field::txn).text);
@@ -570,6 +573,7 @@ std::string TableReader::read_boundary(Statements::Boundary boundary) {
   const std::optional<Statements::Boundary> answered = Statements::boundary_named(cell(Field::result).text);
   if (answered == Statements::Boundary::rollback) row.status = Status::fail;
   if (std::string wrong = answered ? std::string() : read_result_of_change(row); !wrong.empty()) return wrong;
+  if (boundary == Statements::Boundary::commit && !read_version(row).empty()) row.version.reset();  // such a cell was always allowed
   return statements_.add(boundary, row, given(Field::txn) ? cell(Field::txn).text : std::string_view());
 }
 

@@ -122,6 +122,10 @@ std::string Statements::end(Boundary boundary, const Operation& statement, std::
            "rollback here";
   }
   names_.erase({statement.process, transaction->name});  // a retry may have the same one
+  for (Operation& row : transaction->rows) {             // a commit's version is that of its writes
+    if (statement.version && !row.version && row.kind != Kind::read && row.kind != Kind::scan && row.success)
+      row.version = statement.version;
+  }
   has_commits_ = has_commits_ || commits;
   transaction->tried_to_commit = commits;
   transaction->end = commits ? statement.status : Status::fail;

@@ -28,7 +28,7 @@ class Statements {
   [[nodiscard]] bool in_use() const { return !transactions_.empty(); }
   /// `name` is that of its transaction, or empty.
   [[nodiscard]] std::string add(const Operation& statement, std::string_view name);
-  /// Of `statement` it takes the process, the times, the status and the line.
+  /// Of `statement` it takes the process, the times, the status, the line and a commit's version.
   [[nodiscard]] std::string add(Boundary boundary, const Operation& statement, std::string_view name);
   /// Whether the process is between a begin and its end.
   [[nodiscard]] bool is_enclosed(ProcessId process) const;

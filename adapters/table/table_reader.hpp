@@ -167,6 +167,7 @@ class TableReader {
   std::string read_empty_result(const Operation& row, const std::string& operation, const Value::Members& request, bool& is_null);
   void fill_calls();
   std::string read_point();
+  std::string read_version(Operation& row);
   std::string add(const Operation& row);
   [[nodiscard]] std::string look_at_id(const Operation& row) const;
   std::string read_boundary(Statements::Boundary boundary);

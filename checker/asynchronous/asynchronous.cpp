@@ -15,10 +15,13 @@
 #include "checker/engines/linearizable/own_order.hpp"
 #include "checker/engines/stage.hpp"
 #include "checker/explain/describe.hpp"
+#include "checker/explain/version_order_story.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/platform/platform.hpp"
+#include "checker/schedule.hpp"
+#include "checker/versions/version_engine.hpp"
 
 namespace clio::asynchronous {
 namespace {
@@ -136,6 +139,29 @@ class Decision {
     nothing_from_nowhere(finals, converged);
   }
 
+  /// Any of the three rows, for a history with Header::version_order.
+  void by_versions(std::span<const OpId> finals) {
+    const Change change = verdict_.model->change;
+    versions::Engine engine(relations_);
+    std::optional<History> view;
+    Finding finding = change == Change::each_read_alone ? engine.decide_regular(budget_) : Finding::satisfied({});
+    if (change == Change::settled) finding = engine.decide_sources_in_time();
+    if (change != Change::each_read_alone && finding.answer == Answer::satisfied) {
+      view = change == Change::settled ? settled_history(history_, finals) : with_earlier_reads(history_, *history_.header().staleness);
+      finding = linearization_of(*view, budget_, path_);
+    }
+    if (change == Change::each_read_alone && finding.answer == Answer::satisfied)
+      verdict_.unchecked = "not possible with the version order";
+    if (change == Change::reads_earlier && (options_.witness || options_.keep_witnesses)) verdict_.witness = std::move(finding.witness);
+    if (finding.answer != Answer::violated || !options_.explain) return conclude(history_, finding);
+    verdict_.answer = finding.answer;
+    verdict_.engine = finding.engine;
+    const Model& told = history_.timed() ? kLinearizable : kCache;
+    verdict_.counterexample = change == Change::settled && view
+                                  ? counterexample_of_final_versions(relations_, *view, finding.core)
+                                  : explain(history_, told, finding.core, decide_by_schedule, options_.limits, view ? *view : history_);
+  }
+
   /// `converged`: what is known of the final reads.
   void nothing_from_nowhere(std::span<const OpId> finals, const Finding& converged) {
     if (const OpId cas = cas_from_nowhere(relations_); cas != kNoOp) {
@@ -213,7 +239,9 @@ std::string not_applicable(const History& history, const Model& model) {
 Verdict decide(const BaseRelations& relations, const Model& model, const CheckOptions& options, Path path, const Verdict* linearizable) {
   const Budget::Clock::time_point start = Budget::Clock::now();
   const History& history = relations.history();
-  Verdict verdict{.model = &model, .reason = asynchronous::not_applicable(history, model)};
+  Verdict verdict{
+      .model = &model,
+      .reason = history.header().version_order ? clio::not_applicable(history, model) : asynchronous::not_applicable(history, model)};
   verdict.applies = verdict.reason.empty();
   if (!verdict.applies) return verdict;
   const FinalReads finals = model.change == Change::settled ? final_reads(history) : FinalReads();
@@ -224,6 +252,8 @@ Verdict decide(const BaseRelations& relations, const Model& model, const CheckOp
       verdict.engine = "linearizable holds";
       verdict.implied_by = linearizable->model;
       verdict.unchecked = linearizable->unchecked;
+    } else if (history.header().version_order) {
+      decision.by_versions(finals.reads);
     } else if (model.change == Change::settled) {
       decision.eventual(finals.reads);
     } else if (model.change == Change::reads_earlier) {
@@ -244,6 +274,10 @@ Verdict decide(const BaseRelations& relations, const Model& model, const CheckOp
 
 Verdict nothing_from_nowhere(const BaseRelations& relations, const CheckOptions& options) {
   Verdict verdict{.model = &kEventual, .answer = Answer::satisfied};
+  if (relations.history().header().version_order)
+    return nothing_from_nowhere(
+        BaseRelations(with_version_order(changed_view(relations.history(), {}, relations.history().header().clock_uncertainty), false)),
+        options);
   if (why_no_reads(relations.history()).empty())
     Decision(relations, options, Path::automatic, verdict).nothing_from_nowhere({}, Finding::satisfied({}));
   return verdict;

@@ -10,6 +10,7 @@
 
 #include "checker/explain/small.hpp"
 #include "checker/history/final_reads.hpp"
+#include "checker/versions/declared.hpp"
 
 namespace clio::asynchronous {
 namespace {
@@ -58,13 +59,21 @@ class Relevance {
   Relevance(const History& history, std::span<const OpId> final_reads) : history_(history), other_write_(history.key_count()) {
     if (history.object() != Object::register_) return;
     for (const OpId read : final_reads) returned_.insert(packed(history.key(read), history.value(read)));
+    if (!history.header().version_order) return;
+    highest_.resize(history.key_count());
+    for (std::size_t i = 0; i < history.size(); ++i) {
+      std::optional<std::int64_t>& highest = highest_[index(history.key(id_at<OpId>(i)))];
+      highest = std::max(highest, versions::of_update(history, id_at<OpId>(i)));
+    }
   }
 
   /// Of equal ok updates of a register or set, one is enough. So is one of the writes whose value no final read returned: it overwrites
-  /// the initial value, and the others can come before it.
+  /// the initial value, and the others can come before it. With the version order, only the highest version can be the last.
   [[nodiscard]] bool matters(OpId update) {
     const bool ok = history_.status(update) == Status::ok;
     const KeyId key = history_.key(update);
+    if (const auto version = highest_.empty() ? std::nullopt : versions::of_update(history_, update))
+      return version == highest_[index(key)];
     const Object object = history_.object();
     const std::uint64_t cell = packed(key, history_.value(update));
     if (object == Object::register_ && !returned_.contains(cell)) return ok && std::exchange(other_write_[index(key)], 1) == 0;
@@ -75,7 +84,8 @@ class Relevance {
  private:
   const History& history_;
   std::unordered_set<std::uint64_t> returned_, written_, removed_;
-  std::vector<char> other_write_;  // by key
+  std::vector<char> other_write_;                     // by key
+  std::vector<std::optional<std::int64_t>> highest_;  // by key; empty without the version order
 };
 
 /// All updates have an unknown outcome.

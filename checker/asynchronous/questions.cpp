@@ -34,6 +34,7 @@
 #include "checker/support/limit_reached.hpp"
 #include "checker/support/name_list.hpp"
 #include "checker/validate/validate.hpp"
+#include "checker/versions/version_engine.hpp"
 
 namespace clio::asynchronous {
 namespace {
@@ -242,7 +243,9 @@ Finding both(Finding one, const Finding& other) {
 }
 
 Finding linearization_of(const History& view, Budget& budget, Path path) {
-  Finding finding = decide_linearizable(BaseRelations(view, budget.jobs()), budget, path);
+  const BaseRelations relations(view, budget.jobs());
+  Finding finding = view.header().version_order ? versions::Engine(relations).decide(kLinearizable, budget, path)
+                                                : decide_linearizable(relations, budget, path);
   if (finding.answer == Answer::satisfied && !view.empty()) require_valid(validate_witness(view, kLinearizable, finding.witness));
   return finding;
 }

@@ -74,6 +74,8 @@ class Namer {
   /// As if the reads of scans were reads of single keys.
   [[nodiscard]] Anomaly name_of_items() const {
     const bool transactions = case_.core().over_transactions();
+    const bool by_versions = case_.spans() != nullptr && has(cycle_, Relation::write_order);
+    if (by_versions && !transactions && derived_.empty()) return Anomaly::version_regression;
     const bool forbids_the_future = is_session_guarantee(model_) || (has(cycle_, Relation::real_time) && !model_.needs_times);
     if (forbids_the_future && derived_.empty() && has(cycle_, Relation::reads_from)) return Anomaly::future_read;
     if (transactions && derived_.empty())

@@ -161,15 +161,26 @@ class CauseFinder {
           if (lowest == kNoOp || history_.version(later) <= history_.version(lowest)) lowest = later;
         }
       }
-      if (lowest == kNoOp || history_.version(lowest) > history_.version(write)) continue;
+      if (lowest == kNoOp) continue;
+      // Versions that jump by more than there are operations count epochs. Only a read in the new epoch shows that the write is lost.
+      const bool jumps = history_.version(lowest) > history_.version(write);
+      const auto gap = static_cast<std::uint64_t>(*history_.version(lowest)) - static_cast<std::uint64_t>(*history_.version(write));
+      if (jumps && gap <= std::max<std::uint64_t>(history_.size(), 1'000'000)) continue;
+      const auto is_in_new_epoch = [&](OpId read) {
+        return history_.version(read) >= history_.version(lowest) ||
+               (history_.node(read) == history_.node(lowest) && in_real_time_order(history_, lowest, read));
+      };
+      const auto shows_loss = [&](OpId read) { return misses(read, write) && (!jumps || is_in_new_epoch(read)); };
       if (history_.node(lowest) == history_.node(write) || !in_real_time_order(history_, write, lowest)) continue;
       if (!std::binary_search(operations.begin(), operations.end(), write)) continue;
-      if (std::none_of(reads_.begin(), reads_.end(), [&](OpId read) { return misses(read, write); })) continue;
+      if (std::none_of(reads_.begin(), reads_.end(), shows_loss)) continue;
       if (survives(write, lowest)) continue;
       const std::string version = std::to_string(*history_.version(lowest));
       return "a failover lost " + named(write) + ": " + words_.node(lowest) + " took over from " + words_.node(write) +
-             (history_.version(lowest) == history_.version(write) ? " and reused version " : " and went back to version ") + version +
-             words_.place(lowest) + ".";
+             (jumps                                                 ? " and went on without it at version "
+              : history_.version(lowest) == history_.version(write) ? " and reused version "
+                                                                    : " and went back to version ") +
+             version + words_.line(lowest) + ".";
     }
     return std::nullopt;
   }

@@ -36,6 +36,7 @@ std::optional<Contradiction> refute(const Case& at, Budget& budget) {
       break;
     }
   }
+  if (views.empty()) views.emplace_back();  // writes alone can contradict their versions
   std::optional<Contradiction> best;
   for (const View& view : views) {
     std::optional<Contradiction> found = contradiction_in(at, view, budget);

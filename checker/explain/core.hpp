@@ -88,6 +88,8 @@ class Case {
   [[nodiscard]] std::vector<int> writers(transactional::Place place) const;
   /// Lists: those whose appends reads have shown, oldest first.
   [[nodiscard]] std::vector<int> version_order(transactional::Place place) const;
+  /// Null without Header::version_order.
+  [[nodiscard]] const transactional::VersionSpans* spans() const { return nodes_.spans(); }
 
  private:
   const Core* core_;

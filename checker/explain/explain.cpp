@@ -27,6 +27,7 @@
 #include "checker/explain/plain_list_story.hpp"
 #include "checker/explain/shrink.hpp"
 #include "checker/explain/small.hpp"
+#include "checker/explain/version_order_story.hpp"
 #include "checker/explain/version_story.hpp"
 #include "checker/explain/words.hpp"
 #include "checker/explain/wrong_count.hpp"
@@ -38,6 +39,7 @@
 #include "checker/support/limit_reached.hpp"
 #include "checker/support/listed.hpp"
 #include "checker/validate/validate.hpp"
+#include "checker/versions/declared.hpp"
 
 namespace clio {
 namespace {
@@ -164,6 +166,8 @@ class Explainer {
       counterexample_ = counterexample_of_count(history_, model_);
       counterexample_.explanation = with_capital(std::move(counterexample_.explanation));
       confirm(history_, judged_, model_, counterexample_, budget_);
+    } else if (history_.header().version_order) {
+      explain_by_versions();
     } else if (judged_.object() == Object::user) {
       explain_user_object(first_wrong);
     } else {
@@ -212,6 +216,39 @@ class Explainer {
     Story story = story_of_first_wrong(prefixes, first, true, decide_, telling);
     story.proof += "\nThis goes by real time; without it there were too many orders to try.";
     return story;
+  }
+
+  void explain_by_versions() {
+    std::vector<OpId>& core = counterexample_.operations;
+    if (std::optional<Story> story = story_of_contradictory_versions(history_)) {
+      core = story->shown;
+      std::sort(core.begin(), core.end());
+      counterexample_.minimal = true;
+      tell(history_, *std::move(story), counterexample_);
+      return confirm(history_, judged_, model_, counterexample_, budget_);
+    }
+    const auto violates = [&](const History& history, const Model& model) { return decide_(bare_part(history, core).history, model, shrinking_).answer == Answer::violated; };
+    // The core of a weaker model may lack timed-out writes that this one would have to consider. Then that model is explained.
+    const Model* model = &model_;
+    for (const Model* weaker : {&kReadYourWrites, &kMonotonicReads, &kAdyaReadCommitted}) {
+      if (versions::ignores_hidden_writes(*model, history_) || !implies_on(history_, model_, *weaker, false)) continue;
+      if (versions::ignores_hidden_writes(*weaker, history_) && violates(history_, *weaker)) model = weaker;
+    }
+    // Each compare-and-set needs the update before it, which would bring the key's whole past into the counterexample.
+    std::vector<OpId> swaps;
+    std::copy_if(core.begin(), core.end(), std::back_inserter(swaps), [&](OpId op) { return history_.kind(op) == Kind::cas && versions::of_update(history_, op); });
+    std::optional<History> weaker = swaps.size() > 2 && !history_.transactional() ? std::optional(with_plain_writes(judged_, swaps)) : std::nullopt;
+    if (weaker && !violates(*weaker, *model)) weaker.reset();
+    take(shrink_by_versions(weaker ? *weaker : judged_, *model, core, decide_, shrinking_));
+    if (&judged_ != &history_) unless_refuted(validate_counterexample(weaker ? *weaker : judged_, *model, core, kValidatingStepsMax, &budget_), *model);
+    if (weaker) weaker = with_plain_writes(history_, swaps);
+    const History& told = weaker ? *weaker : history_;
+    std::optional<Story> story = story_of_versions(told, *model, core, decide_, budget_);
+    if (!story) story = story_of_unplaceable_updates(told, core);
+    if (!history_.transactional() && model_.unit != Unit::transaction) story->phenomenon.reset();
+    if (weaker) add_remarks(*weaker, *story);
+    tell(told, *std::move(story), counterexample_);
+    confirm(told, judged_, *model, counterexample_, budget_);
   }
 
   void explain_built_in() {

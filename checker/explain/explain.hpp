@@ -24,7 +24,7 @@ Confirmation unless_refuted(Confirmation confirmation, const Model& model);
 /// the anomaly, says it in a sentence ("A before B, because ...; but B before A, because ...: a contradiction"), and has it validated.
 /// Within `limits.explain_time` and `limits.memory_bytes`; where these do not suffice it degrades in steps, and says so in `degraded`: not minimal, not short,
 /// operations alone. Never throws, never answers without operations.
-/// `judged`: the operations as the engine saw them, if that was another object that does the same. `first_wrong`: as in Finding.
+/// `judged`: the operations as the engine saw them, if that was another object that does the same, or a view with earlier reads. `first_wrong`: as in Finding.
 /// `verdict_time`: how long the verdict took. A violation without a cycle gets as long, and at least a second (see ExplainingTime).
 [[nodiscard]] Counterexample explain(const History& history, const Model& model, std::span<const OpId> core, const Decide& decide,
                                      const Limits& limits, const History& judged, OpId first_wrong = kNoOp, std::chrono::nanoseconds verdict_time = {});

@@ -47,6 +47,8 @@ class ImpossibleRead {
       case Fault::own_write_missed: return own_write_missed();
       case Fault::duplicate_elements: return duplicate();
       case Fault::incompatible_order: return incompatible();
+      case Fault::version_conflict:
+      case Fault::version_mismatch: break;  // version_order_story.cpp tells these
     }
     return {};
   }

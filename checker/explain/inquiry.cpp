@@ -35,6 +35,7 @@
 #include "checker/graph/graph.hpp"
 #include "checker/judged_as.hpp"
 #include "checker/scans/read_of_scan.hpp"
+#include "checker/versions/declared.hpp"
 
 namespace clio {
 namespace {
@@ -165,6 +166,14 @@ class Inquiry {
         for (std::size_t later = i + 1; later < order.size(); ++later) take({.a = order[i], .b = order[later], .why = Why::fact}, place);
       }
     }
+    if (case_.spans() != nullptr && versions::orders_writes(model_)) {
+      for (const auto& a : case_.spans()->all()) {
+        for (const auto& b : case_.spans()->all()) {
+          if (a.place == b.place && a.first < b.first)
+            take({.a = static_cast<int>(a.node), .b = static_cast<int>(b.node), .why = Why::fact}, a.place);
+        }
+      }
+    }
     for (const Case::Read& read : case_.reads()) {
       if (read.source != Case::kInitial) continue;
       for (const int writer : case_.writers(read.place)) miss(read, writer, {});
@@ -206,7 +215,8 @@ class Inquiry {
       std::tie(link.why, link.path, link.read) = std::tie(order.why, order.path, order.read);
       add(std::move(link));
     }
-    if (!over_transactions() && !sees_by_order(model_) && order.why != Why::supposed) return here;  // the write orders say it all
+    if (!over_transactions() && !sees_by_order(model_) && order.why != Why::supposed && order.why != Why::fact)
+      return here;  // the write orders say it all
     const Trail because = order.why == Why::fact ? Trail{} : order.why == Why::path ? order.path : Trail{here};
     for (const Case::Read& read : case_.reads()) {
       if (read.source == order.a && read.place == p) miss(read, order.b, because);

@@ -103,9 +103,13 @@ class Speaker {
   // Transactions.
   [[nodiscard]] OpId shown(int transaction) const { return case_.operations(transaction).front(); }
   [[nodiscard]] std::string text(int transaction) const { return transaction_text(history(), case_.operations(transaction), words_); }
+  /// " (line 7)". A version is that of one operation, so a longer transaction is named without it.
+  [[nodiscard]] std::string line_of(int transaction) const {
+    return case_.operations(transaction).size() == 1 ? words_.place(shown(transaction)) : words_.line(shown(transaction));
+  }
   /// " (line 7)", or else the number of its first operation.
   [[nodiscard]] std::string place(int transaction) const {
-    const std::string line = words_.place(shown(transaction));
+    const std::string line = line_of(transaction);
     return line.empty() ? " (" + words_.number(shown(transaction)) + ")" : line;
   }
   [[nodiscard]] bool any_other(int transaction, auto property) const {
@@ -121,7 +125,7 @@ class Speaker {
   }
   /// In full the first time. After that, a transaction of several operations goes by its process.
   std::string name(int transaction) {
-    const std::string line = words_.place(shown(transaction));
+    const std::string line = line_of(transaction);
     if (named_.insert(shown(transaction)).second) return line.empty() ? brief(transaction) : text(transaction) + line;
     if (case_.operations(transaction).size() == 1) return brief(transaction);
     if (!any_other(transaction, [&](int other) { return case_.process(other) == case_.process(transaction); })) return process(shown(transaction));
@@ -167,7 +171,7 @@ class Speaker {
       case Relation::write_order: break;
     }
     switch (link.why) {
-      case Why::fact: return list_reason(link);
+      case Why::fact: return object() == Object::register_ ? version_reason(link.op_from, link.op_to) : list_reason(link);
       case Why::path: return std::nullopt;
       case Why::overtaken: return overtaken_reason(link);
       case Why::otherwise: return "otherwise " + told(turned(link.path)) + ", which is a cycle";
@@ -197,7 +201,7 @@ class Speaker {
            (history().kind(link.op_to) == Kind::read ? " read "
             : is_failed_cas(history(), link.op_to)   ? " met "
                                                      : " replaced ") +
-           what;
+           what + version(link.op_from);
   }
 
   /// Why `from` (newer, in the reading's past) is before the reading's source.
@@ -215,6 +219,20 @@ class Speaker {
     }
     return std::nullopt;
   }
+  /// " (version 5)", if the operation has a version that counts.
+  [[nodiscard]] std::string version(OpId op) const { return words_.version(op).empty() ? "" : " (" + words_.version(op) + ")"; }
+  [[nodiscard]] std::string version_reason(OpId earlier, OpId later) const {
+    return placed(earlier) + " has a lower version than " + placed(later);
+  }
+  /// A write with its version, or with the read that gives it one.
+  [[nodiscard]] std::string placed(OpId write) const {
+    if (!version(write).empty()) return words_.plain(write) + version(write);
+    for (const Case::Read& read : case_.reads()) {
+      const bool has_source = read.source >= 0 && case_.write(read.source, read.place) == write;
+      if (has_source && !version(read.op).empty()) return words_.plain(write) + " (which " + process(read.op) + " read at " + words_.version(read.op) + ")";
+    }
+    return words_.plain(write);
+  }
   /// Which list showed the order.
   [[nodiscard]] std::string list_reason(const Link& link) const {
     const OpId read = say_.read_that_orders(case_.core().operations(), link.op_from, link.op_to);
@@ -230,7 +248,8 @@ class Speaker {
              (history().kind(link.op_to) == Kind::remove ? "removed" : std::string(words_.put()));
     }
     const std::string found =
-        process(link.op_from) + " " + words_.met(link.op_from, from_initial(*link.read)) + words_.of_key(link.op_from, "in");
+        process(link.op_from) + " " + words_.met(link.op_from, from_initial(*link.read)) + words_.of_key(link.op_from, "in") + version(link.op_from);
+    if (history().header().version_order && link.path.empty()) return found + ", and " + whose + " wrote the newer " + newer + version(link.op_to);
     if (from_initial(*link.read)) {
       if (case_.core().over_transactions()) return found + ", as if " + whose + " had not written " + newer;
       return found + (is_own ? ", as if it had never written " : ", so " + whose + " had not yet written ") + newer;

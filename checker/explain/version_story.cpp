@@ -18,12 +18,14 @@
 #include "checker/explain/sentence.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/explain/suspect.hpp"
+#include "checker/explain/version_order_story.hpp"
 #include "checker/history/bare_part.hpp"
 #include "checker/history/grouped.hpp"
 #include "checker/judged_as.hpp"
 #include "checker/scans/read_of_scan.hpp"
 #include "checker/support/listed.hpp"
 #include "checker/support/sort_and_unique.hpp"
+#include "checker/versions/declared.hpp"
 
 namespace clio {
 namespace {
@@ -59,7 +61,9 @@ Story story_of_case(const Core& core, Contradiction contradiction, OpId suspect,
   if (whole.empty() || whole.size() > kShownOperationsMax) story.shown = operations_in(at, contradiction);
   contradiction.cases = 1;
   contradiction.others.clear();
-  const Headline headline = headline_of(at, contradiction, words.with_keys(), suspect);
+  const bool by_versions = at.spans() != nullptr && versions::orders_writes(core.model()) && contradiction.other.empty();
+  const std::optional<Headline> of_versions = by_versions ? headline_by_versions(story.cycle, words.with_keys()) : std::nullopt;
+  const Headline headline = of_versions ? *of_versions : headline_of(at, contradiction, words.with_keys(), suspect);
   story.explanation = headline.text + ".";
   story.blamed = headline.blamed;
   story.shown.insert(story.shown.end(), headline.operations.begin(), headline.operations.end());
@@ -74,6 +78,9 @@ std::optional<Story> proven_story(const History& history, const Model& model, st
   if (operations.size() > kInCycleMax) return std::nullopt;
   const Core core(history, model, operations);
   const Words words(history, operations);
+  const bool by_versions = history.header().version_order;
+  const auto is_of_versions = [](const transactional::Inconsistency& it) { return it.fault >= transactional::Fault::version_conflict; };
+  if (std::any_of(core.accesses().inconsistencies().begin(), core.accesses().inconsistencies().end(), is_of_versions)) return std::nullopt;
   std::optional<Story> story = story_of_impossible_read(core, words.with_keys());
   if (!story) {
     const std::optional<Contradiction> contradiction = find_contradiction(core, budget);
@@ -87,7 +94,7 @@ std::optional<Story> proven_story(const History& history, const Model& model, st
       story->proof = std::move(proof);
     }
     if (contradiction->cases > 1) story->remarks.emplace_back("Other writes of the values that were read fit no better.");
-    if (model.extends == Base::real_time) story->proof += excluded_sources(core, words);
+    if (model.extends == Base::real_time && !by_versions) story->proof += excluded_sources(core, words);
   }
   story->proof += remarks_of(history, operations, words);
   return story;
@@ -122,13 +129,6 @@ void count_the_rest(const History& history, std::span<const OpId> operations, Op
   if (timed_out.empty()) return;
   story.remarks.push_back(how_many(timed_out.size(), has_transactions_in_file(history) ? "timed-out transaction" : "timed-out operation") +
                           " cannot explain it either.");
-}
-
-History with_plain_writes(const History& history, std::span<const OpId> operations) {
-  std::vector<Kind> kinds(history.columns().kind.all().begin(), history.columns().kind.all().end());
-  std::vector<ValueId> expected(history.columns().expected.all().begin(), history.columns().expected.all().end());
-  for (const OpId op : operations) kinds[index(op)] = Kind::write, expected[index(op)] = kNull;
-  return changed_view(history, {.kind = std::move(kinds), .expected = std::move(expected)}, history.header().clock_uncertainty);
 }
 
 /// Tells the violation of a register without transactions, where the operations around the counterexample say more than it does.
@@ -242,9 +242,17 @@ class RegisterTeller {
 
 }  // namespace
 
+History with_plain_writes(const History& history, std::span<const OpId> operations) {
+  std::vector<Kind> kinds(history.columns().kind.all().begin(), history.columns().kind.all().end());
+  std::vector<ValueId> expected(history.columns().expected.all().begin(), history.columns().expected.all().end());
+  for (const OpId op : operations) kinds[index(op)] = Kind::write, expected[index(op)] = kNull;
+  return changed_view(history, {.kind = std::move(kinds), .expected = std::move(expected)}, history.header().clock_uncertainty);
+}
+
 std::optional<Story> story_of_versions(const History& history, const Model& model, std::span<const OpId> operations, const Decide& decide,
                                        Budget& budget) {
   budget.phase("looking for the shortest cycle");
+  if (history.header().version_order) return proven_story(history, model, operations, kNoOp, budget);
   if (history.object() != Object::register_ || judged_over_transactions(model, history) || history.transactional()) {
     std::optional<Story> story = proven_story(history, model, operations, kNoOp, budget);
     if (story && !story->cycle.empty()) count_the_rest(history, operations, story->blamed, *story);

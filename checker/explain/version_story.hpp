@@ -13,4 +13,7 @@ namespace clio {
 [[nodiscard]] std::optional<Story> story_of_versions(const History& history, const Model& model, std::span<const OpId> operations,
                                                      const Decide& decide, Budget& budget);
 
+/// A changed_view() in which these compare-and-sets are plain writes. Precondition: the history has no transactions.
+[[nodiscard]] History with_plain_writes(const History& history, std::span<const OpId> operations);
+
 }  // namespace clio

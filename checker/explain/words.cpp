@@ -6,6 +6,7 @@
 #include "checker/explain/phrases.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/scans/read_of_scan.hpp"
+#include "checker/versions/declared.hpp"
 
 namespace clio {
 namespace {
@@ -46,8 +47,18 @@ Words Words::with_keys() const {
 
 std::string Words::number(OpId op) const { return "op " + std::to_string(index(history_->id_in_file(op))); }
 
-std::string Words::place(OpId op) const {
+std::string Words::version(OpId op) const {
+  const bool counts = history_->header().version_order && (versions::of_update(*history_, op) || versions::of_read(*history_, op));
+  return counts ? "version " + std::to_string(*history_->version(op)) : "";
+}
+
+std::string Words::line(OpId op) const {
   return history_->line(op) == 0 || crowded_lines_ ? "" : " (line " + std::to_string(history_->line(op)) + ")";
+}
+
+std::string Words::place(OpId op) const {
+  if (version(op).empty()) return line(op);
+  return " (" + version(op) + (line(op).empty() ? ")" : ", " + line(op).substr(2));
 }
 
 std::string Words::node(OpId op) const {

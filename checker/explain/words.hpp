@@ -29,8 +29,12 @@ class Words {
   [[nodiscard]] std::string whose(OpId op, OpId other) const;
   /// "op 5", by its place in the file.
   [[nodiscard]] std::string number(OpId op) const;
-  /// " (line 7)". Empty if the operation has no line, or if the file puts many operations on a line, as lecture notation does.
+  /// "version 5". Empty unless the history declares the version order, and the operation has a version that counts.
+  [[nodiscard]] std::string version(OpId op) const;
+  /// " (line 7)", or " (version 5, line 7)". Empty if the operation has no line, or if the file puts many operations on a line, as lecture notation does.
   [[nodiscard]] std::string place(OpId op) const;
+  /// The same without the version.
+  [[nodiscard]] std::string line(OpId op) const;
   /// "n1" or "node 1", the replica that answered; empty if the history does not say.
   [[nodiscard]] std::string node(OpId op) const;
   /// " at n1", the replica that answered; empty if the history does not say.

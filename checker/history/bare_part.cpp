@@ -7,9 +7,29 @@ namespace clio {
 Header bare_header(const History& history) {
   // The binding stops compiling if Header gets another member.
   const auto& [name, about, object, initial, initial_of, expect, clock_uncertainty, one_clock, cut_off, order_for_times, annotations, notes,
-               user, time_unit, staleness, coded_notes, typed, only_real_time, reads_in_time, keeps_update_order] = history.header();
-  return {name,  about, object,    initial,   initial_of,  expect, clock_uncertainty, one_clock,     cut_off,           order_for_times, {},
-          notes, user,  time_unit, staleness, coded_notes, typed,  only_real_time,    reads_in_time, keeps_update_order};
+               user, time_unit, staleness, coded_notes, typed, only_real_time, reads_in_time, keeps_update_order, version_order] =
+      history.header();
+  return {name,
+          about,
+          object,
+          initial,
+          initial_of,
+          expect,
+          clock_uncertainty,
+          one_clock,
+          cut_off,
+          order_for_times,
+          {},
+          notes,
+          user,
+          time_unit,
+          staleness,
+          coded_notes,
+          typed,
+          only_real_time,
+          reads_in_time,
+          keeps_update_order,
+          version_order};
 }
 
 Header timing_of(const History& history) {

@@ -1,4 +1,4 @@
-// The hash of Fowler, Noll and Vo (FNV-1a, 64 bits) over a text of what a verdict depends on: neither names nor lines, nodes or versions.
+// The hash of Fowler, Noll and Vo (FNV-1a, 64 bits) over a text of what a verdict depends on: neither names, lines nor nodes. Versions count only with Header::version_order.
 // Tested by: tests/certificate/verify_test.cpp.
 #include "checker/history/digest.hpp"
 
@@ -41,6 +41,7 @@ std::string digest(const History& h) {
     hash.take(" " + h.key_name(h.key(op)).to_json());
     for (const ValueId value : {h.value(op), h.expected(op), h.initial(h.key(op))}) hash.take(" " + h.value_at(value).to_json());
     if (h.timed()) hash.take(" " + std::to_string(h.call(op)) + " " + std::to_string(h.response(op)));
+    if (h.header().version_order && h.version(op) && !h.shares_version(op)) hash.take(" version " + std::to_string(*h.version(op)));
   }
   return hash.digits();
 }

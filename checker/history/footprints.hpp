@@ -64,6 +64,11 @@ struct Footprints {
   /// Whether the unit (kNone: the initial value) holds what the reading returned.
   [[nodiscard]] bool may_read(Index reading, Index source) const;
   [[nodiscard]] std::vector<OpId> operations(Index unit) const;
+  /// Of a register's operation, or kNone if nothing reads or writes its key.
+  [[nodiscard]] Index cell_of(OpId op) const {
+    const auto found = cell_of_.find({history.key(op), kNull});
+    return found == cell_of_.end() ? kNone : found->second;
+  }
   [[nodiscard]] KeyId key(Index unit) const { return history.key(units[unit].first); }
   [[nodiscard]] Index process(Index unit) const { return static_cast<Index>(history.process(units[unit].first)); }
 

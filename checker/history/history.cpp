@@ -113,13 +113,14 @@ Operation History::at(OpId op) const {
           .node = node(op),
           .version = version(op),
           .line = line(op),
-          .final = marked_final(op)};
+          .final = marked_final(op),
+          .shares_version = shares_version(op)};
 }
 
 History with_final_marks(History history, std::span<const OpId> reads) {
   const std::span<const std::uint8_t> before = history.columns_.flags.all();  // may be a view of a file
   std::vector<std::uint8_t> flags(before.begin(), before.end());
-  for (const OpId op : reads) flags[index(op)] = flags_of(history.status(op), history.success(op), true);
+  for (const OpId op : reads) flags[index(op)] |= flags_of(Status::ok, false, true);
   history.columns_.flags = std::move(flags);
   return history;
 }
@@ -133,6 +134,11 @@ History with_staleness(History history, Time bound) {
 History with_reads_in_time(History history) {
   CLIO_ASSERT(history.timed());
   history.header_.reads_in_time = true;
+  return history;
+}
+
+History with_version_order(History history, bool declared) {
+  history.header_.version_order = declared;
   return history;
 }
 
@@ -275,7 +281,7 @@ bool HistoryBuilder::push(const Operation& operation, bool starts_transaction) {
   const std::size_t position = h.columns_.kind.size();
   CLIO_ASSERT(position < index(kNoOp));
   h.columns_.kind.push_back(operation.kind);
-  h.columns_.flags.push_back(flags_of(operation.status, operation.success, operation.final));
+  h.columns_.flags.push_back(flags_of(operation.status, operation.success, operation.final) | (operation.shares_version ? 16u : 0u));
   h.columns_.process.push_back(operation.process);
   h.columns_.key.push_back(operation.key);
   h.columns_.value.push_back(operation.value);

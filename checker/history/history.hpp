@@ -72,6 +72,7 @@ struct Operation {
   std::optional<std::int64_t> version = std::nullopt;  ///< what that replica had applied
   std::uint32_t line = 0;    ///< 1-based line of the file, 0: none
   bool final = false;        ///< of a read or dequeue: marked as made after the store had time to settle (final_reads.hpp)
+  bool shares_version = false;  ///< of a read or failed cas in a transaction: `version` is the transaction's, and not its own
 
   friend bool operator==(const Operation&, const Operation&) = default;
 };
@@ -116,6 +117,7 @@ struct Header {
   bool only_real_time = false;                             ///< of a changed_view() with other calls: linearizable ignores processes; no format holds it
   bool reads_in_time = false;                              ///< no read has a source that was called after the read returned (checker/future_reads.hpp); no format holds it
   bool keeps_update_order = false;                         ///< an exception to only_real_time: a process's updates of a key keep their order; no format holds it
+  bool version_order = false;                              ///< the versions order the updates of each key, and name the source of each read (docs/semantics.md)
 
   friend bool operator==(const Header&, const Header&) = default;
 };
@@ -139,7 +141,7 @@ struct InputError {
 /// A history by columns: one entry an operation, empty where it says so.
 struct HistoryColumns {
   HistoryColumn<Kind> kind;
-  HistoryColumn<std::uint8_t> flags;  ///< the status in bits 0-1, success in bit 2, the mark of a final read in bit 3
+  HistoryColumn<std::uint8_t> flags;  ///< the status in bits 0-1, success in bit 2, the mark of a final read in bit 3, Operation::shares_version in bit 4
   HistoryColumn<ProcessId> process;
   HistoryColumn<KeyId> key;
   HistoryColumn<ValueId> value;
@@ -184,6 +186,7 @@ class History {
   [[nodiscard]] Status status(OpId op) const { return static_cast<Status>(columns_.flags[index(op)] & 3u); }
   [[nodiscard]] bool success(OpId op) const { return (columns_.flags[index(op)] & 4u) != 0; }
   [[nodiscard]] bool marked_final(OpId op) const { return (columns_.flags[index(op)] & 8u) != 0; }
+  [[nodiscard]] bool shares_version(OpId op) const { return (columns_.flags[index(op)] & 16u) != 0; }
   [[nodiscard]] ProcessId process(OpId op) const { return columns_.process[index(op)]; }
   [[nodiscard]] KeyId key(OpId op) const { return columns_.key[index(op)]; }
   [[nodiscard]] ValueId value(OpId op) const { return columns_.value[index(op)]; }
@@ -222,6 +225,7 @@ class History {
   friend History with_final_marks(History history, std::span<const OpId> reads);
   friend History with_staleness(History history, Time bound);
   friend History with_reads_in_time(History history);
+  friend History with_version_order(History history, bool declared);
   friend History with_lagging_reads(const History& history, std::vector<Time> calls);
   friend History changed_view(const History& history, HistoryColumns changed, Time clock_uncertainty);
   friend History rearranged(const History& history, HistoryColumns columns, std::span<const Value> processes, std::span<const std::pair<Value, ValueId>> keys);
@@ -245,6 +249,8 @@ class History {
 [[nodiscard]] History with_staleness(History history, Time bound);
 /// The same history with Header::reads_in_time. Precondition: it is timed.
 [[nodiscard]] History with_reads_in_time(History history);
+/// The same history with Header::version_order, or without it.
+[[nodiscard]] History with_version_order(History history, bool declared = true);
 /// The same operations under the same ids, with the kinds, flags, calls and responses that `changed` has; an empty column stays as it is.
 /// With other calls, operations of one process may overlap, so only real time orders them. Borrows `history`. Precondition: no transactions, or no change.
 [[nodiscard]] History changed_view(const History& history, HistoryColumns changed, Time clock_uncertainty);

@@ -34,6 +34,8 @@
 #include "checker/validate/relation64.hpp"
 #include "checker/validate/specification.hpp"
 #include "checker/validate/transactions.hpp"
+#include "checker/validate/versions.hpp"
+#include "checker/versions/declared.hpp"
 
 namespace clio::validate {
 namespace {
@@ -112,6 +114,7 @@ class Search {
     }
     Specifications objects;
     for (const KeyId key : keys_) objects.emplace_back(history_, key);
+    if (history_.header().version_order) objects.tracks.resize(keys_.size());
     grows_ = history_.object() == Object::text || history_.object() == Object::list;
     reads_of_.resize(keys_.size());
     for (const std::vector<OpId>& txn : txns_) {
@@ -126,6 +129,7 @@ class Search {
 
   struct Specifications : std::vector<Specification> {
     std::map<Variable, OpId> last;  // only with Header::reads_in_time: who wrote last; each element of a list is a variable here
+    std::vector<VersionTrack> tracks;  // only with Header::version_order: by key
   };
   [[nodiscard]] std::size_t place_of(OpId op) const { return static_cast<std::size_t>(std::lower_bound(keys_.begin(), keys_.end(), history_.key(op)) - keys_.begin()); }
   [[nodiscard]] Specification& object(Specifications& objects, OpId op) const { return objects[place_of(op)]; }
@@ -150,6 +154,18 @@ class Search {
     if (!only_reads(op)) objects.last[variable] = op;
     return true;
   }
+  /// Whether the versions allow that the transaction reads now, and that it writes now.
+  bool track_reads(Specifications& objects, std::size_t t) const {
+    return objects.tracks.empty() || std::all_of(txns_[t].begin(), txns_[t].end(), [&](OpId op) {
+      const auto is_own_source = [&](OpId own) { return own < op && history_.key(own) == history_.key(op) && !only_reads(own); };
+      return std::any_of(txns_[t].begin(), txns_[t].end(), is_own_source) || objects.tracks[place_of(op)].read(versions::of_read(history_, op));
+    });
+  }
+  bool track_writes(Specifications& objects, std::size_t t) const {
+    return objects.tracks.empty() || std::all_of(txns_[t].begin(), txns_[t].end(), [&](OpId op) {
+      return !is_final_update(history_, op) || objects.tracks[place_of(op)].write(versions::of_update(history_, op));
+    });
+  }
   /// Applies its writes, whatever is there. Whether that is possible.
   bool write_to(Specifications& objects, std::size_t t) const {
     return std::all_of(txns_[t].begin(), txns_[t].end(), [&](OpId op) {
@@ -168,6 +184,7 @@ class Search {
       else objects[k].encode(state);
     }
     for (const auto& [variable, write] : objects.last) state.push_back(index(write));
+    for (const VersionTrack& track : objects.tracks) track.encode(state);
     return remember(std::move(state));
   }
   [[nodiscard]] bool ready(std::size_t t, Bits done) const {
@@ -183,7 +200,7 @@ class Search {
     for (std::size_t t = 0; t < size() && !spent_; ++t) {
       if ((placed & bit(t)) != 0 || !ready(t, placed)) continue;
       Specifications after = objects;
-      if (run_on(after, t) && place_from(placed | bit(t), after)) return true;
+      if (run_on(after, t) && track_reads(after, t) && track_writes(after, t) && place_from(placed | bit(t), after)) return true;
     }
     return false;
   }
@@ -197,12 +214,14 @@ class Search {
       if (starts && !ready(t, committed)) continue;
       if (starts && certain(t)) {
         Specifications copy = objects;
-        if (run_on(copy, t) && commit_from(started | bit(t), committed, objects)) return true;
+        if (!run_on(copy, t)) continue;
+        if (!objects.tracks.empty()) copy = objects;
+        if (track_reads(copy, t) && commit_from(started | bit(t), committed, objects.tracks.empty() ? objects : copy)) return true;
         continue;
       }
       if (model_.sees == Visibility::snapshot && overtakes(t, started & ~committed)) continue;
       Specifications after = objects;
-      if (write_to(after, t) && commit_from(started | bit(t), committed | bit(t), after)) return true;
+      if (write_to(after, t) && track_writes(after, t) && commit_from(started | bit(t), committed | bit(t), after)) return true;
     }
     return false;
   }
@@ -424,6 +443,7 @@ class Search {
         }
       }
     }
+    if (history_.header().version_order && !order_by_versions(arb)) return false;
     if (model_.agreed_by == Agreement::everyone) return fits(arb, [](const Reading&) { return true; });
     if (!fits(arb, [](const Reading&) { return false; })) return false;
     if (model_.agreed_by == Agreement::each_read) {
@@ -434,6 +454,38 @@ class Search {
     return std::all_of(processes.begin(), processes.end(), [&](ProcessId process) {
       return model_.sees == Visibility::arbitrated_before ? replayed(process) : fits(arb, [&](const Reading& r) { return history_.process(r.op) == process; });
     });
+  }
+
+  /// Adds the order that the versions give to the writes. Returns false if they contradict the sources.
+  bool order_by_versions(Relation64& arb) const {
+    for (const KeyId key : keys_) {
+      std::vector<std::tuple<std::int64_t, int, OpId>> writes;  // the lowest version of the write or its readers, its transaction, itself
+      for (std::size_t t = 0; t < size(); ++t) {
+        for (const OpId op : txns_[t]) {
+          if (history_.key(op) != key || (effective_ & bit(t)) == 0 || !is_final_update(history_, op)) continue;
+          std::optional<std::int64_t> lowest = versions::of_update(history_, op);
+          for (const Reading& r : readings_) {
+            const std::optional<std::int64_t> seen = versions::of_read(history_, r.op);
+            if (r.source == static_cast<int>(t) && r.variable.first == key && seen && (!lowest || seen < lowest)) lowest = seen;
+          }
+          if (lowest) writes.emplace_back(*lowest, static_cast<int>(t), op);
+        }
+      }
+      std::sort(writes.begin(), writes.end());
+      VersionTrack track;
+      const auto are_read = [&](int source) {
+        return std::all_of(readings_.begin(), readings_.end(),
+                           [&](const Reading& r) { return r.source != source || r.variable.first != key || track.read(versions::of_read(history_, r.op)); });
+      };
+      if (!are_read(kInitial)) return false;
+      for (const auto& [lowest, t, op] : writes) {
+        if (!track.write(versions::of_update(history_, op)) || !are_read(t)) return false;
+        for (const auto& [other, later, unused] : writes) {
+          if (lowest < other && versions::orders_writes(model_)) arb.add(static_cast<std::size_t>(t), static_cast<std::size_t>(later));
+        }
+      }
+    }
+    return true;
   }
 
   /// Whether a process can order all writes and its own readings so that each reading finds its source last. (Single operations, so that a reading has a transaction of its own.)

@@ -16,6 +16,7 @@
 #include "checker/validate/definition.hpp"
 #include "checker/validate/specification.hpp"
 #include "checker/validate/transactions.hpp"
+#include "checker/validate/versions.hpp"
 #include "checker/validate/witness.hpp"
 
 namespace clio {
@@ -73,6 +74,10 @@ WitnessCheck check_witness(const History& history, const Model& model, std::span
   CLIO_ASSERT(model.change == Change::none);
   if (history.has_scans()) return {.undecided = "the history has scans"};
   if (model.agreed_by != Agreement::everyone) return {.wrong = "the row " + std::string(model.id) + " has no order for everyone"};
+  if (history.header().version_order && !witness.empty()) {
+    const bool names_operations = std::all_of(witness.begin(), witness.end(), [&](OpId op) { return index(op) < history.size(); });
+    if (std::string wrong = names_operations ? validate::wrong_by_versions(history, model, witness, sources) : ""; !wrong.empty()) return {.wrong = std::move(wrong)};
+  }
   if (judged_over_transactions(model, history)) return validate::check_transactions(history, model, witness, sources, {.jobs = jobs, .budget = budget});
   if (model.sees != Visibility::arbitrated_before) return validate::check_arbitration(history, witness, sources, {.budget = budget});
   if (model.extends == Base::real_time || model.scope == Scope::per_key) return {.wrong = validate::wrong_order_of_keys(history, model, witness)};
@@ -100,6 +105,11 @@ Confirmation validate_counterexample(const History& history, const Model& model,
   // Of parts that cannot be searched nothing is known in the end: then what is dear need not be asked first.
   const auto too_large = [&](const auto& part) { return count_transactions(history, part.second) > validate::kExplainedMax; };
   if (!judged_as_plain_lists(model, history) && std::all_of(parts.begin(), parts.end(), too_large)) return Confirmation::too_large;
+  if (history.header().version_order) {
+    if (history.size() > kWorkMax / operations.size()) return Confirmation::too_large;
+    if (validate::contradict_versions(history, operations)) return Confirmation::confirmed;
+    return validate::closed_by_versions(history, model, operations) ? unexplained(history, model, operations, steps_max, budget) : Confirmation::refuted;
+  }
   if (history.object() != Object::register_ && history.size() > kWorkMax / operations.size()) return Confirmation::too_large;
   const std::optional<History> built_in = as_built_in(history);
   if (!validate::not_closed(built_in ? *built_in : history, model, operations, budget).empty()) return Confirmation::refuted;

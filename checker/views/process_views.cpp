@@ -91,6 +91,7 @@ ProcessViews process_views(const BaseRelations& relations, const Verdict& verdic
   const auto none = [&](std::string why) { return ProcessViews{.model = &model, .missing = std::move(why)}; };
   if (history.object() != Object::register_ || history.transactional())
     return none("Clio gives them only for registers without transactions");
+  if (history.header().version_order) return none("Clio gives none with the version order");
   if (history.has_scans()) return none("Clio gives none for scans");
   if (!has_ok_operation(history)) return none("no operation is known to have taken effect");
   Limits one_thread = limits;  // threads that share a turn would end it by chance

@@ -95,6 +95,10 @@ typedef struct clio_reading {
 CLIO_API int clio_load_file_with(const clio_reading *reading, const char *path, clio_history **history, char **error);
 CLIO_API int clio_load_text_with(const clio_reading *reading, const char *text, size_t length, clio_history **history, char **error);
 
+/* Declares that the history's versions order the updates of each key, as `clio check --version-order` does. Returns CLIO_OK, or CLIO_UNUSABLE
+ * with a message in `error` (which may be NULL) if the history cannot have a version order. The history is then unchanged. */
+CLIO_API int clio_declare_version_order(clio_history *history, char **error);
+
 /* The number of operations. */
 CLIO_API size_t clio_history_size(const clio_history *history);
 

@@ -10,9 +10,11 @@
 #include <string>
 
 #include "adapters/input/input_text.hpp"
+#include "adapters/declared_versions.hpp"
 #include "adapters/objects/lua_object.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "adapters/process_memory.hpp"
+#include "checker/history/parts.hpp"
 #include "src/c_api/clio.h"
 #include "src/c_api/function_object.hpp"
 #include "src/judgement/asynchrony.hpp"
@@ -209,6 +211,20 @@ int clio_load_text_with(const clio_reading* reading, const char* text, size_t le
     if (!read) return clio::Unexpected(std::move(read).error());
     return clio::Loaded{.history = std::move(read).value(), .format = known};
   });
+}
+
+int clio_declare_version_order(clio_history* history, char** error) {
+  clio_history* declared = nullptr;
+  const int status = hand_out("", nullptr, &declared, error, [&](const clio::Format*, const clio::ReadOptions&) -> clio::Result<clio::Loaded, std::vector<clio::InputError>> {
+    if (history == nullptr) throw BadArgument("the history is null");
+    clio::History copy = clio::sub_history(history->history, clio::all_operations(history->history)).history;
+    clio::HistoryOrErrors read = clio::with_declared_versions(std::move(copy), {.version_order = true});
+    if (!read) return clio::Unexpected(std::move(read).error());
+    return clio::Loaded{.history = std::move(read).value()};
+  });
+  if (declared != nullptr) history->history = std::move(declared->history);
+  delete declared;
+  return status;
 }
 
 void clio_free_object(clio_object* object) { delete object; }

@@ -39,7 +39,8 @@ Text if_accepted(const History& history, std::string certificate, Budget& budget
 }
 
 std::string head(const History& history, const Verdict& verdict) {
-  return "clio-certificate 1\nmodel " + std::string(verdict.model->id) + "\nverdict " + std::string(name_of(verdict.answer)) + "\nhistory " + digest(history) + "\n";
+  return "clio-certificate 1\nmodel " + std::string(verdict.model->id) + "\nverdict " + std::string(name_of(verdict.answer)) +
+         (history.header().version_order ? "\nversion-order" : "") + "\nhistory " + digest(history) + "\n";
 }
 
 Scope everything(const Facts& facts) {
@@ -185,6 +186,7 @@ Text violated(const History& history, const Verdict& verdict, const Facts& facts
     Text proof = contradiction(refinement, budget);
     return proof ? Text(head(history, verdict) + *proof) : proof;
   }
+  if (history.header().version_order) return because("a certificate cannot show that the timed-out updates fit no versions under this model");
   return because("internal error: the definition allows this history");
 }
 
@@ -289,7 +291,7 @@ Result<std::string, std::string> make(const History& history, const Verdict& ver
   verify::Steps steps{std::uint64_t{1} << 62, [&] { stop_if_spent_now(&budget); }};
   const Facts facts(history, *row, steps);
   if (facts.replayed()) return replayed(history, verdict, facts, budget);
-  if (facts.plain_lists()) return if_accepted(history, head(history, verdict), budget);
+  if (facts.plain_lists() || facts.has_version_conflict) return if_accepted(history, head(history, verdict), budget);
   if (const std::optional<verify::Execution> execution = execution_of_witness(facts, verdict, budget)) {
     std::string text = head(history, verdict) + execution_lines(facts, *execution, budget);
     if (verified(history, text, budget).outcome == verify::Ruling::accepted) return text;

@@ -30,7 +30,7 @@ Refinement::Refinement(const Facts& facts, const Scope& scope, Budget& budget)
   for (Index u = 0; u < rank_.size(); ++u) rank_[u] = static_cast<Index>(scope.order.size()) + u;
   for (Index i = 0; i < scope.order.size(); ++i) rank_[scope.order[i]] = i;
   std::set<Index> views;
-  if (facts.row.agreed == Row::everyone) views.insert(0);
+  if (facts.row.agreed == Row::everyone || facts.follows_versions()) views.insert(0);
   for (const Index r : scope.readings) {
     if (facts.row.agreed != Row::everyone) views.insert(facts.view_of(r));
     active_[r] = true;
@@ -52,6 +52,7 @@ Refinement::Answer Refinement::run() try {
     if (!*possible) return Answer::violated;
     read_assignment();
     bool broken = take_in_overwriters();
+    if (order_by_versions()) continue;
     execution_ = {};
     for (const Index view : views_) {
       if (budget_.spent_now()) return Answer::spent;
@@ -195,6 +196,33 @@ bool Refinement::take_in_overwriters() {
   return more;
 }
 
+/// Adds what the versions of the reads say about the writes without a version that are proposed as their sources.
+bool Refinement::order_by_versions() {
+  if (facts_.by_version.empty()) return false;
+  std::vector<verify::Mark> marks = facts_.marks(source_);
+  std::erase_if(marks, [&](const verify::Mark& mark) { return mark.reading == kNone ? !taken_[mark.unit] : !active_[mark.reading]; });
+  bool added = false;
+  const auto order = [&](const verify::Mark& a, const verify::Mark& b) {
+    const bool clash = a.version == b.version || b.unit == kNone;
+    if (a.unit == b.unit || (a.unit == kNone && !clash) || (!clash && !facts_.follows_versions())) return;
+    if (facts_.version_of(a.unit, a.cell) && facts_.version_of(b.unit, b.cell)) return;  // build_graph() knows these
+    for (const Index view : views_) {
+      std::string text = "versions " + view_name(facts_, view) + " " + reading_name(facts_, a.reading != kNone ? a.reading : b.reading);
+      Clause clause;
+      for (const verify::Mark& mark : {a, b}) {
+        text += " " + source_name(mark.unit) + " " + (mark.reading == kNone ? "-" : reading_name(facts_, mark.reading));
+        if (mark.reading != kNone) clause.push_back(-read_from(mark.reading, mark.unit));
+      }
+      if (!clash) clause.push_back(before(view, a.unit, b.unit));
+      added = add(std::move(text), std::move(clause)) || added;
+    }
+  };
+  for (std::size_t i = 1; i < marks.size(); ++i) {
+    if (marks[i - 1].cell == marks[i].cell) order(marks[i - 1], marks[i]);
+  }
+  return added;
+}
+
 // ---- a view's order
 
 bool Refinement::refine(Index view) {
@@ -257,6 +285,17 @@ void Refinement::build_graph(Index view) {
     for (std::size_t i = 1; i < version.size(); ++i) add_step(version[i - 1], version[i], Why::version, r);
     for (const Index u : facts_.cells[c].writers) {
       if (taken_[u] && effective_[u] && std::find(version.begin(), version.end(), u) == version.end()) add_step(version.back(), u, Why::version, r);
+    }
+  }
+  std::map<Index, std::map<std::int64_t, std::vector<Index>>> versioned;  // by cell and version
+  for (const auto& [write, version] : facts_.own_versions) {
+    if (facts_.follows_versions() && taken_[write.first]) versioned[write.second][version].push_back(write.first);
+  }
+  for (const auto& [cell, writes] : versioned) {
+    for (auto later = std::next(writes.begin()); later != writes.end(); ++later) {
+      for (const Index from : std::prev(later)->second) {
+        for (const Index to : later->second) add_step(from, to, Why::version);
+      }
     }
   }
   for (const int variable : atoms_of_view_[view_position_.at(view)]) {

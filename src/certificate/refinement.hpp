@@ -84,6 +84,7 @@ class Refinement {
   void read_assignment();
   [[nodiscard]] bool proposed(const Atom& atom) const;
   bool take_in_overwriters();
+  bool order_by_versions();
   bool refine(Index view);
   void build_graph(Index view);
   void add_step(Index from, Index to, Why why, Index reading = kNone);

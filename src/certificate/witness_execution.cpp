@@ -160,7 +160,7 @@ std::optional<Execution> execution_of_witness(const Facts& facts, const Verdict&
   if (!verdict.witness.empty()) {
     if (std::optional<Execution> execution = in_one_order(facts, model, verdict.witness, {}, budget)) return execution;
   }
-  if (facts.history.object() != Object::register_ || serial(model)) return std::nullopt;
+  if (facts.history.object() != Object::register_ || serial(model) || facts.history.header().version_order) return std::nullopt;
   const BaseRelations relations(facts.history);
   if (!judged_over_transactions(model, facts.history.transactional())) return decided_again(relations, facts, verdict, budget);
   if (verdict.witness.empty()) return std::nullopt;

@@ -162,6 +162,7 @@ void InputOptions::add_reading(CLI::App& command, FormatOption format) {
              "In Jepsen's files, whether a failed cas found another value or did not happen")->default_str("decided by its :error and the format")
       ->group(kReading);
   command.add_option("--columns", columns_, "Map Clio's names to those in your CSV or JSON, such as process=client,write=save, or name a JSON file with the mapping")->default_str("detected")->type_name("MAPPING|FILE")->group(kReading);
+  command.add_flag("--version-order", version_order_, "Trust the store's version numbers: they order the updates of each key, and name the update that each read observed")->group(kReading);
   const auto duration = [](const std::string& text) {
     const Result<Duration, std::string> read = duration_of(text);
     return read ? std::string() : read.error();
@@ -197,6 +198,7 @@ ReadOptions InputOptions::read_options() const {
   }
   if (!read_nil_.empty()) options.read_nil = read_nil_ == "initial" ? ReadOptions::ReadNil::initial : ReadOptions::ReadNil::unknown;
   if (!fail_cas_.empty()) options.fail_cas = fail_cas_ == "none" ? ReadOptions::FailCas::none : ReadOptions::FailCas::mismatch;
+  options.version_order = version_order_;
   if (!staleness_.empty()) options.staleness = usable(duration_of(staleness_));
   if (!settled_after_.empty()) options.settled_after = usable(duration_of(settled_after_));
   if (columns_.empty()) return options;

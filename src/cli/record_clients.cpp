@@ -339,6 +339,8 @@ class ClientRecording {
       throw UsageError("an answer of the client cannot be judged: " + loaded.error().front().message);
     }
     History history = with_faults(with_final_marks(std::move(loaded->history), run.final_reads), run.faults, config_.roles);
+    if (config_.workload.version_order && history.object() == Object::register_ && !history.has_scans())
+      history = with_version_order(std::move(history));
     if (asked_.scenario_file.empty() && run.losses.empty()) return history;
     Header header = history.header();
     header.annotations.insert(header.annotations.end(), run.losses.begin(), run.losses.end());

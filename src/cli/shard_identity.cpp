@@ -49,6 +49,7 @@ std::string digest_of_options(const Format* format, const ReadOptions& reading, 
   for (const auto& [word, column] : reading.columns) add("column " + word, column);
   if (reading.staleness) add("staleness", duration_identity(*reading.staleness));
   if (reading.settled_after) add("settled-after", duration_identity(*reading.settled_after));
+  if (header.version_order) add("version-order", "");
   if (header.user) add("object", header.user->source());
   for (const std::string& key : std::set(slice.keys.begin(), slice.keys.end())) add("key", key);
   for (const std::string& process : std::set(slice.processes.begin(), slice.processes.end())) add("process", process);

@@ -19,6 +19,7 @@ std::string check_arguments(const Case& one, const CheckLine& line) {
   if (line.as_the_subject_wrote && !reading.format.empty()) text += " --format " + shell_quoted(reading.format);
   if (line.as_the_subject_wrote && !reading.columns.empty()) text += " --columns " + shell_quoted(nlohmann::json(reading.columns).dump());
   if (line.as_the_subject_wrote && !reading.settled_after.empty()) text += " --settled-after " + shell_quoted(reading.settled_after);
+  if (reading.version_order && line.as_the_subject_wrote && !one.scenario.workload.version_order) text += " --version-order";
   const bool bounded = !one.expect.staleness.empty() && (line.models.empty() || contains(line.models, &kBoundedStaleness));
   const bool in_header = !one.runs->traits().repeats && !line.as_the_subject_wrote;
   if (bounded && !in_header) text += " --staleness " + shell_quoted(one.expect.staleness);

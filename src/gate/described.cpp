@@ -59,6 +59,7 @@ void describe_settings(const TestDescription& test, Described& parts) {
   for (const Setting& setting : settings()) {
     if (setting.name == "seed" || !takes(test, setting.name)) continue;
     if (setting.name == "one-writer" && !fixed.contains(setting.name)) continue;  // so results from before this setting do not differ
+    if (setting.name == "version-order" && !test.scenario.workload.version_order) continue;  // likewise
     const bool is_open =
         (is_drawn(test.scenario, setting.name) && !fixed.contains(setting.name)) || (setting.name == "ops" && fills_duration);
     parts[std::string(setting.name)] = is_open ? "left to Clio" : value_of(test, setting);
@@ -70,8 +71,9 @@ void describe_settings(const TestDescription& test, Described& parts) {
 
 void describe_reading(const run::Reading& reading, Described& parts) {
   // The bound of `staleness` is a promise.
-  const auto& [format, columns, object_name, object, staleness, settled_after] = reading;
+  const auto& [format, columns, object_name, object, staleness, settled_after, version_order] = reading;
   parts.insert({{"format", format}, {"settled_after", settled_after}});
+  if (version_order) parts["version_order"] = "true";
   for (const auto& [name, column] : columns) parts["columns/" + name] = column;
   if (object) parts["the hash of the object's script"] = hex_text(hash_of(object->source()));
 }

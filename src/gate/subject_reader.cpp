@@ -157,6 +157,7 @@ class SubjectReader {
     if (const Json* const columns = subject_.find("columns")) one.reading.columns = columns_in(*columns, one);
     if (const Json* const after = subject_.find("settled_after"))
       one.reading.settled_after = read_duration(*after, subject_.path("settled_after"));
+    one.reading.version_order = subject_.truth("version_order", false);
   }
 
   /// Loads the script of an object that users wrote. A history names a built-in one itself, unless a command has written it.
@@ -322,6 +323,7 @@ class SubjectReader {
     if (one.reading.object_name.empty() && !lists_objects) load_object(one.scenario.workload.object, "the object of " + with, one);
     read_expectation(subject_, one);
     one.reading.staleness = one.expect.staleness;
+    if (one.reading.version_order && takes(one, "version-order")) one.scenario.workload.version_order = true;  // so kept runs declare it
     using run::judges_cas;
     if (!one.is(kProtocol) && !(std::ranges::all_of(one.expect.keeps, judges_cas) && std::ranges::all_of(one.expect.caught, judges_cas)))
       one.given.fixed.insert({"cas-ratio", "object"});

@@ -76,6 +76,10 @@ class Hardness {
   }
 
   void look_at_register_reads() {
+    if (history_.header().version_order) {
+      facts_.emplace_back("Timed-out writes, operations without a version, and reads that found nothing at version 0 need a search.");
+      return;
+    }
     std::size_t reads = 0;
     std::size_t ambiguous = 0;
     std::size_t failed = 0;

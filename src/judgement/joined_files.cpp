@@ -253,6 +253,7 @@ class Joiner {
     if (timed_ && !reading.staleness) builder.header().staleness = common_bound(files_);
     for (const JoinedFile& file : files_) {
       const Header& header = file.history.header();
+      builder.header().version_order = builder.header().version_order || header.version_order;
       if (timed_) builder.header().clock_uncertainty = std::max(builder.header().clock_uncertainty, file.scaled(header.clock_uncertainty));
       for (const Warning& note : notes_of(header)) {
         warnings_.push_back({note.code, file.path + ": " + note.text, note.brief.empty() ? "" : file.path + ": " + note.brief});
@@ -377,6 +378,7 @@ class JoinedReader {
     std::vector<JoinedFile> files;
     std::set<std::filesystem::path> seen;
     ReadOptions of_file = reading;  // durations are applied to the joined history: a key's last write may be in any file
+    of_file.version_order = false;
     of_file.staleness = of_file.settled_after = std::nullopt;
     for (const std::string& path : paths_) {
       std::error_code error;

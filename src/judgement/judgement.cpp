@@ -15,6 +15,7 @@
 #include "checker/support/async.hpp"
 #include "checker/textbook/textbook.hpp"
 #include "checker/validate/validate.hpp"
+#include "checker/versions/declared.hpp"
 #include "src/judgement/advice.hpp"
 #include "src/judgement/asynchrony.hpp"
 #include "src/judgement/equal_times.hpp"
@@ -142,6 +143,21 @@ void compare_with_elle(Judgement& judgement, const BaseRelations& relations, con
   }
 }
 
+/// Suggests the version order where it can find more violations, or decide more.
+void suggest_version_order(Judgement& judgement, const BaseRelations& relations) {
+  const History& history = relations.history();
+  if (history.header().version_order || history.object() != Object::register_ || history.has_scans() || history.columns().version.empty())
+    return;
+  const auto is_open = [](const Verdict& verdict) { return verdict.applies && verdict.answer == Answer::unknown; };
+  if (relations.all_distinct() && std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(), is_open)) return;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    if (!versions::of_update(history, id_at<OpId>(i))) continue;
+    const std::string advice = "add --version-order if the versions order the updates of each key";
+    const std::string why = relations.all_distinct() ? "the search is hard; " : "repeated values can hide violations; ";
+    return judgement.warnings.push_back({"unused-versions", why + advice, (relations.all_distinct() ? why : "") + advice});
+  }
+}
+
 Verdict untested(const Verdict& verdict, const Need& need) {
   return {.model = verdict.model, .reason = untested_text(need), .applies = false, .spent = verdict.spent};
 }
@@ -186,6 +202,7 @@ void answer(Judgement& judgement, const BaseRelations& relations, const Question
     if (need->concerns != nullptr && std::count(judgement.warnings.begin(), judgement.warnings.end(), warning_of(*need)) == 0)
       judgement.warnings.push_back(warning_of(*need));  // lint has the others
   }
+  if (question.warn) suggest_version_order(judgement, relations);
   judgement.strongest = strongest(relations, judgement.verdicts);
   judgement.weakest_violated = weakest_violated(relations, judgement.verdicts);
   if (question.measure_staleness) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "checker/explain/describe.hpp"
+#include "checker/judged_as.hpp"
 #include "checker/relations/base_relations.hpp"
 #include "checker/support/sort_and_unique.hpp"
 #include "checker/textbook/textbook.hpp"
@@ -15,6 +16,11 @@
 
 namespace clio {
 namespace {
+
+/// The version order takes some implications away.
+bool implies_here(const History& history, const Model& stronger, const Model& weaker, bool gaps) {
+  return history.header().version_order ? implies_on(history, stronger, weaker, gaps) : implies(stronger, weaker, gaps);
+}
 
 bool has(const std::vector<OpId>& sorted, OpId op) { return std::binary_search(sorted.begin(), sorted.end(), op); }
 
@@ -69,7 +75,7 @@ void rename_if_its_guarantee_holds(TellingViolation& violation, const Judgement&
   violation.renamed = std::move(copy);
 }
 
-const Model* best_known(const TellingViolation& violation, bool gaps) {
+const Model* best_known(const History& history, const TellingViolation& violation, bool gaps) {
   // Linearizable headlines only its own story.
   const Model* const own = violation.verdicts.front()->model;
   // Our read-committed also forbids some fractured reads. What databases call so is Adya's level.
@@ -81,7 +87,7 @@ const Model* best_known(const TellingViolation& violation, bool gaps) {
     if (verdict->counterexample->operations != violation.counterexample->operations) continue;
     refuted.push_back(verdict->model);
     std::copy_if(violation.implied.begin(), violation.implied.end(), std::back_inserter(refuted),
-                 [&](const Model* stronger) { return *stronger != kLinearizable && implies(*stronger, *verdict->model, gaps); });
+                 [&](const Model* stronger) { return *stronger != kLinearizable && implies_here(history, *stronger, *verdict->model, gaps); });
   }
   for (const Model* known : kKnownModels) {
     if (misleads(*known) || (*known == kCausal && !is_about_causality(violation.counterexample->anomaly))) continue;
@@ -94,12 +100,12 @@ const Model* best_known(const TellingViolation& violation, bool gaps) {
 bool has_gaps(const History& history) { return history.timed() && BaseRelations(history).gaps(); }
 
 /// True if `weaker` is violated, and `stronger` has to be violated too.
-bool follows_from(const Verdict& stronger, const Verdict& weaker, bool gaps) {
-  return weaker.counterexample && *weaker.model != *stronger.model && implies(*stronger.model, *weaker.model, gaps);
+bool follows_from(const History& history, const Verdict& stronger, const Verdict& weaker, bool gaps) {
+  return weaker.counterexample && *weaker.model != *stronger.model && implies_here(history, *stronger.model, *weaker.model, gaps);
 }
 
 bool is_weakest(const Verdict& verdict, const Judgement& judgement, bool gaps) {
-  return std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(), [&](const Verdict& other) { return follows_from(verdict, other, gaps); });
+  return std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(), [&](const Verdict& other) { return follows_from(judgement.history(), verdict, other, gaps); });
 }
 
 /// True if the story's picture violates the verdict's model too.
@@ -111,7 +117,7 @@ bool shows(const TellingViolation& story, const Verdict& verdict, const History&
 
 /// True if the story's picture violates the verdict's model because it violates a weaker one.
 bool shows_by_implication(const TellingViolation& story, const Verdict& verdict, const History& history, bool gaps) {
-  const auto implies_it = [&](const Verdict* told) { return follows_from(verdict, *told, gaps); };
+  const auto implies_it = [&](const Verdict* told) { return follows_from(history, verdict, *told, gaps); };
   if (std::none_of(story.verdicts.begin(), story.verdicts.end(), implies_it)) return false;
   return *verdict.model != kCache || history.object() != Object::list || shows(story, verdict, history);  // several lists are an exception
 }
@@ -120,19 +126,19 @@ bool shows_by_implication(const TellingViolation& story, const Verdict& verdict,
 bool fills_a_gap(const Verdict& verdict, const std::vector<TellingViolation>& stories, const Judgement& judgement, bool gaps) {
   return std::any_of(kKnownModels.begin(), kKnownModels.end(), [&](const Model* model) {
     const Verdict* const known = verdict_on(judgement, *model);
-    if (known == nullptr || !known->counterexample || !implies(*model, *verdict.model, gaps)) return false;
+    if (known == nullptr || !known->counterexample || !implies_here(judgement.history(), *model, *verdict.model, gaps)) return false;
     return std::none_of(stories.begin(), stories.end(), [&](const TellingViolation& story) {
-      return std::any_of(story.verdicts.begin(), story.verdicts.end(), [&](const Verdict* told) { return implies(*model, *told->model, gaps); });
+      return std::any_of(story.verdicts.begin(), story.verdicts.end(), [&](const Verdict* told) { return implies_here(judgement.history(), *model, *told->model, gaps); });
     });
   });
 }
 
 /// Drops the story of linearizable if a weaker model tells of the same stale read. That story's picture violates both.
-void drop_repeated_stale_read(std::vector<TellingViolation>& stories, bool gaps) {
+void drop_repeated_stale_read(const History& history, std::vector<TellingViolation>& stories, bool gaps) {
   if (stories.empty() || *stories.front().verdicts.front()->model != kLinearizable || stories.front().verdicts.size() > 1) return;
   const Counterexample& first = *stories.front().counterexample;
   const auto repeats = [&](const TellingViolation& other) {
-    return other.counterexample->blamed == first.blamed && follows_from(*stories.front().verdicts.front(), *other.verdicts.front(), gaps) &&
+    return other.counterexample->blamed == first.blamed && follows_from(history, *stories.front().verdicts.front(), *other.verdicts.front(), gaps) &&
            other.verdicts.front()->model->change == Change::none;
   };
   if (first.anomaly == Anomaly::stale_read && std::any_of(stories.begin() + 1, stories.end(), repeats)) stories.erase(stories.begin());
@@ -194,13 +200,13 @@ std::vector<TellingViolation> telling_violations(const Judgement& judgement, con
       telling.push_back({.counterexample = &*verdict->counterexample, .verdicts = {verdict}, .implied = {}});
     }
   }
-  if (judgement.classified && (first == nullptr || *first != kLinearizable)) drop_repeated_stale_read(telling, gaps);
+  if (judgement.classified && (first == nullptr || *first != kLinearizable)) drop_repeated_stale_read(judgement.history(), telling, gaps);
   for (TellingViolation& violation : telling) {
     for (const Verdict* other : violated) {
       const bool told_here = std::find(violation.verdicts.begin(), violation.verdicts.end(), other) != violation.verdicts.end();
       if (judgement.classified && !told_here && shows_by_implication(violation, *other, history, gaps)) violation.implied.push_back(other->model);
     }
-    violation.headline = asked_first(violation.verdicts.front()) ? violation.verdicts.front()->model : best_known(violation, gaps);
+    violation.headline = asked_first(violation.verdicts.front()) ? violation.verdicts.front()->model : best_known(judgement.history(), violation, gaps);
     rename_if_its_guarantee_holds(violation, judgement);
   }
   return telling;

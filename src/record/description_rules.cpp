@@ -32,6 +32,7 @@ constexpr TestMember kTestMembers[] = {
     {"available", kRunByClio, kProtocol | kOwnServers, "Maelstrom's option is --availability"},
     {"invariants", kRunByClio, kStartedServers},
     {"format", kWithClients | kCommand, kWithClients | kCommand},
+    {"version_order", kWithClients | kCommand | kProtocol, kWithClients | kCommand | kProtocol},
     {"columns", kCommand, kCommand, "a client writes Clio's own format"},
     {"settled_after", kCommand, kCommand, "Clio makes the final reads itself, after the setting \"settle\""},
     {.name = "path", .simulated = kStartedServers, .in_real_time = kStartedServers, .of_subject = false},

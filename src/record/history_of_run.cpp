@@ -53,8 +53,15 @@ Header header_of(const store::RunConfig& config) {
   header.name = std::string(config.protocol->id) + ", seed " + std::to_string(config.seed);
   header.about = "clio record " + options_of(config);
   header.one_clock = true;
+  header.version_order = config.workload.version_order;
   header.time_unit.exponent = -6;
   return header;
+}
+
+/// No update and no value has version 0, so that says that the replica does not know its version.
+static std::optional<std::int64_t> version_of(const store::Recorded& recorded) {
+  if (recorded.version == 0 && (recorded.command.operation != store::Operation::read || recorded.value)) return std::nullopt;
+  return static_cast<std::int64_t>(recorded.version);
 }
 
 History history_of(const store::RunResult& run, const store::RunConfig& config, const Header& header, std::string_view client_prefix) {
@@ -89,7 +96,7 @@ History history_of(const store::RunResult& run, const store::RunConfig& config, 
     }
     if (answered && recorded.node != store::kNobody) {
       operation.node = builder.node(Value("n" + std::to_string(store::index(recorded.node))));
-      if (has_versions) operation.version = static_cast<std::int64_t>(recorded.version);
+      if (has_versions) operation.version = version_of(recorded);
     }
     builder.add(operation);
   }
@@ -120,7 +127,7 @@ void record_completion(Recorder& recorder, Recorder::Operation& operation, const
   if (recorded.command.operation == store::Operation::read) answer = Recorder::Value(recorded.value);
   if (recorded.command.operation == store::Operation::cas) answer = Recorder::Value(recorded.success);
   std::optional<Recorder::Replica> replica;
-  if (recorded.node != store::kNobody) replica = Recorder::Replica{"n" + std::to_string(store::index(recorded.node)), static_cast<std::int64_t>(recorded.version)};
+  if (recorded.node != store::kNobody) replica = Recorder::Replica{"n" + std::to_string(store::index(recorded.node)), version_of(recorded)};
   if (answer && replica) recorder.ok(operation, *answer, *replica);
   else if (answer) recorder.ok(operation, *answer);
   else if (replica) recorder.ok(operation, *replica);

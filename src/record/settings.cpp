@@ -107,6 +107,7 @@ const Setting kSettings[] = {
     {"skew", "S", kAsked, kWithWorkload, "Choose the i-th key with weight 1 / i^S; 0 is uniform", CLIO_NUMBER(c.workload.skew, 0.0, 10.0)},
     {"rotate-keys", "yes|no", kAsked, kWithWorkload, "Instead, updates take the keys in turn, and reads prefer recent ones. Lost writes then show more often", CLIO_CHOICE(c.workload.rotates, kYesNo)},
     {"one-writer", "yes|no", kAsked, kWithWorkload, "Each client updates only its own keys, so that no other value hides a missed write. It needs as many keys as clients", CLIO_CHOICE(c.workload.one_writer, kYesNo)},
+    {"version-order", "yes|no", kAsked, kWithWorkload, "Declare in a history of registers that the recorded versions order the updates of each key", CLIO_CHOICE(c.workload.version_order, kYesNo)},
     {"think", "US", kAsked, kWithWorkload, "Mean pause before a client's next operation", CLIO_MICROSECONDS(c.workload.think, 0)},
     {"bursts", "RATIO", kAsked, kWithWorkload, "Fraction of operations sent without a pause", CLIO_NUMBER(c.workload.bursts, 0.0, 1.0)},
     {"final-reads", "yes|no", kAsked, kWithWorkload, "Read every key at the end, after all faults have healed", CLIO_CHOICE(c.workload.final_reads, kYesNo)},

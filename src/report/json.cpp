@@ -178,6 +178,7 @@ std::string judgement_json(const Judgement& judgement, const JsonOptions& option
   for (const Model* model : judgement.strongest) json["strongest"].push_back(model->id);
   json["weakest_violated"] = OrderedJson::array();
   for (const Model* model : judgement.weakest_violated) json["weakest_violated"].push_back(model->id);
+  if (history.header().version_order) json["version_order"] = true;
   if (!judgement.read_as.empty()) json["read_as"] = judgement.read_as;
   add_warnings(json, judgement.warnings);
   if (judgement.staleness) json["staleness"] = staleness_json(*judgement.staleness, judgement.atomicity);

@@ -15,6 +15,7 @@ struct Reading {
   std::string object_name = {};                     ///< the path or name of `object`
   std::shared_ptr<const UserObject> object = {};    ///< null: what the history says
   std::string staleness = {}, settled_after = {};   ///< as duration_of() reads them; empty: none
+  bool version_order = false;                       ///< as in ReadOptions
 };
 
 }  // namespace clio::run

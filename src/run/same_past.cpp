@@ -73,7 +73,8 @@ Scenario what_the_start_uses(const Scenario& scenario) {
   blank_out(start, blank, &Scenario::start_seed, &Scenario::reseed, &Scenario::fewer_rounds, &Scenario::plan, &Scenario::schedule,
             &Scenario::duration, &Scenario::deadline, &Scenario::majority_serves, &Scenario::rejoin);
   blank_out(start.workload, blank.workload, &Workload::operations, &Workload::reads, &Workload::cas, &Workload::skew, &Workload::rotates,
-            &Workload::one_writer, &Workload::think, &Workload::bursts, &Workload::final_reads, &Workload::on_demand);
+            &Workload::one_writer, &Workload::version_order, &Workload::think, &Workload::bursts, &Workload::final_reads,
+            &Workload::on_demand);
   // The other faults come from a schedule, which begins with the history.
   start.faults = lasting_faults(scenario.faults);
   blank_out(start.faults, blank.faults, &Faults::delay_min, &Faults::delay_mean, &Faults::far_min, &Faults::far_mean, &Faults::lag,

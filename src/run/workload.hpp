@@ -25,6 +25,7 @@ struct Workload {
   std::size_t transaction_max = 1;   ///< the most steps of a transaction; 1: plain operations
   bool scans = false;                ///< each key stands for a range of registers: reads scan it, and updates insert a new key into it
   bool opening_reads = true;         ///< before the history each session reads each register; else any one answer will do
+  bool version_order = false;        ///< a history of registers declares Header::version_order
   bool on_demand = false;            ///< if the run is played in rounds, these say when the sessions ask, and `operations` is only a limit
 
   [[nodiscard]] bool has_registers() const { return object.empty() || object == "register"; }

@@ -18,6 +18,7 @@ RunRecord Subject::stored(const std::filesystem::path& history, const Reading& r
   options.object = reading.object;
   options.asked = ReadOptions::Asked();
   options.is_for_a_gate = true;
+  options.version_order = reading.version_order;
   if (!reading.staleness.empty()) options.staleness = duration_of(reading.staleness).value();
   if (!reading.settled_after.empty()) options.settled_after = duration_of(reading.settled_after).value();
   try {

@@ -54,6 +54,7 @@ struct View {
     for (std::size_t cell = 0; cell < f.cells.size(); ++cell)
       for (std::size_t i = 0; i < f.cells[cell].version.size(); ++i)
         require(i < writers[cell].size() && order[writers[cell][i]] == f.cells[cell].version[i], "an order contradicts the versions of a list");
+    if (f.follows_versions()) steps.take(f.readings.size() + order.size()), require_versions(f, f.marks(source), &place);
     const auto in_session = [&](Index r) { return std::tuple(f.process(f.readings[r].unit), f.units[f.readings[r].unit].rank, r); };
     std::sort(readings.begin(), readings.end(), [&](Index a, Index b) { return in_session(a) < in_session(b); });
     for (const Index r : readings) look_at_reading(r);
@@ -156,6 +157,8 @@ Facts::Facts(const History& h, const Row& r, Steps& steps)
   const bool any_object = r.over_transactions(h) || r.judges == Row::operations || h.object() == Object::register_;
   require(any_object && (r.over_transactions(h) || !h.transactional()), "the model is not defined for this history");
   require(!extends('t') || h.timed() || h.empty(), "the model needs times, and the history has none");
+  require(!h.header().version_order || h.object() == Object::register_, "the version order is defined only for registers");
+  if (h.header().version_order) read_versions();
   steps.take(h.size());
   for (const Reading& reading : readings) steps.take(10 + reading.shown.size());
 }
@@ -193,7 +196,8 @@ void require_satisfied(const Facts& f, const Execution& execution, Steps& steps)
     require(wrong.empty(), "operation " + std::to_string(index(reading.op)) + " cannot be explained: " + wrong);
     group_of(f.view_of(r)).push_back(r);
   }
-  if (f.row.agreed == Row::everyone) group_of(0);
+  if (!f.by_version.empty()) require_versions(f, f.marks(source), nullptr);
+  if (f.row.agreed == Row::everyone || (f.follows_versions() && groups.empty())) group_of(0);
   for (const auto& [group, readings] : groups) {
     View{f, group.second, execution.orders[group.first], source, effective, steps}.look(readings);
     if (f.replayed()) require_replay(f, execution.orders[group.first], steps);

@@ -51,6 +51,15 @@ struct Row {
 };
 [[nodiscard]] const Row* row_named(std::string_view id);
 
+using Version = std::optional<std::int64_t>;
+/// Says that a write (kNone: the initial value) is the latest one up to a version, by its own version or by that of a reading.
+struct Mark {
+  Index cell;
+  std::int64_t version;
+  Index reading, unit;
+  friend auto operator<=>(const Mark&, const Mark&) = default;
+};
+
 /// What the history says by itself. Orders come in views: 0 for everyone, or one for each process, or for each reading.
 struct Facts : Footprints {
   /// Throws an Answer for a history that cannot be certified. Lifetime: borrows all.
@@ -73,8 +82,23 @@ struct Facts : Footprints {
   /// Whether an order explains the history by what the objects answer along it, not by sources.
   [[nodiscard]] bool replayed() const { return !sourceless.empty(); }
 
+  // With the version order (versions.cpp). The first two add it to those of Footprints.
+  [[nodiscard]] bool may_read(Index reading, Index source) const;
+  [[nodiscard]] bool shown_before(Index a, Index b) const;
+  [[nodiscard]] bool follows_versions() const { return !by_version.empty() && row.judges != Row::register_operations; }
+  [[nodiscard]] Version version_of(Index unit, Index cell) const;
+  [[nodiscard]] Version version_seen(Index reading) const;
+  [[nodiscard]] std::vector<Mark> marks(const std::vector<Index>& source) const;  ///< sorted
+  [[nodiscard]] bool share_a_version(const Mark& a, const Mark& b) const;
+  void read_versions();
+
   const Row& row;
+  std::vector<std::map<std::int64_t, ValueId>> by_version = {};        // by cell; empty without the version order
+  std::map<std::pair<Index, Index>, std::int64_t> own_versions = {};  // by unit and cell
+  bool has_version_conflict = false;
 };
+/// Throws an Answer unless each write's marks are adjacent, and the order with these places (if there is one) follows the marks.
+void require_versions(const Facts& facts, const std::vector<Mark>& marks, const std::vector<Index>* place);
 
 /// What a certificate says that happened: sources by reading, orders of units by view. An unknown unit took effect where it stands in an order.
 struct Execution {

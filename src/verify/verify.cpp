@@ -11,6 +11,7 @@
 // - `base`: sources, their readers, and operations with a successor took effect. So the whole path did, except perhaps its end, which is
 //   then last. `arb` extends the base.
 // - `sees` restates the definition.
+// - `versions`: two writes that are each the latest up to a version are ordered like these versions, which differ.
 // - `cycle`: an order has no cycle.
 //
 // Unit propagation derives only true clauses, so a contradiction refutes the supposition.
@@ -115,7 +116,7 @@ class Reader {
  public:
   Reader(const History& history, const Row& row, Steps& steps) : f_(history, row, steps), steps_(steps) {}
 
-  [[nodiscard]] bool needs_lines() const { return !f_.plain_lists(); }
+  [[nodiscard]] bool needs_lines() const { return !f_.plain_lists() && !f_.has_version_conflict; }
   void execution_line(std::string_view kind, std::string_view words) {
     std::string_view first = take(words, ' ');
     std::vector<Index> named;
@@ -141,6 +142,7 @@ class Reader {
     else if (kind == "took") took();
     else if (kind == "base") base(view(word()));
     else if (kind == "sees") sees(view(word()));
+    else if (kind == "versions") versions(view(word()));
     else if (kind == "cycle") cycle(view(word()));
     else unreadable(kind);
     proof_->add(clause_);
@@ -148,6 +150,7 @@ class Reader {
   /// Requires that the lines prove the verdict. Answers a condition on which they do, or nothing.
   std::string conclude(bool satisfied) {
     if (f_.plain_lists()) return require_of_plain_lists(satisfied), std::string();
+    if (f_.has_version_conflict) return require(!satisfied, "two writes of a key have one version and different values"), std::string();
     if (!satisfied && f_.replayed()) return require_unexplained(f_, only_, steps_);
     satisfied ? require_satisfied(f_, execution_, steps_) : require(proof_ && proof_->derived({}), "the clauses and the proof lead to no contradiction");
     return {};
@@ -239,6 +242,24 @@ class Reader {
     if (std::find(shown.begin(), shown.end(), w) == shown.end()) clause_.push_back(-read_from(r, w));
     clause_.push_back(literal({kEffective, 0, w, 0}));
   }
+  /// A write and a reading that has it as its source, or "-" for the write's own version.
+  Mark mark(Index cell) {
+    const Index w = source(word());
+    const std::string_view by = word();
+    const Index r = by == "-" ? kNone : reading(by);
+    const Version version = r == kNone ? f_.version_of(w, cell) : f_.version_seen(r);
+    require(version && (r == kNone || f_.readings[r].cell == cell), "this has no version on that key");
+    if (r != kNone) clause_.push_back(-read_from(r, w));
+    return {cell, *version, r, w};
+  }
+  void versions(Index v) {
+    const Index cell = f_.readings[reading(word())].cell;
+    const Mark a = mark(cell), b = mark(cell);
+    const bool clash = a.version == b.version || b.unit == kNone;
+    require(a.unit != b.unit && a.version <= b.version && !f_.share_a_version(a, b), "the versions do not say this");
+    require(clash || (a.unit != kNone && f_.follows_versions()), "the model's order need not follow this");
+    if (!clash) clause_.push_back(before(v, a.unit, b.unit));
+  }
   void cycle(Index v) {
     std::vector<Index> units{unit(word())};
     while (!words_.empty()) units.push_back(unit(word()));
@@ -301,7 +322,7 @@ class Reader {
   Index last_read_ = kNone;
 };
 
-std::string checked(const History& history, std::string_view text, Steps& steps, std::size_t& line, Rules rules) {
+std::string checked(const History& recorded, std::string_view text, Steps& steps, std::size_t& line, Rules rules) {
   const auto field = [&](std::string_view name) {
     ++line;
     std::string_view words = take(text, '\n');
@@ -314,6 +335,8 @@ std::string checked(const History& history, std::string_view text, Steps& steps,
   if (version != "1") unreadable(version);
   if (row == nullptr) unreadable(model);
   if (!satisfied && verdict != "violated") unreadable(verdict);
+  const bool by_versions = text.starts_with("version-order\n") && field("version-order").empty();
+  const History history = with_version_order(changed_view(recorded, {}, recorded.header().clock_uncertainty), by_versions);
   require(field("history") == digest(history), "it is the certificate of another history");
   const std::optional<Time> bound = model == "bounded-staleness" ? std::optional(number<Time>(field("staleness"))) : std::nullopt;
   require(!bound || (*bound >= 0 && *bound == history.header().staleness.value_or(*bound) && !history.transactional()), "this bound is not the history's");
@@ -329,7 +352,8 @@ std::string checked(const History& history, std::string_view text, Steps& steps,
     satisfied ? reader.execution_line(kind, words) : reader.proof_line(kind, words);
   }
   line = 0;
-  return std::string(row->id) + " is " + std::string(verdict) + (bound ? " with the bound " + duration_text(*bound, history.header().time_unit) : "") + reader.conclude(satisfied);
+  return std::string(row->id) + " is " + std::string(verdict) + (bound ? " with the bound " + duration_text(*bound, history.header().time_unit) : "") +
+         (by_versions ? " with the version order" : recorded.header().version_order ? " without the version order" : "") + reader.conclude(satisfied);
 }
 
 }  // namespace

@@ -109,6 +109,10 @@ void Watch::make_unknown(Standing& standing, std::uint64_t line, std::string why
 std::optional<InputError> Watch::refusal(const History& history) const {
   if (kafka::is_kafka(history.header()))
     return InputError{.line = 0, .message = "found the object kafka, which 'clio check' judges once the recording has ended"};
+  if (history.header().version_order)
+    return InputError{
+        .line = 0,
+        .message = "found \"version_order\", which 'clio watch' does not support; use 'clio check' once the recording has ended"};
   if (history.transactional())
     return InputError{
         .line = 0,

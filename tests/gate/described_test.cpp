@@ -49,7 +49,7 @@ TEST(Accounts, CoverEveryMemberOfADescription) {
                                 caught_by, known] = expect;
   [[maybe_unused]] const auto& [agree, never_falls] = rules;
   [[maybe_unused]] const auto& [sessions, operations, keys, reads, cas, skew, rotates, one_writer, think, bursts, final_reads, object,
-                                transaction_max, scans, opening_reads, on_demand] = scenario.workload;
+                                transaction_max, scans, opening_reads, version_order, on_demand] = scenario.workload;
   EXPECT_EQ(fixed, run::SettingNames{"faults"});
 }
 

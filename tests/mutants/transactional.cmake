@@ -60,3 +60,13 @@ mutant(NAME transactions_take_the_unambiguous_part_for_the_whole TESTS clio_tran
 mutant(NAME likelihood_ignores_versions TESTS clio_transactional_tests FILE checker/engines/likelihood.cpp
   FIND "if (!history.columns().version.empty()) list_versions();" REPLACE ""
   CAUGHT_BY "Likelihood.*")
+
+# The version order.
+mutant(NAME versions_do_not_order_writes TESTS clio_oracle_tests FILE ${folder}/transactions.cpp
+  FIND "if (history().header().version_order) spans_.emplace(*this);" REPLACE ""
+  CAUGHT_BY "VersionOrder.EnginesAgreeWithTheReference")
+mutant(NAME versions_leave_no_room_for_timed_out_writes TESTS clio_oracle_tests FILE ${folder}/register_accesses.cpp
+  FIND "tables_.final[index(writer)]) consider(writer);
+        return found < 2;" REPLACE "tables_.final[index(writer)] && !relations_.optional(writer)) consider(writer);
+        return found < 2;"
+  CAUGHT_BY "VersionOrder.EnginesAgreeWithTheReference")

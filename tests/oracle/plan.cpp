@@ -79,7 +79,8 @@ History history_of(const Plan& plan, Header header) {
                               .value = builder.value(value),
                               .expected = builder.value(value_of(plan, step.expected)),
                               .call = step.call,
-                              .response = step.status == Status::unknown ? kNever : step.response};
+                              .response = step.status == Status::unknown ? kNever : step.response,
+                              .version = step.version};
     if (step.txn < 0) {
       builder.add(operation);
     } else {

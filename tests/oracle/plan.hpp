@@ -1,6 +1,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,7 @@ struct Step {
   Time call = 0;
   Time response = 0;
   int txn = -1;                  ///< neighbours with one number are one transaction (process, status and times are the first one's); -1: a plain operation
+  std::optional<std::int64_t> version = std::nullopt;
 
   friend bool operator==(const Step&, const Step&) = default;
 };

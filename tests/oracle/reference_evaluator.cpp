@@ -13,10 +13,12 @@
 #include "tests/oracle/reference_evaluator.hpp"
 
 #include <algorithm>
+#include <map>
 #include <unordered_set>
 
 #include "checker/support/assert.hpp"
 #include "tests/oracle/reference_transactions.hpp"
+#include "tests/oracle/reference_versions.hpp"
 
 namespace clio::oracle {
 
@@ -188,9 +190,24 @@ Matrix Reference::visibility_of(const Model& model, const Choice& choice) const 
   return {};
 }
 
+bool Reference::add_versions(const Model& model, const Choice& choice, Matrix& base) const {
+  std::vector<OpId> writes;
+  std::vector<std::pair<OpId, OpId>> sources;
+  std::map<OpId, std::size_t> event;
+  for (std::size_t e = 0; e < participants_.size(); ++e) {
+    event[participants_[e].op] = e;
+    if (has(choice.effective, e) && participants_[e].writes) writes.push_back(participants_[e].op);
+    if (has(choice.readers, e)) sources.emplace_back(participants_[e].op, choice.source[e] == kInitial ? kNoOp : participants_[choice.source[e]].op);
+  }
+  const auto pairs = ordered_by_versions(*history_, writes, sources);
+  if (!pairs || model == kCausal || model == kWeakCausal || model == kPram) return pairs.has_value();
+  for (const auto& [earlier, later] : *pairs) base[event[earlier]] |= bit(event[later]);
+  return true;
+}
+
 bool Reference::orders_exist(const Model& model, const Choice& choice) const {
-  const Matrix base = base_of(model, choice);
-  if (cyclic(base)) return false;
+  Matrix base = base_of(model, choice);
+  if (cyclic(base) || (history_->header().version_order && !add_versions(model, choice, base))) return false;
 
   std::vector<Set> agreeing;  // sets of reading events that share one order
   switch (model.agreed_by) {

@@ -68,6 +68,8 @@ class Reference {
   // Registers: choices, then orders.
   [[nodiscard]] bool some_choice_holds(const Model& model, Set universe) const;
   [[nodiscard]] bool some_sources_hold(const Model& model, Choice& choice, std::size_t next) const;
+  /// Adds the order of the versions to `base`. False if they contradict the choice.
+  [[nodiscard]] bool add_versions(const Model& model, const Choice& choice, Matrix& base) const;
   [[nodiscard]] bool orders_exist(const Model& model, const Choice& choice) const;
   [[nodiscard]] bool write_order_exists(const Model& model, const Choice& choice, const Matrix& base, Set readers) const;
   [[nodiscard]] bool full_order_exists(const Choice& choice, const Matrix& base, Set ordered, Set readers) const;

@@ -314,6 +314,7 @@ std::optional<TransactionReference::Choice> TransactionReference::for_row(const 
   const Matrix seen = reads_from(choice);
   if (model.extends == Base::session_order && reflexive_somewhere(composed(seen, session_))) return std::nullopt;
   if (history_->header().reads_in_time && reflexive_somewhere(composed(seen, real_time_))) return std::nullopt;
+  if (history_->header().version_order && !add_versions(choice)) return std::nullopt;
   choice.reads_appenders = model == kCausalConvergent;
   return choice;
 }

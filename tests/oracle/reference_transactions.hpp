@@ -109,6 +109,8 @@ class TransactionReference {
   [[nodiscard]] bool can_read(const Read& read, std::size_t writer) const;
   [[nodiscard]] const std::vector<Value>& longest(Place place) const;
 
+  /// Adds the order of the registers' versions to the choice. False if they contradict it (reference_versions.cpp).
+  [[nodiscard]] bool add_versions(Choice& choice) const;
   /// The choice as the row takes it; nothing if the row forbids one of its sources.
   [[nodiscard]] std::optional<Choice> for_row(const Model& model, Choice choice) const;
 

@@ -420,6 +420,11 @@ class JudgingTest(ClioTest):
         self.assertEqual(self.answers(late, settled_after="2s")[-1][:2], ("eventual", "satisfied"))
         self.assertIn('found "soon"', self.answers(late, ["eventual"], settled_after="soon"))
 
+    def test_the_version_order_shows_a_stale_read_of_a_repeated_value(self):
+        history = [{"process": 0, "op": op, "key": "x", "value": 1, "version": version} for op, version in (("write", 1), ("write", 2), ("read", 1))]
+        self.assertEqual(self.answers(history, ["sequential"])[0][1], "satisfied")
+        self.assertEqual(self.answers(history, ["sequential"], version_order=True)[0][1], "violated")
+
     def test_an_answer_that_a_limit_left_unknown_has_advice(self):
         repeated = [{"process": i % 3, "op": "read" if i % 2 else "write", "key": "x", "value": 1} for i in range(600)]
         verdict = clio.check(repeated, "causal", timeout=1e-9)

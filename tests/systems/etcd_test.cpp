@@ -1,4 +1,6 @@
 // etcd's serializable reads may be stale, its other ones may not.
+#include "checker/check.hpp"
+#include "checker/history/parts.hpp"
 #include "src/servers/server_faults.hpp"
 #include "tests/systems/recorded_system.hpp"
 
@@ -36,6 +38,32 @@ TEST_F(Etcd, ShowsStaleSerializableReads) {
   config_.faults.delay_mean = kLag;
   run("", "any");
   EXPECT_EQ(answer(kLinearizable), Answer::violated);
+}
+
+/// The history with only two values, and with the version order.
+History as_flags(const History& history) {
+  Header header = history.header();
+  header.version_order = true;
+  const auto retell = [&](Operation& row, HistoryBuilder& builder) {
+    if (row.value != kNull) row.value = builder.value(static_cast<std::int64_t>(index(row.value) % 2));
+  };
+  return retold(history, all_operations(history), header, retell).history;
+}
+
+TEST_F(Etcd, RevisionsShowWhichReadsOfTwoValuesAreStale) {
+  config_.workload.keys = 1;
+  config_.workload.cas = 0;
+  config_.faults.delay_mean = kLag;
+  run("", "any");
+  const Verdict stale = check(as_flags(history_), kLinearizable);
+  ASSERT_EQ(stale.answer, Answer::violated);
+  EXPECT_NE(stale.counterexample->explanation.find("(version "), std::string::npos);
+}
+
+TEST_F(Etcd, RevisionsOfLinearizableReadsAreInOrder) {
+  config_.workload.cas = 0;
+  run("", "quorum");
+  EXPECT_EQ(check(as_flags(history_), kLinearizable).answer, Answer::satisfied);
 }
 
 }  // namespace

@@ -33,10 +33,10 @@ using Tallies = std::map<std::string_view, Tally>;
 
 /// Counts one run. The test fails if Clio reports a promise that the store has kept.
 void judge(const store::RunConfig& config, const Execution& execution, Workload workload, std::span<const std::string_view> promises,
-           Tallies& tallies) {
+           Tallies& tallies, bool with_versions = false) {
   const std::vector<Access> accesses = accesses_of(execution, workload, config.workload.keys);
   const std::set<std::string_view> broken = broken_promises(execution, workload, accesses);
-  const History history = history_of(execution, workload, accesses);
+  const History history = history_of(execution, workload, accesses, with_versions);
   const BaseRelations relations(history);
   CheckOptions options;
   options.explain = false;
@@ -63,6 +63,7 @@ struct Column {
   const char* title;
   Workload workload;
   std::string_view keys = kShared;
+  bool with_versions = false;
 };
 constexpr Column kColumns[] = {{"unique values", Workload::unique_values},
                                {"one writer", Workload::unique_values, kOneWriter},
@@ -70,6 +71,7 @@ constexpr Column kColumns[] = {{"unique values", Workload::unique_values},
                                {"create and delete", Workload::create_and_delete},
                                {"flag", Workload::flag},
                                {"status", Workload::status},
+                               {"flag with versions", Workload::flag, kShared, true},
                                {"sets", Workload::sets},
                                {"lists", Workload::lists},
                                {"transactions", Workload::transactions}};
@@ -131,7 +133,7 @@ TEST_P(Truth, NoKeptPromiseIsReportedAndBreaksAreFoundAsTheManualSays) {
       config.schedule = schedule_of(GetParam(), run::Random(config.seed));
       const std::optional<Execution> execution = execution_of(config);
       for (std::size_t i = 0; execution && i < columns.size(); ++i) {
-        if (kColumns[i].keys == keys) judge(config, *execution, kColumns[i].workload, kPromises, columns[i]);
+        if (kColumns[i].keys == keys) judge(config, *execution, kColumns[i].workload, kPromises, columns[i], kColumns[i].with_versions);
       }
     }
   }
@@ -159,6 +161,25 @@ TEST_P(Truth, NoKeptPromiseIsReportedAndBreaksAreFoundAsTheManualSays) {
     if (has_share) table += row + "\n";
   }
   std::cout << table;
+}
+
+TEST(TruthWithVersions, EveryBreakByALaggingReplicaIsReported) {
+  constexpr std::string_view kExact[] = {"linearizable", "read-your-writes", "monotonic-reads"};
+  std::map<Workload, Tallies> tallies;
+  store::RunConfig config = with(with({}, kFlaws[0].options), "clients 4 " + std::string(kShared)).of_store();
+  for (config.seed = 1; config.seed <= 200 && !HasFailure(); ++config.seed) {
+    const Execution execution = execution_of(config).value();
+    for (const Workload workload :
+         {Workload::unique_values, Workload::create_and_delete, Workload::flag, Workload::status, Workload::transactions})
+      judge(config, execution, workload, kPromises, tallies[workload], true);
+  }
+  for (auto& [workload, of_promise] : tallies) {
+    for (const std::string_view promise : kExact) {
+      SCOPED_TRACE(testing::Message() << promise << " in workload " << static_cast<int>(workload));
+      EXPECT_GT(of_promise[promise].broken, 10);
+      EXPECT_EQ(of_promise[promise].found, of_promise[promise].broken);
+    }
+  }
 }
 
 INSTANTIATE_TEST_SUITE_P(Store, Truth, testing::ValuesIn(kFlaws), [](const auto& flaw) { return flaw.param.name; });

@@ -64,7 +64,7 @@ std::vector<Access> accesses_of(const Execution& execution, Workload workload, s
           continue;
         }
         accesses[i].sources.set(update);
-        read.shown.insert(read.shown.begin(), write);
+        read.shown.insert(read.shown.begin(), write)->version = version;
         settled.insert(write.member);
       }
     }
@@ -72,8 +72,9 @@ std::vector<Access> accesses_of(const Execution& execution, Workload workload, s
   return accesses;
 }
 
-History history_of(const Execution& execution, Workload workload, const std::vector<Access>& accesses) {
+History history_of(const Execution& execution, Workload workload, const std::vector<Access>& accesses, bool with_versions) {
   Header header;
+  header.version_order = with_versions;
   header.object = workload == Workload::sets ? Object::set : workload == Workload::lists ? Object::list : Object::register_;
   header.one_clock = true;
   HistoryBuilder builder(header);
@@ -81,7 +82,7 @@ History history_of(const Execution& execution, Workload workload, const std::vec
   for (std::size_t i = 0; i < execution.size(); ++i) {
     const Event& event = execution[i];
     std::vector<Operation> operations;
-    const auto add = [&](Kind kind, std::size_t key, const Value& value) {
+    const auto add = [&](Kind kind, std::size_t key, const Value& value, std::size_t version) {
       operations.push_back({.kind = kind,
                             .status = event.ok ? Status::ok : Status::unknown,
                             .process = builder.process(static_cast<std::int64_t>(event.session)),
@@ -89,10 +90,13 @@ History history_of(const Execution& execution, Workload workload, const std::vec
                             .value = builder.value(value),
                             .call = event.call,
                             .response = event.ok ? event.response : kNever,
+                            .version = with_versions && event.ok ? std::optional(static_cast<std::int64_t>(version + 1)) : std::nullopt,
                             .final = event.final && workload != Workload::transactions});
     };
-    for (const Access::Read& read : accesses[i].reads) add(Kind::read, read.key, answer_of(read, header.object));
-    for (const Write& write : accesses[i].writes) add(write.kind, write.key, write.kind == Kind::erase ? Value() : Value(write.value));
+    for (const Access::Read& read : accesses[i].reads)
+      add(Kind::read, read.key, answer_of(read, header.object), read.shown.empty() ? 0 : read.shown.front().version);
+    for (const Write& write : accesses[i].writes)
+      add(write.kind, write.key, write.kind == Kind::erase ? Value() : Value(write.value), event.version);
     workload == Workload::transactions ? builder.add_transaction(operations) : void(builder.add(operations.front()));
   }
   return std::move(builder).build().value();

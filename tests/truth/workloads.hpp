@@ -27,6 +27,7 @@ struct Write {
   std::size_t key = 0;
   std::int64_t member = 0;  ///< 0 for a register
   std::int64_t value = 0;
+  std::size_t version = 0;  ///< of a write that a read shows
 };
 
 /// What an event does under a workload. It reads before it writes.
@@ -44,7 +45,10 @@ struct Access {
 /// One access for each event.
 [[nodiscard]] std::vector<Access> accesses_of(const Execution& execution, Workload workload, std::size_t keys);
 
-/// What the clients saw. It holds nothing of the store's knowledge.
-[[nodiscard]] History history_of(const Execution& execution, Workload workload, const std::vector<Access>& accesses);
+/// What the clients saw. It holds nothing of the store's knowledge, unless `with_versions` adds the version of each acknowledged update
+/// and of each value that was read, and declares the version order. As in etcd, the empty store has version 1; a read
+/// with version 0 could come from any delete.
+[[nodiscard]] History history_of(const Execution& execution, Workload workload, const std::vector<Access>& accesses,
+                                 bool with_versions = false);
 
 }  // namespace clio::truth

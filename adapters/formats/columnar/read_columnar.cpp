@@ -145,7 +145,7 @@ class ColumnarReader {
     if (options_.wanted_key && columns_.id_in_file.empty()) columns_.id_in_file = std::move(chosen_);
     take(Section::transactions, columns_.txn_begin);
     return within(Section::kind, columns_.kind, [](Kind kind) { return index(kind) < kKinds; }) &&
-           within(Section::flags, columns_.flags, [](std::uint8_t flags) { return (flags & 3u) != 3 && flags < 16; }) &&
+           within(Section::flags, columns_.flags, [](std::uint8_t flags) { return (flags & 3u) != 3 && flags < 32; }) &&
            within(Section::process, columns_.process, [&](ProcessId process) { return index(process) < processes_; }) &&
            within(Section::key, columns_.key, [&](KeyId key) { return index(key) < keys_; }) && within(Section::value, columns_.value, [&](ValueId value) { return known(value); }) &&
            within(Section::expected, columns_.expected, [&](ValueId value) { return known(value); }) &&

@@ -67,6 +67,7 @@ std::vector<std::string> lost_of(const History& h, const Columns& c) {
   say(!header.annotations.empty(), "annotations");
   say(header.clock_uncertainty != 0 || header.one_clock, "the header's clock");
   say(header.staleness.has_value(), "the staleness bound");
+  say(header.version_order, "the declaration of the version order");
   return lost;
 }
 

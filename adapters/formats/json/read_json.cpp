@@ -411,7 +411,7 @@ bool spreads(JsonCursor cursor) {
 /// A file may have a member `time_unit` or `staleness` of its own, with content that a native header would refuse.
 bool is_own_word_on_times(const std::string& name, const Json& value) {
   const std::string word = names::plain_word(name);
-  if (word != "timeunit" && word != "staleness") return false;
+  if (word != "timeunit" && word != "staleness" && word != "versionorder") return false;
   Header header{.time_unit = {.exponent = 0}};
   std::vector<std::string> wrong;
   bool object_known = true;

@@ -88,7 +88,9 @@ inline void complete(Operation& row, const Operation& line) {
   row.call = line.call;
   row.response = line.response;
   if (row.node == kNoNode) row.node = line.node;
-  if (!row.version) row.version = line.version;
+  if (row.version || !line.version) return;
+  row.version = line.version;
+  row.shares_version = row.kind == Kind::read || (row.kind == Kind::cas && !row.success);
 }
 
 /// Gives every row the line's status, and no response where the line has none; then whether each has the fields that it must have, and no other.

@@ -15,7 +15,7 @@ namespace clio::native {
 namespace {
 
 constexpr std::int64_t kVersion = 1;
-constexpr std::array<std::string_view, 9> kMembers{"clio", "name", "about", "object", "initial", "expect", "clock", "time_unit", "staleness"};
+constexpr std::array<std::string_view, 10> kMembers{"clio", "name", "about", "object", "initial", "expect", "clock", "time_unit", "staleness", "version_order"};
 constexpr std::array kObjects{Object::register_, Object::counter, Object::set, Object::queue, Object::stack, Object::list, Object::mutex, Object::text};
 
 class HeaderReader {
@@ -40,6 +40,9 @@ class HeaderReader {
         clock(member);
       } else if (name == "time_unit") {
         time_unit(member);
+      } else if (name == "version_order") {
+        header_.version_order = member.scalar == Value(true);
+        if (!header_.version_order && member.scalar != Value(false)) wrong_type(name, member, "true or false");
       } else if (name != "initial" && name != "staleness") {
         error("found the unknown field " + in_quotes(name) + " of a header; expected " +
               listed(kMembers, "or", [&](std::string_view known) { return std::string(known == kMembers.front() ? version_ : known); }));

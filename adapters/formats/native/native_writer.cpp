@@ -107,6 +107,7 @@ class NativeWriter {
     }
     if (h.time_unit.exponent) field("time_unit"), json(Value(unit_text(*h.time_unit.exponent)));
     if (h.staleness) field("staleness"), integer(*h.staleness);
+    if (h.version_order) field("version_order"), block_ += "true";
     block_ += "}\n";
   }
 
@@ -163,6 +164,9 @@ class NativeWriter {
       }
       block_ += ']';
       times(first);
+      std::size_t shared = index(first);
+      while (shared + 1 < index(first) + length && !history_.shares_version(id_at<OpId>(shared))) ++shared;
+      if (history_.shares_version(id_at<OpId>(shared))) field(Field::version), integer(history_.version(id_at<OpId>(shared)).value_or(0));
     } else {
       operation(first);
       times(first);
@@ -226,7 +230,7 @@ class NativeWriter {
 
   void replica(OpId op) {
     if (const NodeId node = history_.node(op); node != kNoNode && !is_argument(op, Field::node)) field(Field::node), name(history_.node_name(node));
-    if (const std::optional<std::int64_t> version = history_.version(op); version && !is_argument(op, Field::version)) field(Field::version), integer(*version);
+    if (const std::optional<std::int64_t> version = history_.version(op); version && !is_argument(op, Field::version) && !history_.shares_version(op)) field(Field::version), integer(*version);
   }
 
   const History& history_;

@@ -66,6 +66,7 @@ class Recorder {
     std::function<std::int64_t()> clock;
     std::vector<std::pair<Name, Value>> initial;  ///< what registers and counters held before the first operation, by key; the others held nothing
     std::string time_unit = {};     ///< of `clock`: "ns", "us", "ms" or "s"; without one, durations such as 500ms cannot be asked for
+    bool version_order = false;     ///< declares that the versions order the updates of each key, as `clio check --version-order` does
   };
 
   /// Makes the file. A file that is there and not empty is refused (std::system_error, EEXIST): a recording is never written over.
@@ -274,6 +275,7 @@ inline Recorder::Recorder(const std::string& path, Options options) : clock_(std
     throw std::invalid_argument("clio::Recorder: time_unit is that of your own clock: ns, us, ms or s");
   }
   if (!unit.empty()) header += ",\"time_unit\":\"" + unit + '"';
+  if (options.version_order) header += ",\"version_order\":true";
   header += "}\n";
   if (!clock_) {
     clock_ = [began = std::chrono::steady_clock::now()] {

@@ -4,6 +4,7 @@
 #include <unordered_map>
 
 #include "checker/support/assert.hpp"
+#include "checker/versions/declared.hpp"
 
 namespace clio::transactional {
 namespace {
@@ -45,6 +46,17 @@ OpId AccessTables::final_write(TxnId txn, Place place) const {
   return found != end && found->place == place ? found->op : kNoOp;
 }
 
+std::optional<std::int64_t> Accesses::version_of(OpId read) const { return tables_.by_version ? versions::of_read(history(), read) : std::nullopt; }
+
+OpId Accesses::versioned_source(const ExternalRead& read) const {
+  const std::optional<std::int64_t> version = version_of(read.op);
+  if (!version) return kOpen;
+  if (may_read_initial(read)) return kInitialValue;
+  const std::span<const versions::IndexedWrites::Versioned> latest = tables_.by_version->latest(history().key(read.op), *version);
+  if (latest.size() != 1 || !may_be_read_by(history().transaction(read.op), latest.front().op)) return kOpen;
+  return (relations_->write_cell(latest.front().op) == relations_->read_cell(read.op)) != relations_->reads_other(read.op) ? latest.front().op : kOpen;
+}
+
 std::vector<OpId> Accesses::candidates(const ExternalRead& read) const {
   const TxnId txn = history().transaction(read.op);
   std::vector<OpId> candidates;
@@ -56,6 +68,9 @@ std::vector<OpId> Accesses::candidates(const ExternalRead& read) const {
     for (const OpId writer : tables_.elements->writers(read.place)) {
       if ((history().kind(writer) == Kind::add) == there) consider(writer);
     }
+  } else if (const std::optional<std::int64_t> version = version_of(read.op)) {
+    tables_.by_version->each_candidate(read.op, *version, [&](OpId writer) { return consider(writer), true; });
+    std::sort(candidates.begin(), candidates.end());
   } else if (history().object() == Object::register_) {
     each_cell(*relations_, read.op, [&](CellId cell) {
       for (const OpId writer : relations_->writers(cell)) consider(writer);
@@ -77,13 +92,17 @@ OpId Accesses::best(const ExternalRead& read, const Likelihood& likelihood) cons
     return likelihood.best(read.op, tables_.elements->writers(read.place), initial,
                            [&](OpId writer) { return (history().kind(writer) == Kind::add) != initial && may_be_read_by(txn, writer); });
   }
+  if (version_of(read.op)) {
+    const OpId source = versioned_source(read);
+    return source != kOpen ? source : likelihood.ranked(read.op, candidates(read), false).front();
+  }
   const CellId cell = relations_->read_cell(read.op);
   if (!relations_->reads_other(read.op)) return likelihood.best(read.op, relations_->writers(cell), initial, [&](OpId writer) { return may_be_read_by(txn, writer); });
   return likelihood.best(read.op, relations_->on_key(relations_->key_of(cell)), initial,
                          [&](OpId writer) { return relations_->writes(writer) && relations_->write_cell(writer) != cell && may_be_read_by(txn, writer); });
 }
 
-std::vector<OpId> Accesses::closed(std::vector<OpId> operations) const {
+std::vector<OpId> Accesses::closed(std::vector<OpId> operations, std::span<const OpId> assumed) const {
   std::vector<bool> in(history().size()), completed(history().size());  // the given ones are in, but not complete
   const auto add_alone = [&](OpId op) {
     if (!in[index(op)]) operations.push_back(op);
@@ -102,9 +121,23 @@ std::vector<OpId> Accesses::closed(std::vector<OpId> operations) const {
   const auto appends = history().object() == Object::list ? std::optional(appends_by_value()) : std::nullopt;
   for (std::size_t i = 0; i < operations.size(); ++i) {
     const OpId op = operations[i];
+    if (tables_.by_version && relations_->writes(op)) add(op);  // without what overwrites it, its version would count
     if (history().status(op) != Status::ok && !reads_if_effective(op)) continue;
     if (history().object() == Object::register_) {
       if (!relations_->reads(op) && !reads_if_effective(op)) continue;
+      for (std::size_t own = index(history().first_of(history().transaction(op))); tables_.by_version && own < index(op); ++own) {
+        if (history().key(id_at<OpId>(own)) == history().key(op) && relations_->writes(id_at<OpId>(own))) add(id_at<OpId>(own));
+      }
+      if (const std::optional<std::int64_t> version = version_of(op)) {
+        // Even with another value, the latest update is needed, because it hides the earlier ones.
+        for (const auto& latest : tables_.by_version->latest(history().key(op), *version)) add(latest.op);
+        const bool needs_all = !std::binary_search(assumed.begin(), assumed.end(), op);
+        tables_.by_version->each_candidate(op, *version, [&](OpId writer) {
+          if (needs_all || versions::of_update(history(), writer)) add(writer);
+          return true;
+        });
+        continue;
+      }
       each_cell(*relations_, op, [&](CellId cell) {
         for (const OpId writer : relations_->writers(cell)) add(writer);
       });

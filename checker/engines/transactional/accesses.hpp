@@ -11,6 +11,7 @@
 #include "checker/engines/transactional/set_elements.hpp"
 #include "checker/models/catalogue.hpp"
 #include "checker/relations/base_relations.hpp"
+#include "checker/versions/indexed_writes.hpp"
 
 namespace clio::transactional {
 
@@ -41,6 +42,8 @@ enum class Fault : std::uint8_t {
   own_write_missed,    ///< it follows a write of its own transaction and returns something else
   duplicate_elements,  ///< a list holds an element more often than it was appended, or a set holds one twice
   incompatible_order,  ///< two lists of a key, neither the beginning of the other
+  version_conflict,    ///< not a read: an update has the version of another one, and a different value
+  version_mismatch,    ///< the value was written, but by no update that the read's version allows
 };
 
 /// A read that violates every row by itself, and the participants that show it: sorted; closed, i.e. with everything that its value may have come from.
@@ -62,6 +65,7 @@ struct AccessTables {
   std::optional<SetElements> elements;       ///< sets only: elsewhere places are keys
   std::vector<std::uint32_t> version_begin;  ///< by place, and the end; lists only
   std::vector<OpId> versions;
+  std::optional<versions::IndexedWrites> by_version;  ///< registers with Header::version_order only
   std::vector<Inconsistency> inconsistencies;
   OpId shows_own_future = kNoOp;
 
@@ -136,6 +140,8 @@ class Accesses {
   /// The final writes of other transactions that may have been the source, in the order of the file. Precondition: read.source == kOpen.
   [[nodiscard]] std::vector<OpId> candidates(const ExternalRead& read) const;
   [[nodiscard]] bool may_read_initial(const ExternalRead& read) const;
+  /// With Header::version_order: the one candidate that has a version, or the initial value. kOpen if there is none, or several.
+  [[nodiscard]] OpId versioned_source(const ExternalRead& read) const;
   /// The likeliest of these and the initial value. Precondition: read.source == kOpen.
   [[nodiscard]] OpId best(const ExternalRead& read, const Likelihood& likelihood) const;
 
@@ -147,11 +153,14 @@ class Accesses {
 
   /// The smallest closed set that holds the operations: with every read, internal ones included, all writes that may have been its source, and with what may not have been only because its transaction
   /// overwrote it, the last write there. Sorted.
-  [[nodiscard]] std::vector<OpId> closed(std::vector<OpId> operations) const;
+  /// A read in `assumed` (sorted) gets only its versioned_source().
+  [[nodiscard]] std::vector<OpId> closed(std::vector<OpId> operations, std::span<const OpId> assumed = {}) const;
 
  private:
   /// Whether the writer is another transaction's, and leaves that transaction's value at its place.
   [[nodiscard]] bool may_be_read_by(TxnId txn, OpId writer) const { return tables_.final[index(writer)] && history().transaction(writer) != txn; }
+  /// The version that narrows the sources of a read, if the history declares the version order.
+  [[nodiscard]] std::optional<std::int64_t> version_of(OpId read) const;
   [[nodiscard]] std::unordered_multimap<std::uint64_t, OpId> appends_by_value() const;
 
   const BaseRelations* relations_;

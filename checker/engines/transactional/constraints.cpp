@@ -35,11 +35,7 @@ Ruling Constraints::settle(Base base, const Explain& explain) {
         case OrderGraph::Why::session: break;
         case OrderGraph::Why::reading: evidence.add_reading(step.detail); break;
         case OrderGraph::Why::constraint: add(list_[step.detail], explain, evidence); break;
-        case OrderGraph::Why::version:
-          evidence.add_write(step.earlier, step.detail);
-          evidence.add_write(step.later, step.detail);
-          evidence.add_showing(step.earlier, step.detail);
-          break;
+        case OrderGraph::Why::version: evidence.add_version(step.earlier, step.later, step.detail); break;
       }
     }
     ruling.conflicts.push_back(evidence.take());

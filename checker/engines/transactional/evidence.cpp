@@ -43,8 +43,16 @@ void Evidence::add_reading(std::uint32_t read) {
   if (what.source < kUndecided) add_write(what.source, inner ? static_cast<Place>(transactions_->history().key(operations_.back())) : what.place);
 }
 
-void Evidence::add_showing(Node node, Place place) {
-  if (const std::uint32_t read = showing(*transactions_, node, place); read != kNone) add_reading(read);
+void Evidence::add_version(Node earlier, Node later, Place place) {
+  add_write(earlier, place);
+  add_write(later, place);
+  if (const VersionSpans* const spans = transactions_->spans()) {
+    for (const Node node : {earlier, later}) {
+      if (const OpId read = spans->placing_read(node, place); read != kNoOp) operations_.push_back(read);
+    }
+  } else if (const std::uint32_t read = showing(*transactions_, earlier, place); read != kNone) {
+    add_reading(read);
+  }
 }
 
 void Evidence::add_path(Node from, Node to) {

@@ -17,8 +17,8 @@ class Evidence {
   void add_write(Node node, Place place) { operations_.push_back(transactions_->write_op(node, place)); }
   /// A read, and the write that it reads from.
   void add_reading(std::uint32_t read);
-  /// A list that shows what the node appended. Precondition: it is in version_order(place).
-  void add_showing(Node node, Place place);
+  /// Two writes that Transactions::each_version() orders, and the reads that show their order.
+  void add_version(Node earlier, Node later, Place place);
   /// Why a node is in another's past under (so ∪ wr)+: as few reads as possible. Precondition: it is. Cost: O(n).
   void add_path(Node from, Node to);
 

@@ -498,6 +498,12 @@ std::vector<OpId> Orders::conflict() {
         case Because::version: {
           add_write(other, wait.place);
           add_write(node, wait.place);
+          if (t_.spans() != nullptr) {
+            for (const Node writer : {other, node}) {
+              if (const OpId read = t_.spans()->placing_read(writer, wait.place); read != kNoOp) add_operation(read);
+            }
+            break;
+          }
           const std::vector<Node> shown = t_.version_order(wait.place);
           const bool both = std::find(shown.begin(), shown.end(), node) != shown.end();
           show_version(wait.place, t_.write_op(both ? node : shown.back(), wait.place));

@@ -11,6 +11,7 @@
 #include "checker/engines/transactional/accesses.hpp"
 #include "checker/engines/transactional/faults.hpp"
 #include "checker/engines/transactional/own_writes.hpp"
+#include "checker/versions/declared.hpp"
 
 namespace clio::transactional {
 namespace {
@@ -23,6 +24,10 @@ class RegisterReader {
   AccessTables read() {
     reserve();
     find_final_writes(history_, history_.key_count(), tables_, [&](OpId op) { return relations_.writes(op); }, [&](OpId op) { return static_cast<Place>(history_.key(op)); });
+    if (history_.header().version_order) {
+      const auto [one, other] = tables_.by_version.emplace(relations_, tables_.final).first_conflict();
+      if (one != kNoOp) faults_.add(Fault::version_conflict, other, {one});
+    }
     if (unknown_cas_reads_) leave_out_impossible();
     tables_.reads_begin.reserve(history_.transaction_count() + 1);
     for (std::size_t t = 0; t < history_.transaction_count(); ++t) {
@@ -107,7 +112,8 @@ class RegisterReader {
     const CellId cell = relations_.read_cell(read);
     const std::size_t begin = index(history_.first_of(txn)), length = history_.length_of(txn);
     const bool other = relations_.reads_other(read);
-    const bool initial = (cell == relations_.initial_cell(id_at<KeyId>(place))) != other;
+    const std::optional<std::int64_t> version = tables_.by_version ? versions::of_read(history_, read) : std::nullopt;
+    const bool initial = (cell == relations_.initial_cell(id_at<KeyId>(place))) != other && (!version || tables_.by_version->latest(id_at<KeyId>(place), *version).empty());
     if (initial) consider(kInitialValue);
     const auto writers_of = [&](CellId written) {
       for (const OpId writer : relations_.writers(written)) {
@@ -116,7 +122,12 @@ class RegisterReader {
         if (found > 1) break;
       }
     };
-    if (!other) {
+    if (version) {
+      tables_.by_version->each_candidate(read, *version, [&](OpId writer) {
+        if (index(writer) - begin >= length && tables_.final[index(writer)]) consider(writer);
+        return found < 2;
+      });
+    } else if (!other) {
       writers_of(cell);
     } else {
       const KeyId key = id_at<KeyId>(place);
@@ -124,10 +135,23 @@ class RegisterReader {
         if (c != index(cell)) writers_of(id_at<CellId>(c));
       }
     }
-    if (found == 0) return no_source(txn, read);
+    if (found == 0) return version && is_written_by_others(txn, read) ? mismatch(read, *version) : no_source(txn, read);
     if (found > 1) ++tables_.open;
     tables_.reads.push_back({read, place, found == 1 ? source : kOpen});
     tables_.initial.push_back(initial);
+  }
+
+  /// Whether the read would have a source if it had no version.
+  [[nodiscard]] bool is_written_by_others(TxnId txn, OpId read) const {
+    const CellId cell = relations_.read_cell(read);
+    const std::span<const OpId> writers = relations_.writers(cell);
+    return relations_.reads_other(read) || relations_.is_initial(cell) ||
+           std::any_of(writers.begin(), writers.end(), [&](OpId writer) { return tables_.final[index(writer)] && history_.transaction(writer) != txn; });
+  }
+
+  void mismatch(OpId read, std::int64_t version) {
+    const auto latest = tables_.by_version->latest(history_.key(read), version);
+    if (faults_.wanted(read)) faults_.add(Fault::version_mismatch, read, latest.empty() ? std::vector<OpId>() : std::vector{latest.front().op});
   }
 
   void no_source(TxnId txn, OpId read) {

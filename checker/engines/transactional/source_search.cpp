@@ -5,6 +5,8 @@
 
 #include "checker/engines/transactional/source_search.hpp"
 
+#include <algorithm>
+
 #include "checker/engines/transactional/local_conflicts.hpp"
 
 namespace clio::transactional {
@@ -31,7 +33,9 @@ class TransactionSources final : public SourceProblem {
   [[nodiscard]] std::vector<OpId> ranked(Slot slot) const override {
     const ExternalRead& read = accesses_.external_read(slot);
     if (read.source != kOpen) return {read.source};
-    return likelihood_.ranked(read.op, accesses_.candidates(read), accesses_.may_read_initial(read));
+    std::vector<OpId> all = likelihood_.ranked(read.op, accesses_.candidates(read), accesses_.may_read_initial(read));
+    if (const auto named = std::find(all.begin(), all.end(), accesses_.versioned_source(read)); named != all.end()) std::rotate(all.begin(), named, named + 1);
+    return all;
   }
   [[nodiscard]] LateSources late() const override { return {accesses_.relations(), model_}; }
   [[nodiscard]] bool reads_if_chosen(OpId op) const override { return accesses_.reads_if_effective(op); }

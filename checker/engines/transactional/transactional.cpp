@@ -7,6 +7,7 @@
 //
 // Tested by tests/transactional/stages_test.cpp.
 
+#include <algorithm>
 #include <array>
 #include <mutex>
 #include <optional>
@@ -23,6 +24,7 @@
 #include "checker/engines/transactional/guesses.hpp"
 #include "checker/engines/transactional/source_search.hpp"
 #include "checker/judged_as.hpp"
+#include "checker/versions/declared.hpp"
 
 namespace clio {
 
@@ -167,10 +169,39 @@ Finding judge_certain(const Transactions& transactions, const Model& model, Budg
   if (!ruling.conflicts.empty()) return Finding::violated(engine, transactions.accesses().closed(std::move(ruling.conflicts.front())));
   const Accesses& accesses = transactions.accesses();
   Finding finding = Finding::satisfied(engine, witness_of(transactions, ruling));
+  if (accesses.history().header().version_order) {  // values alone would not tell the validator
+    finding.sources.assign(accesses.history().size(), kNoOp);
+    for (std::size_t i = 0; i < accesses.read_count(); ++i) {
+      if (const ExternalRead& read = accesses.external_read(i); read.source < kOpen) finding.sources[index(read.op)] = read.source;
+    }
+  }
   finding.sources_in_time = true;
   for (std::size_t i = 0; accesses.history().timed() && i < accesses.read_count() && finding.sources_in_time; ++i)
     finding.sources_in_time = !is_in_the_future(accesses.relations(), accesses.external_read(i).source, accesses.external_read(i).op);
   return finding;
+}
+
+/// Looks for a violation among the updates that have a version, with each read observing the one that its version names. That spares a
+/// search through all timed-out writes for each read. Precondition: versions::ignores_hidden_writes().
+std::optional<Finding> refute_by_versions(const Accesses& accesses, const Model& model, Budget& budget) {
+  const BaseRelations& relations = accesses.relations();
+  const auto lacks_version = [&](OpId op) { return relations.writes(op) && !versions::of_update(accesses.history(), op); };
+  std::vector<OpId> sources, assumed, only;
+  for (std::size_t i = 0; i < accesses.read_count(); ++i) {
+    const ExternalRead& read = accesses.external_read(i);
+    const OpId source = read.source == kOpen ? accesses.versioned_source(read) : kOpen;
+    sources.push_back(source < kOpen && LateSources(relations, model).is_late(source, read.op) ? kOpen : source);
+    if (sources.back() != kOpen) assumed.push_back(read.op);
+  }
+  for (std::size_t i = 0; i < accesses.history().size() && !assumed.empty(); ++i) {
+    if (relations.participates(id_at<OpId>(i)) && !lacks_version(id_at<OpId>(i))) only.push_back(id_at<OpId>(i));
+  }
+  if (only.empty()) return std::nullopt;
+  const Ruling ruling = judge(Transactions(accesses, sources, only), model, budget, Wanted::first);
+  if (ruling.spent || ruling.conflicts.empty()) return std::nullopt;
+  std::vector<OpId> core = accesses.closed(ruling.conflicts.front(), assumed);
+  if (std::any_of(core.begin(), core.end(), lacks_version)) core = accesses.closed(std::move(core));
+  return Finding::violated(engine_over_transactions(model), std::move(core));
 }
 
 /// The row with session order, which implies it. Stores nearly always keep session order, and without it wrong sources are slow to show.
@@ -266,7 +297,12 @@ Finding TransactionalEngine::decide_from_sources(const Model& model, Budget& bud
   if (is_session_guarantee(model) && accesses.shows_own_future() != kNoOp) return Finding::violated("values", accesses.closed({accesses.shows_own_future()}));
   if (path == Path::fast) {
     Finding ambiguous = Finding::unknown(engine, accesses.all_certain() ? accesses.undecidable() : "some reads have several possible sources");
-    if (!accesses.all_certain() && !any_certain(accesses)) return ambiguous;
+    const bool by_versions = relations_->history().header().version_order;
+    if (by_versions && !accesses.all_certain() && versions::ignores_hidden_writes(model, relations_->history())) {
+      Budget turn(budget, short_turn(relations_->participant_count()));
+      if (std::optional<Finding> violated = refute_by_versions(accesses, model, turn)) return *std::move(violated);
+    }
+    if (!accesses.all_certain() && !any_certain(accesses) && !by_versions) return ambiguous;
     Budget turn(budget, short_turn(relations_->participant_count()));
     Finding finding = judge_certain_reads(searches_order(model) ? turn : budget);
     if (turn.turn_over() && finding.answer == Answer::unknown) return Finding::unknown(engine, "only a search decides it");

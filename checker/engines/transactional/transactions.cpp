@@ -21,6 +21,7 @@ Transactions::Transactions(const Accesses& accesses, std::span<const OpId> sourc
   if (only_.empty() && effect_.empty() && accesses.relations().sessions_in_file_order()) place_by_arrival();
   else place_by_session();
   describe(sources);
+  if (history().header().version_order) spans_.emplace(*this);
 }
 
 /// Where all is ok and counts, and sessions are as the file has them: two walks along the file.
@@ -158,9 +159,7 @@ OpId Transactions::read_op(Node node, std::size_t i) const {
 
 void Transactions::add_version(Node earlier, Node later, Place place, std::vector<OpId>& operations) const {
   Evidence evidence(*this);
-  evidence.add_write(earlier, place);
-  evidence.add_write(later, place);
-  evidence.add_showing(earlier, place);
+  evidence.add_version(earlier, later, place);
   const std::vector<OpId> added = evidence.take();
   operations.insert(operations.end(), added.begin(), added.end());
 }

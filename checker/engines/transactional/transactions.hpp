@@ -4,10 +4,12 @@
 #include <cstdint>
 #include <limits>
 #include <mutex>
+#include <optional>
 #include <span>
 #include <vector>
 
 #include "checker/engines/transactional/accesses.hpp"
+#include "checker/engines/transactional/version_spans.hpp"
 
 namespace clio::transactional {
 
@@ -96,9 +98,13 @@ class Transactions {
   /// Lists: the nodes whose appends reads have shown, oldest first; every other writer of the place comes after them in every row. Empty where nothing was shown.
   [[nodiscard]] std::vector<Node> version_order(Place place) const;
 
-  /// Lists: calls visit(earlier, later, place) for what the version orders have after one another, last version and unshown writers included.
+  /// Null without Header::version_order.
+  [[nodiscard]] const VersionSpans* spans() const { return spans_ ? &*spans_ : nullptr; }
+
+  /// Calls visit(earlier, later, place) for what the version orders have after one another; of lists, last version and unshown writers included.
   template <class Visit>
   void each_version(Visit visit) const {
+    if (spans_) spans_->each_step(visit);
     if (history().object() != Object::list) return;
     std::vector<bool> shown(size());
     for (Place place = 0; place < place_count(); ++place) {
@@ -112,7 +118,7 @@ class Transactions {
       for (const Node node : order) shown[node] = false;
     }
   }
-  /// Adds the operations that say so of two nodes: their writes, and a list that shows the earlier one.
+  /// Adds the operations that say so of two nodes: their writes, and a list that shows the earlier one or the reads that place them.
   void add_version(Node earlier, Node later, Place place, std::vector<OpId>& operations) const;
 
   // The same as a layout of the causal family (CausalWalk, KeyWriters, SessionWrites).
@@ -172,6 +178,7 @@ class Transactions {
   std::vector<std::uint32_t> reads_begin_, writes_begin_;  // by node, and the end
   std::vector<Read> reads_;
   std::vector<Place> writes_;
+  std::optional<VersionSpans> spans_;
   mutable std::once_flag writers_once_;  // rows may be judged side by side
   mutable std::vector<std::uint32_t> writers_begin_;
   mutable std::vector<Node> writers_;

@@ -13,6 +13,7 @@
 #include "checker/engines/merged_order.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/user_object.hpp"
+#include "checker/judged_as.hpp"
 #include "src/draw/measures.hpp"
 #include "src/judgement/annotations.hpp"
 #include "src/judgement/leniency.hpp"
@@ -154,6 +155,10 @@ class Page {
     return list;
   }
 
+  [[nodiscard]] bool holds_here(const Model& stronger, const Model& weaker) const {
+    return history_.header().version_order ? implies_on(history_, stronger, weaker, gaps_) : implies(stronger, weaker, gaps_);
+  }
+
   /// The steps of the lattice between the shown models, without those that follow from others: [stronger, weaker], and a 0 where the step is not valid for this history.
   [[nodiscard]] OrderedJson lattice() const {
     OrderedJson list = OrderedJson::array();
@@ -165,7 +170,7 @@ class Page {
         });
         if (follows) continue;
         OrderedJson step{place(stronger), place(weaker)};
-        if (!implies(*stronger, *weaker, gaps_)) step.push_back(0);
+        if (!holds_here(*stronger, *weaker)) step.push_back(0);
         list.push_back(std::move(step));
       }
     }
@@ -266,7 +271,7 @@ class Page {
       for (const OpId op : merge ? merged_order(history_, verdict.witness) : verdict.witness) json["order"].push_back(index(op));
       if (!verdict.snapshots.empty()) json["snapshots"] = verdict.snapshots;
       std::vector<const Model*> proves;
-      std::copy_if(models_.begin(), models_.end(), std::back_inserter(proves), [&](const Model* model) { return implies(*verdict.model, *model, gaps_); });
+      std::copy_if(models_.begin(), models_.end(), std::back_inserter(proves), [&](const Model* model) { return holds_here(*verdict.model, *model); });
       json["proves"] = places(proves);
       list.push_back(std::move(json));
       break;

@@ -1,0 +1,31 @@
+#pragma once
+
+#include <optional>
+
+#include "checker/engines/engine.hpp"
+
+namespace clio::versions {
+
+/// Decides the models of a history with Header::version_order, by the existing engines. Serves one thread. Lifetime: borrows `relations`.
+class Engine {
+ public:
+  explicit Engine(const BaseRelations& relations);
+
+  /// Path::fast returns unknown instead of searching for sources. Precondition: the model does not change the history (Change::none).
+  [[nodiscard]] Finding decide(const Model& model, Budget& budget, Path path = Path::automatic);
+  /// Satisfied if a sweep finds a linearization, and otherwise unknown. Precondition: the history is timed, and has no transactions.
+  [[nodiscard]] Finding guess_linearization(Budget& budget) const;
+  /// Decides `regular`. Its core is not linearizable, and has at most one read.
+  [[nodiscard]] Finding decide_regular(Budget& budget);
+  /// Decides whether each read has a possible source that was called before the read returned, as `eventual` requires.
+  [[nodiscard]] Finding decide_sources_in_time();
+
+ private:
+  [[nodiscard]] Finding decide_by_keys(const Model& model, Budget& budget, Path path);
+  [[nodiscard]] Finding decide_by_theory(const Model& model, Budget& budget, Path path);
+
+  const BaseRelations& relations_;
+  TransactionalEngine writing_, expecting_;  // for each meaning of a timed-out compare-and-set
+};
+
+}  // namespace clio::versions
