@@ -7,7 +7,7 @@
 #include "checker/models/catalogue.hpp"
 
 // What Header::version_order declares about single operations (docs/semantics.md, "Version order"). This is part of reading the history,
-// so the engines, the validator and the verifier share it.
+// so the engines and the validator share it.
 namespace clio::versions {
 
 /// True for a write, a delete, and a compare-and-set that is not known to have found another value.

@@ -1,17 +1,28 @@
 // What the version order adds to the definition (docs/semantics.md). Tested by tests/certificate/version_order_test.cpp.
-#include "checker/versions/declared.hpp"
 #include "src/verify/definition.hpp"
 
 namespace clio::verify {
+namespace {
+
+/// True unless the operation is a read, or a compare-and-set that found another value.
+bool updates(const History& history, OpId op) {
+  if (history.kind(op) == Kind::cas) return history.status(op) != Status::ok || history.success(op);
+  return history.kind(op) != Kind::read;
+}
+
+Version acknowledged_version(const History& history, OpId op) { return history.status(op) == Status::ok ? history.version(op) : Version(); }
+
+}  // namespace
 
 void Facts::read_versions() {
   by_version.resize(cells.size());
   for (Index u = 0; u < units.size(); ++u) {
     for (const auto& [cell, value] : units[u].writes) {
-      const auto is_last = [&, cell = cell](OpId op) { return cell_of(op) == cell && versions::is_update(history, op); };
+      const auto is_last = [&, cell = cell](OpId op) { return cell_of(op) == cell && updates(history, op); };
       const std::vector<OpId> all = operations(u);
-      const Version version = versions::of_update(history, *std::find_if(all.rbegin(), all.rend(), is_last));
-      if (!version) continue;
+      const OpId last = *std::find_if(all.rbegin(), all.rend(), is_last);
+      const Version version = acknowledged_version(history, last);
+      if (!version || (*version == 0 && history.kind(last) == Kind::erase)) continue;
       own_versions[{u, cell}] = *version;
       has_version_conflict = by_version[cell].try_emplace(*version, value).first->second != value || has_version_conflict;
     }
@@ -23,7 +34,15 @@ Version Facts::version_of(Index unit, Index cell) const {
   return found == own_versions.end() ? Version() : found->second;
 }
 
-Version Facts::version_seen(Index r) const { return by_version.empty() ? Version() : versions::of_read(history, readings[r].op); }
+Version Facts::version_seen(Index r) const {
+  const OpId op = readings[r].op;
+  const Version version = by_version.empty() ? Version() : acknowledged_version(history, op);
+  if (!version) return version;
+  const bool is_cas = history.kind(op) == Kind::cas;
+  if (updates(history, op)) return is_cas && *version - 1 != HistoryColumns::kNoVersion ? Version(*version - 1) : Version();
+  const bool may_be_missing = is_cas ? history.expected(op) != kNull : history.value(op) == kNull;
+  return history.shares_version(op) || (*version == 0 && may_be_missing) ? Version() : version;
+}
 
 bool Facts::may_read(Index r, Index source) const {
   if (!Footprints::may_read(r, source)) return false;

@@ -6,6 +6,7 @@
 
 #include <filesystem>
 #include <fstream>
+#include <set>
 
 #include "checker/models/catalogue.hpp"
 #include "src/verify/definition.hpp"
@@ -182,18 +183,38 @@ bool is_code(const std::string& line) {
   return begin != std::string::npos && line.compare(begin, 2, "//") != 0;
 }
 
-TEST(Verifier, HasAtMost844LinesOfCodeWithTheDefinitionsOfLists) {
-  std::size_t lines = 0;
-  std::vector<std::filesystem::path> files{kSources / "checker/history/plain_lists.cpp", kSources / "checker/history/plain_lists.hpp"};
-  for (const auto& file : std::filesystem::directory_iterator(kSources / "src" / "verify")) files.push_back(file.path());
-  for (const std::filesystem::path& file : files) {
-    EXPECT_FALSE(lines_of(file).empty()) << file;
+/// The verifier's files, the headers that they include directly or not, and the sources of those headers.
+std::set<std::filesystem::path> trusted_files() {
+  std::set<std::filesystem::path> found;
+  std::vector<std::filesystem::path> unread;
+  for (const auto& file : std::filesystem::directory_iterator(kSources / "src/verify")) unread.push_back(file.path());
+  while (!unread.empty()) {
+    std::filesystem::path file = unread.back();
+    unread.pop_back();
+    if (!std::filesystem::exists(file) || !found.insert(file).second) continue;
+    const std::string include = "#include \"";
     for (const std::string& line : lines_of(file)) {
-      lines += is_code(line);
-      EXPECT_LE(line.size(), 180u) << file << ": " << line;
+      if (line.starts_with(include)) unread.push_back(kSources / line.substr(include.size(), line.find('"', include.size()) - include.size()));
+    }
+    unread.push_back(file.replace_extension(".cpp"));
+  }
+  return found;
+}
+
+// docs/certificates.md states both limits.
+TEST(Verifier, TrustsALimitedAmountOfCode) {
+  std::size_t own = 0, all = 0;
+  for (const std::filesystem::path& file : trusted_files()) {
+    const bool is_own = file.parent_path().filename() == "verify";
+    for (const std::string& line : lines_of(file)) {
+      all += is_code(line);
+      own += is_own && is_code(line);
+      EXPECT_TRUE(!is_own || line.size() <= 180) << file << ": " << line;
     }
   }
-  EXPECT_LE(lines, 844u);
+  EXPECT_LE(own, 750u);
+  EXPECT_LE(all, 4250u);
+  EXPECT_GT(all, own);
 }
 
 TEST(Verifier, UsesNothingButHistoriesOfTheChecker) {
