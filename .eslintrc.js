@@ -3,7 +3,7 @@ const fs = require("fs");
 const path = require("path");
 
 const shared = {};
-for (const folder of ["src/report/html/assets", "src/playground/page"]) {
+for (const folder of ["src/analysis/report/html/assets", "src/apps/playground/page"]) {
   for (const file of fs.readdirSync(path.join(__dirname, folder)).filter((name) => name.endsWith(".js"))) {
     const text = fs.readFileSync(path.join(__dirname, folder, file), "utf8");
     for (const [, name] of text.matchAll(/^(?:async function|function|class|const|let) (\w+)/gm)) shared[name] = "writable";

@@ -1,7 +1,7 @@
 # Turns an installed prefix into one whose programs run on any Linux of this architecture. cpack's tarball and the wheel use it.
 # usage: cmake -D ROOT=PREFIX -D BUILD=BUILD_FOLDER -P cmake/bundle_libraries.cmake
 #
-#   bin/NAME            the launcher (src/launcher), once for each program
+#   bin/NAME            the launcher (src/apps/launcher), once for each program
 #   libexec/clio/NAME   the program
 #   lib/clio/           the libraries that the programs need; libclio.so looks here too
 #   lib/clio/runtime/   the loader, glibc and GCC's libraries; libclio.so runs in other people's processes, and must use theirs
@@ -15,7 +15,7 @@ if(NOT ROOT OR NOT BUILD)
 endif()
 cmake_path(ABSOLUTE_PATH ROOT)
 cmake_path(ABSOLUTE_PATH BUILD)
-set(launcher "${BUILD}/src/launcher/launcher")
+set(launcher "${BUILD}/src/apps/launcher/launcher")
 if(NOT EXISTS "${launcher}")
   message(FATAL_ERROR "${launcher} is not built. It needs Linux, glibc 2.34 or later with its static library, and a build without sanitizers.")
 elseif(NOT EXISTS "${ROOT}/bin/clio")

@@ -27,7 +27,7 @@ function(base64_of hex result)
 endfunction()
 
 set(delimiter "clio_page")
-set(cpp "// Written by cmake/embed_page.cmake.\n#include \"src/report/html/assets.hpp\"\n\n#include <array>\n\nnamespace clio::html_assets {\nnamespace {\n\n")
+set(cpp "// Written by cmake/embed_page.cmake.\n#include \"src/analysis/report/html/assets.hpp\"\n\n#include <array>\n\nnamespace clio::html_assets {\nnamespace {\n\n")
 
 # Splits at a mark that has to be there.
 function(split text mark before behind)

@@ -237,7 +237,7 @@ def _install(build: Path, prefix: Path) -> None:
 
 def _bundle(build: Path, prefix: Path) -> bool:
     """Makes the prefix independent of this machine's libraries. Returns False on a system for which CMake builds no launcher."""
-    if not (build / "src" / "launcher" / "launcher").exists():
+    if not (build / "src" / "apps" / "launcher" / "launcher").exists():
         print("clio: this wheel will need this machine's libraries. Bundling them takes Linux and a static glibc 2.34 or later.", file=sys.stderr)
         return False
     _cmake("-D", f"ROOT={prefix}", "-D", f"BUILD={build}", "-P", _SOURCE / "cmake" / "bundle_libraries.cmake",

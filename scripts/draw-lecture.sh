@@ -46,7 +46,7 @@ show() {
   local name history about model models said title verdicts
   for name in "$@"; do
     history=histories/lecture/$name.history
-    about=$(sed -n "s/^$name //p" src/playground/page/lecture_models.txt)
+    about=$(sed -n "s/^$name //p" src/apps/playground/page/lecture_models.txt)
     about=${about:-linearizable}
     models=(linearizable sequential causal)
     [[ $about != eventual ]] || models+=(eventual)

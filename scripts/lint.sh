@@ -60,7 +60,7 @@ check flake8 "${python[@]}"
 check "mypy --strict --no-error-summary --cache-dir=/dev/null" "${typed[@]}"
 check "eslint --no-ignore --format=unix" "${javascript[@]}"
 scripts/install-test-tools.sh prettier
-if [[ -d build-tools/prettier ]]; then PATH=$PWD/build-tools/prettier/bin:$PATH check "prettier --list-different" src/report/html/assets/*.js; fi
+if [[ -d build-tools/prettier ]]; then PATH=$PWD/build-tools/prettier/bin:$PATH check "prettier --list-different" src/analysis/report/html/assets/*.js; fi
 check gofmt_check "${go[@]}"
 check go_vet "${go_modules[@]}"
 check shellcheck "${shell[@]}"

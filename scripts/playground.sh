@@ -33,4 +33,4 @@ options=()
 cmake --preset playground "${options[@]}" >/dev/null
 cmake --build --preset playground --target clio_module
 mkdir -p build
-python3 src/playground/page/assemble.py build-playground/bin/clio_module.js build/clio.html
+python3 src/apps/playground/page/assemble.py build-playground/bin/clio_module.js build/clio.html

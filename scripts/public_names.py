@@ -20,7 +20,7 @@ ROOT = Path(__file__).resolve().parent.parent
 RELEASED = ROOT / "tests/package/released_names.txt"
 DEPRECATED = "deprecated/"  # its headers are installed without this folder in their paths
 OTHER_INTERFACES = ("checker/check.hpp", "checker/verdict.hpp", "checker/limits.hpp", "checker/history/*.hpp", "checker/models/*.hpp",
-                    "checker/relations/*.hpp", "checker/measures/*.hpp", "adapters/formats/recording/recorder.hpp", "src/c_api/clio.h",
+                    "checker/relations/*.hpp", "checker/measures/*.hpp", "adapters/formats/recording/recorder.hpp", "src/apps/c_api/clio.h",
                     "python/clio.py", "go/*.go")
 
 Names = Dict[str, Set[str]]  # by file

@@ -12,7 +12,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// What mkdtemp() and mkstemps() make a name of. src/runtime/scratch.cpp sets the variable.
+/// What mkdtemp() and mkstemps() make a name of. src/simulator/runtime/scratch.cpp sets the variable.
 std::string pattern(const std::string& suffix) {
   const char* const scratch = ::getenv("CLIO_TMPDIR");
   return ((scratch != nullptr ? fs::path(scratch) : fs::temp_directory_path()) / "clio-").string() + std::string(6, 'X') + suffix;

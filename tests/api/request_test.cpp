@@ -1,4 +1,4 @@
-#include "src/api/request.hpp"
+#include "src/simulator/api/request.hpp"
 
 #include <gtest/gtest.h>
 

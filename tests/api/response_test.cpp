@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "src/api/rules.hpp"
+#include "src/simulator/api/rules.hpp"
 
 namespace clio::api {
 namespace {

@@ -10,8 +10,8 @@ root=$work/root
 
 step_tracer() {
   scripts/install-dependencies.sh --cross
-  find src/tracer -name '*.cpp' ! -name unavailable.cpp ! -name x86_64.cpp -printf '#include "%p"\n' | sort |
-    aarch64-linux-gnu-g++ -std=c++20 -Wall -Werror -Wno-psabi -Wno-subobject-linkage -I. -include src/tracer/processor/aarch64_calls.hpp -x c++ -c -o /dev/null -
+  find src/simulator/tracer -name '*.cpp' ! -name unavailable.cpp ! -name x86_64.cpp -printf '#include "%p"\n' | sort |
+    aarch64-linux-gnu-g++ -std=c++20 -Wall -Werror -Wno-psabi -Wno-subobject-linkage -I. -include src/simulator/tracer/processor/aarch64_calls.hpp -x c++ -c -o /dev/null -
 }
 
 # unpack SUITE FOLDER PACKAGE...: with their dependencies, and without running any of their scripts.
@@ -58,7 +58,7 @@ step_pack() {
   rm -rf "$root$PWD"
   mkdir -p "$root$PWD" "$root"/{proc,sys,dev,tmp}
   aarch64-linux-gnu-gcc -O1 -mbranch-protection=standard -o "$work/bin/features" tests/arm64/features.c
-  cp -r --parents tests/{arm64,raft,races} cmake python docs/ci/clio build-arm64/bin build-arm64/src/launcher/launcher "$root$PWD"
+  cp -r --parents tests/{arm64,raft,races} cmake python docs/ci/clio build-arm64/bin build-arm64/src/apps/launcher/launcher "$root$PWD"
   (cd "$root" && find . \( -path ./usr/include -o -path ./usr/share/doc -o -path ./usr/share/locale -o -path ./var -o -name '*.a' \) -prune -o -print |
     cpio --quiet -o -H newc) >"$work/initramfs"
 }

@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "src/gate/config.hpp"
-#include "src/gate/run.hpp"
-#include "src/record/settings.hpp"
+#include "src/testing/gate/config.hpp"
+#include "src/testing/gate/run.hpp"
+#include "src/testing/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
-#include "src/subjects/included_store.hpp"
+#include "src/testing/subjects/included_store.hpp"
 
 namespace clio {
 namespace {

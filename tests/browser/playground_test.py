@@ -162,7 +162,7 @@ class PickedModelTest(PlaygroundTest):
 
     def test_every_example_opens_on_its_model_and_every_model_gets_its_own_answer(self):
         self.open()
-        with open(os.path.join(SOURCE, "src", "playground", "page", "lecture_models.txt"), encoding="utf-8") as file:
+        with open(os.path.join(SOURCE, "src", "apps", "playground", "page", "lecture_models.txt"), encoding="utf-8") as file:
             models = dict(line.split() for line in file if not line.startswith("#"))
         names = [name[:-len(".history")] for name in os.listdir(LECTURE) if name.endswith(".history")]
         self.assertEqual(set(models) - set(names) - {name[:-len(".json")] for name in os.listdir(os.path.join(LECTURE, "scenarios"))}, set())

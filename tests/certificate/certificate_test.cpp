@@ -1,5 +1,5 @@
 // Certificates of true verdicts are made and accepted, on every sample history and on random ones; of a false verdict none can be made.
-#include "src/certificate/certificate.hpp"
+#include "src/analysis/certificate/certificate.hpp"
 
 #include <gtest/gtest.h>
 
@@ -8,7 +8,7 @@
 #include "adapters/format.hpp"
 #include "adapters/formats/native/native.hpp"
 #include "checker/check.hpp"
-#include "src/verify/verify.hpp"
+#include "src/analysis/verify/verify.hpp"
 #include "tests/certificate/random_transactions.hpp"
 #include "tests/evidence/random_evidence.hpp"
 #include "tests/oracle/reference_evaluator.hpp"

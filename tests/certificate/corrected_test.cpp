@@ -4,8 +4,8 @@
 #include <string>
 
 #include "checker/check.hpp"
-#include "src/certificate/certificate.hpp"
-#include "src/verify/verify.hpp"
+#include "src/analysis/certificate/certificate.hpp"
+#include "src/analysis/verify/verify.hpp"
 #include "tests/support/histories.hpp"
 
 namespace clio::certificate {

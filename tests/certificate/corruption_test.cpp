@@ -8,9 +8,9 @@
 #include <sstream>
 
 #include "checker/check.hpp"
-#include "src/certificate/certificate.hpp"
+#include "src/analysis/certificate/certificate.hpp"
 #include "checker/history/digest.hpp"
-#include "src/verify/verify.hpp"
+#include "src/analysis/verify/verify.hpp"
 #include "tests/certificate/random_transactions.hpp"
 #include "tests/evidence/random_evidence.hpp"
 #include "tests/oracle/random_transactions.hpp"

@@ -7,9 +7,9 @@
 
 #include "checker/check.hpp"
 #include "checker/views/view_builder.hpp"
-#include "src/certificate/certificate.hpp"
-#include "src/certificate/witness_execution.hpp"
-#include "src/verify/verify.hpp"
+#include "src/analysis/certificate/certificate.hpp"
+#include "src/analysis/certificate/witness_execution.hpp"
+#include "src/analysis/verify/verify.hpp"
 #include "tests/evidence/random_evidence.hpp"
 #include "tests/support/histories.hpp"
 #include "tests/support/lagging_store.hpp"

@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "checker/check.hpp"
-#include "src/certificate/certificate.hpp"
-#include "src/certificate/witness_execution.hpp"
-#include "src/verify/verify.hpp"
+#include "src/analysis/certificate/certificate.hpp"
+#include "src/analysis/certificate/witness_execution.hpp"
+#include "src/analysis/verify/verify.hpp"
 
 namespace clio {
 namespace {

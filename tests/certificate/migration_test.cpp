@@ -1,5 +1,5 @@
 // Certificates of right verdicts that only break a rule which came after version 0.5.0.
-#include "src/certificate/migration.hpp"
+#include "src/analysis/certificate/migration.hpp"
 
 #include <gtest/gtest.h>
 

@@ -9,8 +9,8 @@
 #include "adapters/objects/shipped.hpp"
 #include "checker/check.hpp"
 #include "checker/history/digest.hpp"
-#include "src/certificate/certificate.hpp"
-#include "src/verify/verify.hpp"
+#include "src/analysis/certificate/certificate.hpp"
+#include "src/analysis/verify/verify.hpp"
 #include "tests/oracle/random_history.hpp"
 #include "tests/oracle/random_transactions.hpp"
 

@@ -6,7 +6,7 @@
 #include "adapters/format.hpp"
 #include "adapters/objects/lua_object.hpp"
 #include "checker/history/digest.hpp"
-#include "src/verify/verify.hpp"
+#include "src/analysis/verify/verify.hpp"
 
 namespace clio {
 namespace {

@@ -1,5 +1,5 @@
 // The door to the propositional solver: answers, the clauses that a contradiction needs, and proofs by unit propagation.
-#include "src/certificate/solver.hpp"
+#include "src/analysis/certificate/solver.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 // The verifier by itself: certificates written by hand, what is wrong with others, its bounds, and its size.
 #include "checker/history/digest.hpp"
-#include "src/verify/verify.hpp"
+#include "src/analysis/verify/verify.hpp"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 #include <set>
 
 #include "checker/models/catalogue.hpp"
-#include "src/verify/definition.hpp"
+#include "src/analysis/verify/definition.hpp"
 #include "tests/support/histories.hpp"
 #include "tests/support/paths.hpp"
 
@@ -187,7 +187,7 @@ bool is_code(const std::string& line) {
 std::set<std::filesystem::path> trusted_files() {
   std::set<std::filesystem::path> found;
   std::vector<std::filesystem::path> unread;
-  for (const auto& file : std::filesystem::directory_iterator(kSources / "src/verify")) unread.push_back(file.path());
+  for (const auto& file : std::filesystem::directory_iterator(kSources / "src/analysis/verify")) unread.push_back(file.path());
   while (!unread.empty()) {
     std::filesystem::path file = unread.back();
     unread.pop_back();
@@ -218,10 +218,10 @@ TEST(Verifier, TrustsALimitedAmountOfCode) {
 }
 
 TEST(Verifier, UsesNothingButHistoriesOfTheChecker) {
-  for (const char* folder : {"src/verify", "checker/history"}) {
+  for (const char* folder : {"src/analysis/verify", "checker/history"}) {
     for (const auto& file : std::filesystem::directory_iterator(kSources / folder)) {
       for (const std::string& line : lines_of(file.path())) {
-        const bool own = line.find("\"src/verify/") != std::string::npos && std::string(folder) == "src/verify";
+        const bool own = line.find("\"src/analysis/verify/") != std::string::npos && std::string(folder) == "src/analysis/verify";
         const bool of_histories = line.find("\"checker/history/") != std::string::npos || line.find("\"checker/support/") != std::string::npos;
         EXPECT_TRUE(!line.starts_with("#include \"") || own || of_histories) << file.path() << ": " << line;
       }
@@ -235,7 +235,7 @@ TEST(Verifier, ReadsHistoriesByWhatNothingThatDecidesUses) {
     for (const std::string& line : lines_of(file.path())) {
       EXPECT_EQ(line.find("checker/history/footprints.hpp"), std::string::npos) << file.path();
       EXPECT_EQ(line.find("checker/history/sequential_objects.hpp"), std::string::npos) << file.path();
-      EXPECT_EQ(line.find("src/verify/"), std::string::npos) << file.path();
+      EXPECT_EQ(line.find("src/analysis/verify/"), std::string::npos) << file.path();
     }
   }
 }

@@ -3,7 +3,7 @@
 #include <map>
 
 #include "checker/check.hpp"
-#include "src/certificate/certificate.hpp"
+#include "src/analysis/certificate/certificate.hpp"
 #include "tests/oracle/random_versions.hpp"
 
 namespace clio::oracle {

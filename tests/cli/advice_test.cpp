@@ -1,5 +1,5 @@
 // What users are told about models that stay unknown: the facts of the workload, and the command that searches longer.
-#include "src/judgement/advice.hpp"
+#include "src/analysis/judgement/advice.hpp"
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "checker/limits.hpp"
-#include "src/text/joined.hpp"
+#include "src/support/text/joined.hpp"
 #include "tests/cli/run_clio.hpp"
 #include "tests/support/histories.hpp"
 #include "tests/support/temporary_folder.hpp"

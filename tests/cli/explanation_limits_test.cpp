@@ -17,7 +17,7 @@
 #include "adapters/formats/native/native.hpp"
 #include "adapters/json/strict_json.hpp"
 #include "checker/explain/describe.hpp"
-#include "src/gate/run.hpp"
+#include "src/testing/gate/run.hpp"
 #include "tests/cli/run_clio.hpp"
 #include "tests/support/expected_rows.hpp"
 #include "tests/support/histories.hpp"

@@ -5,10 +5,10 @@
 #include <stdexcept>
 
 #include "checker/models/catalogue.hpp"
-#include "src/cli/explored.hpp"
-#include "src/record/by_hand.hpp"
-#include "src/record/settings.hpp"
+#include "src/apps/cli/explored.hpp"
 #include "src/store/catalogue/catalogue.hpp"
+#include "src/testing/record/by_hand.hpp"
+#include "src/testing/record/settings.hpp"
 
 namespace clio {
 namespace {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "checker/support/unprintable.hpp"
-#include "src/text/words.hpp"
+#include "src/support/text/words.hpp"
 #include "tests/cli/run_clio.hpp"
 #include "tests/support/temporary_folder.hpp"
 

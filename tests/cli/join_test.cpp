@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "src/judgement/joined_files.hpp"
+#include "src/analysis/judgement/joined_files.hpp"
 #include "tests/cli/run_clio.hpp"
 #include "tests/support/temporary_folder.hpp"
 

@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "adapters/text/shell_word.hpp"
-#include "src/gate/check_line.hpp"
-#include "src/gate/gate.hpp"
-#include "src/gate/run.hpp"
+#include "src/testing/gate/check_line.hpp"
+#include "src/testing/gate/gate.hpp"
+#include "src/testing/gate/run.hpp"
 #include "tests/cli/run_clio.hpp"
 #include "tests/support/histories.hpp"
 #include "tests/support/temporary_folder.hpp"

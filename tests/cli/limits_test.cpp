@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "adapters/process_memory.hpp"
-#include "src/cli/certificate_limits.hpp"
-#include "src/judgement/out_of_memory.hpp"
+#include "src/analysis/judgement/out_of_memory.hpp"
+#include "src/apps/cli/certificate_limits.hpp"
 #include "tests/cli/run_clio.hpp"
 #include "tests/support/temporary_folder.hpp"
 

@@ -2,7 +2,7 @@
 
 #include <sstream>
 
-#include "src/cli/program.hpp"
+#include "src/apps/cli/program.hpp"
 
 namespace clio::test {
 

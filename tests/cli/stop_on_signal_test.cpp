@@ -1,5 +1,5 @@
 // Ctrl-C ends what is being decided; what is known stays.
-#include "src/runtime/stop_on_signal.hpp"
+#include "src/simulator/runtime/stop_on_signal.hpp"
 
 #include <gtest/gtest.h>
 

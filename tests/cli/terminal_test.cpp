@@ -12,8 +12,8 @@
 #include <string>
 #include <vector>
 
-#include "src/cli/progress_line.hpp"
-#include "src/text/words.hpp"
+#include "src/apps/cli/progress_line.hpp"
+#include "src/support/text/words.hpp"
 #include "tests/support/paths.hpp"
 
 namespace clio {

@@ -1,4 +1,4 @@
-#include "src/cli/work_progress.hpp"
+#include "src/apps/cli/work_progress.hpp"
 
 #include <gtest/gtest.h>
 

@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "src/draw/renderers.hpp"
-#include "src/judgement/violations.hpp"
+#include "src/analysis/draw/renderers.hpp"
+#include "src/analysis/judgement/violations.hpp"
 
 namespace clio::test {
 

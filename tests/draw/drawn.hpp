@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "checker/history/history.hpp"
-#include "src/draw/picture.hpp"
+#include "src/analysis/draw/picture.hpp"
 
 namespace clio::test {
 

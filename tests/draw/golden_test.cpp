@@ -9,7 +9,7 @@
 #include <sstream>
 
 #include "adapters/format.hpp"
-#include "src/text/words.hpp"
+#include "src/support/text/words.hpp"
 #include "tests/draw/drawn.hpp"
 #include "tests/support/histories.hpp"
 #include "tests/support/paths.hpp"

@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "src/text/words.hpp"
+#include "src/support/text/words.hpp"
 #include "tests/draw/drawn.hpp"
 #include "tests/support/paths.hpp"
 

@@ -1,6 +1,6 @@
 // What every placing keeps, over many random pictures: arrows touch no text and share no stretch, labels stand alone, intervals keep real time, folds keep texts whole.
 
-#include "src/draw/layout.hpp"
+#include "src/analysis/draw/layout.hpp"
 
 #include <gtest/gtest.h>
 

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "src/text/words.hpp"
+#include "src/support/text/words.hpp"
 #include "tests/draw/drawn.hpp"
 #include "tests/support/histories.hpp"
 

@@ -1,6 +1,6 @@
 // Charts: round ticks, what is measured of a history, and figures that hold together.
 
-#include "src/draw/plot.hpp"
+#include "src/analysis/draw/plot.hpp"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 #include <limits>
 #include <nlohmann/json.hpp>
 
-#include "src/draw/measures.hpp"
+#include "src/analysis/draw/measures.hpp"
 #include "tests/support/histories.hpp"
 
 namespace clio {

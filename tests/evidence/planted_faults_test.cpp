@@ -17,8 +17,8 @@
 
 #include "adapters/formats/native/native.hpp"
 #include "checker/check.hpp"
-#include "src/judgement/asynchrony.hpp"
-#include "src/judgement/violations.hpp"
+#include "src/analysis/judgement/asynchrony.hpp"
+#include "src/analysis/judgement/violations.hpp"
 #include "tests/evidence/random_evidence.hpp"
 
 namespace clio::test {

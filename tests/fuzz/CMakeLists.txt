@@ -26,7 +26,7 @@ target_include_directories(clio_fuzzed SYSTEM PUBLIC ${CLIO_LUA_HEADERS})
 target_link_libraries(clio_fuzzed PUBLIC clio_build_options ${CLIO_LUA} simdjson::simdjson ZLIB::ZLIB zstd::libzstd_shared)
 target_compile_options(clio_fuzzed PUBLIC -fsanitize=fuzzer-no-link)
 
-file(GLOB clio_fuzzed_run_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/run/*.cpp)
+file(GLOB clio_fuzzed_run_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/simulator/run/*.cpp)
 list(FILTER clio_fuzzed_run_sources EXCLUDE REGEX "/record_file\\.cpp$")
 add_library(clio_fuzzed_run STATIC ${clio_fuzzed_run_sources})
 target_link_libraries(clio_fuzzed_run PUBLIC clio_fuzzed)
@@ -37,16 +37,17 @@ add_library(clio_fuzzed_store STATIC ${clio_fuzzed_store_sources} ${PROJECT_SOUR
 set_source_files_properties(store_properties.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # it uses the whole namespace
 target_link_libraries(clio_fuzzed_store PUBLIC clio_fuzzed_run)
 
-file(GLOB clio_fuzzed_verify_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/verify/*.cpp)
+file(GLOB clio_fuzzed_verify_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/analysis/verify/*.cpp)
 add_library(clio_fuzzed_verify STATIC ${clio_fuzzed_verify_sources} certificate_property.cpp)
 target_link_libraries(clio_fuzzed_verify PUBLIC clio_fuzzed)
 
 find_package(nlohmann_json REQUIRED)
-add_library(clio_fuzzed_scenario STATIC ${PROJECT_SOURCE_DIR}/src/maelstrom/scenario_file.cpp ${PROJECT_SOURCE_DIR}/src/json/members.cpp
-            ${PROJECT_SOURCE_DIR}/src/maelstrom/test.cpp maelstrom_scenario_property.cpp)
+add_library(clio_fuzzed_scenario STATIC ${PROJECT_SOURCE_DIR}/src/testing/maelstrom/scenario_file.cpp ${PROJECT_SOURCE_DIR}/src/support/json/members.cpp
+            ${PROJECT_SOURCE_DIR}/src/testing/maelstrom/test.cpp maelstrom_scenario_property.cpp)
 target_link_libraries(clio_fuzzed_scenario PUBLIC clio_fuzzed_run PRIVATE nlohmann_json::nlohmann_json)
 
-set(clio_api_parts api/api.cpp api/pattern.cpp api/request.cpp api/response.cpp api/rules.cpp json/members.cpp)
+set(clio_api_parts simulator/api/api.cpp simulator/api/pattern.cpp simulator/api/request.cpp simulator/api/response.cpp simulator/api/rules.cpp
+  support/json/members.cpp)
 list(TRANSFORM clio_api_parts PREPEND ${PROJECT_SOURCE_DIR}/src/)
 add_library(clio_fuzzed_api STATIC ${clio_api_parts} ${PROJECT_SOURCE_DIR}/adapters/systems/timed_socket.cpp api_response_property.cpp)
 target_link_libraries(clio_fuzzed_api PUBLIC clio_fuzzed PRIVATE nlohmann_json::nlohmann_json)

@@ -4,7 +4,7 @@
 #include <cstdlib>
 
 #include "adapters/text/utf8.hpp"
-#include "src/api/rules.hpp"
+#include "src/simulator/api/rules.hpp"
 
 namespace clio::fuzz {
 

@@ -6,7 +6,7 @@
 
 #include "checker/models/catalogue.hpp"
 #include "checker/history/digest.hpp"
-#include "src/verify/verify.hpp"
+#include "src/analysis/verify/verify.hpp"
 
 namespace clio::fuzz {
 namespace {

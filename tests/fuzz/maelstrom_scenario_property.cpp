@@ -3,7 +3,7 @@
 #include <cstdio>
 #include <cstdlib>
 
-#include "src/maelstrom/scenario_file.hpp"
+#include "src/testing/maelstrom/scenario_file.hpp"
 
 namespace clio::fuzz {
 

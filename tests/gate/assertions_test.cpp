@@ -1,7 +1,7 @@
 // Servers that say themselves that something is wrong.
-#include "src/servers/assertions.hpp"
+#include "src/simulator/servers/assertions.hpp"
 
-#include "src/runtime/line_patterns.hpp"
+#include "src/simulator/runtime/line_patterns.hpp"
 #include "tests/gate/gate_of_servers.hpp"
 
 namespace clio::gate {

@@ -10,9 +10,9 @@
 #include <sstream>
 
 #include "checker/history/duration.hpp"
-#include "src/gate/gate.hpp"
-#include "src/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
+#include "src/testing/gate/gate.hpp"
+#include "src/testing/record/settings.hpp"
 #include "tests/gate/files.hpp"
 #include "tests/gate/made_result.hpp"
 #include "tests/support/paths.hpp"

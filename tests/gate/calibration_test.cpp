@@ -1,5 +1,5 @@
 // The values of calibration, as a line of the gate's file.
-#include "src/record/calibration.hpp"
+#include "src/testing/record/calibration.hpp"
 
 #include "tests/gate/gate_of_servers.hpp"
 

@@ -1,13 +1,13 @@
 // Causes: what the trace says is what happened, and asynchronous replication is blamed exactly where a replay without it does not fail.
-#include "src/subjects/store_cause.hpp"
+#include "src/testing/subjects/store_cause.hpp"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
 #include "checker/check.hpp"
-#include "src/record/history_of_run.hpp"
-#include "src/record/settings.hpp"
+#include "src/testing/record/history_of_run.hpp"
+#include "src/testing/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "tests/gate/shrunk_store.hpp"
 

@@ -8,9 +8,9 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "src/gate/config.hpp"
-#include "src/record/description_rules.hpp"
-#include "src/record/settings.hpp"
+#include "src/testing/gate/config.hpp"
+#include "src/testing/record/description_rules.hpp"
+#include "src/testing/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "tests/report/json_schema.hpp"
 #include "tests/support/paths.hpp"

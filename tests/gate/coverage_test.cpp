@@ -1,11 +1,11 @@
 // What runs say that they have tested, and what a case makes of its quiet runs. gallery_test.cpp has the servers that test too little.
-#include "src/run/coverage.hpp"
+#include "src/simulator/run/coverage.hpp"
 
 #include "adapters/formats/native/native.hpp"
-#include "src/gate/checks.hpp"
-#include "src/run/coverage_json.hpp"
-#include "src/search/coverage_text.hpp"
-#include "src/search/shortfalls.hpp"
+#include "src/simulator/run/coverage_json.hpp"
+#include "src/testing/gate/checks.hpp"
+#include "src/testing/search/coverage_text.hpp"
+#include "src/testing/search/shortfalls.hpp"
 #include "tests/gate/gate_of_servers.hpp"
 
 namespace clio::gate {

@@ -1,5 +1,5 @@
 // A green gate has covered what it was asked for, and has thrown away nothing that it saw.
-#include "src/gate/checks.hpp"
+#include "src/testing/gate/checks.hpp"
 #include "tests/gate/gate_of_servers.hpp"
 
 namespace clio::gate {

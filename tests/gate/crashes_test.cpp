@@ -1,7 +1,7 @@
 // A crash is reported by its reason, and runs are grouped by that.
 #include <algorithm>
 
-#include "src/subjects/servers.hpp"
+#include "src/testing/subjects/servers.hpp"
 #include "tests/gate/gate_of_servers.hpp"
 
 namespace clio::gate {

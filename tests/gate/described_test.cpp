@@ -1,14 +1,14 @@
 // Walks through all that a test can ask for. Each part needs an account: a gate that has not met it says so.
-#include "src/gate/described.hpp"
+#include "src/testing/gate/described.hpp"
 
 #include <gtest/gtest.h>
 
-#include "src/gate/checks.hpp"
-#include "src/record/description_rules.hpp"
-#include "src/run/fault_table.hpp"
-#include "src/search/shortfalls.hpp"
-#include "src/subjects/worlds.hpp"
-#include "src/text/joined.hpp"
+#include "src/simulator/run/fault_table.hpp"
+#include "src/support/text/joined.hpp"
+#include "src/testing/gate/checks.hpp"
+#include "src/testing/record/description_rules.hpp"
+#include "src/testing/search/shortfalls.hpp"
+#include "src/testing/subjects/worlds.hpp"
 #include "tests/gate/made_result.hpp"
 
 namespace clio::gate {

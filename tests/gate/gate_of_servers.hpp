@@ -8,8 +8,8 @@
 #include <sstream>
 
 #include "adapters/text/shell_word.hpp"
-#include "src/gate/result.hpp"
-#include "src/tracer/simulator.hpp"
+#include "src/simulator/tracer/simulator.hpp"
+#include "src/testing/gate/result.hpp"
 #include "tests/gate/files.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"

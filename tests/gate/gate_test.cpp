@@ -1,5 +1,5 @@
 // The gate as a whole: what it answers, what it leaves behind, whatever the number of threads and however it ends.
-#include "src/gate/gate.hpp"
+#include "src/testing/gate/gate.hpp"
 
 #include <gtest/gtest.h>
 
@@ -8,9 +8,9 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "src/gate/evidence.hpp"
-#include "src/gate/timeline.hpp"
-#include "src/judgement/annotations.hpp"
+#include "src/testing/gate/evidence.hpp"
+#include "src/testing/gate/timeline.hpp"
+#include "src/analysis/judgement/annotations.hpp"
 #include "tests/gate/files.hpp"
 #include "tests/support/paths.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <atomic>
 
-#include "src/gate/run.hpp"
+#include "src/testing/gate/run.hpp"
 
 namespace clio::gate {
 namespace {

@@ -8,7 +8,7 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "src/gate/result.hpp"
+#include "src/testing/gate/result.hpp"
 #include "tests/gate/files.hpp"
 #include "tests/support/paths.hpp"
 

@@ -9,8 +9,8 @@
 #include <map>
 #include <memory>
 
-#include "src/gate/checks.hpp"
-#include "src/report/junit.hpp"
+#include "src/testing/gate/checks.hpp"
+#include "src/analysis/report/junit.hpp"
 #include "tests/gate/made_result.hpp"
 #include "tests/report/made_judgement.hpp"
 #include "tests/support/paths.hpp"

@@ -1,5 +1,5 @@
 // Final reads wait for updates that are late.
-#include "src/clients/catching_up.hpp"
+#include "src/simulator/clients/catching_up.hpp"
 #include "tests/gate/gate_of_servers.hpp"
 #include "tests/scans/native_text.hpp"
 

@@ -1,5 +1,5 @@
 // A run that reaches a limit names it, is judged as far as it came, and leaves the other seeds alone.
-#include "src/subjects/shell_run.hpp"
+#include "src/testing/subjects/shell_run.hpp"
 #include "tests/gate/gate_of_servers.hpp"
 
 namespace clio::gate {

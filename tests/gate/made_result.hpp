@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "src/gate/result.hpp"
+#include "src/testing/gate/result.hpp"
 
 namespace clio::gate::test {
 

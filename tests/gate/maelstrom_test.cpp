@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "adapters/text/shell_word.hpp"
-#include "src/gate/result.hpp"
+#include "src/testing/gate/result.hpp"
 #include "tests/gate/files.hpp"
 #include "tests/report/json_schema.hpp"
 #include "tests/support/paths.hpp"

@@ -8,8 +8,8 @@
 #include <sstream>
 
 #include "adapters/text/shell_word.hpp"
-#include "src/gate/evidence.hpp"
-#include "src/gate/gate.hpp"
+#include "src/testing/gate/evidence.hpp"
+#include "src/testing/gate/gate.hpp"
 #include "tests/gate/files.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"

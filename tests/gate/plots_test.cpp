@@ -1,6 +1,6 @@
 // The page of plots: what it shows is what the result says.
 
-#include "src/gate/plots.hpp"
+#include "src/testing/gate/plots.hpp"
 
 #include <gtest/gtest.h>
 

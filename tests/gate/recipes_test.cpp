@@ -4,11 +4,11 @@
 
 #include <filesystem>
 
-#include "src/gate/config.hpp"
-#include "src/gate/recipe.hpp"
-#include "src/search/file_text.hpp"
-#include "src/servers/launch.hpp"
-#include "src/servers/server_file.hpp"
+#include "src/simulator/servers/launch.hpp"
+#include "src/simulator/servers/server_file.hpp"
+#include "src/testing/gate/config.hpp"
+#include "src/testing/gate/recipe.hpp"
+#include "src/testing/search/file_text.hpp"
 #include "tests/support/paths.hpp"
 
 namespace clio::gate {

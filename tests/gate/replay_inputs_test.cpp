@@ -1,5 +1,5 @@
 // repro.sh after everyday changes of the project.
-#include "src/gate/gate.hpp"
+#include "src/testing/gate/gate.hpp"
 #include "tests/gate/gate_of_servers.hpp"
 
 namespace clio::gate {

@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "src/gate/report_words.hpp"
-#include "src/text/words.hpp"
+#include "src/testing/gate/report_words.hpp"
+#include "src/support/text/words.hpp"
 #include "tests/gate/made_result.hpp"
 
 namespace clio::gate {

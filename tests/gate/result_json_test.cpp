@@ -6,7 +6,7 @@
 #include <functional>
 #include <nlohmann/json.hpp>
 
-#include "src/gate/result.hpp"
+#include "src/testing/gate/result.hpp"
 #include "tests/gate/made_result.hpp"
 #include "tests/report/json_schema.hpp"
 #include "tests/support/paths.hpp"

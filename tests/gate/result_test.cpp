@@ -1,6 +1,6 @@
 // Distributions against sorted values, the names of findings, and how a result counts for the exit status.
 
-#include "src/gate/result.hpp"
+#include "src/testing/gate/result.hpp"
 
 #include <gtest/gtest.h>
 

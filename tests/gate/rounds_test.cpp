@@ -1,8 +1,8 @@
 // Rounds, lists and worlds that do not starve, from a gate's configuration to the shrunk run.
 
-#include "src/record/description.hpp"
-#include "src/search/shortfalls.hpp"
-#include "src/subjects/servers.hpp"
+#include "src/testing/record/description.hpp"
+#include "src/testing/search/shortfalls.hpp"
+#include "src/testing/subjects/servers.hpp"
 #include "tests/gate/gate_of_servers.hpp"
 
 namespace clio::gate {

@@ -1,12 +1,12 @@
 // One run: what is found of it, and that runs are what their seed says.
-#include "src/gate/run.hpp"
+#include "src/testing/gate/run.hpp"
 
 #include <gtest/gtest.h>
 
 #include "adapters/formats/native/native.hpp"
-#include "src/record/settings.hpp"
+#include "src/testing/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
-#include "src/subjects/included_store.hpp"
+#include "src/testing/subjects/included_store.hpp"
 #include "tests/support/histories.hpp"
 #include "tests/support/temporary_folder.hpp"
 

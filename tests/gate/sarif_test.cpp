@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "src/report/version.hpp"
+#include "src/analysis/report/version.hpp"
 #include "tests/gate/made_result.hpp"
 #include "tests/report/json_schema.hpp"
 #include "tests/support/paths.hpp"

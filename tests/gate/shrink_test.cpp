@@ -2,9 +2,9 @@
 #include <gtest/gtest.h>
 
 #include "checker/check.hpp"
-#include "src/record/history_of_run.hpp"
-#include "src/record/scenario_file.hpp"
-#include "src/record/settings.hpp"
+#include "src/testing/record/history_of_run.hpp"
+#include "src/testing/record/scenario_file.hpp"
+#include "src/testing/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "tests/gate/shrunk_store.hpp"
 

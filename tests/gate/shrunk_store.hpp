@@ -1,7 +1,7 @@
 #pragma once
 
-#include "src/search/shrink.hpp"
-#include "src/subjects/included_store.hpp"
+#include "src/testing/search/shrink.hpp"
+#include "src/testing/subjects/included_store.hpp"
 
 namespace clio::gate {
 

@@ -2,9 +2,9 @@
 #include <set>
 #include <sstream>
 
-#include "src/gate/usual_lines.hpp"
-#include "src/report/html/trace.hpp"
-#include "src/text/numbered_lines.hpp"
+#include "src/analysis/report/html/trace.hpp"
+#include "src/support/text/numbered_lines.hpp"
+#include "src/testing/gate/usual_lines.hpp"
 #include "tests/gate/telling_store.hpp"
 
 namespace clio::gate {

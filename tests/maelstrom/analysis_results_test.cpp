@@ -1,7 +1,7 @@
 // The figures and the layout of the results, and the parts beside the workload.
 #include <nlohmann/json.hpp>
 
-#include "src/maelstrom/analysis/results_text.hpp"
+#include "src/testing/maelstrom/analysis/results_text.hpp"
 #include "tests/maelstrom/written_run.hpp"
 
 namespace clio::maelstrom {

@@ -15,8 +15,8 @@
 #include <vector>
 
 #include "adapters/text/shell_word.hpp"
-#include "src/maelstrom/command_line/request.hpp"
-#include "src/maelstrom/store_folder.hpp"
+#include "src/testing/maelstrom/command_line/request.hpp"
+#include "src/testing/maelstrom/store_folder.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/simulation.hpp"
 #include "tests/support/temporary_folder.hpp"

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "adapters/json/strict_json.hpp"
-#include "src/maelstrom/fields.hpp"
+#include "src/testing/maelstrom/fields.hpp"
 
 namespace clio::maelstrom::fake {
 namespace {

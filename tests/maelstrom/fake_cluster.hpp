@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "adapters/format.hpp"
-#include "src/maelstrom/workers.hpp"
+#include "src/testing/maelstrom/workers.hpp"
 #include "tests/maelstrom/fake_runtime.hpp"
 
 namespace clio::maelstrom::fake {

@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "src/runtime/runtime.hpp"
+#include "src/simulator/runtime/runtime.hpp"
 
 namespace clio::maelstrom {
 

@@ -1,4 +1,4 @@
-#include "src/maelstrom/kafka_results.hpp"
+#include "src/testing/maelstrom/kafka_results.hpp"
 
 #include <gtest/gtest.h>
 

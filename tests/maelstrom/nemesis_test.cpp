@@ -1,4 +1,4 @@
-#include "src/maelstrom/nemesis.hpp"
+#include "src/testing/maelstrom/nemesis.hpp"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 #include <set>
 #include <string>
 
-#include "src/maelstrom/run.hpp"
+#include "src/testing/maelstrom/run.hpp"
 #include "tests/maelstrom/planned.hpp"
 
 namespace clio::maelstrom {

@@ -1,4 +1,4 @@
-#include "src/maelstrom/network.hpp"
+#include "src/testing/maelstrom/network.hpp"
 
 #include <gtest/gtest.h>
 
@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "src/maelstrom/fields.hpp"
-#include "src/maelstrom/output_line.hpp"
+#include "src/testing/maelstrom/fields.hpp"
+#include "src/testing/maelstrom/output_line.hpp"
 #include "tests/maelstrom/fake_runtime.hpp"
 #include "tests/maelstrom/planned.hpp"
 

@@ -1,5 +1,5 @@
 // What the page of a run holds. tests/browser/report_test.py looks at how it is drawn.
-#include "src/maelstrom/page.hpp"
+#include "src/testing/maelstrom/page.hpp"
 
 #include <gtest/gtest.h>
 

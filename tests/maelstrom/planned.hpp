@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "src/maelstrom/test.hpp"
+#include "src/testing/maelstrom/test.hpp"
 
 namespace clio::maelstrom {
 

@@ -1,10 +1,10 @@
 // What a run of Maelstrom's nodes tells the shrinker.
-#include "src/maelstrom/run_record.hpp"
+#include "src/testing/maelstrom/run_record.hpp"
 
 #include <gtest/gtest.h>
 
-#include "src/maelstrom/clients/history_text.hpp"
-#include "src/maelstrom/workers.hpp"
+#include "src/testing/maelstrom/clients/history_text.hpp"
+#include "src/testing/maelstrom/workers.hpp"
 
 namespace clio::maelstrom {
 namespace {

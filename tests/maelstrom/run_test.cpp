@@ -1,6 +1,6 @@
 // Whole runs with nodes that are a few lines of shell, simulated and in real time.
 
-#include "src/maelstrom/run.hpp"
+#include "src/testing/maelstrom/run.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "src/maelstrom/scenario_file.hpp"
+#include "src/testing/maelstrom/scenario_file.hpp"
 
 #include <gtest/gtest.h>
 
@@ -6,7 +6,7 @@
 #include <sstream>
 
 #include "adapters/json/configuration_text.hpp"
-#include "src/maelstrom/nemesis.hpp"
+#include "src/testing/maelstrom/nemesis.hpp"
 #include "tests/maelstrom/planned.hpp"
 #include "tests/support/paths.hpp"
 

@@ -1,11 +1,11 @@
-#include "src/maelstrom/services.hpp"
+#include "src/testing/maelstrom/services.hpp"
 
 #include <gtest/gtest.h>
 
 #include <set>
 
-#include "src/maelstrom/fields.hpp"
-#include "src/maelstrom/json_equality.hpp"
+#include "src/testing/maelstrom/fields.hpp"
+#include "src/testing/maelstrom/json_equality.hpp"
 #include "tests/maelstrom/fake_runtime.hpp"
 
 namespace clio::maelstrom {

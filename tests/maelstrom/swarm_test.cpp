@@ -1,15 +1,15 @@
-#include "src/maelstrom/swarm.hpp"
+#include "src/testing/maelstrom/swarm.hpp"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <set>
 
-#include "src/maelstrom/command_line/request.hpp"
-#include "src/maelstrom/nemesis.hpp"
-#include "src/maelstrom/scenario_file.hpp"
-#include "src/maelstrom/workers.hpp"
-#include "src/text/usage_error.hpp"
+#include "src/support/text/usage_error.hpp"
+#include "src/testing/maelstrom/command_line/request.hpp"
+#include "src/testing/maelstrom/nemesis.hpp"
+#include "src/testing/maelstrom/scenario_file.hpp"
+#include "src/testing/maelstrom/workers.hpp"
 
 namespace clio::maelstrom {
 namespace {

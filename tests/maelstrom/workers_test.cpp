@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include "src/maelstrom/clients/topology.hpp"
+#include "src/testing/maelstrom/clients/topology.hpp"
 #include "tests/maelstrom/fake_cluster.hpp"
 #include "tests/maelstrom/planned.hpp"
 

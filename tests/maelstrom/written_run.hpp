@@ -7,7 +7,7 @@
 #include <sstream>
 #include <string>
 
-#include "src/maelstrom/analysis.hpp"
+#include "src/testing/maelstrom/analysis.hpp"
 
 namespace clio::maelstrom {
 

@@ -1,5 +1,5 @@
 # The verifier of certificates: what it lets pass without sources, and what it goes through.
-set(replay src/verify/replay.cpp)
+set(replay src/analysis/verify/replay.cpp)
 set(rules checker/history/sequential_objects.cpp)
 set(parts "*Replays.OfPartsProveNothingThatIsNotTrueOfTheWhole*")
 set(certified "*Replays.AreCertifiedForTheTrueVerdictAndForNoOther*")
@@ -31,7 +31,7 @@ mutant(NAME verifier_waits_for_what_nobody_knows TESTS clio_certificate_tests FI
 mutant(NAME verifier_searches_without_a_base TESTS clio_certificate_tests FILE ${replay}
   FIND "return steps.take(), f.precedes(other, units[i].first);" REPLACE "return (void)other, false;"
   CAUGHT_BY "${certified}")
-mutant(NAME verifier_searches_keys_in_one_order TESTS clio_certificate_tests FILE src/verify/definition.cpp
+mutant(NAME verifier_searches_keys_in_one_order TESTS clio_certificate_tests FILE src/analysis/verify/definition.cpp
   FIND "(!row.per_key || key(a) == key(b)) && " REPLACE ""
   CAUGHT_BY "Replay.IsRefusedWithWhatIsWrongAndWhere")
 mutant(NAME verifier_believes_every_answer_of_an_order TESTS clio_certificate_tests FILE ${replay}

@@ -12,7 +12,7 @@ playground=$tests/../../build/clio.html
 for tool in dpkg-deb dpkg-shlibdeps; do
   command -v "$tool" >/dev/null || skip "$tool is not installed"
 done
-[[ -f $build/src/launcher/launcher ]] || skip "this build has no launcher"
+[[ -f $build/src/apps/launcher/launcher ]] || skip "this build has no launcher"
 
 mkdir -p "$work"
 work=$(realpath "$work")

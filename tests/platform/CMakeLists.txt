@@ -11,8 +11,8 @@ if(NOT CLIO_PLATFORM STREQUAL "linux" OR CLIO_SANITIZE)
 endif()
 
 clio_platform_object(clio_platform_posix posix)
-add_executable(clio-posix $<TARGET_OBJECTS:clio> $<TARGET_OBJECTS:clio_platform_posix> ${PROJECT_SOURCE_DIR}/src/tracer/unavailable.cpp
-  ${PROJECT_SOURCE_DIR}/src/tracer/network/endpoint.cpp)
+add_executable(clio-posix $<TARGET_OBJECTS:clio> $<TARGET_OBJECTS:clio_platform_posix> ${PROJECT_SOURCE_DIR}/src/simulator/tracer/unavailable.cpp
+  ${PROJECT_SOURCE_DIR}/src/simulator/tracer/network/endpoint.cpp)
 target_link_libraries(clio-posix PRIVATE clio_program clio_build_options)
 add_dependencies(clio-posix clio)
 

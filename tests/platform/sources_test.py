@@ -23,12 +23,12 @@ NOT_PORTABLE = re.compile("|".join([
 PERMITTED = (
     "checker/platform/",
     "checker/support/joining_thread.hpp",  # std::jthread where there is one
-    "src/tracer/",  # left out of the build
-    "src/launcher/",  # left out of the build
+    "src/simulator/tracer/",  # left out of the build
+    "src/apps/launcher/",  # left out of the build
     # These compile anywhere, and read /proc only for servers that Clio starts, which it refuses without Linux.
-    "src/runtime/process_tree.cpp",
-    "src/runtime/real_runtime.cpp",
-    "src/runtime/visit.cpp",
+    "src/simulator/runtime/process_tree.cpp",
+    "src/simulator/runtime/real_runtime.cpp",
+    "src/simulator/runtime/visit.cpp",
     "adapters/systems/postgres",
 )
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "src/playground/store.hpp"
+#include "src/apps/playground/store.hpp"
 
 namespace clio::test {
 

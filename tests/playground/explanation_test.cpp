@@ -6,9 +6,9 @@
 #include <random>
 #include <set>
 
-#include "src/record/scenario_file.hpp"
 #include "src/store/hand/hand_run.hpp"
 #include "src/store/protocols/paxos.hpp"
+#include "src/testing/record/scenario_file.hpp"
 #include "tests/playground/asking.hpp"
 
 namespace clio::test {

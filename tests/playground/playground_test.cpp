@@ -1,6 +1,6 @@
 // What the page gets: the report's data, where each operation stands in the text, and what is wrong with a text.
 
-#include "src/playground/playground.hpp"
+#include "src/apps/playground/playground.hpp"
 
 #include <gtest/gtest.h>
 
@@ -8,8 +8,8 @@
 #include <sstream>
 
 #include "adapters/format.hpp"
-#include "src/judgement/judgement.hpp"
-#include "src/report/html/document.hpp"
+#include "src/analysis/judgement/judgement.hpp"
+#include "src/analysis/report/html/document.hpp"
 
 namespace clio {
 namespace {

@@ -1,6 +1,6 @@
 // The lecture's scenarios as stories.
 
-#include "src/playground/story.hpp"
+#include "src/apps/playground/story.hpp"
 
 #include <gtest/gtest.h>
 
@@ -10,8 +10,8 @@
 #include <sstream>
 
 #include "adapters/formats/native/native.hpp"
-#include "src/record/expectations.hpp"
-#include "src/record/history_of_run.hpp"
+#include "src/testing/record/expectations.hpp"
+#include "src/testing/record/history_of_run.hpp"
 #include "tests/playground/asking.hpp"
 #include "tests/support/paths.hpp"
 

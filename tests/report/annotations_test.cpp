@@ -1,16 +1,16 @@
 // Which annotations a violation shows, and in which words.
 
-#include "src/judgement/annotations.hpp"
+#include "src/analysis/judgement/annotations.hpp"
 
 #include <gtest/gtest.h>
 
 #include <nlohmann/json.hpp>
 
-#include "src/report/html/document.hpp"
-#include "src/report/json.hpp"
-#include "src/report/junit.hpp"
-#include "src/report/text.hpp"
-#include "src/text/words.hpp"
+#include "src/analysis/report/html/document.hpp"
+#include "src/analysis/report/json.hpp"
+#include "src/analysis/report/junit.hpp"
+#include "src/analysis/report/text.hpp"
+#include "src/support/text/words.hpp"
 #include "tests/adapters/native_text.hpp"
 
 namespace clio::test {

@@ -1,19 +1,19 @@
 // The numbers of asynchronous stores in text and JSON, and large counterexamples of eventual in every report.
 
-#include "src/judgement/asynchrony.hpp"
+#include "src/analysis/judgement/asynchrony.hpp"
 
 #include <gtest/gtest.h>
 
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "src/draw/picture.hpp"
-#include "src/report/asynchrony_report.hpp"
-#include "src/report/dot.hpp"
-#include "src/report/html/document.hpp"
-#include "src/report/json.hpp"
-#include "src/report/statistics_json.hpp"
-#include "src/report/text.hpp"
+#include "src/analysis/draw/picture.hpp"
+#include "src/analysis/report/asynchrony_report.hpp"
+#include "src/analysis/report/dot.hpp"
+#include "src/analysis/report/html/document.hpp"
+#include "src/analysis/report/json.hpp"
+#include "src/analysis/report/statistics_json.hpp"
+#include "src/analysis/report/text.hpp"
 #include "tests/report/json_schema.hpp"
 #include "tests/support/histories.hpp"
 #include "tests/support/paths.hpp"

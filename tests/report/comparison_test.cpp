@@ -1,6 +1,6 @@
 // `clio models A B` for every pair, and the orders of processes in JSON.
 
-#include "src/report/comparison.hpp"
+#include "src/analysis/report/comparison.hpp"
 
 #include <gtest/gtest.h>
 
@@ -14,8 +14,8 @@
 #include "checker/check.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/textbook/textbook.hpp"
-#include "src/report/comparison_text.hpp"
-#include "src/report/views_report.hpp"
+#include "src/analysis/report/comparison_text.hpp"
+#include "src/analysis/report/views_report.hpp"
 #include "tests/report/json_schema.hpp"
 #include "tests/support/histories.hpp"
 #include "tests/support/paths.hpp"

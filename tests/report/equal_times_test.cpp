@@ -1,5 +1,5 @@
 // Violations that a log may owe to being sorted.
-#include "src/judgement/equal_times.hpp"
+#include "src/analysis/judgement/equal_times.hpp"
 
 #include <gtest/gtest.h>
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "src/report/text.hpp"
+#include "src/analysis/report/text.hpp"
 
 namespace clio {
 namespace {

@@ -6,8 +6,8 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "src/cli/program.hpp"
-#include "src/record/scenario_file.hpp"
+#include "src/apps/cli/program.hpp"
+#include "src/testing/record/scenario_file.hpp"
 #include "tests/report/json_schema.hpp"
 #include "tests/support/paths.hpp"
 

@@ -1,10 +1,10 @@
-#include "src/text/fitting.hpp"
+#include "src/support/text/fitting.hpp"
 
 #include <gtest/gtest.h>
 
 #include <vector>
 
-#include "src/text/words.hpp"
+#include "src/support/text/words.hpp"
 
 namespace clio {
 namespace {

@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
-#include "src/report/dot.hpp"
-#include "src/report/junit.hpp"
+#include "src/analysis/report/dot.hpp"
+#include "src/analysis/report/junit.hpp"
 #include "tests/report/made_judgement.hpp"
 
 namespace clio {

@@ -1,6 +1,6 @@
 // The JSON report: its members, and that everything printed is what docs/schema/check.schema.json describes.
 
-#include "src/report/json.hpp"
+#include "src/analysis/report/json.hpp"
 
 #include <gtest/gtest.h>
 

@@ -4,8 +4,8 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "src/report/html/trace.hpp"
-#include "src/report/html/trace_json.hpp"
+#include "src/analysis/report/html/trace.hpp"
+#include "src/analysis/report/html/trace_json.hpp"
 
 namespace clio {
 namespace {

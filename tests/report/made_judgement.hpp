@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "src/judgement/judgement.hpp"
+#include "src/analysis/judgement/judgement.hpp"
 
 namespace clio::test {
 

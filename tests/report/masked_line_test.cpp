@@ -1,4 +1,4 @@
-#include "src/text/masked_line.hpp"
+#include "src/support/text/masked_line.hpp"
 
 #include <gtest/gtest.h>
 

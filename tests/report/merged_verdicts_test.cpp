@@ -1,5 +1,5 @@
 // A history judged in shards, key by key: together they say what one process says.
-#include "src/report/merged_verdicts.hpp"
+#include "src/analysis/report/merged_verdicts.hpp"
 
 #include <gtest/gtest.h>
 
@@ -7,8 +7,8 @@
 #include <sstream>
 
 #include "adapters/format.hpp"
-#include "src/report/json.hpp"
-#include "src/text/shard.hpp"
+#include "src/analysis/report/json.hpp"
+#include "src/support/text/shard.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio {

@@ -1,6 +1,6 @@
 // What `clio outcomes` prints if some outcomes are unknown, and that its JSON fits docs/schema/outcomes.schema.json.
 
-#include "src/report/outcomes_report.hpp"
+#include "src/analysis/report/outcomes_report.hpp"
 
 #include <gtest/gtest.h>
 

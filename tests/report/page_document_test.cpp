@@ -1,6 +1,6 @@
 // The data of a report's page: columns that say all that the history says, sources, the lattice, orders; that it is small, and that it can stand in a page.
 
-#include "src/report/html/document.hpp"
+#include "src/analysis/report/html/document.hpp"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 
 #include "adapters/formats/lecture/notation.hpp"
 #include "checker/explain/describe.hpp"
-#include "src/report/html/columns.hpp"
+#include "src/analysis/report/html/columns.hpp"
 #include "tests/report/made_judgement.hpp"
 #include "tests/support/histories.hpp"
 

@@ -1,6 +1,6 @@
 // The file of a report: one policy, nothing that asks for anything, and data that stays data whatever a history calls its keys.
 
-#include "src/report/html/page.hpp"
+#include "src/analysis/report/html/page.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // Passwords are taken out of commands, and everything else stays as it was typed.
-#include "src/text/secrets.hpp"
+#include "src/support/text/secrets.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "src/judgement/slice.hpp"
+#include "src/analysis/judgement/slice.hpp"
 
 #include <gtest/gtest.h>
 

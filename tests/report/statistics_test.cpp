@@ -1,4 +1,4 @@
-#include "src/judgement/statistics.hpp"
+#include "src/analysis/judgement/statistics.hpp"
 
 #include <gtest/gtest.h>
 

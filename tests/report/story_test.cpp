@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "adapters/format.hpp"
-#include "src/report/html/document.hpp"
-#include "src/text/numbered_lines.hpp"
+#include "src/analysis/report/html/document.hpp"
+#include "src/support/text/numbered_lines.hpp"
 
 namespace clio {
 namespace {

@@ -1,10 +1,10 @@
 // The order of a report's parts, and the model that headlines a violation.
 
-#include "src/report/text.hpp"
+#include "src/analysis/report/text.hpp"
 
 #include <gtest/gtest.h>
 
-#include "src/judgement/violations.hpp"
+#include "src/analysis/judgement/violations.hpp"
 #include "tests/report/made_judgement.hpp"
 #include "tests/support/histories.hpp"
 

@@ -1,13 +1,13 @@
 // Traces as a report reads them: messages from their events, what is joined with the history, and which message explains what a read missed.
 
-#include "src/report/html/trace.hpp"
+#include "src/analysis/report/html/trace.hpp"
 
 #include <gtest/gtest.h>
 
 #include <filesystem>
 #include <fstream>
 
-#include "src/report/html/shades.hpp"
+#include "src/analysis/report/html/shades.hpp"
 
 namespace clio {
 namespace {

@@ -1,12 +1,12 @@
 // The block that tells one violation. Its words are made by hand here, so that these tests are about the layout alone.
-#include "src/report/violation_text.hpp"
+#include "src/analysis/report/violation_text.hpp"
 
 #include <gtest/gtest.h>
 
 #include <sstream>
 
 #include "checker/history/parts.hpp"
-#include "src/text/words.hpp"
+#include "src/support/text/words.hpp"
 #include "tests/support/histories.hpp"
 
 namespace clio {

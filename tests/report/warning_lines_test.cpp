@@ -1,10 +1,10 @@
-#include "src/report/warning_lines.hpp"
+#include "src/analysis/report/warning_lines.hpp"
 
 #include <gtest/gtest.h>
 
 #include "adapters/format.hpp"
 #include "adapters/lint.hpp"
-#include "src/text/words.hpp"
+#include "src/support/text/words.hpp"
 #include "tests/support/histories.hpp"
 
 namespace clio {

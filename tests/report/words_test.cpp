@@ -1,4 +1,4 @@
-#include "src/text/words.hpp"
+#include "src/support/text/words.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,15 +1,15 @@
 // The rules of members and versions, and the schedules that are drawn by them.
-#include "src/run/changes.hpp"
+#include "src/simulator/run/changes.hpp"
 
 #include <gtest/gtest.h>
 
 #include <map>
 #include <set>
 
-#include "src/record/settings.hpp"
-#include "src/run/world.hpp"
-#include "src/search/scenario_edits.hpp"
-#include "src/servers/server_faults.hpp"
+#include "src/simulator/run/world.hpp"
+#include "src/simulator/servers/server_faults.hpp"
+#include "src/testing/record/settings.hpp"
+#include "src/testing/search/scenario_edits.hpp"
 
 namespace clio::run {
 namespace {

@@ -1,14 +1,14 @@
-#include "src/run/focus.hpp"
+#include "src/simulator/run/focus.hpp"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <set>
 
-#include "src/run/answer_faults.hpp"
-#include "src/run/same_past.hpp"
-#include "src/run/world.hpp"
-#include "src/servers/server_faults.hpp"
+#include "src/simulator/run/answer_faults.hpp"
+#include "src/simulator/run/same_past.hpp"
+#include "src/simulator/run/world.hpp"
+#include "src/simulator/servers/server_faults.hpp"
 
 namespace clio::run {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <functional>
 
-#include "src/search/subject.hpp"
+#include "src/testing/search/subject.hpp"
 
 namespace clio::test {
 

@@ -1,6 +1,6 @@
 // The end of a command's output: short, whole lines, harmless.
 
-#include "src/search/output_end.hpp"
+#include "src/testing/search/output_end.hpp"
 
 #include <gtest/gtest.h>
 

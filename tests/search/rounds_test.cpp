@@ -1,4 +1,4 @@
-#include "src/run/rounds.hpp"
+#include "src/simulator/run/rounds.hpp"
 
 #include <gtest/gtest.h>
 
@@ -6,10 +6,10 @@
 #include <map>
 #include <set>
 
-#include "src/run/round_account.hpp"
-#include "src/run/signs.hpp"
-#include "src/run/world.hpp"
-#include "src/servers/server_faults.hpp"
+#include "src/simulator/run/round_account.hpp"
+#include "src/simulator/run/signs.hpp"
+#include "src/simulator/run/world.hpp"
+#include "src/simulator/servers/server_faults.hpp"
 
 namespace clio::run {
 namespace {

@@ -1,5 +1,5 @@
 // Where two runs of one seed first differ.
-#include "src/search/second_run.hpp"
+#include "src/testing/search/second_run.hpp"
 
 #include <gtest/gtest.h>
 

@@ -5,12 +5,12 @@
 #include <map>
 
 #include "checker/check.hpp"
-#include "src/clients/client_run.hpp"
-#include "src/record/settings.hpp"
-#include "src/search/file_text.hpp"
-#include "src/search/kind_trials.hpp"
-#include "src/search/shrink.hpp"
-#include "src/servers/server_faults.hpp"
+#include "src/simulator/clients/client_run.hpp"
+#include "src/simulator/servers/server_faults.hpp"
+#include "src/testing/record/settings.hpp"
+#include "src/testing/search/file_text.hpp"
+#include "src/testing/search/kind_trials.hpp"
+#include "src/testing/search/shrink.hpp"
 #include "tests/search/made_up_subject.hpp"
 #include "tests/support/temporary_folder.hpp"
 

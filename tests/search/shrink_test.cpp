@@ -1,13 +1,13 @@
 // The shrinker, against made-up programs: a function says which scenarios fail.
-#include "src/search/shrink.hpp"
+#include "src/testing/search/shrink.hpp"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "src/maelstrom/scenario_file.hpp"
-#include "src/search/scenario_edits.hpp"
-#include "src/subjects/maelstrom_nodes.hpp"
+#include "src/testing/maelstrom/scenario_file.hpp"
+#include "src/testing/search/scenario_edits.hpp"
+#include "src/testing/subjects/maelstrom_nodes.hpp"
 #include "tests/maelstrom/planned.hpp"
 #include "tests/search/made_up_subject.hpp"
 

@@ -4,12 +4,12 @@
 #include <map>
 #include <set>
 
-#include "src/run/same_past.hpp"
-#include "src/run/time_scale.hpp"
-#include "src/search/shortfalls.hpp"
-#include "src/servers/server_faults.hpp"
+#include "src/simulator/run/same_past.hpp"
+#include "src/simulator/run/time_scale.hpp"
+#include "src/simulator/servers/server_faults.hpp"
 #include "src/store/catalogue/catalogue.hpp"
-#include "src/subjects/included_store.hpp"
+#include "src/testing/search/shortfalls.hpp"
+#include "src/testing/subjects/included_store.hpp"
 
 namespace clio::run {
 namespace {

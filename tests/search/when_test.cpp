@@ -1,4 +1,4 @@
-#include "src/search/when.hpp"
+#include "src/testing/search/when.hpp"
 
 #include <gtest/gtest.h>
 

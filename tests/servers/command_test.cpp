@@ -12,12 +12,12 @@
 #include <string>
 
 #include "adapters/text/shell_word.hpp"
-#include "src/clients/client_run.hpp"
-#include "src/record/replay_options.hpp"
-#include "src/record/scenario_file.hpp"
-#include "src/record/settings.hpp"
-#include "src/runtime/own_output.hpp"
-#include "src/servers/server_faults.hpp"
+#include "src/simulator/clients/client_run.hpp"
+#include "src/simulator/runtime/own_output.hpp"
+#include "src/simulator/servers/server_faults.hpp"
+#include "src/testing/record/replay_options.hpp"
+#include "src/testing/record/scenario_file.hpp"
+#include "src/testing/record/settings.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"
 

@@ -1,11 +1,11 @@
-#include "src/runtime/crash_reason.hpp"
+#include "src/simulator/runtime/crash_reason.hpp"
 
 #include <gtest/gtest.h>
 
 #include <array>
 #include <csignal>
 
-#include "src/runtime/server_log.hpp"
+#include "src/simulator/runtime/server_log.hpp"
 
 namespace clio {
 namespace {

@@ -1,16 +1,16 @@
 // One description of a test: what suits it, and how it reaches a child process and a replay.
 
-#include "src/record/description.hpp"
+#include "src/testing/record/description.hpp"
 
 #include <gtest/gtest.h>
 
 #include <map>
 
-#include "src/record/description_rules.hpp"
-#include "src/record/order.hpp"
-#include "src/record/replay_options.hpp"
 #include "src/store/catalogue/catalogue.hpp"
-#include "src/text/usage_error.hpp"
+#include "src/support/text/usage_error.hpp"
+#include "src/testing/record/description_rules.hpp"
+#include "src/testing/record/order.hpp"
+#include "src/testing/record/replay_options.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio::test {

@@ -1,4 +1,4 @@
-#include "src/runtime/early_certificate.hpp"
+#include "src/simulator/runtime/early_certificate.hpp"
 
 #include <gtest/gtest.h>
 

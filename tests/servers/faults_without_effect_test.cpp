@@ -1,11 +1,11 @@
-#include "src/servers/faults_without_effect.hpp"
+#include "src/simulator/servers/faults_without_effect.hpp"
 
 #include <gtest/gtest.h>
 
-#include "src/record/settings.hpp"
-#include "src/servers/server_faults.hpp"
-#include "src/servers/system_run.hpp"
-#include "src/text/joined.hpp"
+#include "src/simulator/servers/server_faults.hpp"
+#include "src/simulator/servers/system_run.hpp"
+#include "src/support/text/joined.hpp"
+#include "src/testing/record/settings.hpp"
 
 namespace clio::test {
 namespace {

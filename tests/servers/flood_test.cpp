@@ -1,4 +1,4 @@
-#include "src/runtime/flood.hpp"
+#include "src/simulator/runtime/flood.hpp"
 
 #include <gtest/gtest.h>
 

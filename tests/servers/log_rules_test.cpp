@@ -1,8 +1,8 @@
-#include "src/runtime/log_rules.hpp"
+#include "src/simulator/runtime/log_rules.hpp"
 
 #include <gtest/gtest.h>
 
-#include "src/runtime/server_log.hpp"
+#include "src/simulator/runtime/server_log.hpp"
 
 namespace clio {
 namespace {

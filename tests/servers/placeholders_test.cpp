@@ -1,12 +1,12 @@
 // Placeholders are filled in, other braces are left alone, and near misses are refused.
-#include "src/servers/placeholders.hpp"
+#include "src/simulator/servers/placeholders.hpp"
 
 #include <gtest/gtest.h>
 
 #include <stdexcept>
 
-#include "src/runtime/reserved_ports.hpp"
-#include "src/runtime/runtime.hpp"
+#include "src/simulator/runtime/reserved_ports.hpp"
+#include "src/simulator/runtime/runtime.hpp"
 
 namespace clio {
 namespace {

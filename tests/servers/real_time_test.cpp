@@ -11,10 +11,10 @@
 #include <iterator>
 
 #include "adapters/text/shell_word.hpp"
-#include "src/record/child.hpp"
-#include "src/record/settings.hpp"
-#include "src/runtime/process_tree.hpp"
-#include "src/servers/system_run.hpp"
+#include "src/simulator/runtime/process_tree.hpp"
+#include "src/simulator/servers/system_run.hpp"
+#include "src/testing/record/child.hpp"
+#include "src/testing/record/settings.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "tests/systems/record_system.hpp"

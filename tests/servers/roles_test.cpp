@@ -5,12 +5,12 @@
 #include <random>
 #include <set>
 
-#include "src/record/description.hpp"
-#include "src/record/scenario_file.hpp"
-#include "src/search/scenario_edits.hpp"
-#include "src/servers/placeholders.hpp"
-#include "src/servers/server_file.hpp"
-#include "src/subjects/worlds.hpp"
+#include "src/simulator/servers/placeholders.hpp"
+#include "src/simulator/servers/server_file.hpp"
+#include "src/testing/record/description.hpp"
+#include "src/testing/record/scenario_file.hpp"
+#include "src/testing/search/scenario_edits.hpp"
+#include "src/testing/subjects/worlds.hpp"
 #include "tests/support/simulation.hpp"
 #include "tests/support/temporary_folder.hpp"
 

@@ -1,5 +1,5 @@
 // Server files are read as docs/formats/server-file.md says, and wrong ones are refused by member.
-#include "src/servers/server_file.hpp"
+#include "src/simulator/servers/server_file.hpp"
 
 #include <gtest/gtest.h>
 
@@ -8,9 +8,9 @@
 #include <random>
 
 #include "adapters/json/configuration_text.hpp"
-#include "src/runtime/runtime.hpp"
-#include "src/servers/launch.hpp"
-#include "src/servers/placeholders.hpp"
+#include "src/simulator/runtime/runtime.hpp"
+#include "src/simulator/servers/launch.hpp"
+#include "src/simulator/servers/placeholders.hpp"
 #include "tests/report/json_schema.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"

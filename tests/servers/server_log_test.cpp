@@ -1,12 +1,12 @@
 // A server's output becomes lines, and its log stays within its bound.
-#include "src/runtime/server_log.hpp"
+#include "src/simulator/runtime/server_log.hpp"
 
 #include <gtest/gtest.h>
 
 #include <vector>
 
 #include "adapters/json/configuration_text.hpp"
-#include "src/runtime/log_secrets.hpp"
+#include "src/simulator/runtime/log_secrets.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio {

@@ -7,11 +7,11 @@
 #include <ostream>
 
 #include "adapters/text/shell_word.hpp"
-#include "src/run/same_past.hpp"
-#include "src/search/file_text.hpp"
-#include "src/search/second_run.hpp"
-#include "src/search/when.hpp"
-#include "src/subjects/servers.hpp"
+#include "src/simulator/run/same_past.hpp"
+#include "src/testing/search/file_text.hpp"
+#include "src/testing/search/second_run.hpp"
+#include "src/testing/search/when.hpp"
+#include "src/testing/subjects/servers.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/simulation.hpp"
 #include "tests/support/temporary_folder.hpp"

@@ -1,5 +1,5 @@
 // What clients write to standard error: nothing is told twice, and nothing is lost but the beginning of what a broken client wrote.
-#include "src/clients/client_errors.hpp"
+#include "src/simulator/clients/client_errors.hpp"
 
 #include <gtest/gtest.h>
 

@@ -6,9 +6,9 @@
 
 #include "adapters/format.hpp"
 #include "adapters/objects/shipped.hpp"
-#include "src/clients/client_run.hpp"
-#include "src/record/settings.hpp"
-#include "src/runtime/runtime.hpp"
+#include "src/simulator/clients/client_run.hpp"
+#include "src/simulator/runtime/runtime.hpp"
+#include "src/testing/record/settings.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio {

@@ -1,5 +1,5 @@
 // A command of the user's ends with whoever started it, and so does all that it has started.
-#include "src/runtime/client_process.hpp"
+#include "src/simulator/runtime/client_process.hpp"
 
 #include <gtest/gtest.h>
 #include <sys/prctl.h>

@@ -1,5 +1,5 @@
 // What clients are asked, and what of their answers is understood.
-#include "src/clients/client_protocol.hpp"
+#include "src/simulator/clients/client_protocol.hpp"
 
 #include <gtest/gtest.h>
 

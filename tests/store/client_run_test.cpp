@@ -1,6 +1,6 @@
 // Clients of the user's: what they answer is recorded, what goes wrong with them is unknown and told, and nothing of a run is lost or left behind
 // when it is killed.
-#include "src/clients/client_run.hpp"
+#include "src/simulator/clients/client_run.hpp"
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
@@ -24,9 +24,9 @@
 #include "adapters/objects/shipped.hpp"
 #include "checker/check.hpp"
 #include "checker/history/final_reads.hpp"
-#include "src/record/child.hpp"
-#include "src/clients/journal.hpp"
-#include "src/record/settings.hpp"
+#include "src/testing/record/child.hpp"
+#include "src/simulator/clients/journal.hpp"
+#include "src/testing/record/settings.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"
 

@@ -7,7 +7,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "src/compare/systems.hpp"
+#include "src/testing/compare/systems.hpp"
 #include "tests/search/made_up_subject.hpp"
 
 namespace clio {

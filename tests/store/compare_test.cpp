@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "src/compare/comparison.hpp"
-#include "src/compare/measure.hpp"
+#include "src/testing/compare/comparison.hpp"
+#include "src/testing/compare/measure.hpp"
 #include "tests/support/paths.hpp"
 
 namespace clio {

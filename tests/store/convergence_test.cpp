@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "checker/history/final_reads.hpp"
-#include "src/record/history_of_run.hpp"
-#include "src/record/settings.hpp"
 #include "src/store/run/settling.hpp"
+#include "src/testing/record/history_of_run.hpp"
+#include "src/testing/record/settings.hpp"
 #include "tests/store/judged_runs.hpp"
 
 namespace clio::store {

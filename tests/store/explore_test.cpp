@@ -9,10 +9,10 @@
 #include <set>
 
 #include "checker/check.hpp"
-#include "src/record/history_of_run.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "src/store/hand/hand_run.hpp"
 #include "src/store/protocols/fingerprint.hpp"
+#include "src/testing/record/history_of_run.hpp"
 
 namespace clio::store::exploring {
 namespace {

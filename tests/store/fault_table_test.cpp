@@ -1,18 +1,18 @@
 // A row of the table of faults must be enough for lists, schedules, swarms and warnings. So these tests walk the rows.
 
-#include "src/run/fault_table.hpp"
+#include "src/simulator/run/fault_table.hpp"
 
 #include <gtest/gtest.h>
 
 #include <set>
 
-#include "src/record/scenario_file.hpp"
-#include "src/record/settings.hpp"
-#include "src/run/same_past.hpp"
-#include "src/run/world.hpp"
-#include "src/servers/faults_without_effect.hpp"
-#include "src/servers/server_faults.hpp"
+#include "src/simulator/run/same_past.hpp"
+#include "src/simulator/run/world.hpp"
+#include "src/simulator/servers/faults_without_effect.hpp"
+#include "src/simulator/servers/server_faults.hpp"
 #include "src/store/hand/step.hpp"
+#include "src/testing/record/scenario_file.hpp"
+#include "src/testing/record/settings.hpp"
 
 namespace clio::run {
 namespace {

@@ -1,5 +1,5 @@
 // What keys held before a run: the history's initial state, and which values are new to the store.
-#include "src/clients/found_before.hpp"
+#include "src/simulator/clients/found_before.hpp"
 
 #include <gtest/gtest.h>
 

@@ -10,7 +10,7 @@
 #include "checker/check.hpp"
 #include "checker/models/catalogue.hpp"
 #include "checker/support/assert.hpp"
-#include "src/record/history_of_run.hpp"
+#include "src/testing/record/history_of_run.hpp"
 
 namespace clio::store::judging {
 namespace {

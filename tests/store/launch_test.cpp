@@ -1,5 +1,5 @@
 // Which program belongs to a store. Real servers are in tests/systems/.
-#include "src/servers/launch.hpp"
+#include "src/simulator/servers/launch.hpp"
 
 #include <gtest/gtest.h>
 

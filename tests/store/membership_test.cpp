@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <string>
 
-#include "src/record/settings.hpp"
+#include "src/testing/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "src/store/manager/managed.hpp"
 #include "tests/store/judged_runs.hpp"

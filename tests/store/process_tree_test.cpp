@@ -1,5 +1,5 @@
 // What a command has started can be found, stopped, and told from others by its connections.
-#include "src/runtime/process_tree.hpp"
+#include "src/simulator/runtime/process_tree.hpp"
 
 #include <gtest/gtest.h>
 #include <unistd.h>
@@ -12,7 +12,7 @@
 #include <string>
 #include <thread>
 
-#include "src/runtime/client_process.hpp"
+#include "src/simulator/runtime/client_process.hpp"
 
 namespace clio {
 namespace {

@@ -6,10 +6,10 @@
 #include <sstream>
 
 #include "adapters/formats/native/native.hpp"
-#include "src/record/history_of_run.hpp"
-#include "src/record/scenario_file.hpp"
-#include "src/record/settings.hpp"
-#include "src/run/in_history.hpp"
+#include "src/testing/record/history_of_run.hpp"
+#include "src/testing/record/scenario_file.hpp"
+#include "src/testing/record/settings.hpp"
+#include "src/simulator/run/in_history.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "tests/store/toy_protocol.hpp"
 

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <sstream>
 
-#include "src/cli/program.hpp"
+#include "src/apps/cli/program.hpp"
 #include "tests/support/paths.hpp"
 
 namespace clio {

@@ -1,8 +1,8 @@
 // Scenarios with steps: how they are read and written, and what is said of wrong ones.
 #include <gtest/gtest.h>
 
-#include "src/record/by_hand.hpp"
-#include "src/record/scenario_file.hpp"
+#include "src/testing/record/by_hand.hpp"
+#include "src/testing/record/scenario_file.hpp"
 
 namespace clio {
 namespace {

@@ -1,14 +1,14 @@
 // The names, the schedules and the network of faults for other people's servers.
-#include "src/servers/server_faults.hpp"
+#include "src/simulator/servers/server_faults.hpp"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <set>
 
-#include "src/record/history_of_run.hpp"
-#include "src/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
+#include "src/testing/record/history_of_run.hpp"
+#include "src/testing/record/settings.hpp"
 
 namespace clio {
 namespace {

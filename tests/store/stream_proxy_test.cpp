@@ -1,5 +1,5 @@
 // A proxy holds back what a cut network holds back, and nothing is lost or overtakes.
-#include "src/runtime/stream_proxy.hpp"
+#include "src/simulator/runtime/stream_proxy.hpp"
 
 #include <gtest/gtest.h>
 

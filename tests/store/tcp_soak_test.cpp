@@ -17,9 +17,9 @@
 
 #include "adapters/formats/native/native.hpp"
 #include "checker/check.hpp"
-#include "src/record/history_of_run.hpp"
-#include "src/record/settings.hpp"
-#include "src/record/tcp_run.hpp"
+#include "src/testing/record/history_of_run.hpp"
+#include "src/testing/record/settings.hpp"
+#include "src/testing/record/tcp_run.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "tests/support/paths.hpp"
 

@@ -10,10 +10,10 @@
 #include <filesystem>
 
 #include "checker/check.hpp"
-#include "src/record/child.hpp"
-#include "src/record/history_of_run.hpp"
-#include "src/record/settings.hpp"
-#include "src/record/tcp_run.hpp"
+#include "src/testing/record/child.hpp"
+#include "src/testing/record/history_of_run.hpp"
+#include "src/testing/record/settings.hpp"
+#include "src/testing/record/tcp_run.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "src/store/net/frame.hpp"
 #include "tests/support/paths.hpp"

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "adapters/formats/lecture/lecture.hpp"
-#include "src/judgement/asynchrony.hpp"
-#include "src/judgement/violations.hpp"
-#include "src/text/joined.hpp"
+#include "src/analysis/judgement/asynchrony.hpp"
+#include "src/analysis/judgement/violations.hpp"
+#include "src/support/text/joined.hpp"
 #include "tests/evidence/random_evidence.hpp"
 #include "tests/oracle/random_transactions.hpp"
 #include "tests/oracle/reference_transactions.hpp"

@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "src/tracer/simulator.hpp"
+#include "src/simulator/tracer/simulator.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio::test {

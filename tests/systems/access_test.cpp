@@ -7,8 +7,8 @@
 #include <stdexcept>
 
 #include "adapters/text/shell_word.hpp"
-#include "src/text/secrets.hpp"
-#include "src/text/server_urls.hpp"
+#include "src/support/text/secrets.hpp"
+#include "src/support/text/server_urls.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio {

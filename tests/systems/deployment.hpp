@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "src/runtime/client_process.hpp"
+#include "src/simulator/runtime/client_process.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 // What tests of `--at` need: certificates, a server that belongs to the test, and the output of commands.

@@ -1,7 +1,7 @@
 // etcd's serializable reads may be stale, its other ones may not.
 #include "checker/check.hpp"
 #include "checker/history/parts.hpp"
-#include "src/servers/server_faults.hpp"
+#include "src/simulator/servers/server_faults.hpp"
 #include "tests/systems/recorded_system.hpp"
 
 namespace clio {

@@ -1,7 +1,7 @@
 #include "tests/systems/guarded_store.hpp"
 
 #include "adapters/text/shell_word.hpp"
-#include "src/servers/launch.hpp"
+#include "src/simulator/servers/launch.hpp"
 #include "tests/support/paths.hpp"
 
 namespace clio::test {

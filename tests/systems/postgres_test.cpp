@@ -1,5 +1,5 @@
 // PostgreSQL's isolation levels and its standbys keep what its manual says, and no more.
-#include "src/servers/server_faults.hpp"
+#include "src/simulator/servers/server_faults.hpp"
 #include "tests/systems/recorded_system.hpp"
 
 namespace clio {

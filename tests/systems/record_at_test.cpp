@@ -5,7 +5,7 @@
 #include <memory>
 
 #include "adapters/text/shell_word.hpp"
-#include "src/servers/launch.hpp"
+#include "src/simulator/servers/launch.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/systems/deployment.hpp"
 

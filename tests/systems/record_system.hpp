@@ -5,9 +5,9 @@
 
 #include "adapters/format.hpp"
 #include "adapters/objects/shipped.hpp"
-#include "src/record/settings.hpp"
-#include "src/run/in_history.hpp"
-#include "src/servers/system_run.hpp"
+#include "src/simulator/run/in_history.hpp"
+#include "src/simulator/servers/system_run.hpp"
+#include "src/testing/record/settings.hpp"
 
 namespace clio {
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "src/record/settings.hpp"
-#include "src/runtime/process_tree.hpp"
+#include "src/simulator/runtime/process_tree.hpp"
+#include "src/testing/record/settings.hpp"
 
 namespace clio::test {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "checker/check.hpp"
-#include "src/servers/launch.hpp"
+#include "src/simulator/servers/launch.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "tests/systems/record_system.hpp"
 

@@ -7,8 +7,8 @@
 #include <string>
 
 #include "adapters/text/shell_word.hpp"
-#include "src/servers/run_folder.hpp"
-#include "src/servers/servers.hpp"
+#include "src/simulator/servers/run_folder.hpp"
+#include "src/simulator/servers/servers.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/systems/recorded_system.hpp"
 

@@ -8,7 +8,7 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 
-#include "src/servers/launch.hpp"
+#include "src/simulator/servers/launch.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/systems/deployment.hpp"
 

@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "adapters/text/shell_word.hpp"
-#include "src/servers/server_faults.hpp"
+#include "src/simulator/servers/server_faults.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/simulation.hpp"
 #include "tests/support/temporary_folder.hpp"

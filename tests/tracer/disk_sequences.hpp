@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-#include "src/tracer/machines.hpp"
+#include "src/simulator/tracer/machines.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio::test {

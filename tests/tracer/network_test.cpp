@@ -10,8 +10,8 @@
 #include <fstream>
 #include <random>
 
-#include "src/tracer/call.hpp"
-#include "src/tracer/network/endpoint.hpp"
+#include "src/simulator/tracer/call.hpp"
+#include "src/simulator/tracer/network/endpoint.hpp"
 #include "tests/tracer/simulated.hpp"
 
 namespace clio::test {

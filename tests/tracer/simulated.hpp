@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "src/tracer/simulator.hpp"
+#include "src/simulator/tracer/simulator.hpp"
 #include "tests/support/simulation.hpp"
 #include "tests/support/temporary_folder.hpp"
 

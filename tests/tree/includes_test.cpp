@@ -55,8 +55,11 @@ const std::vector<std::pair<std::string, Folders>> kLayers{
     {"cli", {"checker", "adapters", "text",    "verify",  "certificate", "judgement", "draw",   "report",   "watch",   "jepsen", "run",
              "store",   "runtime",  "clients", "servers", "record",      "maelstrom", "search", "subjects", "compare", "gate",   "api"}}};
 
-/// "checker" for checker/check.hpp, and "gate" for src/gate/gate.hpp.
-std::string folder_of(const fs::path& file) { return (*file.begin() == "src" ? *std::next(file.begin()) : *file.begin()).string(); }
+/// "checker" for checker/check.hpp, and "gate" for src/testing/gate/gate.hpp.
+std::string folder_of(const fs::path& file) {
+  const std::vector<std::string> names(file.begin(), file.end());
+  return names[names[0] != "src" ? 0 : names[1] == "store" ? 1 : 2];
+}
 
 /// For each folder and each other one that it includes, a file that does.
 std::map<std::string, std::map<std::string, std::string>> includes() {

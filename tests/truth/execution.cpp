@@ -6,8 +6,8 @@
 #include <map>
 #include <tuple>
 
-#include "src/record/settings.hpp"
 #include "src/store/run/settling.hpp"
+#include "src/testing/record/settings.hpp"
 
 namespace clio::truth {
 namespace {

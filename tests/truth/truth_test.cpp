@@ -10,7 +10,7 @@
 #include "adapters/formats/native/native.hpp"
 #include "checker/check.hpp"
 #include "src/store/catalogue/catalogue.hpp"
-#include "src/subjects/included_store.hpp"
+#include "src/testing/subjects/included_store.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/truth/promises.hpp"
 

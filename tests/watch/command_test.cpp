@@ -7,8 +7,8 @@
 #include <fstream>
 #include <sstream>
 
-#include "src/cli/program.hpp"
-#include "src/watch/growing_file.hpp"
+#include "src/analysis/watch/growing_file.hpp"
+#include "src/apps/cli/program.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio::watch {

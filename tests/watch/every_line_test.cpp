@@ -9,7 +9,7 @@
 #include <sstream>
 #include <utility>
 
-#include "src/cli/program.hpp"
+#include "src/apps/cli/program.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio::watch {

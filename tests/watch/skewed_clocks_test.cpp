@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "adapters/formats/recording/recording.hpp"
-#include "src/watch/watch.hpp"
+#include "src/analysis/watch/watch.hpp"
 #include "tests/adapters/native_text.hpp"
 
 namespace clio::watch {

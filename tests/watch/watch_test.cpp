@@ -1,6 +1,6 @@
 // What clio watch says of a recording in pieces, against clio check on all of it.
 
-#include "src/watch/watch.hpp"
+#include "src/analysis/watch/watch.hpp"
 
 #include <gtest/gtest.h>
 

@@ -8,7 +8,7 @@
 #include <variant>
 #include <vector>
 
-#include "src/run/trace.hpp"
+#include "src/simulator/run/trace.hpp"
 #include "src/store/core/command.hpp"
 #include "src/store/core/durable.hpp"
 #include "src/store/core/types.hpp"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "src/run/ids.hpp"
+#include "src/simulator/run/ids.hpp"
 
 namespace clio::store {
 

@@ -23,8 +23,8 @@
 #include "src/store/manager/manager.hpp"
 #include "src/store/net/connection.hpp"
 #include "src/store/net/disk.hpp"
-#include "src/run/trace.hpp"
-#include "src/run/random.hpp"
+#include "src/simulator/run/trace.hpp"
+#include "src/simulator/run/random.hpp"
 
 namespace clio::store {
 namespace {

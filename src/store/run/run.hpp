@@ -7,11 +7,11 @@
 #include <string_view>
 #include <vector>
 
-#include "src/run/fault_effects.hpp"
-#include "src/run/scenario.hpp"
+#include "src/simulator/run/fault_effects.hpp"
+#include "src/simulator/run/scenario.hpp"
 #include "src/store/client/session.hpp"
 #include "src/store/core/entry.hpp"
-#include "src/run/trace.hpp"
+#include "src/simulator/run/trace.hpp"
 
 namespace clio::store {
 

@@ -15,7 +15,7 @@
 #include <algorithm>
 
 #include "checker/support/assert.hpp"
-#include "src/run/world.hpp"
+#include "src/simulator/run/world.hpp"
 #include "src/store/manager/manager.hpp"
 
 namespace clio::store {

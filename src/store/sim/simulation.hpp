@@ -10,8 +10,8 @@
 #include "src/store/client/driver.hpp"
 #include "src/store/run/run.hpp"
 #include "src/store/sim/event_queue.hpp"
-#include "src/run/fault_runner.hpp"
-#include "src/run/network.hpp"
+#include "src/simulator/run/fault_runner.hpp"
+#include "src/simulator/run/network.hpp"
 
 namespace clio::store {
 

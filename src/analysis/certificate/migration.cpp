@@ -1,0 +1,52 @@
+// Later rules only ask more of an execution, so only certificates of "satisfied" can break them. The old rules just tell such a
+// certificate from a damaged one. What is accepted has passed the verifier under today's rules.
+// Tested by tests/certificate/migration_test.cpp.
+#include "src/analysis/certificate/migration.hpp"
+
+#include <chrono>
+#include <string>
+
+#include "checker/check.hpp"
+#include "src/analysis/certificate/certificate.hpp"
+
+namespace clio::certificate {
+namespace {
+
+/// Precondition: the verifier has read this line of the head.
+std::string field_of(std::string_view certificate, const std::string& name) {
+  const std::string_view rest = certificate.substr(certificate.find("\n" + name + " ") + name.size() + 2);
+  return std::string(rest.substr(0, rest.find_first_of("\r\n")));
+}
+
+}  // namespace
+
+verify::Answer migrated(const History& history, std::string_view certificate, verify::Answer refusal) {
+  if (certificate.find(kCurrentRules) != std::string_view::npos) return refusal;
+  if (verify::verify(history, certificate, verify::kStepsMax, {}, verify::Rules::first).outcome != verify::Ruling::accepted) return refusal;
+  if (field_of(certificate, "verdict") != "satisfied") return refusal;
+  const Model& model = *model_named(field_of(certificate, "model"));
+  History asked = changed_view(history, {}, history.header().clock_uncertainty);
+  if (model == kBoundedStaleness) asked = with_staleness(std::move(asked), std::stoll(field_of(certificate, "staleness")));
+  const Limits limits{.search_time = std::chrono::seconds(60), .explain_briefly = true};
+  const Verdict verdict = check(asked, model, {.limits = limits, .witness = true});
+  const std::string old = "certificate predates a rule (" + refusal.message + ")";
+  if (verdict.answer == Answer::violated) {
+    refusal.message = "the " + old + ", under which " + std::string(model.id) + " is violated. " + verdict.counterexample->explanation;
+    return refusal;
+  }
+  Budget budget(limits);
+  const Result<std::string, std::string> fresh =
+      verdict.answer == Answer::satisfied ? make(asked, verdict, budget) : Unexpected(verdict.reason);
+  if (!fresh) {
+    refusal.message = "the " + old + ", and no new one could be derived: " + fresh.error();
+    return refusal;
+  }
+  verify::Answer answer = verify::verify(history, *fresh);
+  if (answer.outcome == verify::Ruling::accepted) {
+    answer.message += "\nmigrated: the " + old +
+                      ".\nClio derived a new certificate, and the verifier accepted it. To store it, run clio check --certificate.";
+  }
+  return answer;
+}
+
+}  // namespace clio::certificate

@@ -1,0 +1,323 @@
+#include "src/analysis/judgement/judgement.hpp"
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <exception>
+#include <new>
+
+#include "adapters/gaps.hpp"
+#include "adapters/lint.hpp"
+#include "adapters/unread_members.hpp"
+#include "checker/history/scan.hpp"
+#include "checker/history/user_object.hpp"
+#include "checker/schedule.hpp"
+#include "checker/support/async.hpp"
+#include "checker/textbook/textbook.hpp"
+#include "checker/validate/validate.hpp"
+#include "checker/versions/declared.hpp"
+#include "src/analysis/judgement/advice.hpp"
+#include "src/analysis/judgement/asynchrony.hpp"
+#include "src/analysis/judgement/equal_times.hpp"
+#include "src/analysis/judgement/exercises.hpp"
+#include "src/analysis/judgement/leniency.hpp"
+#include "src/analysis/judgement/out_of_memory.hpp"
+
+namespace clio {
+namespace {
+
+/// Nobody asked for the measures, so they get little time. Where values repeat they take a search, which seldom ends if it does not end
+/// soon.
+std::chrono::nanoseconds measuring_time(const BaseRelations& relations) {
+  constexpr std::chrono::nanoseconds kMost = std::chrono::seconds(2);
+  const auto operations = static_cast<std::int64_t>(relations.participant_count());
+  const std::chrono::nanoseconds brief = std::chrono::milliseconds(100) + std::chrono::microseconds(5) * operations;
+  return relations.all_distinct() ? kMost : std::min(kMost, brief);
+}
+
+/// What lint finds in the whole recording, for a slice always lacks something.
+std::vector<LintFinding> findings_of(const History& recording, const BaseRelations& relations, const Question& question) {
+  if (!question.warn) return {};
+  return &recording == &relations.history() ? lint(relations) : lint(recording);
+}
+
+/// The ids of the models that a classification gave up, separated by commas.
+std::string given_up(const Judgement& judgement) {
+  std::string ids;
+  for (const Model* model : operation_models()) {
+    if (!judgement.classified || !optional_in_classification(*model, judgement.history())) continue;
+    if (verdict_on(judgement, *model) == nullptr) ids += (ids.empty() ? "" : ",") + std::string(model->id);
+  }
+  return ids;
+}
+
+/// What weakens the verdicts.
+void warn(Judgement& judgement, const Question& question, const std::vector<LintFinding>& findings) {
+  if (!question.slice.everything()) {
+    const std::string what = "only a slice was judged (" + describe(question.slice) + ")";
+    judgement.warnings.push_back(
+        {"slice", what + ": a slice can hide or invent violations", what + ", which can hide or invent violations"});
+  }
+  if (judgement.history().empty()) judgement.warnings.push_back(no_operations());
+  if (const std::string ids = given_up(judgement); !ids.empty()) {
+    judgement.warnings.push_back({"models-left-out",
+                                  "models that a short search did not decide are left out; to search in full, add -m " + ids,
+                                  "some models are left out after a short search; add -m " + ids});
+  }
+  const auto holds_of_transactions = [](const Verdict& verdict) {
+    return verdict.answer == Answer::satisfied && verdict.model->unit == Unit::transaction;
+  };
+  if (!judgement.history().transactional() && !judgement.history().empty() &&
+      std::any_of(judgement.verdicts.begin(), judgement.verdicts.end(), holds_of_transactions)) {
+    const std::string what = "each operation was judged as a transaction of its own";
+    judgement.warnings.push_back({"no-transactions",
+                                  what + "; to group them, use brackets in the lecture's notation, and \"txn\" in JSON or CSV",
+                                  what + "; group them with brackets or \"txn\""});
+  }
+  // If nothing was decided, the advice tells of repeated values, and no verdict is there for them to weaken.
+  const std::size_t open = open_models(judgement.verdicts).models.size();
+  for (const LintFinding& finding : findings) {
+    if (finding.rule == "repeated-values" && open == judgement.verdicts.size()) continue;
+    if (finding.rule != "no-operations") judgement.warnings.push_back(warning_of(finding));
+  }
+  if (!question.warn) return;
+  for (Warning& warning : warnings_on_leniency(judgement.verdicts, !judgement.classified)) judgement.warnings.push_back(std::move(warning));
+  for (const Verdict& verdict : judgement.verdicts) {
+    const std::optional<Warning> warning = warning_on_equal_times(judgement.history(), verdict);
+    if (warning && std::count(judgement.warnings.begin(), judgement.warnings.end(), *warning) == 0) judgement.warnings.push_back(*warning);
+  }
+  for (Warning& warning : warnings_beside_eventual(judgement)) judgement.warnings.push_back(std::move(warning));
+  for (Warning& warning : warnings_on_an_exercise(judgement, question.options.limits)) judgement.warnings.push_back(std::move(warning));
+}
+
+/// k = 1 is linearizability, which may be known already, or known to be beyond the limits. A measure beside the verdicts gets less than
+/// they: a short time, and half the memory, for what they have left behind is there too.
+Atomicity atomicity_of(const Judgement& judgement, const BaseRelations& relations, const Limits& limits) {
+  for (const Verdict& verdict : judgement.verdicts) {
+    if (!(*verdict.model == kLinearizable) || !verdict.applies) continue;
+    if (verdict.answer == Answer::satisfied) return {.k = Atomicity::Bound::one, .reason = {}};
+    if (verdict.answer == Answer::unknown) return {.reason = verdict.reason};
+  }
+  Limits own = limits;
+  own.time = measuring_time(relations);
+  if (limits.time) own.time = std::min(*own.time, *limits.time / 4);
+  own.memory_bytes = (own.memory_bytes + 1) / 2;  // 0 stays 0: no limit
+  own.progress = nullptr;
+  return decide_atomicity(relations, own);
+}
+
+/// Elle and its users call Adya's PL-3 serializable, which keeps no client's order. Who hears that ours is violated should know whether
+/// theirs is, too. Where nobody asked for that row, it is decided for this alone: mostly the few operations that violate ours violate
+/// theirs, and else it may take as long as ours did.
+void compare_with_elle(Judgement& judgement, const BaseRelations& relations, const Question& question) {
+  const auto holds = [&](const Model& theirs, const Verdict& ours) {
+    if (const Verdict* known = verdict_on(judgement, theirs)) return known->answer == Answer::satisfied;
+    Limits limits = question.options.limits;
+    const std::chrono::nanoseconds patience = std::max<std::chrono::nanoseconds>(ours.spent, std::chrono::milliseconds(100));
+    limits.time = limits.time ? std::min(*limits.time / 4, patience) : patience;
+    Budget budget(limits);
+    if (ours.counterexample &&
+        validate_counterexample(relations.history(), theirs, ours.counterexample->operations, 100'000, &budget) == Confirmation::confirmed)
+      return false;
+    limits.time = budget.time_left();
+    const CheckOptions options{.limits = limits, .explain = false, .keep_witnesses = false, .future_reads = question.options.future_reads};
+    return check(relations, std::array{&theirs}, options).front().answer == Answer::satisfied;
+  };
+  struct Pair {
+    const Model *ours, *theirs;
+    std::string_view class_of_adya, name, difference = "it does not keep the order of each client";
+  };
+  for (const Pair& pair :
+       {Pair{verdict_on(judgement, kSerializable) != nullptr ? &kSerializable : &kStrictSerializable, &kAdyaSerializable, "PL-3",
+             "serializable"},
+        Pair{&kSnapshotIsolation, &kAdyaSnapshotIsolation, "PL-SI", "snapshot isolation"},
+        Pair{&kReadCommitted, &kAdyaReadCommitted, "PL-2", "read committed", "it lets reads go back, and has no sessions"}}) {
+    const Verdict* ours = verdict_on(judgement, *pair.ours);
+    if (!question.warn || ours == nullptr || ours->answer != Answer::violated || !holds(*pair.theirs, *ours)) continue;
+    judgement.warnings.push_back({"holds-for-elle",
+                                  std::string(pair.ours->id) + " is violated, but " + std::string(pair.theirs->id) + " (" +
+                                      std::string(pair.class_of_adya) + ") holds, and that is what Elle and its users call " +
+                                      std::string(pair.name) + ": " + std::string(pair.difference),
+                                  std::string(pair.theirs->id) + " holds, which is what Elle calls " + std::string(pair.name)});
+    return;  // of the weaker model the same is true
+  }
+}
+
+/// Suggests the version order where it can find more violations, or decide more.
+void suggest_version_order(Judgement& judgement, const BaseRelations& relations) {
+  const History& history = relations.history();
+  if (history.header().version_order || history.object() != Object::register_ || history.has_scans() || history.columns().version.empty())
+    return;
+  const auto is_open = [](const Verdict& verdict) { return verdict.applies && verdict.answer == Answer::unknown; };
+  if (relations.all_distinct() && std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(), is_open)) return;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    if (!versions::of_update(history, id_at<OpId>(i))) continue;
+    const std::string advice = "add --version-order if the versions order the updates of each key";
+    const std::string why = relations.all_distinct() ? "the search is hard; " : "repeated values can hide violations; ";
+    return judgement.warnings.push_back({"unused-versions", why + advice, (relations.all_distinct() ? why : "") + advice});
+  }
+}
+
+Verdict untested(const Verdict& verdict, const Need& need) {
+  return {.model = verdict.model, .reason = untested_text(need), .applies = false, .spent = verdict.spent};
+}
+
+void answer(Judgement& judgement, const BaseRelations& relations, const Question& question) {
+  judgement.classified = question.models.empty();
+  CheckOptions options = question.options;
+  if (options.future_reads == FutureReads::allowed && question.warn && has_a_clock(relations.history()))
+    options.future_reads = FutureReads::told;
+  const bool refuses = question.refuses_untested && !judgement.classified;
+  const Gaps gaps = refuses ? gaps_of(relations.history(), question.models) : Gaps();
+  const auto unmet_need = [&](const Verdict& verdict) {
+    const bool needs_answers = !textbook::is_schedule_model(*verdict.model);
+    return refuses && needs_answers && verdict.answer == Answer::satisfied ? gaps.refusal(*verdict.model) : nullptr;
+  };
+  // A script that lacks an argument judges another question.
+  const auto unless_misread = [&](const Verdict& verdict) {
+    const auto unread = refuses && verdict.answer != Answer::unknown ? unread_member_of(relations.history()) : std::nullopt;
+    if (!unread || !unread->may_be_argument) return verdict;
+    const std::string advice = "; use the arguments that the script names, or add --allow-untested if this one does not matter";
+    return Verdict{.model = verdict.model, .reason = unread->text + advice, .applies = false, .spent = verdict.spent};
+  };
+  if (question.decided) {
+    options.decided = [&](const Verdict& verdict) {
+      const Need* const need = unmet_need(verdict);
+      if (need != nullptr) return question.decided(judgement, untested(verdict, *need));
+      const bool has_script = relations.history().header().user != nullptr;
+      has_script ? question.decided(judgement, unless_misread(verdict)) : question.decided(judgement, verdict);
+    };
+  }
+  judgement.verdicts = judgement.classified ? classify(relations, options) : check(relations, question.models, options);
+  if (judgement.verdicts.empty()) {  // judged by nothing, it must not count as judged
+    judgement.error =
+        InputError{.line = 0, .message = "no model applies: each is defined over single operations, and the history has transactions"};
+    return;
+  }
+  for (Verdict& verdict : judgement.verdicts) {
+    if (relations.history().header().user) verdict = unless_misread(verdict);
+    const Need* const need = unmet_need(verdict);
+    if (need == nullptr) continue;
+    verdict = untested(verdict, *need);
+    if (need->concerns != nullptr && std::count(judgement.warnings.begin(), judgement.warnings.end(), warning_of(*need)) == 0)
+      judgement.warnings.push_back(warning_of(*need));  // lint has the others
+  }
+  if (question.warn) suggest_version_order(judgement, relations);
+  judgement.strongest = strongest(relations, judgement.verdicts);
+  judgement.weakest_violated = weakest_violated(relations, judgement.verdicts);
+  if (question.measure_staleness) {
+    judgement.staleness = measure_staleness(relations);
+    if (judgement.staleness && times_are_places(relations.history())) {
+      judgement.staleness->time_max = 0;
+      for (StaleRead& read : judgement.staleness->stale) read.time = 0;
+    }
+    if (judgement.staleness) judgement.atomicity = atomicity_of(judgement, relations, question.options.limits);
+  }
+}
+
+}  // namespace
+
+ReadOptions::Asked asked_of(const Question& question) {
+  const auto part = [slice = question.slice](const History& history) -> std::optional<History> {
+    if (slice.everything()) return std::nullopt;
+    Result<SubHistory, std::string> sliced = slice_of(history, slice);
+    return sliced ? std::optional(std::move(sliced->history)) : std::nullopt;
+  };
+  return {.models = question.models,
+          .limits = question.options.limits,
+          .part = part,
+          .forbids_future_reads = question.options.future_reads == FutureReads::forbidden,
+          .explains = question.options.explain};
+}
+
+Judgement judge(std::string path, Result<Loaded, std::vector<InputError>> loaded, const Question& question) {
+  if (!loaded) {
+    Judgement judgement;
+    judgement.path = std::move(path);
+    judgement.error = loaded.error().front();
+    return judgement;
+  }
+  if (loaded->history.empty() && !loaded->history.header().notes.empty()) {  // not an empty file: satisfied would be taken for an answer
+    Judgement judgement;
+    judgement.path = std::move(path);
+    judgement.error = InputError{.line = 0, .message = "nothing to judge: " + loaded->history.header().notes.back()};
+    return judgement;
+  }
+  auto owned = std::make_unique<const History>(std::move(loaded.value().history));
+  Judgement judgement = judge(std::move(path), *owned, question);
+  judgement.read_as = std::move(loaded.value().read_as);
+  if (!judgement.owned) judgement.owned = std::move(owned);  // a slice stands alone
+  return judgement;
+}
+
+Judgement judge(std::string path, const History& history, const Question& question) {
+  Judgement judgement;
+  judgement.path = std::move(path);
+  judgement.subject = &history;
+  if (question.allows_phantoms && history.has_scans()) {
+    judgement.error =
+        InputError{history.line(first_scan(history)),
+                   "found a scan, and Clio has PL-2.99 only without scans; use -m PL-3, which also forbids phantoms, or -m PL-2"};
+    return judgement;
+  }
+  try {
+    if (!question.slice.everything()) {
+      Result<SubHistory, std::string> slice = slice_of(history, question.slice);
+      if (!slice) {
+        judgement.error = InputError{.line = 0, .message = slice.error()};
+        return judgement;
+      }
+      judgement.owned = std::make_unique<const History>(std::move(slice->history));
+      judgement.subject = judgement.owned.get();
+    }
+    const BaseRelations relations(judgement.history(),
+                                  question.options.limits.jobs);  // once, for the warnings, the verdicts and the measures
+    auto findings = run_async(question.options.limits.jobs, history.size(), [&] { return findings_of(history, relations, question); });
+    answer(judgement, relations, question);
+    warn(judgement, question, findings.get());
+    if (judgement.judged()) compare_with_elle(judgement, relations, question);
+  } catch (const UserObjectError& wrong) {
+    judgement.error = InputError{.line = 0, .message = wrong.what()};
+  } catch (const std::bad_alloc&) {
+    judgement.error = out_of_memory();
+  } catch (const std::exception& failure) {
+    judgement.internal_error = failure.what();
+  }
+  return judgement;
+}
+
+ExitStatus exit_status_of(const Judgement& judgement) {
+  if (!judgement.internal_error.empty()) return ExitStatus::internal;
+  if (judgement.error) return judgement.error->kind == InputError::Kind::out_of_memory ? ExitStatus::undecided : ExitStatus::unusable;
+  ExitStatus outcome = ExitStatus::holds;
+  for (const Verdict& verdict : judgement.verdicts) {
+    switch (verdict.answer) {
+      case Answer::satisfied: break;
+      case Answer::violated:
+        if (!judgement.classified) outcome = worse(outcome, ExitStatus::violated);
+        break;
+      case Answer::unknown: outcome = worse(outcome, verdict.applies ? ExitStatus::undecided : ExitStatus::unusable); break;
+    }
+  }
+  return outcome;
+}
+
+ExitStatus worse(ExitStatus a, ExitStatus b) {
+  static constexpr std::array kPrecedence{ExitStatus::internal, ExitStatus::unusable, ExitStatus::violated, ExitStatus::undecided};
+  for (const ExitStatus outcome : kPrecedence) {
+    if (a == outcome || b == outcome) return outcome;
+  }
+  return ExitStatus::holds;
+}
+
+int exit_status(ExitStatus outcome) { return static_cast<int>(outcome); }
+
+Warning no_operations() { return {"no-operations", "the history has no operations: every model holds, and nothing is proved"}; }
+
+std::size_t pending_count(const History& history) {
+  std::size_t pending = 0;
+  for (std::size_t i = 0; i < history.size(); ++i) pending += history.status(id_at<OpId>(i)) == Status::unknown ? 1 : 0;
+  return pending;
+}
+
+}  // namespace clio

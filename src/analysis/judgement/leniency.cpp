@@ -1,0 +1,76 @@
+// Tested by tests/cli/leniency_test.cpp.
+
+#include "src/analysis/judgement/leniency.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "adapters/lint.hpp"
+#include "adapters/lint_tally.hpp"
+#include "src/support/text/words.hpp"
+
+namespace clio {
+namespace {
+
+constexpr const char *kNeedsFutureRead = "needs-future-read", *kFutureReadUndecided = "future-read-undecided",
+                     *kFourGuarantees = "four-guarantees";
+
+std::vector<const Model*> models_with(std::span<const Verdict> verdicts, FutureRead future_read) {
+  std::vector<const Model*> models;
+  for (const Verdict& verdict : verdicts) {
+    if (verdict.answer == Answer::satisfied && verdict.future_read == future_read) models.push_back(verdict.model);
+  }
+  return models;
+}
+
+std::string holding(const std::vector<const Model*>& models) { return listed_ids(models) + (models.size() == 1 ? " holds" : " hold"); }
+
+/// True if all four are among the verdicts, and no model that judges them together is.
+bool has_four_guarantees_apart(std::span<const Verdict> verdicts) {
+  const std::array four{&kReadYourWrites, &kMonotonicReads, &kMonotonicWrites, &kWritesFollowReads};
+  const auto is_named = [&](const Model* model) {
+    return std::any_of(verdicts.begin(), verdicts.end(), [&](const Verdict& v) { return *v.model == *model; });
+  };
+  return std::all_of(four.begin(), four.end(), is_named) &&
+         std::none_of(verdicts.begin(), verdicts.end(), [](const Verdict& verdict) { return implies(*verdict.model, kCausalConvergent); });
+}
+
+}  // namespace
+
+bool has_a_clock(const History& history) { return history.timed() && !times_are_places(history) && !is_typed(history); }
+
+std::string_view future_read_note(const Verdict& verdict) {
+  if (verdict.answer != Answer::satisfied || verdict.future_read == FutureRead::not_needed) return {};
+  return verdict.future_read == FutureRead::needed ? "only with a read from the future" : "perhaps only with a read from the future";
+}
+
+std::vector<Warning> warnings_on_leniency(std::span<const Verdict> verdicts, bool named) {
+  std::vector<Warning> warnings;
+  if (const std::vector<const Model*> models = models_with(verdicts, FutureRead::needed); !models.empty()) {
+    const auto told = std::find_if(verdicts.rbegin(), verdicts.rend(), [](const Verdict& v) { return v.without_future_reads.has_value(); });
+    const std::string story = told == verdicts.rend() ? "" : told->without_future_reads->explanation;
+    warnings.push_back({kNeedsFutureRead,
+                        holding(models) + " only if a read returns a write that was called after the read had returned. " +
+                            (story.empty() ? "" : "Otherwise: " + story + " ") + "If the times are right, use clio check --no-future-reads",
+                        "a read needs a write from its future; to see which, add --no-future-reads"});
+  }
+  if (const std::vector<const Model*> models = models_with(verdicts, FutureRead::undecided); !models.empty()) {
+    warnings.push_back({kFutureReadUndecided,
+                        holding(models) + ", but a short search did not show that this needs no read from the future; to search in full, "
+                                          "use clio check --no-future-reads",
+                        "a read may need a write from its future; to find out, add --no-future-reads"});
+  }
+  if (named && has_four_guarantees_apart(verdicts)) {
+    warnings.push_back({kFourGuarantees,
+                        "each session guarantee may order the writes in its own way, so these four are weaker than Terry's four together; "
+                        "causal-convergent judges them with one order",
+                        "these four are weaker than Terry's four together; try -m causal-convergent"});
+  }
+  return warnings;
+}
+
+bool is_about_leniency(const Warning& warning) {
+  return warning.code == kNeedsFutureRead || warning.code == kFutureReadUndecided || warning.code == kFourGuarantees;
+}
+
+}  // namespace clio

@@ -1,0 +1,281 @@
+// Tested by tests/report/story_test.cpp, and in a browser by tests/browser/story_test.py.
+#include "src/analysis/report/html/story.hpp"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <set>
+
+#include "checker/history/updates.hpp"
+#include "src/analysis/report/html/followed_values.hpp"
+#include "src/support/text/masked_line.hpp"
+
+namespace clio {
+namespace {
+
+using StoryJson = nlohmann::ordered_json;
+
+struct StoryFailure {
+  std::string title, text, more = {};
+  std::vector<OpId> operations = {};    ///< the one that went wrong first
+  std::vector<std::size_t> lines = {};  ///< the events that it is about
+  std::optional<Time> row_at = {};      ///< if it needs a row of its own
+  Time showed_at = kNever;
+  const Counterexample* counterexample = nullptr;
+  OpId wrong_read = kNoOp;
+};
+
+class StoryTeller {
+ public:
+  StoryTeller(const History& history, const std::vector<TellingViolation>& violations, const PageExtras& extras)
+      : history_(history), violations_(violations), extras_(extras), trace_(*extras.trace) {}
+
+  [[nodiscard]] StoryJson json() const {
+    std::vector<StoryFailure> failures = extras_.outcome ? failures_of_test() : failures_of_servers();
+    StoryJson story{{"usualDelay", usual_delay()}};
+    for (const char* list : {"failures", "carriers", "answers", "turns", "before", "disagreements"}) story[list] = StoryJson::array();
+    if (!failures.empty()) lead_to(failures.front(), story);
+    for (const StoryFailure& one : failures) {
+      story["failures"].push_back(
+          {{"title", one.title}, {"text", one.text}, {"more", one.more}, {"operations", one.operations}, {"lines", one.lines}});
+      if (one.row_at) story["failures"].back()["at"] = *one.row_at;
+    }
+    for (const Trace::Disagreement& pair : trace_.disagreements)
+      story["disagreements"].push_back({{"lines", {pair.first_line, pair.second_line}}, {"rule", pair.rule}});
+    return story;
+  }
+
+ private:
+  [[nodiscard]] bool is(const Trace::Note& note, std::string_view what) const { return trace_.texts[note.what] == what; }
+
+  /// The blamed read, or else the first one that misses the blamed update; kNoOp if there is none.
+  [[nodiscard]] OpId first_wrong_read(const Counterexample& example) const {
+    if (example.blamed == kNoOp || !tries_to_update(history_, example.blamed)) return example.blamed;
+    const Value lost = history_.value_at(history_.value(example.blamed));
+    for (const OpId op : example.shown) {
+      if (history_.kind(op) != Kind::read || history_.key(op) != history_.key(example.blamed)) continue;
+      const Value found = history_.value_at(history_.value(op));
+      const bool has_it =
+          found == lost || (found.as_array() != nullptr && std::count(found.as_array()->begin(), found.as_array()->end(), lost) > 0);
+      if (!has_it && history_.call(op) > history_.response(example.blamed)) return op;
+    }
+    return kNoOp;
+  }
+
+  [[nodiscard]] StoryFailure failure_of(const TellingViolation& violation) const {
+    const Counterexample& example = *violation.counterexample;
+    StoryFailure failure{.title = violation_title(history_, *violation.headline, example),
+                         .text = example.explanation,
+                         .operations = example.shown.empty() ? example.operations : example.shown,
+                         .showed_at = trace_.from,
+                         .counterexample = &example};
+    failure.wrong_read = first_wrong_read(example);
+    for (const OpId first : {failure.wrong_read, example.blamed})
+      std::stable_partition(failure.operations.begin(), failure.operations.end(), [&](OpId op) { return op == first; });
+    for (const OpId op : failure.operations)
+      failure.showed_at = std::max(failure.showed_at, history_.response(op) == kNever ? history_.call(op) : history_.response(op));
+    if (failure.wrong_read != kNoOp && failure.wrong_read != example.blamed) failure.showed_at = history_.response(failure.wrong_read);
+    return failure;
+  }
+
+  [[nodiscard]] StoryFailure failure_of(const Trace::Finding& finding) const {
+    const char* const title = finding.is_check                     ? "A check failed"
+                              : finding.kind == "server-exited"    ? "A server ended by itself"
+                              : finding.kind == "assertion-failed" ? "A server's log shows a failure"
+                                                                   : "The servers did not recover";
+    StoryFailure failure{.title = title, .text = finding.text, .more = finding.more, .row_at = finding.at, .showed_at = finding.at};
+    for (const Trace::Note& note : finding.quotes) {
+      failure.lines.push_back(note.line);
+      failure.showed_at = note.at;
+    }
+    return failure;
+  }
+
+  /// What the gate has failed the run for comes first.
+  [[nodiscard]] std::vector<StoryFailure> failures_of_servers() const {
+    std::vector<StoryFailure> all;
+    std::vector<Trace::Finding> findings = trace_.findings;
+    const auto is_named = [&](const Trace::Finding& one) { return !one.reference.empty() && one.reference == extras_.finding; };
+    const bool has_named = std::stable_partition(findings.begin(), findings.end(), is_named) != findings.begin();
+    all.reserve(findings.size());
+    for (const Trace::Finding& finding : findings) all.push_back(failure_of(finding));
+    for (const Trace::Note& note : trace_.notes) {
+      if (!all.empty() || !is(note, "stopped") || note.text == 0) continue;
+      all.push_back({.title = "A server ended by itself",
+                     .text = trace_.nodes[note.node] + " " + trace_.texts[note.text],
+                     .lines = {note.line},
+                     .showed_at = note.at});
+    }
+    if (extras_.promise == nullptr && !extras_.failed.empty()) {
+      if (!has_named) all.insert(all.begin(), {.title = "The run has failed", .text = extras_.failed, .showed_at = trace_.from});
+    } else if (!violations_.empty()) {
+      all.insert(extras_.promise != nullptr ? all.begin() : all.end(), failure_of(violations_.front()));
+    }
+    return all;
+  }
+
+  [[nodiscard]] std::vector<StoryFailure> failures_of_test() const {
+    std::vector<StoryFailure> all;
+    for (const TestOutcome::Finding& finding : extras_.outcome->findings) {
+      if (finding.weight == "warning") continue;
+      const auto told = std::find_if(violations_.begin(), violations_.end(), [&](const TellingViolation& one) {
+        return std::any_of(one.verdicts.begin(), one.verdicts.end(),
+                           [&](const Verdict* verdict) { return verdict->model->id == finding.model; }) ||
+               std::any_of(one.implied.begin(), one.implied.end(), [&](const Model* model) { return model->id == finding.model; });
+      });
+      const std::size_t end = finding.text.find('\n');
+      all.push_back(told != violations_.end() ? failure_of(*told)
+                                              : StoryFailure{.title = extras_.outcome->verdict + ": " + finding.label,
+                                                             .text = finding.text.substr(0, end),
+                                                             .more = end == std::string::npos ? "" : finding.text.substr(end + 1),
+                                                             .operations = finding.operations,
+                                                             .row_at = finding.at,
+                                                             .showed_at = finding.at.value_or(trace_.from)});
+    }
+    return all;
+  }
+
+  void lead_to(StoryFailure& failure, StoryJson& story) const {
+    constexpr std::size_t kAnswersMax = 8;
+    for (const Trace::Note& note : trace_.notes) {
+      const bool is_loss = (is(note, "power-failed") && note.text != 0) || is(note, "damaged");
+      if (is_loss && note.at < failure.showed_at) story["before"].push_back(note.line);
+    }
+    OpId missed = kNoOp;  // the blamed update, or else the last acknowledged one
+    if (failure.counterexample != nullptr) {
+      const FollowedValues followed = follow_values(history_, *failure.counterexample, trace_);
+      if (!followed.remark.empty()) failure.text += " " + followed.remark;
+      for (const FollowedValues::Carrier& one : followed.carriers)
+        story["carriers"].push_back({{"line", one.line}, {"value", one.value}, {"offset", one.offset}, {"excerpt", one.excerpt}});
+      for (const OpId update : followed.updates) {
+        if (std::count(failure.operations.begin(), failure.operations.end(), update) == 0) failure.operations.push_back(update);
+      }
+      for (const OpId update : followed.updates) {
+        const bool is_later =
+            missed == kNoOp || (missed != failure.counterexample->blamed && history_.call(update) > history_.call(missed));
+        if (history_.status(update) == Status::ok && is_later) missed = update;
+      }
+      story["turns"] = turns_around(missed != kNoOp ? history_.call(missed) : failure.showed_at, failure.showed_at);
+    } else if (failure.row_at) {
+      story["turns"] = turns_around(failure.showed_at, failure.showed_at);
+    }
+    for (std::size_t i = 0; i < std::min(failure.operations.size(), kAnswersMax); ++i) {
+      const std::optional<Trace::Reply> reply = reply_to(failure.operations[i]);
+      if (!reply) continue;
+      story["answers"].push_back(known_at(*reply, failure.operations[i]));
+      if (missed == kNoOp || failure.operations[i] != failure.wrong_read) continue;
+      if (const std::optional<Trace::Reply> update = reply_to(missed))
+        story["answers"].back()["catchUp"] = {{"operation", missed}, {"node", update->node}, {"lines", catching_up(*update, *reply)}};
+    }
+  }
+
+  /// The changes of leader and of members: of each the first after `from`, or else the last before it. None lies after `until`.
+  [[nodiscard]] StoryJson turns_around(Time from, Time until) const {
+    StoryJson turns = StoryJson::array();
+    for (const bool of_members : {false, true}) {
+      const Trace::Note* turn = nullptr;
+      for (const Trace::Note& note : trace_.notes) {
+        if (note.at > until || (turn != nullptr && turn->at > from)) break;
+        if (of_members ? is(note, "member") && trace_.texts[note.text] == "doubtful" : is(note, "logged") && note.leads == 1) turn = &note;
+      }
+      if (turn != nullptr) turns.push_back({{"line", turn->line}, {"messages", messages_around(*turn, of_members)}});
+    }
+    return turns;
+  }
+
+  /// An election ends with its line, and a change of members begins with it.
+  [[nodiscard]] std::vector<std::size_t> messages_around(const Trace::Note& turn, bool of_members) const {
+    const std::size_t many = 2 * trace_.nodes.size(), before = of_members ? 0 : many, after = of_members ? many : many / 2;
+    std::vector<std::size_t> lines;
+    std::size_t later = 0;
+    for (const Trace::Message& message : trace_.messages) {
+      if (message.is_heartbeat || message.is_handshake || (!of_members && message.from != turn.node && message.to != turn.node)) continue;
+      if (message.line > turn.line && ++later > after) break;
+      lines.push_back(message.line);
+      if (later == 0 && lines.size() > before) lines.erase(lines.begin());
+    }
+    return lines;
+  }
+
+  /// Nothing if the trace lacks it, or some messages of its time.
+  [[nodiscard]] std::optional<Trace::Reply> reply_to(OpId op) const {
+    const auto hides = [&](const Trace::Gap& gap) { return gap.part == Trace::Part::events && gap.from <= history_.response(op); };
+    if (history_.status(op) != Status::ok || trace_.messages.empty() || std::any_of(trace_.gaps.begin(), trace_.gaps.end(), hides))
+      return std::nullopt;
+    const auto id = static_cast<std::int64_t>(index(history_.id_in_file(history_.first_of(history_.transaction(op)))));
+    for (const Trace::Reply& reply : trace_.replies) {
+      if (reply.operation == id) return reply;
+    }
+    for (const Trace::Exchange& exchange : trace_.exchanges) {
+      if (exchange.operation == id && exchange.answer) return Trace::Reply{id, exchange.node, exchange.at};
+    }
+    return std::nullopt;
+  }
+
+  /// What had reached the node between the call and its answer, and what was under way to it or from it, as places in Trace::messages.
+  [[nodiscard]] StoryJson known_at(const Trace::Reply& reply, OpId op) const {
+    std::vector<std::size_t> reached, under_way;
+    for (std::size_t i = 0; i < trace_.messages.size() && trace_.messages[i].sent <= reply.at; ++i) {
+      const Trace::Message& message = trace_.messages[i];
+      if (message.is_handshake || (message.to != reply.node && message.from != reply.node)) continue;
+      const bool is_recent = message.sent >= history_.call(op);
+      if (message.lost || message.arrived > reply.at) {
+        if (is_recent || (!message.lost && !message.is_heartbeat)) under_way.push_back(i);
+      } else if (message.to == reply.node && message.arrived >= history_.call(op)) {
+        reached.push_back(i);
+      }
+    }
+    std::sort(reached.begin(), reached.end(),
+              [&](std::size_t a, std::size_t b) { return trace_.messages[a].arrival_line < trace_.messages[b].arrival_line; });
+    return {{"operation", op}, {"node", reply.node}, {"at", reply.at}, {"reached", reached}, {"underWay", under_way}};
+  }
+
+  /// Where a node should have learned of an update: its first messages with the node that had acknowledged it, and their log lines.
+  [[nodiscard]] std::vector<std::size_t> catching_up(const Trace::Reply& update, const Trace::Reply& read) const {
+    constexpr std::size_t kMessagesMax = 8, kLinesMax = 6;
+    std::vector<std::size_t> lines;
+    std::set<std::string> seen;
+    for (const Trace::Message& message : trace_.messages) {
+      const bool tells = message.from == update.node && message.to == read.node,
+                 answers = message.from == read.node && message.to == update.node;
+      if (message.sent < update.at || message.arrived > read.at || message.lost || message.is_handshake) continue;
+      if ((tells || (answers && !lines.empty())) && lines.size() < kMessagesMax && seen.insert(trace_.bodies[message.body]).second)
+        lines.push_back(message.line);
+    }
+    const std::size_t messages = lines.size();
+    for (const Trace::Note& note : trace_.notes) {
+      const bool is_between = messages > 0 && note.line > lines.front() && note.line < lines[messages - 1];
+      const bool is_theirs =
+          is(note, "logged") && (note.node == read.node ||
+                                 (note.node == update.node && trace_.texts[note.text].find(trace_.nodes[read.node]) != std::string::npos));
+      if (is_between && is_theirs && lines.size() < messages + kLinesMax && seen.insert(masked_line(trace_.texts[note.text])).second)
+        lines.push_back(note.line);
+    }
+    std::sort(lines.begin(), lines.end());
+    return lines;
+  }
+
+  /// The lower quartile, because faults may delay most messages. 0 if none has arrived.
+  [[nodiscard]] double usual_delay() const {
+    std::vector<double> delays;
+    for (const Trace::Message& message : trace_.messages) {
+      if (!message.lost && message.arrived != kNever)
+        delays.push_back(static_cast<double>(message.arrived) - static_cast<double>(message.sent));
+    }
+    std::sort(delays.begin(), delays.end());
+    return delays.empty() ? 0 : delays[delays.size() / 4];
+  }
+
+  const History& history_;
+  const std::vector<TellingViolation>& violations_;
+  const PageExtras& extras_;
+  const Trace& trace_;
+};
+
+}  // namespace
+
+StoryJson story_json(const History& history, const std::vector<TellingViolation>& violations, const PageExtras& extras) {
+  return StoryTeller(history, violations, extras).json();
+}
+
+}  // namespace clio

@@ -1,0 +1,106 @@
+// clio convert: reads one format, writes another, and refuses what the other cannot hold.
+
+#include <fstream>
+#include <ostream>
+
+#include "src/apps/cli/command.hpp"
+#include "src/apps/cli/help.hpp"
+#include "src/apps/cli/options.hpp"
+#include "src/apps/cli/output_file.hpp"
+#include "src/apps/cli/progress_line.hpp"
+#include "src/analysis/report/text.hpp"
+#include "src/support/text/joined.hpp"
+#include "src/support/text/words.hpp"
+
+namespace clio {
+namespace {
+
+constexpr const char* kConvertFooter = R"(Examples:
+  clio convert history.edn history.jsonl            convert Jepsen's format to Clio's
+  clio convert --to lecture --lossy small.jsonl -   print a history in lecture notation
+  clio convert big.jsonl big.clio                   write binary columns, which load fastest
+
+Exit status:
+  0  the history was written
+  2  bad usage, unreadable input, or the format cannot hold the history (see --lossy)
+  3  out of memory
+  4  internal error)";
+
+/// "native|lecture": the formats that Clio writes, as help and completions name choices.
+std::string written_formats() {
+  std::string text;
+  for (const Format& format : formats()) {
+    if (format.write != nullptr) text.append(text.empty() ? "" : "|").append(format.id);
+  }
+  return text;
+}
+
+std::string formats_section() {
+  HelpRows rows;
+  for (const Format& format : formats()) {
+    rows.emplace_back(format.id, std::string(format.title) + (format.extensions.empty() ? "" : " (" + joined(format.extensions, ", ") + ")"));
+  }
+  return help_section("Formats (for --from, and for --format of other commands)", rows);
+}
+
+class ConvertCommand final : public Command {
+ public:
+  explicit ConvertCommand(CLI::App& program) {
+    CLI::App& command = *program.add_subcommand("convert", "Convert a history to another format");
+    command.add_option("IN", in_, "A history file, or - for standard input")->type_name("")->required();
+    command.add_option("OUT", out_, "The file to write, or - for standard output")->type_name("")->required();
+    command.add_option("--from,--format", from_, "The format of IN, from the list below")->default_str("detected")->type_name("FORMAT");
+    command.add_option("--to", to_, "The format of OUT")->default_str("by its extension")->type_name(written_formats())->option_text("FORMAT");
+    command.add_flag("--lossy", lossy_, "Leave out what the format cannot hold, with a warning");
+    input_.add_reading(command, InputOptions::FormatOption::absent);
+    command.footer(formats_section() + kConvertFooter);
+  }
+
+  ExitStatus run(Console& console) override {
+    const Format* from = from_.empty() ? nullptr : known_format(from_);
+    const Format& to = target();
+    ProgressLine progress(console, 1);
+    Outputs outputs(console, {in_, input_.columns()});
+    OutputFile& out = outputs.open({"OUT", out_});
+    progress.engine()->phase = "reading";
+    const Result<Loaded, std::vector<InputError>> loaded = load(in_, from, input_.read_options());
+    progress.engine()->phase = "writing";
+    progress.clear();
+    if (!loaded) {
+      console.err << error_text(in_, loaded.error().front()) << '\n';
+      return ExitStatus::unusable;
+    }
+    if (loaded->history.has_scans() && to.id != "native")
+      throw UsageError(in_ + " has scans, which Clio writes only in its native format; use --to native");
+    const std::vector<std::string> lost = to.write(loaded->history, out.stream(), {.lossy = lossy_});
+    console.out << std::flush;
+    progress.clear();
+    for (const std::string& what : lost)
+      console.err << in_ << ": " << to.title << " cannot hold " << what << (lossy_ ? "; left out" : "") << '\n';
+    if (!lost.empty() && !lossy_) {
+      console.err << "clio: nothing was written; --lossy leaves these out\n";
+      return ExitStatus::unusable;
+    }
+    out.commit();
+    return ExitStatus::holds;
+  }
+
+ private:
+  [[nodiscard]] const Format& target() const {
+    const Format* format = !to_.empty() ? known_format(to_) : recognise(out_, {});
+    if (format == nullptr) throw UsageError("the format of " + out_ + " is not known by its extension; name it with --to");
+    if (format->write == nullptr)
+      throw UsageError("the format \"" + std::string(format->id) + "\" is read only: Clio does not write " + std::string(format->title));
+    return *format;
+  }
+
+  InputOptions input_;
+  std::string from_, to_, in_, out_;
+  bool lossy_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<Command> add_convert(CLI::App& program) { return std::make_unique<ConvertCommand>(program); }
+
+}  // namespace clio

@@ -1,0 +1,218 @@
+// clio debug: goes to a moment of a kept run, or finds the moment at which it went wrong.
+//
+// Tested by tests/gate/debug_test.cpp.
+#include <algorithm>
+#include <cstdlib>
+#include <fstream>
+#include <ostream>
+
+#include "adapters/text/shell_word.hpp"
+#include "checker/history/parts.hpp"
+#include "checker/platform/platform.hpp"
+#include "checker/support/number_text.hpp"
+#include "src/apps/cli/command.hpp"
+#include "src/apps/cli/options.hpp"
+#include "src/apps/cli/work_progress.hpp"
+#include "src/simulator/run/time_units.hpp"
+#include "src/simulator/runtime/scratch.hpp"
+#include "src/simulator/runtime/stop_on_signal.hpp"
+#include "src/simulator/runtime/visit.hpp"
+#include "src/support/text/joined.hpp"
+#include "src/testing/gate/kept_failure.hpp"
+#include "src/testing/gate/when_report.hpp"
+#include "src/testing/search/output_end.hpp"
+#include "src/testing/subjects/shell_run.hpp"
+
+namespace clio {
+namespace {
+
+constexpr const char* kDebugFooter = R"(Examples:
+  clio debug RUN --at violation --node 1 --run 'redis-cli -p {port} info'
+  clio debug RUN --node redis-1 --run 'redis-cli -h {host} role'     with roles
+  clio debug RUN --at 2.5s --files disks/
+  clio debug RUN --at line:5 --node 0 --gdb
+  clio debug RUN --when
+
+Exit status:
+  0  done; with --run, that of the command
+  2  bad usage, or the run could not be made again or ends before the moment
+  3  --when was interrupted
+  4  internal error)";
+
+class DebugCommand final : public Command {
+ public:
+  explicit DebugCommand(CLI::App& program) {
+    CLI::App& command = *program.add_subcommand("debug", "Look inside a kept run of servers at any moment, or find when it went wrong");
+    const auto add = [&](const char* name, std::string& value, const char* type, const char* about) {
+      return command.add_option(name, value, about)->type_name(type);
+    };
+    add("RUN", folder_, "", "The folder of a run that clio gate or clio maelstrom test has kept (docs/debug.md)")->required();
+    add("--at", at_, "MOMENT", "A time such as 2.5s, line:N for when the operation in line N of the history is sent, or violation")
+        ->default_str("violation");
+    add("--node", node_, "NODE", "The node for --run, --gdb and --core: 1, n1, or with roles volume-2")
+        ->default_str("the one that fails, else the first");
+    add("--run", visit_.command, "COMMAND", "Run this in the simulation, with the node's placeholders such as {port} and {folder}");
+    add("--files", visit_.files, "DIR", "Copy the nodes' folders into this new or empty folder");
+    command.add_flag("--gdb", visit_.gdb, "Stop the node and attach gdb to it");
+    add("--core", visit_.core, "FILE", "Write a core file of the node, for gdb, delve and others");
+    command.add_flag("--when", when_, "Go on at random from many moments, and show from which on the run always fails");
+    command.add_flag("--json", json_, "With --when, print the result as JSON");
+    command.add_flag("--whole", whole_, "Take the run as it was found instead of the smallest one");
+    command.footer(kDebugFooter);
+  }
+
+  ExitStatus run(Console& console) override {
+    check_usage();
+    const Scratch scratch;
+    const StopOnSignal stop;
+    const gate::KeptFailure kept(folder_, whole_,
+                                 {.program = platform::own_program().string(), .stop = [] { return StopOnSignal::asked().load(); }});
+    Replayed replayed = kept.replay();
+    if (replayed.differs) {
+      console.err << "clio: warning: " << kept.name() << " is not the same now as when it was kept\n";
+      for (const Warning& remark : replayed.record.remarks) console.err << "clio: warning: " << remark.text << '\n';
+    }
+    if (!replayed.finding && at_is_violation())
+      throw UsageError(kept.name() + " does not fail now, so it has no violation; --at still takes a time or a line");
+    return when_ ? find_when(kept, std::move(replayed), console) : visit(kept, replayed, console);
+  }
+
+ private:
+  using Replayed = gate::KeptFailure::Replayed;
+  using Kind = gate::RunStep::Kind;
+
+  [[nodiscard]] bool debugs() const { return visit_.gdb || !visit_.core.empty(); }
+
+  void check_usage() {
+    namespace fs = std::filesystem;
+    const bool visits = debugs() || !visit_.command.empty() || !visit_.files.empty();
+    if (when_ && (visits || !at_.empty() || !node_.empty()))
+      throw UsageError("--when tries many moments, so leave out --at, --node, --run, --files, --gdb and --core");
+    if (!when_ && !visits) throw UsageError("expected what to do: --run COMMAND, --files DIR, --gdb, --core FILE or --when");
+    if (debugs() && !visit_.command.empty()) throw UsageError("--run does not go with --gdb or --core, which stop the node for good");
+    if (json_ && !when_) throw UsageError("--json goes with --when");
+    std::error_code unknown;
+    if (fs::exists(visit_.files, unknown) && !(fs::is_directory(visit_.files, unknown) && fs::is_empty(visit_.files, unknown)))
+      throw UsageError("--files " + visit_.files + " holds something already; name a new or empty folder");
+    if (fs::exists(visit_.core, unknown)) throw UsageError("--core " + visit_.core + " exists already; name a new file");
+    if (visit_.core.find('\n') != std::string::npos) throw UsageError("--core has a line break, which gdb cannot take");
+    for (std::string* path : {&visit_.files, &visit_.core}) {
+      if (!path->empty()) *path = fs::absolute(*path).string();
+    }
+  }
+
+  [[nodiscard]] bool at_is_violation() const { return at_.empty() || at_ == "violation"; }
+
+  static run::Time time_of_line(const gate::KeptFailure& kept, const Replayed& replayed, std::uint64_t line) {
+    const History* const history = replayed.record.history.get();
+    if (history == nullptr) throw UsageError("--at: " + kept.name() + " has no history that Clio can read; give a time");
+    for (const OpId op : all_operations(*history)) {
+      if (history->line(op) == line) return history->call(op) / (history->header().time_unit.exponent == -9 ? 1000 : 1);
+    }
+    throw UsageError("--at: no operation begins in line " + std::to_string(line) + " of the history of " + kept.name());
+  }
+
+  [[nodiscard]] run::Time moment(const gate::KeptFailure& kept, const Replayed& replayed) const {
+    if (at_is_violation()) return replayed.time_of_finding();
+    constexpr std::string_view kLine = "line:";
+    if (std::uint64_t line = 0; at_.starts_with(kLine) && read_number_text(at_.substr(kLine.size()), line))
+      return time_of_line(kept, replayed, line);
+    constexpr run::Time kDay = 86'400 * run::kSecond;
+    const std::string microseconds = in_microseconds(at_);
+    if (run::Time at = 0; (microseconds != at_ || at_ == "0") && read_number_text(microseconds, at) && at >= 0 && at <= kDay) return at;
+    throw UsageError("--at is \"" + at_ +
+                     "\"; expected a time with its unit such as 2500ms, a line of the history such as line:5, or violation");
+  }
+
+  [[nodiscard]] std::size_t node(const Replayed& replayed) const {
+    const gate::RunStep* const failing = replayed.finding ? replayed.step_of_finding() : nullptr;
+    if (node_.empty()) return failing != nullptr ? failing->node : 0;
+    const std::vector<std::string>& names = replayed.nodes;
+    const auto found =
+        std::find_if(names.begin(), names.end(), [this](const std::string& name) { return name == node_ || name == "n" + node_; });
+    if (found == names.end()) throw UsageError("--node is " + node_ + "; expected one of " + joined(names, ", "));
+    return static_cast<std::size_t>(found - names.begin());
+  }
+
+  /// A debugger gets a failing node while that writes its last line. For anything else the moment is just before its end.
+  void aim_at_failing_node(const Replayed& replayed) {
+    constexpr run::Time kBeforeExit = 10;
+    const gate::RunStep* const failing = replayed.step_of_finding();
+    if (failing == nullptr) return;
+    const auto is_last_words = [&](const gate::RunStep& step) {
+      return &step <= failing && step.kind == Kind::log && step.node == visit_.node && step.at > failing->at - Visit::kLineTakes;
+    };
+    const auto words = std::find_if(replayed.steps.rbegin(), replayed.steps.rend(), is_last_words);
+    if (debugs() && visit_.node == failing->node && words != replayed.steps.rend()) {
+      visit_.line = words->said, visit_.at = words->at + 1;
+    } else if (failing->kind == Kind::exit) {
+      visit_.at = std::max<run::Time>(0, failing->at - kBeforeExit);
+    }
+  }
+
+  void say_where(const gate::KeptFailure& kept, const Replayed& replayed, Console& console) const {
+    std::vector<std::string> faults;
+    for (const gate::RunStep& step : replayed.steps) {
+      if (step.at < visit_.at && step.kind == Kind::fault && !step.said.empty()) faults.push_back(step.said);
+      if (step.at < visit_.at && step.kind == Kind::healing) std::erase(faults, step.said);
+    }
+    if (!faults.empty()) console.err << "Faults under way: " << joined(faults, "; ") << ".\n";
+    const bool names_host = visit_.command.find("host") != std::string::npos || visit_.command.find("address") != std::string::npos;
+    if (!replayed.scenario.roles.empty() && !visit_.command.empty() && !names_host)
+      console.err << "The command has a host of its own, as a client has. It reaches the node at {host}, not at localhost.\n";
+    console.err << "At " << time_text(visit_.at) << " of " << kept.name() << ", on " << replayed.nodes[visit_.node] << ":" << std::endl;
+  }
+  static std::string time_text(run::Time at) { return decimals(static_cast<double>(at) / run::kMillisecond, 3) + " ms"; }
+
+  /// The run is a child in this process's group, so that gdb gets the terminal.
+  ExitStatus visit(const gate::KeptFailure& kept, const Replayed& replayed, Console& console) {
+    const TemporaryFolder folder;
+    visit_.at = moment(kept, replayed), visit_.node = node(replayed), visit_.done = folder / "done";
+    if (at_is_violation()) aim_at_failing_node(replayed);
+    say_where(kept, replayed, console);
+    std::string line = "export " + std::string(Visit::kVariable) + "=" + shell_quoted(visit_.text());
+    for (const auto& [name, value] : kept.site().environment) line += " " + name + "=" + shell_quoted(value);
+    line += "; " + with_program(kept.command(folder.path()), kept.site()) + " 3>&1 4>&2 >" + shell_quoted(folder / "said") + " 2>&1";
+    (void)!std::system(line.c_str());  // NOLINT(cert-env33-c)
+    if (int status = 0; std::ifstream(visit_.done) >> status) return static_cast<ExitStatus>(status);
+    const run::Time last = replayed.steps.empty() ? 0 : replayed.steps.back().at;
+    if (visit_.at <= last) throw UsageError(kept.name() + " has not come that far:\n" + run::output_end(folder.path() / "said"));
+    throw UsageError(kept.name() + " has ended before that moment; its last step is at " + time_text(last) +
+                     (kept.is_smallest() ? ". For the times of the run as it was found, add --whole" : ""));
+  }
+
+  [[nodiscard]] ExitStatus find_when(const gate::KeptFailure& kept, Replayed replayed, Console& console) const {
+    std::vector<run::Time> moments = gate::moments_to_branch(replayed.steps, replayed.time_of_finding());
+    for (run::Time& at : moments) at = std::max<run::Time>(0, at - replayed.origin);
+    std::optional<WorkProgress> progress(console);
+    const auto watch = [&](std::size_t runs, std::size_t runs_max) {
+      progress->show([&](double seconds) { return "branching  " + runs_text(seconds, runs, runs_max); });
+    };
+    run::When when = when_it_went_wrong(kept.subject(), replayed.scenario, *replayed.finding, moments,
+                                        {.site = kept.site(), .check = kept.check_options(false), .watch = watch});
+    progress.reset();
+    for (run::Chance& chance : when.chances) chance.at += replayed.origin;
+    for (std::optional<run::Time>* at : {&when.certain, &when.uncertain}) {
+      if (*at) **at += replayed.origin;
+    }
+    const gate::WhenReport report{kept.name(), std::move(when), std::move(replayed.steps)};
+    if (StopOnSignal::asked() && !report.when.certain) return console.err << "clio: interrupted\n", ExitStatus::undecided;
+    console.out << (json_ ? report.json() + "\n" : report.text()) << std::flush;
+    try {
+      if (report.add_to_page(kept.folder() / "report.html")) console.err << "\nThe plot is in " << folder_ << "/report.html.\n";
+    } catch (const std::runtime_error& error) {
+      throw UsageError(error.what());
+    }
+    return ExitStatus::holds;
+  }
+
+  std::string folder_, at_, node_;
+  Visit visit_;
+  bool when_ = false, json_ = false, whole_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<Command> add_debug(CLI::App& program) { return std::make_unique<DebugCommand>(program); }
+
+}  // namespace clio

@@ -1,0 +1,451 @@
+// clio record with client programs: the user's own (--client, perhaps with --server), or that of a known system (--system).
+//
+// Tested by tests/servers/command_test.cpp and tests/cli/transcripts/record_clients.txt.
+
+#include <algorithm>
+#include <chrono>
+#include <filesystem>
+#include <ostream>
+#include <random>
+#include <system_error>
+
+#include "adapters/formats/native/native.hpp"
+#include "adapters/json/configuration_text.hpp"
+#include "adapters/text/shell_word.hpp"
+#include "checker/history/parts.hpp"
+#include "src/apps/cli/asked_run.hpp"
+#include "src/apps/cli/order_taker.hpp"
+#include "src/apps/cli/output_file.hpp"
+#include "src/apps/cli/record_output.hpp"
+#include "src/apps/cli/unanswered.hpp"
+#include "src/apps/cli/world_text.hpp"
+#include "src/simulator/clients/key_object.hpp"
+#include "src/simulator/clients/server_findings.hpp"
+#include "src/simulator/clients/server_trace.hpp"
+#include "src/simulator/run/in_history.hpp"
+#include "src/simulator/run/record.hpp"
+#include "src/simulator/run/time_units.hpp"
+#include "src/simulator/runtime/capture.hpp"
+#include "src/simulator/servers/system_run.hpp"
+#include "src/support/text/joined.hpp"
+#include "src/support/text/masked_line.hpp"
+#include "src/support/text/replace_all.hpp"
+#include "src/support/text/secrets.hpp"
+#include "src/support/text/words.hpp"
+#include "src/testing/record/expectations.hpp"
+#include "src/testing/record/replay_options.hpp"
+#include "src/testing/search/coverage_text.hpp"
+#include "src/testing/search/shortfalls.hpp"
+#include "src/testing/subjects/shell_run.hpp"
+
+namespace clio {
+namespace {
+
+constexpr std::chrono::seconds kTimeToInterrupt{5};
+
+/// An ending for keys that no other run has: the time, and four random digits for runs that begin at once.
+std::string fresh_key_ending() {
+  using std::chrono::system_clock;
+  std::string digits;
+  constexpr std::int64_t kRandomValues = std::int64_t{36} * 36 * 36 * 36;
+  std::int64_t rest = std::chrono::duration_cast<std::chrono::milliseconds>(system_clock::now().time_since_epoch()).count();
+  rest = rest * kRandomValues + std::random_device()() % kRandomValues;
+  for (; rest > 0; rest /= 36) digits += "0123456789abcdefghijklmnopqrstuvwxyz"[rest % 36];
+  return "-" + std::string(digits.rbegin(), digits.rend());
+}
+
+/// "volume-0 to volume-3".
+std::string nodes_of_role(const run::Role& role) {
+  return role.name + "-0" + (role.nodes == 1 ? "" : " to " + role.name + "-" + std::to_string(role.nodes - 1));
+}
+
+/// The words of a shell command that may be files, with {id} filled in for each of `nodes`.
+void add_words_of(const std::string& command, std::size_t nodes, std::vector<std::string>& words) {
+  static constexpr std::string_view kBetween = " \t\n'\"`=;&|()<>", kId = "{id}";
+  for (std::size_t begin = 0, end = 0; (begin = command.find_first_not_of(kBetween, end)) != std::string::npos;) {
+    end = std::min(command.find_first_of(kBetween, begin), command.size());
+    const std::string word = command.substr(begin, end - begin);
+    words.push_back(word);
+    const std::size_t id = word.find(kId);
+    for (std::size_t node = 0; id != std::string::npos && node < nodes; ++node)
+      words.push_back(std::string(word).replace(id, kId.size(), std::to_string(node)));
+  }
+}
+
+/// The user's commands, and the text of the server file, which holds more of them.
+std::vector<std::string> commands_in(const ServersToRun& servers) {
+  std::vector<std::string> commands{servers.client, servers.api, servers.server, servers.first_server, servers.system};
+  for (const auto& [name, command] : servers.finally) commands.push_back(command);
+  std::error_code unknown;
+  if (std::filesystem::is_regular_file(servers.server_file, unknown)) commands.push_back(usable(configuration_text(servers.server_file)));
+  return commands;
+}
+
+/// The passwords of all commands.
+class RunSecrets {
+ public:
+  RunSecrets(const std::vector<std::string>& commands, const std::string& at) : secrets_(commands.begin(), commands.end()) {
+    secrets_.emplace_back("--at " + shell_quoted(at));
+  }
+
+  [[nodiscard]] std::string hidden_in(std::string text) const {
+    for (const Secrets& secrets : secrets_) text = secrets.hidden_in(std::move(text));
+    return text;
+  }
+
+ private:
+  std::vector<Secrets> secrets_;
+};
+
+class ClientRecording {
+ public:
+  ClientRecording(AskedRun asked, const std::vector<std::string>& commands, const RunSecrets& secrets, Console& console)
+      : secrets_(secrets),
+        console_(console),
+        asked_(std::move(asked)),
+        config_(asked_.test.scenario),
+        servers_(asked_.test.servers()),
+        files_(asked_.outputs),
+        object_(key_object_of(config_)),
+        outputs_(console, named_files(commands)) {}
+
+  ExitStatus run() {
+    const auto open_history = [this] { return files_.history.empty() ? nullptr : &outputs_.open({"-o", files_.history}); };
+    OutputFile* out = !asked_.goes_on ? open_history() : nullptr;  // each branch needs a file of its own
+    OutputFile* const trace = config_.trace ? &outputs_.open({"--trace", files_.trace}) : nullptr;
+    OutputFile* const tested = files_.tested.empty() ? nullptr : &outputs_.open({"--tested", files_.tested});
+    OutputFile* const pcap = files_.pcap.empty() ? nullptr : &outputs_.open({"--pcap", files_.pcap});
+    refuse_old_journal(files_.history);
+    for (const std::string& warning : asked_.warnings) warn({"option-without-effect", warning});
+    for (const Warning& remark : asked_.remarks) warn(remark);
+    const ClientRunResult run = run_programs();
+    if (trace != nullptr && journal_) write_trace(run, *trace);
+    if (pcap != nullptr) write_capture(*pcap);
+    const bool hands_over_part = run.reached_limit && !files_.record.empty();
+    if (hands_over_part && !journal_) {
+      hand_over(run, {});
+      return ExitStatus::undecided;
+    }
+    if (!journal_ || (!run.stopped.empty() && !run.misanswered && !hands_over_part)) report_stop(run);
+
+    const History history = recorded_history(run);
+    if (asked_.goes_on) out = open_history();
+    if (out != nullptr) {
+      CLIO_ASSERT(write_native(history, out->stream()).empty());
+      out->commit();
+    }
+    journal_->remove();
+    if (run.misanswered) throw UsageError(run.stopped);
+    const run::Coverage coverage = coverage_of(run, history);
+    if (tested != nullptr) write_coverage(coverage, history, *tested);
+
+    const bool prints_file = files_.history == "-" || files_.trace == "-" || files_.tested == "-" || files_.pcap == "-";
+    std::ostream& told = prints_file ? console_.err : console_.out;
+    summarise(run, history, coverage, told);
+    told << std::flush;
+    for (const std::string& line :
+         unanswered_warning(run, history, [this](std::string text) { return secrets_.hidden_in(std::move(text)); }))
+      warn({"unanswered", line});
+    if (!files_.record.empty()) hand_over(run, coverage);
+    if (hands_over_part) return ExitStatus::undecided;
+    const RunOutcome outcome{.intact = run.is_intact(),
+                             .available = run.unavailable.empty(),
+                             .of_servers = true,
+                             .only_asserts = run.exits.empty() && !run.is_intact()};
+    const bool servers_failed = !findings_of(run, asked_.test.judges_servers(), std::identity()).empty();
+    if (run.ok == 0 && !history.empty() && !servers_failed) {
+      console_.err << "clio: no operation succeeded, so there is nothing to judge; was the store reached?\n";
+      if (servers_.are_own())
+        console_.err << "The client must connect to " << (config_.roles.empty() ? "{ports} or {addresses}" : "{ROLE.addresses}")
+                     << ". If its answers have a \"why\", the summary shows it.\n";
+      return ExitStatus::unusable;
+    }
+    if (!asked_.scenario_file.empty()) return compare_with(asked_.story, outcome, history, told);
+    return servers_failed ? ExitStatus::violated : ExitStatus::holds;
+  }
+
+  [[nodiscard]] bool has_begun() const { return journal_ != nullptr; }
+
+ private:
+  /// What no output may replace.
+  [[nodiscard]] std::vector<std::string> named_files(const std::vector<std::string>& commands) const {
+    std::vector<std::string> files{asked_.scenario_file, servers_.server_file, object_.name.empty() ? config_.workload.object : ""};
+    for (const std::string& command : commands) {
+      if (command != servers_.system && command != servers_.api) add_words_of(command, config_.nodes, files);
+    }
+    if (!servers_.at.empty())
+      add_words_of(servers_.system.substr(std::min(servers_.system.find(' '), servers_.system.size())) + servers_.login_options(), 0,
+                   files);
+    // `java -cp . Node` must not keep a second run from replacing the history of the first.
+    const auto is_folder = [](const std::string& word) {
+      std::error_code unknown;
+      return std::filesystem::is_directory(word, unknown);
+    };
+    if (servers_.are_own()) std::erase_if(files, is_folder);
+    return files;
+  }
+
+  [[nodiscard]] std::string options_text(const std::string& scenario) const {
+    return options_of(without_passwords(asked_.test), asked_.usual, scenario);
+  }
+
+  Recorder& begin_journal(Journal::Initial initial, Journal::Clock clock) {
+    const std::string source = servers_.are_own() ? "servers" : servers_.system.empty() ? "clients" : Secrets(servers_.system).command();
+    // Only the scenario's name counts, so that a copy of its folder gives the same bytes.
+    const std::string about = "clio record " + options_text(std::filesystem::path(asked_.scenario_file).filename().string());
+    journal_ = journal_for(files_.history, source + ", seed " + std::to_string(config_.seed), about, std::move(initial), object_.name,
+                           std::move(clock));
+    return journal_->recorder();
+  }
+
+  void warn(const Warning& warning) {
+    console_.err << "clio: warning: " << printable_text(secrets_.hidden_in(warning.text)) << '\n' << std::flush;
+    if (warning.code != "unusable-answers") warnings_.push_back(warning);  // the coverage has those
+  }
+
+  [[nodiscard]] run::Coverage coverage_of(const ClientRunResult& run, const History& history) const {
+    const std::vector<std::string> nodes = servers_.are_started() ? config_.cluster().names() : std::vector<std::string>();
+    const auto contacts = [&](OpId op) { return index(op) < run.contacts.size() ? run.contacts[index(op)] : run::Contacts(); };
+    run::Coverage coverage = asked_.test.simulated() ? run::coverage_of(history, nodes, contacts) : run::coverage_of(history, nodes);
+    coverage.drop_unasked_roles(config_.cluster());
+    run::Coverage beside = run.coverage;
+    for (const auto& [reason, times] : std::exchange(beside.unusable_answers, {})) beside.count_unusable(secrets_.hidden_in(reason), times);
+    for (const auto& [text, times] : std::exchange(beside.unmatched, {})) beside.count_unmatched(secrets_.hidden_in(text), times);
+    for (auto& [field, text] : beside.changed_fields) text = secrets_.hidden_in(text);
+    for (const auto& [goal, times] : std::exchange(beside.goals, {})) beside.goals[printable(secrets_.hidden_in(goal))] = times;
+    for (const auto& [line, times] : std::exchange(beside.sdk_unreadable, {})) beside.sdk_unreadable[secrets_.hidden_in(line)] = times;
+    for (const auto& [line, times] : std::exchange(beside.leader_lines, {}))
+      beside.leader_lines[printable(secrets_.hidden_in(line))] = times;
+    for (const auto& [text, runs] : std::exchange(beside.fail_on, {})) beside.fail_on[printable(secrets_.hidden_in(text))] = runs;
+    for (auto& [choice, values] : beside.values) {
+      for (const auto& [value, runs] : std::exchange(values, {})) values[printable(secrets_.hidden_in(value))] += runs;
+    }
+    coverage.add(beside);
+    return coverage;
+  }
+
+  /// Writes the record for the Clio that has started this one.
+  void hand_over(const ClientRunResult& made, const run::Coverage& coverage) const {
+    const auto shown = [this](const std::string& text) { return printable_text(secrets_.hidden_in(text)); };
+    run::RunRecord record{.invoked = made.invoked, .schedule = made.faults, .choices = made.choices, .coverage = coverage};
+    record.rounds = made.rounds;
+    record.held = made.held;
+    for (const run::HeldThread& held : made.held)
+      record.schedule.insert(std::ranges::upper_bound(record.schedule, held.fault.at, {}, &run::Fault::at), held.fault);
+    record.observed = made.observed;
+    if (!files_.trace.empty()) record.contacts = made.contacts;
+    record.log_patterns = made.log_agreements;
+    for (const std::string& line : made.log_samples) record.log_patterns.push_back(pattern_hash(secrets_.hidden_in(line)));
+    for (run::Fault& fault : record.schedule) fault.until = std::max(fault.until, fault.at + 1);
+    for (const Warning& remark : servers_.are_started() ? made.remarks : warnings_)
+      record.remarks.push_back({remark.code, shown(remark.text)});
+    for (const Warning& warning : warnings_) {  // under faults, the reasons of a run that had some success are noise
+      if (servers_.are_started() && made.ok == 0 && warning.code == "unanswered")
+        record.remarks.push_back({warning.code, shown(warning.text)});
+    }
+    record.findings = findings_of(made, asked_.test.judges_servers(), shown);
+    if (made.reached_limit) record.findings.push_back(run::finding_of_limit(shown(made.stopped)));
+    write_record(files_.record, record);
+  }
+
+  /// Prints what the run is about to overwrite. A user at a terminal gets time to interrupt it.
+  [[nodiscard]] std::chrono::seconds warn_of(Overwritten overwritten) {
+    if (asked_.test.simulated()) overwritten.unread.clear();  // the servers are new, and clients reach no others
+    for (const Warning& warning : overwritten.warnings()) warn(warning);
+    if (!overwritten.note().empty()) console_.err << "clio: " << secrets_.hidden_in(overwritten.note()) << '\n';
+    const bool waits = console_.err_is_terminal && overwritten.is_alarming() && !asked_.test.simulated();
+    if (waits) console_.err << "clio: the run begins in " << kTimeToInterrupt.count() << " seconds; Ctrl-C stops it\n";
+    console_.err << std::flush;
+    return waits ? kTimeToInterrupt : std::chrono::seconds(0);
+  }
+
+  void name_keys(const ClientRunHooks& hooks) const {
+    const auto key = [&](std::size_t number) { return hooks.key_prefix + "k" + std::to_string(number) + hooks.keys_end; };
+    const std::size_t keys = config_.workload.keys;
+    console_.err << "clio: this run uses the " << printable(keys == 1 ? "key " + key(0) : "keys " + key(0) + " to " + key(keys - 1))
+                 << (config_.workload.scans ? ", each followed by x and a number," : "") << " and no others\n"
+                 << std::flush;
+  }
+
+  ClientRunResult run_programs() {
+    // In a deployment, a late write, a lagging replica or a run next to this one would show values that this run never wrote.
+    const bool fresh_keys = object_.workload ? !servers_.are_started() : !servers_.at.empty() && servers_.key_prefix != "";
+    const ClientRunHooks hooks{
+        .record = [this](Journal::Initial initial, Journal::Clock clock) -> Recorder& {
+          return begin_journal(std::move(initial), std::move(clock));
+        },
+        .said = [this](const std::string& line) { console_.err << printable(secrets_.hidden_in(line)) << '\n'; },
+        .workload = object_.workload.get(),
+        .built_in = object_.built_in,
+        .keys_end = fresh_keys ? fresh_key_ending() : "",
+        .key_prefix = servers_.key_prefix.value_or(""),
+        .overwrites = [this](const Overwritten& overwritten) { return warn_of(overwritten); },
+        .warned = [this](const Warning& warning) { warn(warning); },
+        .lists_calls = !files_.record.empty(),
+        .script = object_.script.get(),
+        .recorded = [this]() -> std::optional<History> {
+          auto loaded = load_journal();
+          return loaded ? std::optional(std::move(loaded->history)) : std::nullopt;
+        },
+    };
+    if (!servers_.at.empty()) name_keys(hooks);
+    if (asked_.test.is(kClientAlone)) return usable(run_clients(config_, servers_.client, hooks));
+    SystemRun asked{.servers = servers_,
+                    .runtime = asked_.test.runtime,
+                    .folder = files_.folder,
+                    .stops_at_exit = asked_.stops_at_exit,
+                    .skips_checks = asked_.skips_checks,
+                    .fail_on = asked_.test.expect.fail_on,
+                    .rules = asked_.test.expect.rules,
+                    .capture = files_.pcap.empty() ? nullptr : &capture_};
+    OrderTaker orders(asked_);
+    if (asked_.goes_on && asked_.test.simulated()) asked.at_moment = std::bind_front(&OrderTaker::at_moment, &orders);
+    return usable(run_system(config_, asked, hooks));
+  }
+
+  void write_trace(const ClientRunResult& run, OutputFile& file) const {
+    const auto hidden = [this](const std::string& text) { return secrets_.hidden_in(text); };
+    const auto shown = [&](std::string text) {  // the trace of a second run must be the same
+      if (!files_.folder.empty()) replace_all(text, std::filesystem::absolute(files_.folder).string() + "/", "");
+      return printable_text(hidden(text));
+    };
+    write_server_trace(file.stream(), run, findings_of(run, asked_.test.judges_servers(), shown), hidden);
+    file.commit();
+  }
+
+  void write_capture(OutputFile& file) {
+    capture_.write(file.stream(), config_.cluster().names());
+    file.commit();
+    if (capture_.is_full()) warn({"capture-full", "the capture has only the first 256 MiB of the traffic"});
+  }
+
+  [[noreturn]] void report_stop(const ClientRunResult& run) const {
+    for (const std::string& event : run.events) print_lines(event, console_.err);
+    print_troubles(run, console_.err);
+    if (!journal_) throw UsageError(run.stopped + "; nothing was recorded");
+    throw UsageError(run.stopped + "; " + journal_->path() + " holds what was recorded until then");
+  }
+
+  [[nodiscard]] Result<Loaded, std::vector<InputError>> load_journal() const {
+    return load(journal_->path(), format_named("recording"), {.object = object_.built_in ? nullptr : object_.script});
+  }
+
+  [[nodiscard]] History recorded_history(const ClientRunResult& run) const {
+    Result<Loaded, std::vector<InputError>> loaded = load_journal();
+    if (!loaded && config_.plan)
+      throw UsageError("a request of the scenario cannot be judged: " + journal_->path() + ": " + loaded.error().front().message);
+    if (!loaded) {
+      journal_->remove();  // nobody can read it
+      throw UsageError("an answer of the client cannot be judged: " + loaded.error().front().message);
+    }
+    History history = with_faults(with_final_marks(std::move(loaded->history), run.final_reads), run.faults, config_.roles);
+    if (config_.workload.version_order && history.object() == Object::register_ && !history.has_scans())
+      history = with_version_order(std::move(history));
+    if (asked_.scenario_file.empty() && run.losses.empty()) return history;
+    Header header = history.header();
+    header.annotations.insert(header.annotations.end(), run.losses.begin(), run.losses.end());
+    if (!asked_.scenario_file.empty()) add_expectations(header, asked_.story);
+    return copy_with_header(history, all_operations(history), std::move(header));
+  }
+
+  /// Prints a program's words as text. Lines after the first are indented further.
+  void print_lines(const std::string& text, std::ostream& out) const {
+    const std::string hidden = secrets_.hidden_in(text);
+    for (std::size_t begin = 0, end = 0; begin < hidden.size(); begin = end + 1) {
+      end = std::min(hidden.find('\n', begin), hidden.size());
+      out << (begin == 0 ? "  " : "    ") << printable(std::string_view(hidden).substr(begin, end - begin)) << '\n';
+    }
+  }
+
+  void print_troubles(const ClientRunResult& run, std::ostream& out) const {
+    for (const ServerExit& exit : run.exits) print_lines(exit.text(), out);
+    for (const FailedAssertion& assertion : run.assertions) print_lines(assertion.headline(), out);
+    for (const FailedCheck& check : run.failed_checks) print_lines(check.headline() + check.last_lines, out);
+    if (!run.unavailable.empty())
+      print_lines((run.majority_stalled ? "the majority does not serve: " : "not available again: ") + run.unavailable, out);
+    for (const Warning& remark : run.remarks) print_lines("note: " + remark.text, out);
+  }
+
+  void summarise(const ClientRunResult& run, const History& history, const run::Coverage& coverage, std::ostream& out) const {
+    if (!asked_.story.name.empty()) out << asked_.story.name << '\n';
+    out << options_text(asked_.scenario_file) << '\n';
+    const std::string all =
+        history.transactional() ? counted(run.ok + run.failed + run.unknown, "transaction") : counted(history.size(), "operation");
+    out << "  " << all << ": " << statuses_text(run.ok, run.failed, run.unknown) << "; " << milliseconds_text(run.ended)
+        << (asked_.test.simulated() ? " of virtual time\n" : " of real time\n");
+    if (run.found > 0) {
+      out << "  " << counted(run.found, "key") << " held something before the run, which is in the history's header";
+      if (run.values_after > 0) out << "; it wrote " << run.values_after + 1 << " and on";
+      out << '\n';
+    }
+    if (config_.faults.swarm) out << wrapped(world_text(config_), 100, "  ") << '\n';
+    if (!config_.roles.empty()) print_lines("the nodes are " + joined(config_.roles, ", ", nodes_of_role), out);
+    for (const auto& [name, value] : run.choices.value_or(run::Choices())) print_lines("{" + name + "} is " + value, out);
+    for (const std::string& round : rounds_in_words(run.rounds, run.faults, config_.roles)) print_lines(round, out);
+    print_lines(run::followed_lines(coverage), out);
+    for (const std::string& event : run.events) print_lines(event, out);
+    for (const std::string& note : run.notes) print_lines(note, out);
+    if (run.notes_left_out > 0) out << "  and " << counted(run.notes_left_out, "more such note") << '\n';
+    print_lines(run::catching_up_text(coverage), out);
+    print_lines(run::still_missing_text(coverage), out);
+    print_troubles(run, out);
+    for (const Warning& shortfall : run::shortfalls(coverage)) {
+      if (shortfall.code == "no-fault-met" && config_.faults.swarm) continue;  // each world leaves some out
+      if (shortfall.code.ends_with("-not-tried")) continue;                    // a run has one value of each choice
+      if (shortfall.code != "unanswered" && shortfall.code != "unusable-answers")
+        print_lines("note: " + shortfall.text, out);  // those have warnings
+    }
+    if (const std::string unread = run::unreadable_assertions(coverage); !unread.empty()) print_lines("note: " + unread, out);
+    if (servers_.are_started()) advise(run, out);
+  }
+
+  void advise(const ClientRunResult& run, std::ostream& out) const {
+    const bool long_run_asked = config_.duration != asked_.usual.duration && !config_.plan && !config_.faults.swarm;
+    if (long_run_asked && run.ended < config_.duration) {
+      out << "  the operations ran out before --duration was over; --ops " << operations_for_duration(config_) << " would last that long\n";
+    }
+    if (!files_.folder.empty()) {
+      print_lines("the servers' logs are in " + (std::filesystem::path(files_.folder) / "logs").string(), out);
+    } else if (asked_.test.judges_servers() && run.is_intact() && run.unavailable.empty()) {  // else run_system() has kept them
+      out << "  --folder DIR keeps the servers' logs and data\n";
+    }
+    if (!asked_.test.judges_servers()) return;
+    out << (asked_.test.simulated() ? "  clio record with the options above repeats this run\n"
+                                    : "  a run in real time cannot be repeated exactly; one with --runtime sim can\n");
+  }
+
+  const RunSecrets& secrets_;
+  Console& console_;
+  AskedRun asked_;
+  const run::Scenario& config_;
+  const ServersToRun servers_;
+  const RecordOutputs files_;
+  const KeyObject object_;
+  Outputs outputs_;
+  std::vector<Warning> warnings_;
+  Capture capture_;
+  std::unique_ptr<Journal> journal_;  ///< null until the first operation
+};
+
+}  // namespace
+
+ExitStatus record_clients(AskedRun asked, Console& console) {
+  const std::vector<std::string> commands = commands_in(asked.test.servers());
+  const RunSecrets secrets(commands, asked.test.servers().at);
+  const RecordOutputs files = asked.outputs;
+  const bool goes_on = asked.goes_on;
+  std::optional<ClientRecording> recording;
+  try {
+    const ExitStatus status = recording.emplace(std::move(asked), commands, secrets, console).run();
+    if (!files.folder.empty() && !goes_on) run::hide_secrets_in_logs(std::filesystem::path(files.folder) / "logs", commands);
+    return status;
+  } catch (const UsageError& error) {
+    const run::Finding why{.grade = run::Grade::not_run,
+                           .code = recording && recording->has_begun() ? "" : run::kNotBegun,
+                           .what = secrets.hidden_in(error.what())};
+    if (!files.record.empty()) run::write_record(files.record, {.findings = {why}});
+    throw UsageError(why.what);
+  }
+}
+
+}  // namespace clio

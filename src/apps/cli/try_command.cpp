@@ -1,0 +1,267 @@
+// clio try: learns a store's responses from a probe, saves a gate with these rules, and runs it.
+//
+// Tested by tests/api/try_test.py.
+
+#include <algorithm>
+#include <ostream>
+#include <regex>
+#include <set>
+
+#include "adapters/text/shell_word.hpp"
+#include "checker/platform/platform.hpp"
+#include "src/apps/cli/gate_session.hpp"
+#include "src/apps/cli/options.hpp"
+#include "src/apps/cli/start_options.hpp"
+#include "src/apps/cli/try_gate.hpp"
+#include "src/simulator/api/learning.hpp"
+#include "src/simulator/api/pattern.hpp"
+#include "src/simulator/run/finding.hpp"
+#include "src/simulator/servers/system_run.hpp"
+#include "src/support/text/words.hpp"
+#include "src/testing/gate/evidence.hpp"
+#include "src/testing/search/unmatched_responses.hpp"
+
+namespace clio {
+namespace {
+
+constexpr const char* kTryFooter = R"(Placeholders in --server:
+  {id}, {nodes}         this node's number from 0; the number of nodes
+  {folder}              this node's data directory. Without it, --own-directory is implied
+  {port}, {address}     where this node listens for clients: its port, or 127.0.0.1:PORT
+  {ports}, {addresses}  the same for all nodes, separated by commas; {ports[0]} is one entry
+  {other_addresses}     the same without this node; also {other_ports} and {other_ids}
+  {peer_port}, {peer_addresses}, {other_peer_addresses}, ...  a second port for each node
+
+Placeholders in templates: {key}, {value}, {expected}, their base64 forms {key64}, {value64} and
+{expected64}, and the value's {length}. Patterns also have {number}, {word} and {any}.
+
+Examples:
+  clio try --server './kv --id {id} --listen {address} --peers {addresses} --data {folder}' \
+           --write 'PUT /kv/{key} {value}' --read 'GET /kv/{key}'
+  clio try --server './kv {port} {other_ports}' --api lines \
+           --write 'put {key} {value}' --read 'get {key}'
+  clio try --nodes 1 --server 'redis-server --port {port}' --api resp --faults swarm,-crash
+
+Exit status:
+  0  no run failed
+  1  a run failed
+  2  bad usage, the servers do not start, or the meaning of a response is unclear
+  3  a run is undecided, or the test was interrupted
+  4  internal error)";
+
+std::string rules_text(const api::Api& api) {
+  using enum api::Meaning;
+  std::string text;
+  for (const auto& [meaning, label] : {std::pair(acknowledged, "a write is acknowledged by"),
+                                       {value, "a read returns its value in"},
+                                       {missing, "a missing key looks like"},
+                                       {swapped, "a cas succeeds with"}}) {
+    std::set<std::string> rules;
+    for (const std::string& rule : api.rules_for(meaning)) rules.insert(api::abbreviated(rule));
+    const std::string found = rules.empty() ? "nothing known, so only reads of a value are checked" : joined(rules, "  or  ");
+    if (meaning != swapped || !api.cas.empty()) text += padded(label, 29) + printable(found) + "\n";
+  }
+  return text;
+}
+
+/// Names the strongest models that the runs without faults did not violate.
+std::string weaker_models_text(const gate::CaseResult& one) {
+  std::vector<const Model*> held;
+  for (const Model* model : catalogue()) {
+    const auto violated = one.violated.find(model->id);
+    const bool is_open = one.undecided.contains(model->id) && one.undecided.find(model->id)->second > 0;
+    if (violated != one.violated.end() && violated->second == 0 && !is_open) held.push_back(model);
+  }
+  std::vector<const Model*> strongest;
+  for (const Model* model : held) {
+    const auto is_stronger = [&](const Model* other) { return other != model && implies(*other, *model); };
+    if (model == &kEventual || std::ranges::none_of(held, is_stronger)) strongest.push_back(model);
+  }
+  if (strongest.empty()) return "The store failed without any fault, and no weaker model held in that run.";
+  return "The store failed without any fault. Weaker models held in that run: " + listed_ids(strongest) +
+         ". If it promises no more, pass a model such as --keeps " + std::string(strongest.back()->id) + ".";
+}
+
+class TryCommand final : public Command {
+ public:
+  explicit TryCommand(CLI::App& program) {
+    CLI::App& command = *program.add_subcommand("try", "Test your key-value store with one command, without writing a client");
+    const auto add = [&](const std::string& name, auto& value, const char* type, const std::string& description, const char* group) {
+      return command.add_option(name, value, description)->type_name(type)->group(group);
+    };
+    const auto add_repeated = [&](const std::string& name, std::vector<std::string>& values, const char* type,
+                                  const std::string& description, const char* group) {
+      add(name, values, type, description, group)->allow_extra_args(false)->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+    };
+    const char *const nodes = "The nodes", *const requests = "Requests", *const test = "The test";
+    const char* const rules = "Rules that override the probe (docs/try.md)";
+    add("--server", gate_.servers.server, "COMMAND", "The shell command that starts one node", nodes);
+    add("--nodes", gate_.nodes, "N", "The number of nodes", nodes)->default_str("3");
+    add_start_options(command, gate_.servers, nodes);
+    add("--server-file", gate_.servers.server_file, "FILE", "Instead of --server, for nodes that need configuration files or host names",
+        nodes);
+    add_choice(command, "--api", protocol_, {"http", "lines", "resp"}, "The protocol: HTTP, lines of text over TCP, or that of Redis")
+        ->default_str(protocol_)
+        ->group(requests);
+    add("--write", api_.write, "TEMPLATE", "The request that sets a key. For HTTP, it is 'METHOD PATH [BODY]'", requests);
+    add("--read", api_.read, "TEMPLATE", "The request that reads a key", requests);
+    add("--cas", api_.cas, "TEMPLATE", "The request for a compare-and-set, if the store has one", requests);
+    add_repeated("--header", api_.headers, "'NAME: VALUE'", "Add this HTTP header to every request", requests);
+    add("--addresses", api_.addresses, "LIST", "Where to send requests, such as {gateway.addresses}", requests)->default_str("{addresses}");
+    using enum api::Meaning;
+    for (const auto& [meaning, description] : {std::pair(acknowledged, "This response acknowledges a write"),
+                                               {value, "This response returns the {value} of a key"},
+                                               {missing, "This response means that the key has no value"},
+                                               {swapped, "This response means that a compare-and-set has succeeded"},
+                                               {mismatch, "This response means that a compare-and-set has found another value"},
+                                               {unknown, "This response promises nothing"}})
+      add_repeated("--" + name_of(meaning), api_.rules[meaning], "PATTERN", description, rules);
+    add_repeated("--varies", hints_.varying_fields, "FIELD", "The number after this name may change", rules);
+    command.add_flag("--no-missing", hints_.no_missing, "Check only the reads that return a value")->group(rules)->excludes("--missing");
+    add_repeated("--keeps", gate_.keeps, "MODEL", "The consistency model that the store promises", test);
+    command.get_option("--keeps")->default_str("linearizable");
+    add("--faults", gate_.faults, "LIST", "The faults to inject. For a store without a disk, pass swarm,-crash", test)
+        ->default_str(gate_.faults);
+    add("--seeds", gate_.seeds, "N", "The number of runs with faults", test)->default_str(std::to_string(gate_.seeds));
+    add("--liveness", gate_.liveness, "TIME", "How long the nodes may take to start, recover or converge", test)->default_str("30s");
+    add_choice(command, "--runtime", gate_.runtime, {"sim", "tcp"}, "Run in the simulator, or in real time")
+        ->default_str("sim")
+        ->group(test);
+    add("--save", save_, "FILE", "Save the gate under this name. No file is ever overwritten", test)->default_str("clio-try.json");
+    add_shrink_option(command, shrink_seconds_);
+    colour_.add(command);
+    limits_.add(command);
+    command.footer(kTryFooter);
+  }
+
+  ExitStatus run(Console& console) override {
+    complete_options();
+    const std::optional<api::Api> learnt = probed();
+    if (!learnt) {
+      console.out << "interrupted during the probe\n";
+      return ExitStatus::undecided;
+    }
+    console.out << rules_text(*learnt) << std::flush;
+    const std::string text = gate_text(gate_, *learnt);
+    const gate::Config config = config_of(text);
+    const std::string path = save_gate(text, save_), command = "clio gate " + shell_quoted(path);
+
+    gate::GateResult result;
+    gate::Rerun rerun;
+    for (const gate::Case& one : config.cases) {
+      gate::Config stage = config;
+      stage.cases = {one};
+      if (one.faults == kWithoutFaults && config.cases.size() > 1) stage.seeds.count = 1;
+      GateSession session(console, out_of_time_);
+      try {
+        result = gate::run_gate(stage, text, path, session.options("clio-gate", limits_.jobs()));
+      } catch (const gate::UnwritableEvidence& unwritable) {
+        throw UsageError(unwritable.what());
+      }
+      rerun = session.rerun(command);
+      if (exit_status_of(result) != ExitStatus::holds) break;
+    }
+    return report(result, rerun, console);
+  }
+
+ private:
+  /// Sets defaults that depend on other options, and rejects mistakes before any server starts.
+  void complete_options() {
+    ServersToRun& servers = gate_.servers;
+    if (servers.server.empty() == servers.server_file.empty())
+      throw UsageError("expected either --server or --server-file; see 'clio try --help'");
+    const std::string commands = servers.server + " " + servers.first_server;
+    if (std::smatch sum; std::regex_search(commands, sum, std::regex(R"(\{id *\+ *([0-9]+)\})")))
+      throw UsageError(sum.str() + " is not a placeholder; write {id}, and pass --first-id " + sum.str(1));
+    if (!servers.server.empty() && commands.find("{folder}") == std::string::npos && commands.find("../") == std::string::npos)
+      servers.start.own_directory = true;
+    if (!gate_.liveness.empty() && std::isdigit(static_cast<unsigned char>(gate_.liveness.back())) != 0)
+      throw UsageError("--liveness needs a unit, such as " + gate_.liveness + "s");
+    api_.protocol = *std::ranges::find_if(api::kProtocols, [&](api::Protocol one) { return name_of(one) == protocol_; });
+    if (api_.protocol == api::Protocol::resp && api_.write.empty()) api_.write = "SET {key} {value}";
+    if (api_.protocol == api::Protocol::resp && api_.read.empty()) api_.read = "GET {key}";
+    if (api_.write.empty() || api_.read.empty())
+      throw UsageError("--write and --read are needed, such as --write 'PUT /kv/{key} {value}' --read 'GET /kv/{key}'");
+    const std::vector<const Model*> models = models_named(gate_.keeps.empty() ? std::vector<std::string>{"linearizable"} : gate_.keeps);
+    gate_.keeps.clear();
+    for (const Model* model : models) gate_.keeps.emplace_back(model->id);
+  }
+
+  /// An error names the option from which a member of the gate comes.
+  gate::Config config_of(const std::string& text) {
+    Result<gate::Config, std::string> config = gate::read_config(text);
+    const std::regex member(R"(^(?:subjects\[0\]\.(?:api\.|settings\.)?(?:(header)s)?|(faults)\.[a-z-]+|(seeds)\.count))");
+    if (!config) throw UsageError(std::regex_replace(config.error(), member, "--$1$2$3"));
+    apply_limits(limits_.limits(), shrink_seconds_, out_of_time_, *config);
+    if (const std::optional<std::string> refusal = gate::refusal(*config, platform::own_program())) throw UsageError(*refusal);
+    return std::move(config).value();
+  }
+
+  /// Returns nothing after a signal.
+  std::optional<api::Api> probed() try {
+    const StopOnSignal stop;
+    api::Api with_any_rules = api_;
+    for (const api::Meaning meaning : {api::Meaning::acknowledged, api::Meaning::value, api::Meaning::swapped})
+      with_any_rules.rules[meaning].emplace_back("{value}");
+    const gate::Case test = config_of(gate_text(gate_, with_any_rules)).cases.front();
+    std::string arguments = "--probe " + std::to_string(test.scenario.liveness / run::kMillisecond);
+    if (hints_.no_missing) arguments += " --no-missing";
+    for (const std::string& field : hints_.varying_fields) arguments += " --varies=" + shell_quoted(field);
+
+    std::vector<api::Api> candidates{api_};
+    if (api_.protocol == api::Protocol::lines && (api_.write + api_.read).find("\\n") == std::string::npos) {
+      api::Api& with_crlf = candidates.emplace_back(api_);  // some servers wait for it, and others take CR for a part of the key
+      for (std::string* text : {&with_crlf.write, &with_crlf.read, &with_crlf.cas}) *text += text->empty() ? "" : "\\r\\n";
+    }
+    std::string question;
+    for (const api::Api& candidate : candidates) {
+      SystemRun run{.servers = test.servers(), .runtime = test.runtime};
+      run.servers.api = json_of(candidate).dump();
+      const Result<CommandBesideServers, std::string> ended = run_client_once(test.scenario, run, arguments);
+      if (StopOnSignal::asked()) return std::nullopt;
+      const CommandBesideServers probe = usable(ended);
+      if (probe.output.empty()) throw UsageError("the probe could not run; check --addresses");
+      const nlohmann::ordered_json outcome = parsed(probe.output);
+      if (outcome.contains("api")) return api::api_in(Members(outcome["api"], "api"));
+      if (!question.empty() && outcome["has_read_back"] == false) break;
+      question = outcome["question"];
+      for (const Warning& remark : probe.remarks) question += "\n" + remark.text;
+      if (outcome["has_read_back"] == true) break;
+      question += "\nthe servers' logs are in " + probe.logs;
+    }
+    throw UsageError(printable_text(question));
+  } catch (const WrongMember& wrong) {
+    throw UsageError(wrong.message);
+  } catch (const nlohmann::json::type_error&) {
+    throw UsageError("an option is not valid UTF-8");
+  }
+
+  ExitStatus report(const gate::GateResult& result, const gate::Rerun& rerun, Console& console) const {
+    constexpr std::size_t kWidth = 100;
+    const gate::CaseResult& one = result.cases.front();
+    const ExitStatus status = exit_status_of(result);
+    const bool is_undecided = one.grades.contains(run::Grade::undecided) && !one.coverage.unmatched.empty();
+    if (status == ExitStatus::undecided && (is_undecided || run::rules_are_in_doubt(one.coverage)))
+      throw UsageError(wrapped("no verdict, because " + printable(run::unmatched_text(one.coverage)), kWidth, ""));
+    console.out << "\n" << gate::text_report(result, kWidth, colour_.palette(console), gate::Caught::hidden, gate::Detail::brief, rerun);
+    if (one.faults == kWithoutFaults && one.grades.contains(run::Grade::violated))
+      console.out << wrapped(weaker_models_text(one), kWidth, "") << "\n";
+    console.out << "The test is saved with its rules. To run it in CI: " << printable(rerun.command) << "\n";
+    return status;
+  }
+
+  TriedGate gate_;
+  api::Api api_;
+  std::string protocol_ = "http", save_;
+  api::Hints hints_;
+  std::optional<int> shrink_seconds_;
+  LimitOptions limits_;
+  ColourOption colour_;
+  std::atomic<bool> out_of_time_{false};  ///< a second after a signal
+};
+
+}  // namespace
+
+std::unique_ptr<Command> add_try(CLI::App& program) { return std::make_unique<TryCommand>(program); }
+
+}  // namespace clio

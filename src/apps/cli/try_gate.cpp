@@ -1,0 +1,55 @@
+// Tested by tests/api/try_test.py.
+#include "src/apps/cli/try_gate.hpp"
+
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+
+#include "checker/support/number_text.hpp"
+#include "src/support/text/usage_error.hpp"
+#include "src/testing/search/file_text.hpp"
+
+namespace clio {
+
+std::string gate_text(const TriedGate& gate, const api::Api& api) {
+  using OrderedJson = nlohmann::ordered_json;
+  const ServersToRun& servers = gate.servers;
+  OrderedJson subject{{"name", "store"}};
+  for (const auto& [name, text] : {std::pair("server", servers.server),
+                                   {"first_server", servers.first_server},
+                                   {"server_file", servers.server_file},
+                                   {"runtime", gate.runtime}}) {
+    if (!text.empty()) subject[name] = text;
+  }
+  if (std::int64_t count = 0; !gate.nodes.empty())
+    subject["nodes"] = read_number_text(gate.nodes, count) ? OrderedJson(count) : OrderedJson(gate.nodes);
+  if (servers.start.first_id != 0) subject["first_id"] = servers.start.first_id;
+  if (servers.start.in_order) subject["start_in_order"] = true;
+  if (servers.start.own_directory) subject["own_directory"] = true;
+  subject["api"] = json_of(api);
+  subject["keeps"] = gate.keeps;
+  if (!gate.liveness.empty()) subject["settings"]["liveness"] = gate.liveness;
+  OrderedJson faults{{kWithoutFaults, "none"}};
+  if (gate.faults != "none") faults[kWithFaults] = gate.faults;
+  const OrderedJson file{{"clio_gate", 1},
+                         {"seeds", {{"count", gate.seeds}}},
+                         {"stop", "first"},
+                         {"faults", faults},
+                         {"subjects", OrderedJson::array({subject})}};
+  return file.dump(2) + "\n";
+}
+
+std::string save_gate(const std::string& text, const std::string& path) {
+  for (int number = 1;; ++number) {
+    const std::string name = !path.empty() ? path : number == 1 ? "clio-try.json" : "clio-try-" + std::to_string(number) + ".json";
+    if (std::FILE* const file = std::fopen(name.c_str(), "wx")) {
+      const bool is_written = std::fputs(text.c_str(), file) >= 0;
+      if (std::fclose(file) == 0 && is_written) return name;
+    }
+    if (errno != EEXIST) throw UsageError(name + " cannot be written: " + std::strerror(errno) + "; pass another file as --save");
+    if (std::error_code unknown; std::filesystem::is_regular_file(name, unknown) && run::file_text(name) == text) return name;
+    if (!path.empty()) throw UsageError(path + " exists and has other contents; delete it, or pass another name as --save");
+  }
+}
+
+}  // namespace clio

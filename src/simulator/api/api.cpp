@@ -1,0 +1,76 @@
+// Tested by tests/api/request_test.cpp.
+#include "src/simulator/api/api.hpp"
+
+#include <algorithm>
+
+#include "src/simulator/api/pattern.hpp"
+#include "src/simulator/api/request.hpp"
+
+namespace clio::api {
+namespace {
+
+constexpr std::int64_t kTimeoutMsMax = 60'000;
+
+void check_rules(const Api& api, Members& members, Rules rules) {
+  for (const Meaning meaning : {Meaning::acknowledged, Meaning::value, Meaning::swapped}) {
+    const bool is_needed = rules == Rules::required && (meaning != Meaning::swapped || !api.cas.empty());
+    if (is_needed && api.rules_for(meaning).empty())
+      throw WrongMember{members.path(name_of(meaning)) + " is missing; a gate does not learn rules, but clio try does"};
+  }
+  for (const std::string& rule : api.rules_for(Meaning::value)) {
+    if (std::ranges::count_if(tokens_of(rule), &Token::is_value) != 1)
+      expected(members.path("value"), rule, "a pattern with exactly one {value} or {value64}");
+  }
+}
+
+}  // namespace
+
+std::string_view name_of(Protocol protocol) { return std::array{"http", "lines", "resp"}.at(static_cast<std::size_t>(protocol)); }
+
+std::string name_of(Meaning meaning) {
+  return std::array{"acknowledged", "value", "missing", "swapped", "mismatch", "rejected", "unknown"}.at(static_cast<std::size_t>(meaning));
+}
+
+std::vector<std::string> Api::rules_for(Meaning meaning) const {
+  const auto found = rules.find(meaning);
+  return found == rules.end() ? std::vector<std::string>() : found->second;
+}
+
+Api api_in(Members members, Rules rules) {
+  Api api{.protocol = members.choice("protocol", kProtocols, std::optional(Protocol::http)),
+          .write = members.required_text("write"),
+          .read = members.required_text("read"),
+          .cas = members.text("cas"),
+          .headers = members.texts("headers"),
+          .addresses = members.text("addresses")};
+  api.timeout = std::chrono::milliseconds(members.number("timeout_ms", 1, kTimeoutMsMax, api.timeout.count()));
+  for (const Meaning meaning : kMeanings) api.rules[meaning] = members.texts(name_of(meaning));
+  members.nothing_else();
+
+  for (const auto& [name, kind] : {std::pair("write", Kind::write), {"read", Kind::read}, {"cas", Kind::cas}}) {
+    const std::string& text = template_for(api, kind);
+    if (const auto expectation = text.empty() ? std::nullopt : lack_of_template(api, kind))
+      expected(members.path(name), text, *expectation);
+  }
+  for (const std::string& header : api.headers) {
+    const bool is_header = header.find(':') != std::string::npos && header.find_first_of("\r\n") == std::string::npos;
+    if (api.protocol != Protocol::http) throw WrongMember{members.path("headers") + " needs the protocol http"};
+    if (!is_header) expected(members.path("headers"), header, "one line such as \"Accept: application/json\"");
+  }
+  check_rules(api, members, rules);
+  return api;
+}
+
+nlohmann::ordered_json json_of(const Api& api) {
+  nlohmann::ordered_json json{{"protocol", name_of(api.protocol)}, {"write", api.write}, {"read", api.read}};
+  if (!api.cas.empty()) json["cas"] = api.cas;
+  if (!api.headers.empty()) json["headers"] = api.headers;
+  if (!api.addresses.empty()) json["addresses"] = api.addresses;
+  if (api.timeout != Api().timeout) json["timeout_ms"] = api.timeout.count();
+  for (const auto& [meaning, patterns] : api.rules) {
+    if (!patterns.empty()) json[name_of(meaning)] = patterns;
+  }
+  return json;
+}
+
+}  // namespace clio::api

@@ -1,0 +1,323 @@
+// A wrong rule causes a false alarm, and a missing rule can hide a bug. So a shape gets a meaning only on this evidence:
+//
+// - acknowledged, swapped: every update with that response took effect at once, and the response does not look like an error;
+// - value: the response contains a value that was written;
+// - missing: it is a common response for new keys, from nodes that later returned these keys and then never gave it again.
+//
+// That an update has failed can never be learnt, because the same response may also report an unreachable leader.
+//
+// Tested by tests/api/try_test.py.
+#include "src/simulator/api/learning.hpp"
+
+#include <algorithm>
+#include <regex>
+#include <set>
+
+#include "adapters/text/shell_word.hpp"
+#include "adapters/text/utf8.hpp"
+#include "src/simulator/api/rules.hpp"
+#include "src/simulator/api/shapes.hpp"
+
+namespace clio::api {
+namespace {
+
+using Shapes = std::vector<Shape>;
+using Observations = std::vector<const Observation*>;
+
+constexpr std::size_t kShownMax = 4, kShownLengthMax = 300;
+
+/// "  n1, n2: 404 not found", after a line break.
+std::string quotation(const Observations& seen, const std::string& text) {
+  std::set<std::string> nodes;
+  for (const Observation* one : seen) nodes.insert("n" + std::to_string(one->node));
+  return "\n  " + joined(nodes, ", ") + ": " + (text.empty() ? "(an empty line)" : shortened(text, kShownLengthMax));
+}
+
+std::string quotation(const Shapes& shapes) {
+  std::string text;
+  for (std::size_t i = 0; i < std::min(shapes.size(), kShownMax); ++i) text += quotation(shapes[i].seen, shapes[i].text());
+  return text;
+}
+
+std::string option(Meaning meaning, const Shape& shape) { return "--" + name_of(meaning) + " " + shell_quoted(shape.text()); }
+
+bool has_value(const Shape& shape) { return std::ranges::any_of(shape.pattern, &Token::is_value); }
+
+/// The options that give all these shapes the meaning. If many differ only in one part, such as a name or a list, {any} replaces it.
+std::string options(Meaning meaning, const Shapes& shapes) {
+  const Tokens& first = shapes.front().pattern;
+  std::ptrdiff_t before = std::ssize(first), after = before;
+  for (const Shape& shape : shapes) {
+    before = std::min(before, std::ranges::mismatch(first, shape.pattern, {}, &Token::text, &Token::text).in1 - first.begin());
+    const auto last = std::mismatch(first.rbegin(), first.rend(), shape.pattern.rbegin(), shape.pattern.rend(),
+                                    [](const Token& a, const Token& b) { return a.text == b.text; });
+    after = std::min(after, last.first - first.rbegin());
+  }
+  for (const Shape& shape : shapes) after = std::min(after, std::ssize(shape.pattern) - before);
+  Shape common{.pattern = Tokens(first.begin(), first.begin() + before)};
+  common.pattern.push_back({"{any}"});
+  common.pattern.insert(common.pattern.end(), first.end() - after, first.end());
+  if (shapes.size() > 2 && before > 2 && has_value(common) == has_value(shapes.front())) return option(meaning, common);
+  return joined(shapes, " ", [&](const Shape& shape) { return option(meaning, shape); });
+}
+
+/// A member such as "forwarded_by":{word} only names a node, so its presence does not change what a response promises.
+std::string without_node_names(const Shape& shape) {
+  static const std::regex kMember(R"re("\w{0,32}([Bb]y|[Ff]rom|[Ll]eader|[Nn]ode|[Tt]o)":"?\{word\}"?|,)re");
+  return std::regex_replace(shape.text(), kMember, "");
+}
+
+/// The last response of each node to this kind of request.
+std::string last_responses(const std::vector<Observation>& all, Kind kind) {
+  std::map<std::size_t, const Observation*> last;
+  for (const Observation& one : all) {
+    if (one.request.kind == kind) last[one.node] = &one;
+  }
+  std::map<std::string, Observations> by_text;
+  for (const auto& [node, one] : last) by_text[text_of(masked(one->response.text, one->request.key))].push_back(one);
+  std::string text;
+  for (const auto& [response, seen] : by_text) text += quotation(seen, response);
+  return text;
+}
+
+/// Its members throw Question.
+class Learner {
+ public:
+  Learner(Api api, const std::vector<Observation>& all, Hints hints) : api_(std::move(api)), all_(all), hints_(std::move(hints)) {
+    std::set<std::string> fields;  // the port of a node, such as that of the leader, changes under faults
+    for (const Observation& one : all_) {
+      const Tokens tokens = masked(one.response.text, one.request.key);
+      for (std::size_t i = 0; i < tokens.size(); ++i) {
+        const auto has_port = [&](const std::string& address) { return address.ends_with(":" + tokens[i].text); };
+        if (tokens[i].has_digit() && std::ranges::any_of(hints_.addresses, has_port)) fields.insert(field_of(tokens, i));
+      }
+    }
+    hints_.varying_fields.insert(hints_.varying_fields.end(), fields.begin(), fields.end());
+  }
+
+  Api learnt() {
+    using enum Meaning;
+    if (std::ranges::all_of(all_, &Observation::is_warm_up)) {
+      throw Question{"no value that was written could be read back. The last responses to " + shell_quoted(api_.write) + " were" +
+                         last_responses(all_, Kind::write) + "\nand those to " + shell_quoted(api_.read) + " were" +
+                         last_responses(all_, Kind::read) + "\nCheck --write and --read, and that the nodes form a cluster.",
+                     false};
+    }
+    learn(acknowledged, Kind::write, [&](const Shapes& shapes) { return of_success(acknowledged, shapes); });
+    learn(value, Kind::read, [&](Shapes shapes) { return std::erase_if(shapes, std::not_fn(has_value)), of_values(shapes); });
+    if (!hints_.no_missing) learn(missing, Kind::read, [&](const Shapes& shapes) { return of_missing(shapes); });
+    if (!api_.cas.empty()) learn(swapped, Kind::cas, [&](const Shapes& shapes) { return of_success(swapped, shapes); });
+    expect_working_updates();
+    list_rejections();
+    return api_;
+  }
+
+ private:
+  /// The observations after the warm-up that the rules so far give this meaning.
+  [[nodiscard]] Observations with_meaning(Kind kind, std::optional<Meaning> meaning) const {
+    const RuleSet rules(api_);
+    Observations some;
+    for (const Observation& one : all_) {
+      if (!one.is_warm_up && one.request.kind == kind && rules.interpret(one.request, one.response).meaning == meaning)
+        some.push_back(&one);
+    }
+    return some;
+  }
+  [[nodiscard]] Shapes unexplained(Kind kind) const {
+    return shapes_of(api_.protocol, with_meaning(kind, std::nullopt), hints_.varying_fields);
+  }
+
+  void learn(Meaning meaning, Kind kind, const std::function<Shapes(Shapes)>& choose) {
+    std::vector<std::string>& rules = api_.rules[meaning];
+    if (rules.empty()) {
+      const bool needs_rule = meaning == Meaning::acknowledged || meaning == Meaning::value;
+      if (needs_rule && unexplained(kind).empty())
+        throw Question{"your patterns match every response, and leave none for --" + name_of(meaning) + ":" + last_responses(all_, kind)};
+      for (const Shape& shape : choose(unexplained(kind))) rules.push_back(shape.text());
+    } else if (with_meaning(kind, meaning).empty()) {
+      throw Question{
+          "--" + name_of(meaning) +
+          " matches none of the responses. A pattern must match a whole response, with the members of JSON in sorted order, such as" +
+          quotation(unexplained(kind))};
+    }
+    for (const Observation* one : with_meaning(kind, meaning)) api_.timeout = std::max(api_.timeout, 2 * one->took);
+  }
+
+  /// A field whose 0 has the same meaning as its other numbers gets one rule.
+  static Shapes without_special_zeros(Shapes shapes) {
+    for (Shape& shape : shapes) {
+      for (Shape& other : shapes) {
+        const auto is_alike = [](const Token& a, const Token& b) {
+          const auto is_open = [](const Token& token) { return token.text == "0" || token.text == "{number}" || token.text == "{word}"; };
+          return a.text == b.text || (is_open(a) && is_open(b));
+        };
+        if (&other == &shape || shape.seen.empty() || other.seen.empty() || !std::ranges::equal(shape.pattern, other.pattern, is_alike))
+          continue;
+        for (std::size_t i = 0; i < shape.pattern.size(); ++i) {
+          if (shape.pattern[i].text != other.pattern[i].text) shape.pattern[i].text = "{word}";
+        }
+        shape.seen.insert(shape.seen.end(), other.seen.begin(), other.seen.end());
+        other.seen.clear();
+      }
+    }
+    std::erase_if(shapes, [](const Shape& shape) { return shape.seen.empty(); });
+    return shapes;
+  }
+
+  /// Inserts and overwrites may have different responses. Two responses in one situation may promise different things.
+  static Shapes unambiguous(Meaning meaning, const char* subject, Shapes shapes,
+                            const std::function<bool(const Shape&, const Observation&)>& situation_of) {
+    shapes = without_special_zeros(std::move(shapes));
+    std::map<bool, const Shape*> by_situation;
+    for (const Shape& shape : shapes) {
+      for (const Observation* one : shape.seen) {
+        const Shape& other = *by_situation.emplace(situation_of(shape, *one), &shape).first->second;
+        if (&other == &shape || without_node_names(other) == without_node_names(shape)) continue;
+        const std::vector<std::size_t> numbers = other_numbers(other.pattern, masked(one->response.text, one->request.key));
+        const bool is_field = !numbers.empty() && numbers.front() > 0;
+        throw Question{std::string("the probe cannot tell whether these responses to ") + subject +
+                       " mean the same:" + quotation({other, shape}) + "\nIf they do, pass " +
+                       (is_field ? "--varies " + shell_quoted(field_of(shape.pattern, numbers.front())) : options(meaning, shapes)) +
+                       "\nIf the first one promises less, pass " + option(Meaning::unknown, other) +
+                       "\nIf the second one promises less, pass " + option(Meaning::unknown, shape)};
+      }
+    }
+    return shapes;
+  }
+
+  [[nodiscard]] Shapes of_success(Meaning meaning, const Shapes& shapes) const {
+    using Effect = Observation::Effect;
+    const char* const subject = meaning == Meaning::acknowledged ? "a write" : "a compare-and-set";
+    std::map<Effect, Shapes> by_worst_effect;
+    Shapes with_effect;
+    for (const Shape& shape : shapes) {
+      const auto [worst, best] = std::ranges::minmax(shape.seen, {}, &Observation::effect);
+      if (best->effect == Effect::none) continue;
+      with_effect.push_back(shape);
+      if (looks_like_error(api_.protocol, shape.pattern)) continue;
+      if (worst->effect == Effect::none) {
+        throw Question{std::string("the probe got this response to ") + subject + " that took effect, and also to one that did not:" +
+                       quotation({shape}) + "\nIf it means success, so that the store has lost an update, pass " + option(meaning, shape) +
+                       "\nIf it promises nothing, pass " + option(Meaning::unknown, shape)};
+      }
+      by_worst_effect[worst->effect].push_back(shape);
+    }
+    if (by_worst_effect.empty()) {
+      throw Question{std::string("no response to ") + subject + " looks like a success:" +
+                     (shapes.empty() ? last_responses(all_, meaning == Meaning::swapped ? Kind::cas : Kind::write)
+                                     : quotation(with_effect.empty() ? shapes : with_effect)) +
+                     (with_effect.empty()
+                          ? "\nCheck the template. Clio needs a response that acknowledges the update."
+                          : "\nIf the store promises that the update is done, pass " + option(meaning, with_effect.front()))};
+    }
+    // If all updates take effect late, the store acknowledges them early.
+    return unambiguous(meaning, subject, by_worst_effect.rbegin()->second,
+                       [](const Shape&, const Observation& one) { return one.first_value == 0; });
+  }
+
+  [[nodiscard]] Shapes of_values(const Shapes& shapes) const {
+    if (shapes.empty()) throw Question{"--unknown or --missing matches every response that contains a value, so no read can be checked"};
+    return unambiguous(Meaning::value, "a read", shapes, [](const Shape& shape, const Observation& one) {
+      return match(shape.pattern, masked(one.response.text, one.request.key)) == one.first_value;
+    });
+  }
+
+  [[nodiscard]] Shapes of_missing(const Shapes& shapes) const {
+    const Observations values = with_meaning(Kind::read, Meaning::value);
+    std::map<std::pair<std::size_t, std::string>, const Observation*> first_return;  // by node and key
+    for (const Observation* one : values) first_return.emplace(std::pair(one->node, one->request.key), one);
+    const auto return_after = [&](const Observation* one) {
+      const auto found = first_return.find({one->node, one->request.key});
+      return found == first_return.end() ? std::nullopt : std::optional(found->second > one);
+    };
+    const auto is_evidence = [&](const Observation* one) { return one->key_is_new && return_after(one) == true; };
+    const auto new_reads =
+        std::ranges::count_if(all_, [&](const Observation& one) { return one.request.kind == Kind::read && is_evidence(&one); });
+    Shapes safe, recurring;
+    for (Shape shape : shapes) {
+      if (4 * std::ranges::count_if(shape.seen, is_evidence) < std::max<std::ptrdiff_t>(new_reads, 1)) continue;
+      const bool recurs = std::ranges::any_of(shape.seen, [&](const Observation* one) { return return_after(one) == false; });
+      (recurs ? recurring : safe).push_back(std::move(shape));
+    }
+    const auto is_server_error = [&](const Shape& shape) { return api_.protocol == Protocol::http && shape.text().starts_with('5'); };
+    if (!std::ranges::all_of(safe, is_server_error)) std::erase_if(safe, is_server_error);
+    if (safe.empty() && !recurring.empty() && std::ranges::none_of(with_meaning(Kind::read, Meaning::unknown), is_evidence))
+      ask_about_missing(recurring.front(), "a node also gave it for a key that it had returned before");
+    for (const Shape& shape : safe) expect_no_other_meaning(shape, values);
+    return unambiguous(Meaning::missing, "a read of a new key", safe, [](const Shape&, const Observation&) { return true; });
+  }
+
+  void expect_no_other_meaning(const Shape& missing, const Observations& values) const {
+    if (api_.protocol == Protocol::http && missing.text().starts_with('5'))
+      ask_about_missing(missing, "that status usually reports an error");
+    for (const Shape& write : unexplained(Kind::write)) {
+      if (write.text() == missing.text())
+        ask_about_missing(missing, "it is also the response to a write that is rejected:" + quotation({write}));
+    }
+    const Response& response = missing.seen.front()->response;
+    for (const Observation* one : response.state == Response::State::unframed ? values : Observations()) {
+      const Tokens whole = masked(one->response.text, one->request.key);
+      if (response.lines < std::max<std::size_t>(one->response.lines, 1) &&
+          is_beginning_of(whole, masked(response.text, missing.seen.front()->request.key)))
+        ask_about_missing(missing, "a crash could cut this response off to the same bytes:" + quotation({one}, text_of(whole)));
+    }
+  }
+
+  [[noreturn]] static void ask_about_missing(const Shape& shape, const std::string& doubt) {
+    throw Question{"this response to a read of a new key may mean that the key is missing:" + quotation({shape}) + "\nBut " + doubt +
+                   "\nTo check only the reads that return a value, pass --no-missing"
+                   "\nIf it always means that the key is missing, pass " +
+                   option(Meaning::missing, shape)};
+  }
+
+  void expect_working_updates() const {
+    for (const Observation& one : all_) {
+      if (one.request.kind == Kind::cas && one.request.expected != one.last_value && one.effect != Observation::Effect::none)
+        throw Question{"a compare-and-set wrote its value although the key had another one than {expected}. The response was" +
+                       quotation({&one}, one.response.text) + "\nCheck --cas. If it is right, this is a bug in the store."};
+    }
+    if (std::ranges::all_of(with_meaning(Kind::write, Meaning::acknowledged), [](const Observation* one) { return one->first_value == 0; }))
+      throw Question{"no write of a key that already had a value was acknowledged. The other responses were" +
+                     quotation(unexplained(Kind::write)) + "\n--write must both insert and overwrite, and --acknowledged must match both."};
+  }
+
+  /// The gate does not warn about these responses.
+  void list_rejections() {
+    constexpr std::size_t kRejectionsMax = 12;
+    const RuleSet rules(api_);
+    Observations doubtful;
+    for (const Observation& one : all_) {
+      const Interpretation found = rules.interpret(one.request, one.response);
+      const bool needs_rule = !found.unmatched.empty() || (api_.protocol == Protocol::lines && !found.meaning && one.response.lines != 1);
+      if (needs_rule && (!one.is_warm_up || found.changed_field.empty())) doubtful.push_back(&one);
+    }
+    const Observations values = with_meaning(Kind::read, Meaning::value);
+    std::set<std::string> patterns;
+    for (const Shape& shape : shapes_of(api_.protocol, doubtful, hints_.varying_fields)) {
+      const auto is_matched = [&](const Observation* one) {
+        return match(shape.pattern, masked(one->response.text, one->request.key)).has_value();
+      };
+      if (shape.kind == Kind::read && std::ranges::any_of(values, is_matched)) {
+        throw Question{
+            "a read returned a number that no client wrote:" + quotation({shape.seen.front()}, shape.seen.front()->response.text) +
+            "\nThe store may have corrupted a value. If the response has another meaning, pass it as --missing or --unknown."};
+      }
+      if (patterns.size() < kRejectionsMax) patterns.insert(shape.text());
+    }
+    api_.rules[Meaning::rejected].assign(patterns.begin(), patterns.end());
+  }
+
+  Api api_;
+  const std::vector<Observation>& all_;
+  Hints hints_;
+};
+
+}  // namespace
+
+Result<Api, Question> learn_rules(Api api, const std::vector<Observation>& observations, const Hints& hints) try {
+  return Learner(std::move(api), observations, hints).learnt();
+} catch (const Question& question) {
+  return Unexpected(question);
+}
+
+}  // namespace clio::api

@@ -1,0 +1,231 @@
+// Tested by tests/api/response_test.cpp, and fuzzed as api_response.
+#include "src/simulator/api/pattern.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
+#include <boost/algorithm/string/predicate.hpp>
+#include <boost/beast/core/detail/base64.hpp>
+#include <cctype>
+#include <charconv>
+#include <set>
+
+#include "adapters/text/utf8.hpp"
+#include "src/simulator/api/request.hpp"
+
+namespace clio::api {
+namespace {
+
+constexpr std::size_t kValueDigits = 9, kValue64Length = 12;
+
+bool is_word_character(unsigned char c) { return std::isalnum(c) != 0 || c == '_' || c > 0x7f; }
+bool is_digit(unsigned char c) { return std::isdigit(c) != 0; }
+
+std::string_view word_at(std::string_view text) {
+  return text.substr(0, static_cast<std::size_t>(std::ranges::find_if_not(text, is_word_character) - text.begin()));
+}
+
+/// A timestamp, an address or a UUID is one token. "ok:1" is three, so that no wildcard can hide the word.
+std::size_t length_of_token(std::string_view text) {
+  for (const std::string_view placeholder : {"{key}", "{key64}", "{value}", "{value64}", "{number}", "{word}", "{any}"}) {
+    if (text.starts_with(placeholder)) return placeholder.size();
+  }
+  const auto is_numeric = [](std::string_view word) {
+    const bool is_hex = word.size() >= 4 && word.find_first_not_of("abcdefABCDEF") == std::string_view::npos;
+    return is_hex || std::ranges::any_of(word, is_digit);
+  };
+  std::size_t length = word_at(text).size();
+  if (!is_numeric(text.substr(0, length))) return std::max<std::size_t>(length, 1);
+  while (text.substr(length, 1).find_first_of(".:-+") == 0 && is_numeric(word_at(text.substr(length + 1))))
+    length += 1 + word_at(text.substr(length + 1)).size();
+  return length;
+}
+
+/// 0 if these are not the digits of a value.
+std::int64_t value_in(std::string_view digits) {
+  std::int64_t number = 0;
+  const bool is_number =
+      digits.size() == kValueDigits && std::from_chars(digits.data(), digits.data() + kValueDigits, number).ec == std::errc();
+  return is_number && number > kValueBase && number <= kValueBase + kValueMax ? number - kValueBase : 0;
+}
+
+std::int64_t value_in_base64(std::string_view word) {
+  std::string digits(kValueDigits, '\0');
+  if (word.size() == kValue64Length) boost::beast::detail::base64::decode(digits.data(), word.data(), word.size());
+  return value_in(digits);
+}
+
+/// The last word of a name such as raft_term or modifiedIndex, in lower case.
+std::string last_word_of(const std::string& name) {
+  std::size_t begin = name.rfind('_') + 1;
+  for (std::size_t i = begin + 1; i < name.size(); ++i) {
+    if (std::isupper(static_cast<unsigned char>(name[i])) != 0 && std::islower(static_cast<unsigned char>(name[i - 1])) != 0) begin = i;
+  }
+  return boost::to_lower_copy(name.substr(begin));
+}
+
+bool fits(const Token& wanted, const Token& found, std::int64_t written) {
+  if (wanted.text == "{number}") return found.is_positive_number() || found.text == "{value}";
+  if (wanted.text == "{word}") return is_word_character(found.text.front()) || found.is_value();
+  return wanted.text == found.text && (!wanted.is_value() || written == 0 || found.value == written);
+}
+
+}  // namespace
+
+bool Token::is_positive_number() const {
+  return text.find_first_not_of("0123456789.") == std::string::npos && text.find_first_of("123456789") != std::string::npos;
+}
+
+Tokens tokens_of(std::string_view pattern) {
+  Tokens tokens;
+  for (std::size_t begin = 0; (begin = pattern.find_first_not_of(" \t\r\n")) != std::string_view::npos;) {
+    tokens.push_back({std::string(pattern.substr(begin, length_of_token(pattern.substr(begin)))), begin > 0});
+    pattern.remove_prefix(begin + tokens.back().text.size());
+  }
+  return tokens;
+}
+
+Tokens masked(std::string_view response, const std::string& key) {
+  const std::string key64 = base64_of(key);
+  std::string text;
+  std::vector<std::int64_t> values;
+  for (std::size_t at = 0, length = 0; at < response.size(); at += length) {
+    const std::string_view rest = response.substr(at);
+    const char before = at == 0 ? ' ' : response[at - 1];
+    const auto is_here = [&](std::string_view word) {
+      return !word.empty() && std::isalnum(static_cast<unsigned char>(before)) == 0 && rest.starts_with(word) &&
+             (rest.size() == word.size() || std::isalnum(static_cast<unsigned char>(rest[word.size()])) == 0);
+    };
+    const bool is_in_number = is_digit(before) || (before == '.' && at > 1 && is_digit(response[at - 2]));
+    const std::int64_t plain = is_in_number ? 0 : value_in(rest.substr(0, rest.find_first_not_of("0123456789")));
+    const std::int64_t encoded = is_word_character(before) ? 0 : value_in_base64(word_at(rest));
+    if (is_here(key) || is_here(key64)) {
+      text += is_here(key) ? "{key}" : "{key64}";
+      length = is_here(key) ? key.size() : key64.size();
+    } else if (plain != 0 || encoded != 0) {
+      text += plain != 0 ? "{value}" : "{value64}";
+      length = plain != 0 ? kValueDigits : kValue64Length;
+      values.push_back(plain + encoded);
+    } else {
+      text += rest.front();
+      length = 1;
+      if (rest.front() == '{' && length_of_token(rest) > 1) text += ' ';  // the server's own text is not a placeholder
+    }
+  }
+  Tokens tokens = tokens_of(text);
+  auto next = values.begin();
+  for (Token& token : tokens) token.value = token.is_value() ? *next++ : 0;
+  return tokens;
+}
+
+std::string text_of(const Tokens& tokens) {
+  std::string text;
+  for (const Token& token : tokens) text += (token.follows_space ? " " : "") + token.text;
+  return text;
+}
+
+std::string abbreviated(const std::string& pattern) {
+  constexpr std::ptrdiff_t kLengthMax = 70, kTokensBefore = 5;
+  if (std::ssize(pattern) <= kLengthMax) return pattern.empty() ? "an empty line" : pattern;
+  Tokens tokens = tokens_of(pattern);
+  const auto elide = [&](Tokens::iterator begin, Tokens::iterator end) {
+    if (end - begin > 1) *begin = {"...", begin->follows_space}, tokens.erase(begin + 1, end);
+  };
+  if (tokens.size() > 1 && tokens[1].text == "(") elide(tokens.begin() + 2, std::ranges::find(tokens, ")", &Token::text));
+  const auto is_long = [&] { return std::ssize(text_of(tokens)) > kLengthMax; };
+  const std::ptrdiff_t value = std::ranges::find_if(tokens, &Token::is_value) - tokens.begin();
+  if (is_long() && value < std::ssize(tokens) && value > kTokensBefore) elide(tokens.begin() + 1, tokens.begin() + value - kTokensBefore);
+  return shortened(text_of(tokens), kLengthMax);
+}
+
+std::string field_of(const Tokens& tokens, std::size_t place) {
+  constexpr std::size_t kDistanceMax = 100;
+  for (std::size_t i = place; i > 0 && place - i < kDistanceMax; --i) {
+    if (const Token& token = tokens[i - 1]; is_word_character(token.text.front()) && !token.has_digit()) return token.text;
+  }
+  return "number";
+}
+
+bool is_node_name(const Tokens& tokens, std::size_t place) {
+  static const std::set<std::string> kFields{"coordinator", "host", "leader", "node", "owner", "primary", "replica", "server"};
+  if (place < 2 || !is_word_character(tokens[place].text.front())) return false;
+  const std::string& separator = tokens[place - (tokens[place - 1].text == "\"" ? 2 : 1)].text;
+  return (separator == ":" || separator == "=") && kFields.contains(last_word_of(field_of(tokens, place)));
+}
+
+std::string usual_wildcard(const Tokens& tokens, std::size_t place) {
+  static const std::set<std::string> kCounters{"ballot", "commit", "epoch",   "generation", "id",    "idx", "index",
+                                               "lsn",    "offset", "rev",     "revision",   "round", "seq", "sequence",
+                                               "slot",   "term",   "version", "view",       "zxid"};
+  static const std::set<std::string> kOthers{"addr",     "address", "at",        "by",   "clock",   "coordinator", "date",
+                                             "duration", "elapsed", "from",      "host", "latency", "leader",      "ms",
+                                             "node",     "owner",   "partition", "port", "primary", "replica",     "server",
+                                             "shard",    "time",    "timestamp", "took", "ts",      "uptime"};
+  constexpr std::size_t kLongToken = 8;
+  const Token& token = tokens[place];
+  if (!token.has_digit()) return "";
+  const std::string field = field_of(tokens, place), word = last_word_of(field);
+  const bool names_node = word == "id" && field.size() > 2;                                  // ids of nodes may begin with 0
+  if (boost::iequals(field, "is" + word) || boost::iequals(field, "is_" + word)) return "";  // a flag such as is_leader
+  if (kOthers.contains(word) || names_node) return "{word}";
+  if (!kCounters.contains(word) && token.text.size() < kLongToken) return "";
+  // A counter of 0 often marks a rejection, so {number} does not match it.
+  return token.is_positive_number() ? "{number}" : token.text == "0" ? "" : "{word}";
+}
+
+bool has_error_word(const Tokens& response) {
+  static const std::set<std::string> kErrors{"aborted", "busy",     "cannot",  "denied",  "err",        "error",  "exception",
+                                             "fail",    "failed",   "failure", "invalid", "pending",    "queued", "redirect",
+                                             "refused", "rejected", "retry",   "timeout", "unavailable"};
+  static const std::set<std::string> kNothing{"\"", "]", "0", "false", "nil", "none", "null", "ok"};
+  for (std::size_t i = 0; i < response.size(); ++i) {
+    const auto text_at = [&](std::size_t place) { return place < response.size() ? boost::to_lower_copy(response[place].text) : ""; };
+    std::size_t next = i + 1 + (text_at(i + 1) == "\"" ? 1 : 0);
+    const bool is_field = text_at(next) == ":" || text_at(next) == "=";
+    next += text_at(next + 1) == "\"" || text_at(next + 1) == "[" ? 2 : 1;
+    if (kErrors.contains(last_word_of(response[i].text)) && !(is_field && kNothing.contains(text_at(next)))) return true;
+    if ((text_at(i) == "ok" || text_at(i) == "success") && is_field && text_at(next) == "false") return true;
+  }
+  return false;
+}
+
+/// This is the usual matcher of glob patterns. After a mismatch, only the last {any} takes one more token.
+std::optional<std::int64_t> match(const Tokens& pattern, const Tokens& response, std::int64_t written) {
+  std::int64_t value = 0;
+  std::size_t wanted = 0;
+  std::optional<std::pair<std::size_t, std::size_t>> after_any;
+  for (std::size_t found = 0; found < response.size() || wanted < pattern.size();) {
+    if (wanted < pattern.size() && pattern[wanted].text == "{any}") {
+      after_any = {++wanted, found};
+    } else if (wanted < pattern.size() && found < response.size() && fits(pattern[wanted], response[found], written)) {
+      value = pattern[wanted].is_value() ? response[found].value : value;
+      ++wanted, ++found;
+    } else if (after_any && after_any->second < response.size()) {
+      wanted = after_any->first, found = ++after_any->second;
+    } else {
+      return std::nullopt;
+    }
+  }
+  return value;
+}
+
+bool is_beginning_of(const Tokens& pattern, const Tokens& response) {
+  for (std::size_t i = 0; i < pattern.size(); ++i) {
+    if (i == response.size() || pattern[i].text == "{any}") return true;
+    if (!fits(pattern[i], response[i], 0)) return false;
+  }
+  return false;
+}
+
+std::vector<std::size_t> other_numbers(const Tokens& pattern, const Tokens& response) {
+  std::vector<std::size_t> places;
+  if (pattern.size() != response.size()) return {};
+  for (std::size_t i = 0; i < pattern.size(); ++i) {
+    if (fits(pattern[i], response[i], 0)) continue;
+    const bool are_numbers = response[i].has_digit() && (pattern[i].has_digit() || pattern[i].is_value());
+    if (!are_numbers && !(is_node_name(pattern, i) && is_node_name(response, i))) return {};
+    places.push_back(i);
+  }
+  return places;
+}
+
+}  // namespace clio::api

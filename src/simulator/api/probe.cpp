@@ -1,0 +1,144 @@
+// Tested by tests/api/try_test.py.
+#include "src/simulator/api/probe.hpp"
+
+#include <algorithm>
+#include <thread>
+
+#include "src/simulator/api/rules.hpp"
+
+namespace clio::api {
+namespace {
+
+using namespace std::chrono_literals;
+using Effect = Observation::Effect;
+
+class Probe {
+ public:
+  Probe(const Api& api, const std::vector<std::string>& addresses) : api_(api), addresses_(addresses) {}
+
+  std::vector<Observation> run(std::chrono::milliseconds warm_up) {
+    if (!warms_up(warm_up)) return std::move(seen_);
+    std::this_thread::sleep_for(3s);  // the last nodes may still be joining
+    context_.is_warm_up = false;
+    silence_ = std::max(50ms, 3 * longest_gap_);
+    const std::size_t keys = std::max<std::size_t>(8, 3 * addresses_.size());
+    for (std::size_t key = 0; key < keys; ++key) try_key(key % addresses_.size(), key < addresses_.size() ? 5 : 2);
+    return std::move(seen_);
+  }
+
+ private:
+  using Clock = std::chrono::steady_clock;
+
+  bool warms_up(std::chrono::milliseconds limit) {
+    context_.is_warm_up = true;
+    const Clock::time_point end = Clock::now() + limit;
+    int successes = 0;
+    for (std::size_t turn = 0; successes < 2 && (Clock::now() < end || turn < 2 * addresses_.size()); ++turn) {
+      if (turn % addresses_.size() == 0) begin_key();
+      if (update(Kind::write, turn % addresses_.size())) ++successes;
+      std::this_thread::sleep_for(100ms);
+    }
+    return successes == 2;
+  }
+
+  /// Version numbers need several overwrites to show that they vary. Followers get overwrites too, if another node has taken the insert.
+  void try_key(std::size_t node, int overwrites) {
+    begin_key();
+    read_everywhere();
+    std::size_t writer = node;
+    for (std::size_t tries = 0; tries < 2 * addresses_.size() && !update(Kind::write, writer); ++tries)
+      writer = (writer + 1) % addresses_.size();
+    read_everywhere();
+    for (int i = 0; i < overwrites; ++i) update(Kind::write, i == 0 ? node : writer);
+    if (!api_.cas.empty() && context_.last_value != 0) {
+      update(Kind::cas, writer, ++values_);
+      for (const std::size_t at : {node, writer}) update(Kind::cas, at, context_.last_value);
+    }
+    read_everywhere();
+    std::this_thread::sleep_for(500ms);  // replicas catch up, and timestamps change
+    for (int i = 0; i < 2; ++i) read_everywhere();
+  }
+
+  void begin_key() {
+    key_ = "k" + std::to_string(keys_++);
+    context_ = {.is_warm_up = context_.is_warm_up};
+  }
+
+  /// True if it has taken effect.
+  bool update(Kind kind, std::size_t node, std::int64_t expected = 0) {
+    const std::int64_t value = ++values_;
+    const std::size_t place = seen_.size();
+    const Response response = ask({kind, key_, value, expected}, node);
+    if (response.state == Response::State::unsent) return false;
+    context_.key_is_new = false;
+    // A store may reject or botch some reads, so a likely success gets several chances.
+    const bool is_likely = response.has_arrived() && !looks_like_error(api_.protocol, masked(response.text, key_));
+    Effect effect = Effect::none;
+    for (int rounds = is_likely ? 6 : 1; rounds > 0 && effect == Effect::none; --rounds)
+      effect = is_readable(value, node) ? Effect::immediate : Effect::none;
+    for (auto pause = 100ms; is_likely && pause < 2s && effect == Effect::none; pause *= 4) {
+      std::this_thread::sleep_for(pause);
+      effect = is_readable(value, node) ? Effect::late : Effect::none;
+    }
+    seen_[place].effect = effect;
+    if (effect == Effect::none) return false;
+    context_.last_value = value;
+    if (context_.first_value == 0) context_.first_value = value;
+    return true;
+  }
+
+  bool is_readable(std::int64_t value, std::size_t first_node) {
+    for (std::size_t i = 0; i < addresses_.size(); ++i) {
+      const Response response = ask({Kind::read, key_}, (first_node + i) % addresses_.size());
+      if (std::ranges::count(masked(response.text, key_), value, &Token::value) == 0) continue;
+      seen_.back().last_value = value;
+      if (context_.first_value == 0) seen_.back().first_value = value;
+      return true;
+    }
+    return false;
+  }
+
+  void read_everywhere() {
+    for (std::size_t node = 0; node < addresses_.size(); ++node) ask({Kind::read, key_}, node);
+  }
+
+  Response ask(const Request& request, std::size_t node) {
+    constexpr int kTimeoutsMax = 3;  // in a row; then the node is left alone, because waiting costs CPU time in the simulator
+    int& timeouts = timeouts_[{node, request.kind}];
+    if (timeouts == kTimeoutsMax) return {Response::State::unsent};
+    const Clock::time_point begin = Clock::now();
+    std::optional<Clock::time_point> last_bytes;
+    const auto silence = [&](const Response&) {
+      const Clock::time_point now = Clock::now();
+      longest_gap_ = std::max(longest_gap_, std::chrono::ceil<std::chrono::milliseconds>(now - last_bytes.value_or(now)));
+      last_bytes = now;
+      return silence_;
+    };
+    Observation& one = seen_.emplace_back(context_);
+    one.request = request, one.node = node;
+    one.response = send_request(api_, request, addresses_[node], kTimeout, silence);
+    one.took = std::chrono::ceil<std::chrono::milliseconds>(last_bytes.value_or(Clock::now()) - begin);
+    timeouts = one.took >= kTimeout && !context_.is_warm_up ? timeouts + 1 : 0;
+    return one.response;
+  }
+
+  static constexpr std::chrono::milliseconds kTimeout = 3s;
+
+  const Api& api_;
+  const std::vector<std::string>& addresses_;
+  std::vector<Observation> seen_;
+  Observation context_;  ///< what is known about `key_`
+  std::string key_;
+  std::int64_t keys_ = 0, values_ = 0;
+  std::map<std::pair<std::size_t, Kind>, int> timeouts_;
+  std::chrono::milliseconds silence_ = 500ms;  ///< ends a response of the protocol `lines`
+  std::chrono::milliseconds longest_gap_{0};   ///< within such a response
+};
+
+}  // namespace
+
+std::vector<Observation> probe(const Api& api, const std::vector<std::string>& addresses, std::chrono::milliseconds warm_up) {
+  return Probe(api, addresses).run(warm_up);
+}
+
+}  // namespace clio::api

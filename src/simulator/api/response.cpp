@@ -1,0 +1,182 @@
+// Boost.Beast parses HTTP. It is a header-only library, so a client has no shared library to load and no TLS to set up.
+//
+// Tested by tests/api/response_test.cpp, and fuzzed as api_response.
+#include "src/simulator/api/response.hpp"
+
+#include <algorithm>
+#include <array>
+#include <boost/algorithm/string/predicate.hpp>
+#include <boost/beast/http/parser.hpp>
+#include <boost/beast/http/string_body.hpp>
+#include <charconv>
+#include <set>
+
+#include "adapters/json/shallow_json.hpp"
+#include "adapters/systems/timed_socket.hpp"
+#include "adapters/text/utf8.hpp"
+
+namespace clio::api {
+namespace {
+
+using State = Response::State;
+
+/// Whitespace becomes single spaces. Control characters and bytes that are not UTF-8 are written like <00>.
+std::string one_line(std::string_view bytes) {
+  const nlohmann::json json = parse_shallow<nlohmann::json>(bytes, nullptr, false);
+  const std::string source = json.is_structured() ? json.dump() : std::string(bytes);
+  const bool is_utf8 = !first_invalid_utf8(source);
+  std::string text;
+  for (const unsigned char c : source) {
+    if (c == ' ' || c == '\t' || c == '\r' || c == '\n') {
+      if (!text.empty() && text.back() != ' ') text += ' ';
+    } else if (c < ' ' || c == 0x7f || (c > 0x7f && !is_utf8)) {
+      text += {'<', "0123456789ABCDEF"[c / 16], "0123456789ABCDEF"[c % 16], '>'};
+    } else {
+      text += static_cast<char>(c);
+    }
+  }
+  return text.erase(text.find_last_not_of(' ') + 1);
+}
+
+/// Web frameworks add these headers by themselves, so they say nothing about an operation. A hyphen at an end stands for any text.
+bool is_routine_header(const std::string& name) {
+  static constexpr std::array kNames{"-Correlation-Id",
+                                     "-Request-Id",
+                                     "-Response-Time",
+                                     "-Trace-Id",
+                                     "Access-Control-",
+                                     "Cache-Control",
+                                     "Connection",
+                                     "Content-",
+                                     "Cross-Origin-",
+                                     "Date",
+                                     "ETag",
+                                     "Expires",
+                                     "Grpc-Metadata-Content-Type",
+                                     "Keep-Alive",
+                                     "Last-Modified",
+                                     "Pragma",
+                                     "Referrer-Policy",
+                                     "Server",
+                                     "Set-Cookie",
+                                     "Strict-Transport-Security",
+                                     "Traceparent",
+                                     "Trailer",
+                                     "Transfer-Encoding",
+                                     "Vary",
+                                     "X-Content-Type-Options",
+                                     "X-Frame-Options",
+                                     "X-Powered-By",
+                                     "X-XSS-Protection"};
+  return std::ranges::any_of(kNames, [&](std::string_view known) {
+    return known.ends_with('-')     ? boost::istarts_with(name, known)
+           : known.starts_with('-') ? boost::iends_with(name, known)
+                                    : boost::iequals(name, known);
+  });
+}
+
+/// Hand-written servers end their lines with LF alone, or leave out the reason phrase. RFC 9112 lets a client accept LF, but Beast does
+/// not.
+std::string with_strict_head(std::string_view bytes) {
+  std::string head;
+  for (std::size_t end = 0; (end = bytes.find('\n')) != std::string_view::npos;) {
+    const std::string_view line = bytes.substr(0, end > 0 && bytes[end - 1] == '\r' ? end - 1 : end);
+    const bool lacks_reason = head.empty() && line.size() == std::string_view("HTTP/1.1 200").size();
+    head.append(line).append(lacks_reason ? " \r\n" : "\r\n");
+    bytes.remove_prefix(end + 1);
+    if (line.empty()) break;
+  }
+  return head.append(bytes);
+}
+
+Response parse_http(std::string_view bytes, bool is_closed) {
+  namespace http = boost::beast::http;
+  std::optional<http::response_parser<http::string_body>> parser;
+  while (!parser || parser->get().result_int() / 100 == 1) {  // an interim response precedes the final one
+    parser.emplace().header_limit(kResponseBytesMax);
+    parser->body_limit(kResponseBytesMax);
+    while (!parser->is_done() && !bytes.empty()) {
+      boost::system::error_code error;
+      bytes.remove_prefix(parser->put(boost::asio::buffer(bytes.data(), bytes.size()), error));
+      if (error == http::error::need_more) return {};
+      if (error == http::error::body_limit) return {State::malformed, "the response is larger than 16 KiB"};
+      if (error) return {State::malformed, "the response is not HTTP (" + error.message() + ")"};
+    }
+    if (!parser->is_done() && !(is_closed && parser->is_header_done() && parser->need_eof())) return {};
+  }
+  std::set<std::string> headers;
+  for (const auto& header : parser->get()) {
+    const std::string name(header.name_string());
+    if (!is_routine_header(name)) headers.insert(one_line(name + ": " + std::string(header.value())));
+  }
+  const std::string body = one_line(parser->get().body());
+  return {parser->is_done() ? State::framed : State::unframed, std::to_string(parser->get().result_int()) +
+                                                                   (headers.empty() ? "" : " (" + joined(headers, "; ") + ")") +
+                                                                   (body.empty() ? "" : " " + body)};
+}
+
+/// RESP2, which a server speaks until the client sends HELLO. Only the end of the reply has to be found.
+Response parse_resp(std::string_view bytes) {
+  std::size_t end = 0;
+  for (std::int64_t items_left = 1; items_left > 0; --items_left) {
+    if (end >= bytes.size()) return {};
+    const char type = bytes[end];
+    if (std::string_view("+-:$*").find(type) == std::string_view::npos) return {State::malformed, "the response is not RESP"};
+    const std::size_t line_end = bytes.find("\r\n", end);
+    if (line_end == std::string_view::npos) return {};
+    std::int32_t length = 0;
+    if (type == '$' || type == '*') {
+      const auto [rest, error] = std::from_chars(bytes.data() + end + 1, bytes.data() + line_end, length);
+      if (error != std::errc() || rest != bytes.data() + line_end) return {State::malformed, "the response is not RESP"};
+    }
+    end = line_end + 2 + (type == '$' && length >= 0 ? static_cast<std::size_t>(length) + 2 : 0);
+    items_left += type == '*' ? std::max(length, 0) : 0;
+  }
+  return end > bytes.size() ? Response() : Response{State::framed, one_line(bytes.substr(0, end))};
+}
+
+}  // namespace
+
+Response parse_response(Protocol protocol, std::string_view bytes, bool is_closed) {
+  if (bytes.size() > kResponseBytesMax) return {State::malformed, "the response is larger than 16 KiB"};
+  if (bytes.empty()) return {};
+  if (protocol != Protocol::lines) return protocol == Protocol::http ? parse_http(with_strict_head(bytes), is_closed) : parse_resp(bytes);
+  return {State::unframed, one_line(bytes), bytes.ends_with('\n') ? static_cast<std::size_t>(std::ranges::count(bytes, '\n')) : 0};
+}
+
+Response send_request(const Api& api, const Request& request, const std::string& address, std::chrono::milliseconds timeout,
+                      const Silence& silence) try {
+  const auto left = [end = std::chrono::steady_clock::now() + timeout] {
+    return std::chrono::ceil<std::chrono::milliseconds>(end - std::chrono::steady_clock::now());
+  };
+  const std::optional<std::string> sent = bytes_of(api, request, address);
+  if (!sent) return {State::unsent, "a line of text cannot carry a key with a space or a control character"};
+  systems::TimedSocket socket(address, static_cast<int>(timeout.count() / 2));  // that leaves time for another node
+  socket.connect();
+  socket.begin_requests();
+  socket.start_timeout(left());
+  socket.send(*sent);
+
+  std::string bytes;
+  std::array<char, 16384> buffer{};
+  for (;;) {
+    const std::optional<std::size_t> size = left().count() > 0 ? socket.try_receive(buffer) : std::nullopt;
+    bytes.append(buffer.data(), size.value_or(0));
+    Response response = parse_response(api.protocol, bytes, size == 0U);
+    if (response.state == State::incomplete) {
+      if (!size) return {State::incomplete, bytes.empty() ? "no response in time" : "no complete response in time"};
+      if (size == 0U)
+        return {State::incomplete,
+                "the server closed the connection " + std::string(bytes.empty() ? "without a response" : "during its response")};
+      continue;
+    }
+    const bool may_continue = api.protocol == Protocol::lines && response.has_arrived() && size > 0U;
+    const std::chrono::milliseconds wait = may_continue ? std::min(silence(response), left()) : std::chrono::milliseconds(0);
+    if (wait.count() <= 0) return response;
+    socket.start_timeout(wait);
+  }
+} catch (const systems::Lost& lost) {
+  return {lost.sent ? State::incomplete : State::unsent, lost.why.substr(address.size() + 2)};
+}
+
+}  // namespace clio::api

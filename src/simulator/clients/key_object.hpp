@@ -1,0 +1,22 @@
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "adapters/objects/object_workload.hpp"
+#include "src/simulator/run/scenario.hpp"
+
+namespace clio {
+
+/// What the keys hold, if that is not a plain register.
+struct KeyObject {
+  std::shared_ptr<const UserObject> script;
+  std::unique_ptr<ObjectWorkload> workload;
+  bool built_in = false;
+  std::string name;  ///< for the history's header; empty if Clio does not know the object by name
+};
+
+/// Throws UsageError if there is no such object, or the scenario has requests that it does not take.
+[[nodiscard]] KeyObject key_object_of(const run::Scenario& scenario);
+
+}  // namespace clio

@@ -1,0 +1,39 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <utility>
+
+#include "src/simulator/runtime/runtime.hpp"
+
+namespace clio {
+
+/// One call at a later time of a runtime. Setting the alarm again, or destroying it, cancels the call.
+class Alarm {
+ public:
+  explicit Alarm(Runtime& runtime) : runtime_(runtime) {}
+  ~Alarm() { cancel(); }
+  Alarm(const Alarm&) = delete;
+  Alarm& operator=(const Alarm&) = delete;
+
+  void at(run::Time when, std::function<void()> then) { runtime_.at(when, unless_cancelled(std::move(then))); }
+  /// As Runtime::planned_at().
+  void planned_at(run::Time when, std::uint32_t rank, std::function<void()> then) {
+    runtime_.planned_at(when, rank, unless_cancelled(std::move(then)));
+  }
+  void after(run::Time delay, std::function<void()> then) { at(runtime_.now() + delay, std::move(then)); }
+  void cancel() { ++*newest_; }
+
+ private:
+  [[nodiscard]] std::function<void()> unless_cancelled(std::function<void()> then) {
+    return [newest = newest_, number = ++*newest_, then = std::move(then)] {
+      if (*newest == number) then();
+    };
+  }
+
+  Runtime& runtime_;
+  std::shared_ptr<std::uint64_t> newest_ = std::make_shared<std::uint64_t>(0);  ///< shared with calls that outlive the alarm
+};
+
+}  // namespace clio

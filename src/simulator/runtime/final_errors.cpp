@@ -1,0 +1,140 @@
+// Many programs log the cause of their end, and then a line that all causes share, such as "Aborting". So every final error line is part
+// of an exit's identity. In doubt a line counts: two identities for one bug cost a second entry of `known`, but one for two hides a bug.
+//
+// Tested by tests/servers/crash_reason_test.cpp.
+#include "src/simulator/runtime/final_errors.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <initializer_list>
+#include <map>
+#include <ranges>
+#include <set>
+
+#include "src/support/text/masked_line.hpp"
+
+namespace clio {
+namespace {
+
+constexpr std::string_view kEndOfGroup = "    +------------------------------------";
+constexpr std::size_t kDetailsMax = 3;
+
+bool has_any_word(std::string line, std::initializer_list<std::string_view> words) {
+  for (char& letter : line) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+  return std::ranges::any_of(words, [&](std::string_view word) { return line.find(word) != std::string::npos; });
+}
+
+bool announces_end(const std::string& line) {
+  return has_any_word(line, {"abort", "exit", "shutting", "shutdown", "terminating", "stopping", "stopped", "giving up"});
+}
+
+/// Some loggers begin each line with one space.
+bool is_part_of_stack(std::string_view line) { return line.starts_with("  ") || line.starts_with('\t'); }
+
+/// glog and klog give the level as one letter before the date: "E1114 22:13:20.123 store.cc:41] ...".
+bool is_error_line(const std::string& line) {
+  const bool has_level = line.starts_with('E') || line.starts_with('F');
+  return sounds_fatal(line) || (has_level && line.size() > 5 && line.find_first_not_of("0123456789", 1) >= 5);
+}
+
+/// A panic, a stack or a bad address says where the program failed, so only the errors right before it count.
+run::Time begin_of_errors(const CrashReason& reason) {
+  const bool names_place = reason.is_uncaught || !reason.place.empty() || !reason.installed.empty() || is_name_of_signal(reason.line);
+  return reason.at - (names_place && !announces_end(reason.line) ? kInOneGo : kCrashWithin);
+}
+
+/// The line replaces those that it contains, whatever their numbers are.
+void add_line(std::vector<std::string>& lines, const std::string& line) {
+  const std::string masked = masked_line(line);
+  const auto is_part = [&](const std::string& one) { return masked.find(masked_line(one)) != std::string::npos; };
+  const auto place = std::ranges::find_if(lines, is_part) - lines.begin();
+  std::erase_if(lines, is_part);
+  lines.insert(lines.begin() + place, line);
+}
+
+/// Reads the final lines of a log, and collects its error lines and its reports of crashes.
+struct ErrorCollector {
+  const CrashReason& reason;
+  std::set<std::string> survived = {};  ///< masked lines from before the final ones
+  CrashFinder finder = {};
+  std::map<std::size_t, CrashReason> reports = {};  ///< by their numbers
+  std::vector<std::string> errors = {};
+  std::string before_end = {};   ///< the last line that may be the cause, although it is no new error
+  std::size_t details_left = 0;  ///< how many indented lines may still continue a line that has ended with a colon
+
+  [[nodiscard]] bool is_new(const std::string& line, run::Time at) const {
+    return at >= reason.at - kWithoutPause || !survived.contains(masked_line(line));
+  }
+
+  /// What follows a panic or a failed assertion is a dump, which differs from run to run.
+  [[nodiscard]] bool is_in_dump(run::Time at) const {
+    const std::optional<CrashReason>& report = finder.latest();
+    return report && at - report->at < kSurvivedAfter && (report->is_uncaught || (report->is_failed_check && !report->place.empty()));
+  }
+
+  void take(const std::string& line, run::Time at) {
+    finder.take(line, at);
+    const std::optional<CrashReason>& report = finder.latest();
+    if (report) reports.erase(reports.upper_bound(report->number), reports.end());  // a later one only passed it on
+    if (report && !report->only_names_signal) reports.insert_or_assign(report->number, *report);
+    const bool is_last_word = reason.lines.empty() && reason.line.find(line) != std::string::npos && !(report && is_part_of_stack(line));
+    const bool links_exceptions = has_any_word(line, {"the above exception"});
+    // The message of an exception may have several lines, which come in one write.
+    const bool continues_message = report && at == report->at && line != report->line && !is_part_of_stack(line) && !is_in_dump(at);
+    const bool is_detail =
+        !report && line.find_first_not_of(" \t") != std::string::npos && !errors.empty() && is_part_of_stack(line) && details_left > 0;
+    details_left = is_detail ? details_left - 1 : line.ends_with(':') && !has_any_word(line, {"trace", "stack"}) ? kDetailsMax : 0;
+    if (is_detail || (continues_message && !links_exceptions)) return add_line(errors, line.substr(line.find_first_not_of(" \t")));
+    if (!is_last_word && (is_part_of_stack(line) || is_in_dump(at) || links_exceptions)) return;
+    if (is_last_word || (is_error_line(line) && is_new(line, at))) add_line(errors, line);
+    if (!announces_end(line) && (is_error_line(line) || at >= reason.at - kInOneGo)) before_end = line;
+  }
+};
+
+}  // namespace
+
+bool sounds_fatal(const std::string& line) {
+  return has_any_word(line, {"error", "fatal", "fail", "panic", "corrupt", "exception", "cannot", "can't", "unable", "abort", "could not",
+                             "crit", "invalid"});
+}
+
+bool ends_with_exception_group(const TimedLines& log, run::Time since) {
+  const auto last = log.end() - static_cast<std::ptrdiff_t>(std::min(log.size(), kLinesAfterException));
+  return std::any_of(last, log.end(), [&](const auto& line) { return line.first >= since && line.second.ends_with(kEndOfGroup); });
+}
+
+/// Each package gets its own share of frames, because a server may be installed beside the library that raises its exception.
+void add_frames(std::vector<run::Frame>& frames, const CrashReason& report) {
+  frames.insert(frames.end(), report.frames.begin(), report.frames.end());
+  std::map<std::string, std::size_t> counts;
+  for (const auto& [package, frame] : report.installed) {
+    if (++counts[package] <= run::kFramesOfIdentity) frames.push_back(frame);
+  }
+}
+
+void add_final_errors(CrashReason& reason, const TimedLines& log, run::Time survived_until) {
+  const run::Time begin = std::max(survived_until, begin_of_errors(reason));
+  auto first = std::ranges::find_if(log, [&](const auto& line) { return line.first >= begin; });
+  while (first != log.begin() && first != log.end() && is_part_of_stack(first->second)) --first;
+  ErrorCollector found{reason};
+  for (auto line = log.begin(); first != log.end() && line != first; ++line) found.survived.insert(masked_line(line->second));
+  for (const auto& [at, line] : std::ranges::subrange(first, log.end())) {
+    const std::string text = without_group_margin(line);
+    if (!text.empty() && !is_name_of_signal(text)) found.take(text, at);
+  }
+  std::erase_if(found.reports, [&](const auto& numbered) {
+    const CrashReason& report = numbered.second;
+    return (reason.is_uncaught && report.is_uncaught) || !found.is_new(report.line, report.at);  // of several panics, `reason` is the cause
+  });
+  add_frames(reason.further_frames, reason);
+  for (const auto& [number, report] : found.reports) add_line(found.errors, report.whole_line());
+  for (auto report = found.reports.rbegin(); report != found.reports.rend(); ++report) add_frames(reason.further_frames, report->second);
+  if (!reason.lines.empty() || is_name_of_signal(reason.line)) {
+    add_line(found.errors, reason.whole_line());
+  } else if (!found.errors.empty() && std::ranges::all_of(found.errors, announces_end) && !found.before_end.empty()) {
+    found.errors.insert(found.errors.begin(), found.before_end);
+  }
+  reason.errors = std::move(found.errors);
+}
+
+}  // namespace clio

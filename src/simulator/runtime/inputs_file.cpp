@@ -1,0 +1,45 @@
+// Tested by tests/gate/replay_inputs_test.cpp.
+#include "src/simulator/runtime/inputs_file.hpp"
+
+#include <cstdlib>
+#include <fstream>
+#include <nlohmann/json.hpp>
+
+namespace clio {
+
+InputsFile::InputsFile() {
+  if (const char* path = std::getenv("CLIO_INPUTS")) path_ = path;
+  std::ifstream file(path_);
+  existed_ = file.is_open();
+  if (!existed_) return;
+  try {
+    const nlohmann::json json = nlohmann::json::parse(file);
+    json.at("folders").get_to(inputs_.folders);
+    json.at("files").get_to(inputs_.files);
+    json.at("variables").get_to(inputs_.variables);
+    inputs_.processor = json.value("processor", "x86_64");
+  } catch (const std::exception&) {
+    throw tracer::Error("CLIO_INPUTS names " + path_ + ", which is no list of a run's inputs; remove it");
+  }
+}
+
+InputsFile::~InputsFile() try {
+  if (path_.empty() || existed_) return;
+  // A name that is no UTF-8 cannot be kept. dump() then throws, and a replay does without the file.
+  const nlohmann::json json{{"clio_inputs", 1},
+                            {"folders", inputs_.folders},
+                            {"files", inputs_.files},
+                            {"variables", inputs_.variables},
+                            {"processor", inputs_.processor}};
+  const std::string text = json.dump();
+  std::ofstream(path_) << text << '\n';
+} catch (const std::exception&) {
+  return;
+}
+
+void InputsFile::apply_to(tracer::Options& options) {
+  options.inputs = path_.empty() ? nullptr : &inputs_;
+  options.replays = existed_;
+}
+
+}  // namespace clio

@@ -1,0 +1,151 @@
+// Tested by tests/gate/debug_test.cpp.
+#include "src/simulator/runtime/visit.hpp"
+
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <csignal>
+#include <cstdlib>
+#include <fstream>
+#include <iostream>
+#include <memory>
+#include <sstream>
+
+#include "adapters/text/shell_word.hpp"
+#include "src/simulator/run/time_units.hpp"
+#include "src/simulator/runtime/client_process.hpp"
+#include "src/support/text/joined.hpp"
+#include "src/support/text/words.hpp"
+
+namespace clio {
+namespace {
+
+constexpr char kBetweenFields = '\x1f';
+constexpr int kUnusable = 2, kNotFound = 127, kSignalled = 128;
+constexpr run::Time kCommandMax = 60 * run::kSecond;
+
+Visit visit_in(const std::string& text) {
+  Visit visit;
+  std::istringstream fields(text);
+  (fields >> visit.at >> visit.node >> visit.gdb).ignore();
+  for (std::string* field : {&visit.line, &visit.files, &visit.core, &visit.done}) std::getline(fields, *field, kBetweenFields);
+  std::getline(fields, visit.command, '\0');
+  return visit;
+}
+
+class Visitor {
+ public:
+  Visitor(Visit visit, Visited visited) : visit_(std::move(visit)), visited_(std::move(visited)) {}
+
+  void arrive() try {
+    ::dup2(3, STDOUT_FILENO), ::dup2(4, STDERR_FILENO);
+    visited_.runtime.drop_planned();
+    if (!visit_.files.empty()) copy_folders();
+    if (!visit_.command.empty()) return start_command();
+    end(visit_.gdb || !visit_.core.empty() ? call_gdb() : 0);
+  } catch (const std::runtime_error& error) {
+    std::cerr << "clio: " << printable_text(error.what()) << '\n';
+    end(kUnusable);
+  }
+
+ private:
+  /// The simulated programs end with this process, and `clio debug` removes its folder.
+  [[noreturn]] void end(int status) const {
+    std::cout.flush();
+    std::ofstream(visit_.done) << status << std::flush;
+    _exit(0);
+  }
+
+  void copy_folders() const {
+    namespace fs = std::filesystem;
+    for (std::size_t i = 0; i < visited_.nodes.size(); ++i) {
+      const fs::path from = visited_.data / node_name(run::node_at(i), visited_.roles), to = fs::path(visit_.files) / visited_.nodes[i];
+      fs::create_directories(to);
+      for (const fs::directory_entry& entry : fs::recursive_directory_iterator(from)) {
+        const fs::path copy = to / entry.path().lexically_relative(from);
+        if (entry.is_symlink()) {
+          fs::copy_symlink(entry, copy);
+        } else if (entry.is_directory()) {
+          fs::create_directory(copy);
+        } else if (entry.is_regular_file()) {
+          fs::copy_file(entry, copy);
+        }
+      }
+    }
+    std::cerr << "The folders of " << printable(joined(visited_.nodes, ", ")) << " at " << milliseconds_text(visit_.at) << " are in "
+              << printable(visit_.files) << ".\n";
+  }
+
+  /// It runs as a client does, so that it can ask a node that is cut off from the others.
+  void start_command() {
+    const auto print = [](std::ostream& out, int descriptor) {
+      return [&out, is_terminal = ::isatty(descriptor) != 0](std::string_view bytes) {
+        out << (is_terminal ? printable_text(bytes) : std::string(bytes)) << std::flush;
+      };
+    };
+    const auto ended = [this](const run::Ending& how) {
+      end(how.kind == run::Ending::Kind::killed ? kSignalled + how.number : how.number);
+    };
+    Runtime& runtime = visited_.runtime;
+    auto program = runtime.start({.name = "command of --run",
+                                  .line = visited_.fill(visit_.command, visit_.node),
+                                  .output = print(std::cout, STDOUT_FILENO),
+                                  .errors = print(std::cerr, STDERR_FILENO),
+                                  .ended = ended});
+    if (!program) throw std::runtime_error(program.error());
+    program_ = std::move(program).value();
+    program_->close_input();
+    bool is_late = false;
+    runtime.at(runtime.now() + kCommandMax, [&is_late] { is_late = true; });
+    const std::optional<std::string> stopped = runtime.run_until([&] { return is_late; });
+    throw std::runtime_error(stopped.value_or("the command has not ended within 60 simulated seconds"));
+  }
+
+  [[nodiscard]] int call_gdb() const {
+    const std::size_t which = visit_.node;
+    const int process = visited_.runtime.snapshots()->hand_over(static_cast<tracer::HostId>(which));
+    if (process == 0) throw std::runtime_error(visited_.nodes[which] + " does not run at " + milliseconds_text(visit_.at));
+    std::string command = "exec 3>&- 4>&- gdb -q -iex 'set debuginfod enabled off' -p " + std::to_string(process);
+    if (!visit_.gdb) command += " -batch >/dev/null 2>&1";
+    if (!visit_.core.empty()) command += " -ex " + shell_quoted("gcore " + visit_.core);
+    const run::Ending how = ending_of(std::system(command.c_str()));  // NOLINT(cert-env33-c): gdb needs the terminal
+    if (how.has_status(kNotFound)) throw std::runtime_error("gdb is missing; on Debian, install it with apt-get install gdb");
+    if (visit_.core.empty()) return how.has_status(0) ? 0 : kUnusable;
+    if (!std::filesystem::exists(visit_.core)) throw std::runtime_error("gdb has not written " + visit_.core);
+    const std::string program = std::filesystem::read_symlink("/proc/" + std::to_string(process) + "/exe").string();
+    std::cerr << "To open the core file: gdb " << printable(shell_quoted(program) + " " + shell_quoted(visit_.core)) << '\n';
+    return 0;
+  }
+
+  const Visit visit_;
+  const Visited visited_;
+  std::unique_ptr<Runtime::Program> program_;
+};
+
+}  // namespace
+
+std::string Visit::text() const {
+  std::string text = std::to_string(at) + " " + std::to_string(node) + (gdb ? " 1 " : " 0 ");
+  for (const std::string* field : {&line, &files, &core, &done}) text += *field + kBetweenFields;
+  return text + command;
+}
+
+void plan_asked_visit(const Visited& visited) {
+  const char* const text = std::getenv(Visit::kVariable);
+  if (text == nullptr || visited.runtime.snapshots() == nullptr) return;
+  const Visit visit = visit_in(text);
+  // It never returns, so it may go on with the runtime from inside a callback.
+  visited.runtime.planned_at(visited.origin + visit.at, kRankOfVisit, [visit, visited] { Visitor(visit, visited).arrive(); });
+  if (visit.line.empty()) return;
+  // A line is dated when the turn of its thread ends. The trace may have the name of the process before it.
+  visited.runtime.snapshots()->watch_output([visit, visited, line = std::string()](tracer::HostId host, std::string_view bytes) mutable {
+    if (host != visit.node || visited.runtime.now() < visited.origin + visit.at - Visit::kLineTakes) return;
+    for (const char byte : bytes) {
+      if (byte == '\n' && !line.empty() && visit.line.ends_with(line)) Visitor(visit, visited).arrive();
+      line = byte == '\n' ? "" : std::move(line) + byte;
+    }
+  });
+}
+
+}  // namespace clio

@@ -1,0 +1,55 @@
+// Tested by tests/servers/faults_without_effect_test.cpp.
+#include "src/simulator/servers/faults_without_effect.hpp"
+
+#include "src/simulator/run/fault_table.hpp"
+
+namespace clio {
+namespace {
+
+/// Whether members of a fault are set although it never comes. They do not count if it was turned off, as in all,crash_every=0.
+bool is_tuned_in_vain(const run::FaultType& type, const run::Faults& faults) {
+  if (!type.in_servers || type.pace.every == nullptr || faults.*type.pace.every != 0) return false;
+  const run::Faults usual, named = run::faults_named(*type.in_servers).value_or(usual);
+  const auto is_set = [&](run::Time run::Faults::*member) {
+    return member != nullptr && faults.*member != usual.*member && faults.*member != named.*member;
+  };
+  const bool limits_crashes = type.kind == run::Fault::Kind::crash && faults.down_max != 0 && faults.replace_every == 0;
+  return is_set(type.pace.length) || is_set(type.pace.amount) || limits_crashes;
+}
+
+}  // namespace
+
+std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has_data, const std::string& in_tmp) {
+  std::vector<Warning> found;
+  if (config.schedule) {
+    for (const run::Fault& fault : *config.schedule) {
+      const std::string what = fault_in_words(fault, config.roles) + (fault.at >= config.duration ? " did not happen" : " ended early");
+      if (fault.until > config.duration) found.push_back({"no-fault-met", what + ", because the setting duration ends all faults"});
+    }
+    return found;
+  }
+  const run::Faults& faults = config.faults;
+  has_data = has_data && in_tmp.empty();
+  const Warning no_data{"no-data", in_tmp.empty()
+                                       ? "no server keeps a file in its {folder}, so the faults disk and replace take nothing away. "
+                                         "If the store is meant to forget its data in a crash, test it with the faults swarm,-crash"
+                                       : "a server keeps more in /tmp than in its {folder}, such as " + in_tmp +
+                                             ", and the faults disk and replace take nothing from there; keep its data in {folder}"};
+  if (faults.preempts == 0 && faults.threads_for > 0)
+    found.push_back({"fault-not-enabled", "threads_for has no effect: add the fault threads"});
+  if (faults.swarm)
+    return has_data || faults.swarm->find("crash") == nullptr || faults.swarm->find("disk") == nullptr ? found : std::vector{no_data};
+  for (const run::FaultType& type : run::fault_table()) {
+    if (!is_tuned_in_vain(type, faults)) continue;
+    std::string text = "the settings of ";
+    found.push_back({"fault-not-enabled", text.append(type.name).append(" have no effect: add the fault ").append(type.name)});
+  }
+  if (faults.forgets == 0 && (faults.kills > 0 || faults.torn > 0 || faults.garbage > 0))
+    found.push_back({"fault-not-enabled", "the settings of disk have no effect: add the fault disk"});
+  if (faults.forgets != 0 && faults.crash_every == 0)
+    found.push_back({"disk-without-crash", "the fault disk loses nothing without a crash: add the fault crash"});
+  if (!has_data && ((faults.forgets != 0 && faults.crash_every > 0) || faults.replace_every > 0)) found.push_back(no_data);
+  return found;
+}
+
+}  // namespace clio

@@ -1,0 +1,305 @@
+// Tested by tests/servers/ and tests/systems/.
+#include "src/simulator/servers/system_run.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <memory>
+#include <stdexcept>
+#include <utility>
+
+#include "adapters/text/shell_word.hpp"
+#include "checker/platform/platform.hpp"
+#include "src/simulator/api/api.hpp"
+#include "src/simulator/run/finding.hpp"
+#include "src/simulator/runtime/capture.hpp"
+#include "src/simulator/runtime/visit.hpp"
+#include "src/simulator/servers/final_checks.hpp"
+#include "src/simulator/servers/placeholders.hpp"
+#include "src/simulator/servers/run_folder.hpp"
+#include "src/simulator/servers/server_faults.hpp"
+#include "src/simulator/servers/server_file.hpp"
+#include "src/simulator/servers/servers.hpp"
+#include "src/support/text/secrets.hpp"
+#include "src/support/text/server_urls.hpp"
+#include "src/support/text/words.hpp"
+
+namespace clio {
+namespace {
+
+constexpr const char* kNotStarted = "the servers cannot be started: ";
+
+std::string settings_of_system(const ServersToRun& run, const run::Scenario& config) {
+  const std::string object = config.workload.is_plain() ? "" : config.workload.object;
+  return (run.reads.empty() ? "" : " --reads " + run.reads) + (object.empty() ? "" : " --object " + shell_quoted(object));
+}
+
+/// Splits and expands $CLIO_SETTINGS as a command line, and exports each word. These are all built-in commands of the shell.
+constexpr const char* kExportArguments =
+    R"sh(eval "set -- $CLIO_SETTINGS"; clio_n=1; for clio_word do export "CLIO_ARGUMENT_$clio_n=$clio_word"; clio_n=$((clio_n + 1)); done; )sh"
+    R"sh(unset CLIO_SETTINGS "CLIO_ARGUMENT_$clio_n"; )sh";
+
+bool names_password(const std::string& settings) { return !Secrets(settings).empty() || settings.find("password=") != std::string::npos; }
+
+/// A run with servers that run already. Settings that may hold a password reach the program through its environment.
+Result<ClientRunResult, std::string> run_at(const run::Scenario& config, const ServersToRun& run, ClientRunHooks hooks) {
+  const Result<SystemProgram, std::string> program = SystemProgram::named(run.system + run.login_options());
+  if (!program) return Unexpected(program.error());
+  hooks.of_system = true;
+  if (hooks.workload != nullptr) hooks.environment.emplace_back("CLIO_FIRST_KEY", hooks.key_prefix + "k0" + hooks.keys_end);
+  const std::string more = settings_of_system(run, config) + " --at " + shell_quoted(run.at), settings = program->arguments + " " + more;
+  const bool secret = names_password(settings), expands = program->arguments.find_first_of("$`") != std::string::npos;
+  if (!secret && !expands) return run_clients(config, "exec " + program->line("client", more), hooks);
+
+  hooks.environment.emplace_back("CLIO_SETTINGS", settings);
+  const std::string client = "exec " + program->command + " client";
+  if (program->takes_hidden_arguments()) return run_clients(config, kExportArguments + client, hooks);
+  if (secret && hooks.warned) {
+    hooks.warned({"password-visible",
+                  program->command + " takes the password only on its command line, where other users can see it (docs/deployments.md)"});
+  }
+  return run_clients(config, "eval " + shell_quoted(client) + " \"$CLIO_SETTINGS\"", hooks);
+}
+
+Result<Launch, std::string> with_checks_of(const ServersToRun& run, Result<Launch, std::string> launch) {
+  if (!launch) return launch;
+  Launch::Texts& checks = launch->finally;
+  checks.insert(checks.end(), run.finally.begin(), run.finally.end());
+  for (const auto& [name, command] : checks) {
+    const std::string check = "finally: the check \"" + printable(name) + "\" ";
+    if (name.empty() || name != printable(name)) return Unexpected(check + "needs a name of one line");
+    if (command.find_first_not_of(" \t\n") == std::string::npos) return Unexpected(check + "has no command");
+    if (std::ranges::count(checks, name, &Launch::Texts::value_type::first) > 1) return Unexpected(check + "is given twice");
+  }
+  return launch;
+}
+
+/// The command gets the Api in a variable, so that its placeholders are not mistaken for those of servers.
+Result<std::string, std::string> built_in_client(const std::string& api) try {
+  const std::string addresses = api::api_in(Members(parsed(api), "api"), api::Rules::optional).addresses;
+  return "exec " + shell_quoted(platform::own_program().string()) + " client --addresses " +
+         shell_quoted(addresses.empty() ? "{addresses}" : addresses);
+} catch (const WrongMember& wrong) {
+  return Unexpected(wrong.message);
+}
+
+Result<Launch, std::string> launch_of_run(const ServersToRun& run, const run::Scenario& config) {
+  const std::size_t nodes = config.nodes;
+  if (!run.are_own()) {
+    const Result<SystemProgram, std::string> program = SystemProgram::named(run.system);
+    if (!program) return Unexpected(program.error());
+    if (names_password(program->arguments) && program->takes_hidden_arguments())
+      return Unexpected(std::string("servers that Clio starts have no password; take it out of --system, or give --at"));
+    Result<Launch, std::string> launch = launch_of_system(*program, settings_of_system(run, config), nodes);
+    if (!launch) return Unexpected(kNotStarted + launch.error());
+    return launch;
+  }
+  if (run.server.empty()) {
+    if (const auto outline = outline_of_file(run.server_file, run.choose); !outline) return Unexpected(outline.error());
+  }
+  Result<Launch, std::string> launch =
+      run.server.empty() ? launch_of_file(run.server_file, nodes, config.roles) : launch_of_command(run.server, nodes);
+  if (!launch) return launch;
+  if (!run.first_server.empty()) launch->processes.front().command = run.first_server;
+  if (run.start.first_id != 0) launch->start.first_id = run.start.first_id;
+  launch->start.in_order = launch->start.in_order || run.start.in_order;
+  launch->start.own_directory = launch->start.own_directory || run.start.own_directory;
+  const Result<std::string, std::string> client = run.api.empty() ? run.client : built_in_client(run.api);
+  if (!client) return Unexpected(client.error());
+  if (!client->empty()) launch->client = *client;
+  if (launch->client.empty())
+    return Unexpected(std::string("the servers need a client: give --client COMMAND") +
+                      (run.server.empty() ? ", or \"client\" in the server file" : ""));
+  return launch;
+}
+
+std::vector<std::string> data_folders_of(const Launch& launch) {
+  std::vector<std::string> folders = launch.cluster().names();
+  if (std::ranges::count(launch.processes, launch.nodes, &Launch::Process::node) > 0)
+    folders.push_back(node_name(run::node_at(launch.nodes)));
+  return folders;
+}
+
+/// Throws std::runtime_error if this machine cannot simulate.
+std::unique_ptr<Runtime> runtime_for(const run::Scenario& config, const SystemRun& run, const RunFolder& folder) {
+  if (run.runtime != RuntimeKind::sim) return real_runtime(folder.path(), config.roles);
+  Result<std::unique_ptr<Runtime>, std::string> made = simulated_runtime(folder.path(), config);
+  if (!made) throw std::runtime_error(made.error());
+  return std::move(made).value();
+}
+
+/// Throws std::runtime_error if there is no folder or no port, or a placeholder is wrong.
+Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& config, const SystemRun& run, const Launch& launch,
+                                                      ClientRunHooks hooks) {
+  RunFolder folder(run.folder, data_folders_of(launch));
+  const std::unique_ptr<Runtime> made = runtime_for(config, run, folder);
+  Runtime& runtime = *made;
+  if (!run.servers.api.empty()) hooks.environment.emplace_back(api::kApiVariable, run.servers.api);
+  if (run.capture != nullptr) runtime.capture_into(*run.capture);
+  const std::unique_ptr<Servers> servers = Servers::make(runtime, launch, folder.path(), config);
+
+  hooks.record = [&, record = std::move(hooks.record)](Journal::Initial initial, Journal::Clock clock) -> Recorder& {
+    servers->begin();
+    if (run.capture != nullptr) run.capture->begin_history(runtime.now());
+    const auto fill = [&](const std::string& text, std::size_t node) {
+      return filled_in(text, launch, runtime, view_of_node(launch, node));
+    };
+    plan_asked_visit({runtime, runtime.now(), launch.cluster().names(), folder.path(), fill, launch.roles});
+    return record(std::move(initial), std::move(clock));
+  };
+  FinalChecks checks(runtime, launch, config.liveness);
+  if (!run.skips_checks && !launch.finally.empty()) hooks.checked = [&checks] { return checks.are_over(); };
+  hooks.healed = [&servers] { return servers->healed(); };
+  servers->connect_rounds(hooks);
+  hooks.recovered = [&servers] { return servers->recovered(); };
+  if (run.runtime == RuntimeKind::sim || run.servers.are_own())
+    hooks.enough = [&] { return run.stops_at_exit ? servers->has_failed() : servers->has_failed_for_good(); };
+  hooks.pause = [&servers](run::NodeSet nodes) { servers->keep_paused(nodes); };
+  hooks.cut_minority = [&servers] { return servers->cut_minority(); };
+  hooks.homes_of = [&launch](std::size_t session) { return launch.homes_of(session); };
+  hooks.command_of = [&servers](std::size_t session) { return servers->client_command(session); };
+  hooks.reads_all_keys = run.runtime == RuntimeKind::sim;
+  if (run.at_moment) {
+    hooks.at_moment = [&](std::optional<run::Time> now) {
+      const std::optional<run::Time> next = run.at_moment(*runtime.snapshots(), now);
+      if (now) servers->reschedule();
+      return next;
+    };
+  }
+  const std::optional<std::string> failure = servers->start();
+  Result<ClientRunResult, std::string> ran =
+      failure ? Unexpected(kNotStarted + *failure) : run_clients(runtime, config, launch.client, hooks);
+  if (failure && runtime.reached_limit()) ran = ClientRunResult{.stopped = *failure, .reached_limit = true};
+
+  ClientRunResult result = ran ? std::move(*ran) : ClientRunResult();
+  if (!ran && !failure) result.unavailable = ran.error();  // the servers have not answered the first reads
+  checks.finish(result);
+  servers->finish(result);
+  for (const std::string& pattern : launch.fail_on) result.coverage.fail_on[pattern] = 1;
+  for (Warning& remark : runtime.remarks()) result.remarks.push_back(std::move(remark));
+  if (run.runtime != RuntimeKind::sim && !launch.roles.empty()) {
+    result.remarks.push_back(
+        {"roles-in-real-time",
+         "in real time every {host} is 127.0.0.1, and every {port} is a free one; host names and fixed ports need --runtime sim"});
+  }
+  if (const std::string obstacle = run.at_moment ? runtime.snapshots()->obstacle() : ""; !obstacle.empty())
+    result.remarks.push_back({run::kNoSnapshot, "runs are slower, because they cannot share a cluster start: " + obstacle});
+  if (ran && result.is_intact() && result.unavailable.empty() && result.stopped.empty()) return result;
+  const std::string logs = "the servers' logs are in " + folder.keep_logs();
+  if (ran) {
+    if (run.folder.empty()) result.events.push_back(logs);
+    return result;
+  }
+  std::string message = ran.error();
+  for (const ServerExit& exit : result.exits) message += "\n" + exit.text();
+  if (!result.assertions.empty()) message += "\n" + result.assertions.front().headline();
+  for (const Warning& remark : result.remarks) message += "\n" + remark.text;
+  return Unexpected(message + "\n" + logs);
+}
+
+}  // namespace
+
+std::string ServersToRun::login_options() const {
+  std::string options;
+  for (const auto& [name, value] : login) options.append(" --").append(name).append(" ").append(shell_quoted(value));
+  return options;
+}
+
+Result<std::string, std::string> path_with(const std::vector<std::string>& folders) {
+  std::string path;
+  for (const std::string& folder : folders) {
+    std::error_code unknown;
+    const std::string whole = std::filesystem::canonical(folder, unknown).string();
+    if (!std::filesystem::is_directory(whole, unknown)) return Unexpected(folder + " cannot be put on the PATH: it is no folder");
+    if (whole.find(':') != std::string::npos) return Unexpected(whole + " cannot be put on the PATH: it has a colon");
+    path += whole + ":";
+  }
+  const char* const before = std::getenv("PATH");
+  return path + (before != nullptr ? before : "/usr/bin:/bin");
+}
+
+std::optional<std::string> mistake_in(const ServersToRun& servers, const run::Scenario& config) {
+  if (!servers.are_own()) return std::nullopt;
+  Result<Launch, std::string> launch = with_checks_of(servers, launch_of_run(servers, config));
+  if (!launch) return launch.error();
+  for (const std::string& choice : servers.choose) {
+    if (std::optional<std::string> wrong = launch->fix(choice)) return wrong;
+  }
+  const std::optional<std::string> wrong = wrong_placeholder(*launch);
+  return wrong && servers.server.empty() ? servers.server_file + ": " + *wrong : wrong;
+}
+
+Result<CommandBesideServers, std::string> run_client_once(const run::Scenario& config, const SystemRun& run,
+                                                          const std::string& arguments) try {
+  Result<Launch, std::string> launch = launch_of_run(run.servers, config);
+  if (!launch) return Unexpected(launch.error());
+  RunFolder folder("", data_folders_of(*launch));
+  const std::unique_ptr<Runtime> runtime = runtime_for(config, run, folder);
+  const std::unique_ptr<Servers> servers = Servers::make(*runtime, *launch, folder.path(), config);
+  std::optional<std::string> failure = servers->start();
+  if (failure) failure->insert(0, kNotStarted);
+
+  CommandBesideServers done;
+  std::optional<run::Ending> ending;
+  if (!failure) {
+    const auto program = runtime->start({.name = "client",
+                                         .line = servers->client_command(0) + " " + arguments,
+                                         .environment = {{api::kApiVariable, run.servers.api}},
+                                         .output = [&](std::string_view bytes) { done.output += bytes; },
+                                         .ended = [&](const run::Ending& how) { ending = how; }});
+    // The simulator's limit on messages is per operation. The client's operations are not visible here, so each second counts as one.
+    run::Time next = 0;
+    const auto has_ended = [&] {
+      if (runtime->now() >= next) runtime->operation_ended(), next = runtime->now() + run::kSecond;
+      return ending.has_value();
+    };
+    failure = program ? runtime->run_until(has_ended) : program.error();
+  }
+  ClientRunResult result;
+  servers->finish(result);
+  done.remarks = runtime->remarks();
+  std::ranges::copy(result.remarks, std::back_inserter(done.remarks));
+  if (!result.exits.empty()) done.remarks.push_back({"server-exited", result.exits.front().text()});
+  if (failure || !ending->has_status(0)) done.logs = folder.keep_logs();
+  if (!failure) return done;
+  for (const Warning& remark : done.remarks) *failure += "\n" + remark.text;
+  return Unexpected(*failure + "\nthe servers' logs are in " + done.logs);
+} catch (const std::runtime_error& error) {
+  return Unexpected(std::string(error.what()));
+}
+
+Result<ClientRunResult, std::string> run_system(const run::Scenario& config, const SystemRun& run, ClientRunHooks hooks) {
+  const ServersToRun& servers = run.servers;
+  if (servers.reads == "any") hooks.random_replicas = servers.at.empty() ? config.nodes : servers_in_urls(servers.at);
+  if (!servers.at.empty()) return run_at(config, servers, std::move(hooks));
+  if (!platform::is_linux())
+    return Unexpected<std::string>("starting servers needs Linux; start them yourself, and use --system with --at, or --client alone");
+  if (const std::optional<std::string> why = beyond_runtime(config, run.runtime)) return Unexpected(*why);
+  if (!servers.path.empty()) {
+    const Result<std::string, std::string> path = path_with(servers.path);
+    if (!path) return Unexpected(path.error());
+    setenv("PATH", path->c_str(), 1);
+  }
+  Result<Launch, std::string> launch = with_checks_of(servers, launch_of_run(servers, config));
+  if (!launch) return Unexpected(launch.error());
+  const auto is_path = [](const auto& variable) { return variable.first == "PATH"; };
+  if (!servers.path.empty() && std::any_of(launch->environment.begin(), launch->environment.end(), is_path))
+    return Unexpected("the server file's environment sets PATH, so its servers would not be taken from " + servers.path.front());
+  for (const std::string& choice : servers.choose) {
+    if (const std::optional<std::string> wrong = launch->fix(choice)) return Unexpected(*wrong);
+  }
+  launch->fail_on.insert(launch->fail_on.end(), run.fail_on.begin(), run.fail_on.end());
+  launch->rules.add(run.rules);
+  if (!servers.leader.empty()) launch->leader = servers.leader;
+  const Result<run::Choices, std::string> choices = launch->choose(config);
+  if (!choices) return Unexpected(choices.error());
+  try {
+    Result<ClientRunResult, std::string> result = run_with_servers(config, run, *launch, std::move(hooks));
+    if (result && !launch->choices.empty()) result->choices = *choices;
+    return result;
+  } catch (const std::runtime_error& error) {
+    return Unexpected(std::string(error.what()));
+  }
+}
+
+}  // namespace clio

@@ -1,0 +1,215 @@
+#include "src/simulator/tracer/files/files.hpp"
+
+#include <sys/inotify.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "src/simulator/tracer/files/file_system.hpp"
+
+namespace clio::tracer {
+namespace {
+
+constexpr std::string_view kTemporaryFolder = "/tmp";
+
+/// Whether a path leads into a named host's own /tmp. The folders and files of the real /tmp stay visible, because they may be the user's
+/// programs or data.
+bool is_private_temporary(std::string_view seen) {
+  if (!is_within(seen, kTemporaryFolder)) return false;
+  const std::string path = std::filesystem::path(seen).lexically_normal().string();
+  if (!is_within(path, kTemporaryFolder)) return false;
+  const std::size_t name = kTemporaryFolder.size() + 1;
+  if (path.size() <= name) return true;
+  FileStatus entry{};
+  return ::stat(path.substr(0, path.find('/', name)).c_str(), &entry) != 0 || S_ISSOCK(entry.st_mode);
+}
+
+/// "/tmp/x" for "//tmp/x", "../tmp/x" and the like, if what precedes the name "tmp" `is_root`. Other paths stay as they are.
+std::string with_plain_temporary(std::string_view seen, const auto& is_root) {
+  constexpr std::string_view kName = kTemporaryFolder.substr(1);
+  for (std::size_t at = seen.size(); at > 0 && (at = seen.rfind(kName, at - 1)) != std::string_view::npos;) {
+    if ((at == 0 || seen[at - 1] == '/') && is_within(seen.substr(at), kName) && is_root(std::string(seen.substr(0, at))))
+      return std::string("/").append(seen.substr(at));
+  }
+  return std::string(seen);
+}
+
+class SimulatedFiles final : public Files {
+ public:
+  SimulatedFiles(Agenda& agenda, const Options& options) : files_(agenda, options) {}
+
+  void add_calls(CallTable& table) override {
+    add_open_calls(table, files_);
+    add_status_calls(table, files_);
+    add_name_calls(table, files_);
+    add_listing_calls(table, files_);
+    add_disk_calls(table, files_);
+    add_aio_calls(table, files_);
+    add_mapping_calls(table, files_);
+    add_watch_calls(table, files_);
+  }
+
+  [[nodiscard]] std::string real_path(HostId host, std::string_view seen) override { return files_.real_path(host, seen); }
+  [[nodiscard]] std::string real_path(const Call& call, std::string_view seen) override { return files_.real_path(call, AT_FDCWD, seen); }
+
+  [[nodiscard]] std::string path_to_execute(Call& call, std::string_view seen) override {
+    std::string real = files_.real_path(call, AT_FDCWD, seen);
+    files_.inputs.reads(real.starts_with('/') ? real : call.path_of(AT_FDCWD) + "/" + real);
+    if (real == seen) return real;
+    // A relative path shows nothing real if it is the same between the seen paths as between the real ones.
+    const std::string folder = link_target(call.path_of(AT_FDCWD));
+    const auto from = [](const std::string& start, std::string_view to) {
+      return std::filesystem::path(to).lexically_normal().lexically_relative(start).string();
+    };
+    if (const std::string relative = from(folder, real); relative == from(files_.paths.seen(folder), seen)) return "./" + relative;
+    // Otherwise only its length can be hidden, which decides where the new stack begins.
+    constexpr std::size_t kPaddedLength = 512;
+    return real.insert(0, kPaddedLength - std::min(real.size(), kPaddedLength), '/');
+  }
+
+  [[nodiscard]] std::string with_seen_paths(std::string_view list) const override {
+    std::string result;
+    for (std::size_t end = list.find(':'); end != std::string_view::npos; end = list.find(':')) {
+      result += files_.paths.seen_if_inside(list.substr(0, end)) + ':';
+      list.remove_prefix(end + 1);
+    }
+    return result + files_.paths.seen_if_inside(list);
+  }
+
+  void created(const Call& call, const FileStatus& status) override { files_.created(status, wall_time(call)); }
+
+  [[nodiscard]] std::string with_real_paths(std::string_view text) const override { return files_.paths.with_real_paths(text); }
+
+  [[nodiscard]] std::vector<std::string> changed_inputs() const override { return files_.inputs.changed(); }
+  [[nodiscard]] Disk& disk_of(HostId host) override { return files_.disk_of(host); }
+  [[nodiscard]] const std::string& data_folder() const override { return files_.paths.data(); }
+  [[nodiscard]] std::string changed_outside() const override { return files_.changed_outside(); }
+  [[nodiscard]] std::string file_written_outside(HostId host) const override { return files_.file_written_outside(host); }
+  [[nodiscard]] const std::set<FileKey>& named_later() const override { return files_.named_later; }
+  void reseed(std::uint64_t seed) override { files_.reseed(seed); }
+
+  /// The kernel may have given these files the inode numbers of deleted ones, so what is known under those numbers must go.
+  void adopt_files(HostId host) override {
+    files_.disk_of(host).renew();
+    for (const FoundFile& file : files_below(files_.folder_of(host))) files_.created(file.status, kNever);
+  }
+
+ private:
+  FileSystem files_;
+};
+
+/// It holds the files that programs have removed, for as long as a power failure can bring them back.
+std::string bin_root(const Paths& paths) { return paths.data() + "/.clio-removed"; }
+
+std::uint64_t seed_of_disk(HostId host, std::uint64_t seed) { return Host(host, ~seed).random(); }
+
+void remove_own_folders(const Paths& paths) {
+  std::error_code ignored;
+  std::filesystem::remove_all(paths.shared_memory(), ignored);
+  std::filesystem::remove_all(bin_root(paths), ignored);
+}
+
+}  // namespace
+
+FileSystem::FileSystem(Agenda& agenda, Options given)
+    : options(std::move(given)), paths(options.data_folder), inodes(paths, options.date), agenda_(agenda) {
+  remove_own_folders(paths);  // of a run that was killed
+}
+
+FileSystem::~FileSystem() {
+  if (linked_by_snapshots().empty()) remove_own_folders(paths);  // else the next branch needs them
+}
+
+std::string FileSystem::folder_of(HostId host) const {
+  return paths.data() + "/" + (host < options.host_names.size() ? options.host_names[host] : "n" + std::to_string(host));
+}
+
+std::string FileSystem::folder_in_memory(const std::string& name) {
+  const std::string root = paths.shared_memory();
+  std::string folder = root + "/" + name;
+  if (::mkdir(root.c_str(), 0) == 0) ::chmod(root.c_str(), 0711);
+  // It may get the inode number of a file that was deleted.
+  if (FileStatus made{}; ::mkdir(folder.c_str(), 0) == 0 && ::chmod(folder.c_str(), 01777) == 0 && ::stat(folder.c_str(), &made) == 0)
+    created(made, kNever);
+  return folder;
+}
+
+std::string FileSystem::in_shared_memory(HostId host, std::string_view seen) {
+  return folder_in_memory(std::to_string(host)).append(seen.substr(kSharedMemoryFolder.size()));
+}
+
+std::string FileSystem::real_path(HostId host, std::string_view seen) {
+  if (options.host_names.empty()) return paths.real(seen);
+  const std::string plain = with_plain_temporary(seen, [](const std::filesystem::path& start) { return start.lexically_normal() == "/"; });
+  if (!is_private_temporary(plain)) return paths.real(seen);
+  return folder_in_memory(std::to_string(host) + "-tmp").append(plain.substr(kTemporaryFolder.size()));
+}
+
+std::string FileSystem::real_path(const Call& call, int folder, std::string_view seen) {
+  if (options.host_names.empty() || seen.starts_with('/')) return real_path(call.host().id, seen);
+  const std::string plain = with_plain_temporary(seen, [&](const std::string& start) {
+    const std::string real = resolved_path(call.path_of(folder) + "/" + start);
+    return real == "/" || real == paths.shared_memory();  // the parent of a host's own /tmp
+  });
+  return real_path(call.host().id, plain);
+}
+
+void FileSystem::created(const FileStatus& status, Nanos wall) {
+  inodes.created(key_of(status), wall);
+  for (auto& [host, disk] : disks_) disk.drop(key_of(status));
+}
+
+void FileSystem::writes_to(const Call& call, const std::string& path) {
+  constexpr std::size_t kNotedMax = 10'000;
+  if (!is_within(path, paths.data()) && written_outside_.size() < kNotedMax) written_outside_.emplace(path, call.host().id);
+}
+
+std::string FileSystem::changed_outside() const {
+  const auto exists = [](const auto& entry) { return ::access(entry.first.c_str(), F_OK) == 0; };
+  const auto found = std::find_if(written_outside_.begin(), written_outside_.end(), exists);
+  return found == written_outside_.end() ? "" : found->first;
+}
+
+std::string FileSystem::file_written_outside(HostId host) const {
+  for (const auto& [path, writer] : written_outside_) {
+    const bool is_of_runtime = path.find("/hsperfdata_") != std::string::npos || path.find("/__pycache__/") != std::string::npos;
+    FileStatus status{};
+    if (writer == host && !is_of_runtime && ::stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) && status.st_size > 0)
+      return path;
+  }
+  return "";
+}
+
+void FileSystem::reseed(std::uint64_t seed) {
+  seed_ = seed;
+  for (auto& [host, disk] : disks_) disk.reseed(seed_of_disk(host, seed));
+}
+
+void FileSystem::named(const Call& call, const std::string& path) {
+  ++name_changes;
+  writes_to(call, path);
+  if (FileStatus folder{}; ::stat(path.substr(0, path.rfind('/') + 1).c_str(), &folder) == 0)
+    inodes.set_modified(key_of(folder), wall_time(call));
+}
+
+void FileSystem::modified(const Call& call, const FileKey& file, const std::string& path) {
+  inodes.set_modified(file, wall_time(call));
+  if (watches.has_instances()) watches.report(resolved_path(path), IN_MODIFY);
+}
+
+Disk& FileSystem::disk_of(HostId host) {
+  if (const auto found = disks_.find(host); found != disks_.end()) return found->second;
+  const std::uint64_t seed = seed_of_disk(host, seed_);
+  return disks_.try_emplace(host, agenda_, seed, folder_of(host), bin_root(paths) + "/" + std::to_string(host)).first->second;
+}
+
+Disk* FileSystem::disk_with(const Call& call, const std::string& path) {
+  return options.tracks_syncs && is_within(resolved_path(path), folder_of(call.host().id)) ? &disk_of(call.host().id) : nullptr;
+}
+
+Nanos FileSystem::time_of_sync(const Call& call) const { return options.syncs ? options.syncs(call.host().id) : options.sync_time; }
+
+std::unique_ptr<Files> Files::make(Agenda& agenda, const Options& options) { return std::make_unique<SimulatedFiles>(agenda, options); }
+
+}  // namespace clio::tracer

@@ -1,0 +1,150 @@
+#pragma once
+
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "src/simulator/tracer/clock_page.hpp"
+#include "src/simulator/tracer/files/files.hpp"
+#include "src/simulator/tracer/network/network.hpp"
+#include "src/simulator/tracer/process_table.hpp"
+#include "src/simulator/tracer/scheduler.hpp"
+#include "src/simulator/tracer/signals.hpp"
+#include "src/simulator/tracer/snapshot/snapshot.hpp"
+#include "src/simulator/tracer/spawner.hpp"
+#include "src/simulator/tracer/traps/trap_table.hpp"
+
+namespace clio::tracer {
+
+/// The simulator: it owns the parts, and keeps the programs of its caller.
+class Kernel final : public Simulator {
+ public:
+  explicit Kernel(Options options);
+  ~Kernel() override;
+  Kernel(const Kernel&) = delete;
+  Kernel& operator=(const Kernel&) = delete;
+
+  [[nodiscard]] Nanos now() const override { return agenda_.now(); }
+  [[nodiscard]] Nanos time_of_output() const override { return written_at_.value_or(now()); }
+  void at(Nanos when, std::function<void()> then) override;
+  void at_rank(Nanos when, std::uint32_t rank, std::function<void()> then) override;
+  bool step() override;
+
+  [[nodiscard]] ProgramId start(Command command) override;
+  bool send(ProgramId program, std::string_view bytes) override;
+  void close_input(ProgramId program) override;
+  void ask_to_end(ProgramId program) override;
+  void kill(ProgramId program) override;
+
+  [[nodiscard]] TrapTable& traps() override { return traps_; }
+  void set_paused(HostId id, bool paused) override;
+  void set_drift(HostId id, std::int64_t parts_per_million) override { host(id).drift_ppm = parts_per_million; }
+  void set_clock_offset(HostId id, Nanos offset) override;
+  void go_silent(HostId id) override { network_->set_silent(id, true); }
+  Aftermath forget_unsynced(HostId id, Outage outage) override { return on_disk(id, &Disk::forget_unsynced, outage); }
+  void during_sync(HostId id, std::function<void()> then) override;
+  void sync_disk(HostId id) override { on_disk(id, &Disk::end_sync_of_all, UINT64_MAX); }
+  std::uint64_t set_disk_trouble(HostId id, DiskTrouble trouble) override { return files_->disk_of(id).set_trouble(trouble); }
+  std::string corrupt_file(HostId id, bool whole_sector) override { return on_disk(id, &Disk::corrupt, whole_sector); }
+  bool is_damaged(HostId id) override { return on_disk(id, &Disk::is_damaged); }
+  void repair_files(HostId id) override { on_disk(id, &Disk::repair); }
+  void adopt_files(HostId id) override { files_->adopt_files(id); }
+  [[nodiscard]] std::string temporary_folder(HostId id) override { return has_named_hosts() ? files_->real_path(id, "/tmp") : ""; }
+  [[nodiscard]] std::string file_written_outside(HostId id) override { return files_->file_written_outside(id); }
+  void end_setup(HostId id) override { on_disk(id, &Disk::end_setup); }
+  void reset_connections(HostId id) override { network_->reset_connections(id); }
+  void reset_link(HostId one, HostId other) override { network_->reset_link(one, other); }
+  void repeat_old_datagrams(HostId id) override { network_->repeat_old_datagrams(id); }
+  void ask_again() override { network_->ask_again(); }
+  void assign_port(std::uint16_t port, HostId id) override { network_->assign_port(port, id); }
+  [[nodiscard]] bool listening(std::uint16_t port) const override { return network_->listening(port); }
+  [[nodiscard]] std::vector<Listener> listeners(HostId id) const override { return network_->listeners(id); }
+  [[nodiscard]] std::vector<std::string> remarks() const override { return remarks_; }
+  [[nodiscard]] std::vector<RefusedCall> refused_calls(ProgramId program) const override;
+  [[nodiscard]] std::string with_real_paths(std::string_view text) const override { return files_->with_real_paths(text); }
+
+  [[nodiscard]] bool freeze() override;
+  [[nodiscard]] std::optional<int> branch() override;
+  [[nodiscard]] std::string obstacle() const override;
+  void reseed(std::uint64_t seed) override;
+  void watch_output(std::function<void(HostId, std::string_view)> watcher) override { output_watcher_ = std::move(watcher); }
+  [[nodiscard]] int hand_over(HostId id) override;
+
+  /// Throws Error if programs cannot be traced here.
+  void try_tracing();
+
+  // For the parts.
+  [[nodiscard]] const Options& options() const { return options_; }
+  [[nodiscard]] Agenda& agenda() { return agenda_; }
+  [[nodiscard]] Host& host(HostId id);
+  [[nodiscard]] bool has_named_hosts() const { return !options_.host_names.empty(); }
+  /// The name that gethostname(2) gives on a host.
+  [[nodiscard]] std::string host_name(HostId id) const;
+  /// One more than the highest host that exists so far.
+  [[nodiscard]] HostId host_count() const;
+  [[nodiscard]] Files& files() { return *files_; }
+  [[nodiscard]] const CallTable& calls() const { return calls_; }
+  [[nodiscard]] Watchdog& watchdog() { return watchdog_; }
+  [[nodiscard]] ClockPage& clock_page() { return clock_page_; }
+  [[nodiscard]] Spawner& spawner() { return spawner_; }
+  [[nodiscard]] Scheduler& scheduler() { return scheduler_; }
+  [[nodiscard]] SignalSender& signals() { return signals_; }
+  [[nodiscard]] ProcessTable& processes() { return processes_; }
+  /// `what` is told once, of the first program that does it.
+  void remark(const Program& program, const std::string& what);
+  void add_output(Program& program, Program::Output output);
+  /// A process other than its first one dies of this signal, by its own fault.
+  void child_crashed(const Program& program, int signal);
+  /// As Command::part_ended.
+  void part_ended(const Program& program, int status);
+  /// Its first process has ended, or after ask_to_end() its last one.
+  void program_ended(const Program& program, int status);
+
+ private:
+  /// Calls back after the program's output so far.
+  void tell_caller(const Program& program, std::function<void(int)> Command::*callback, int number);
+  template <class Result, class... Parameters, class... Arguments>
+  Result on_disk(HostId id, Result (Disk::*act)(Parameters...), Arguments... arguments) try {
+    return (files_->disk_of(id).*act)(arguments...);
+  } catch (const Error& error) {
+    agenda_.at(now(), [why = std::string(error.what())] { throw Error(why); });
+    return Result();
+  }
+  /// Notes the inherited variables, unless Options::inputs has them, and remarks on the files that have changed.
+  void hold_to_inputs();
+  /// What programs have done that no snapshot can take back. Empty if there is nothing.
+  [[nodiscard]] std::string lasting_change() const;
+  /// As programs get it.
+  [[nodiscard]] std::optional<std::string> inherited_variable(const char* name) const;
+  [[nodiscard]] CallTable all_calls() const;
+  [[nodiscard]] std::vector<std::string> environment_of(const Command& command) const;
+  [[nodiscard]] std::shared_ptr<Program> program_with(ProgramId id) const;
+  [[nodiscard]] std::shared_ptr<Description> output_of(Program& program, bool errors);
+  void deliver_output(ProgramId id);
+
+  Options options_;
+  Agenda agenda_;
+  std::map<HostId, Host> hosts_;
+  std::unique_ptr<Network> network_;
+  std::unique_ptr<Files> files_;
+  CallTable calls_;
+  Watchdog watchdog_;
+  ClockPage clock_page_{!options_.has_old_timing};
+  Spawner spawner_;
+  Scheduler scheduler_;
+  SignalSender signals_{*this};
+  TrapTable traps_{*this};
+  ProcessTable processes_{*this};
+  std::map<ProgramId, std::shared_ptr<Program>> programs_;
+  ProgramId started_ = 0;
+  std::function<void()> due_callback_;  ///< the caller's, with which step() ends
+  std::vector<std::string> remarks_;
+  std::unique_ptr<Snapshot> snapshot_;  ///< the one that this process holds, or is a branch of
+  std::string why_not_frozen_;
+  std::function<void(HostId, std::string_view)> output_watcher_;
+  std::optional<Nanos> written_at_;  ///< of the output that is being handed over
+  const Program* writer_ = nullptr;  ///< while that is called
+};
+
+}  // namespace clio::tracer

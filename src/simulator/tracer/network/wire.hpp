@@ -1,0 +1,38 @@
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <vector>
+
+#include "src/simulator/tracer/agenda.hpp"
+#include "src/simulator/tracer/network/kept_packets.hpp"
+#include "src/simulator/tracer/network/old_datagrams.hpp"
+#include "src/simulator/tracer/network/ports.hpp"
+#include "src/simulator/tracer/network/unix_names.hpp"
+
+namespace clio::tracer {
+
+class Connection;
+
+struct PortSpace {
+  Ports tcp, udp;
+};
+
+/// What all sockets of a run share.
+struct Wire {
+  Agenda& agenda;
+  std::function<Fate(const Packet&)> fate;  ///< of Options, but never empty; so are the next two
+  std::function<void(const Packet&, const Fate&)> arrived;
+  std::function<void(const Packet&)> stays;
+  KeptPackets kept;
+  bool has_named_hosts = false;
+  std::map<HostId, PortSpace> port_spaces;             ///< hosts without names all use that of host 0
+  std::vector<std::weak_ptr<Connection>> connections;  ///< oldest first
+  UnixNames unix_names;
+  OldDatagrams old_datagrams{agenda};
+
+  [[nodiscard]] PortSpace& ports_of(HostId host) { return port_spaces[has_named_hosts ? host : 0]; }
+};
+
+}  // namespace clio::tracer

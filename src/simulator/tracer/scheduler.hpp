@@ -1,0 +1,46 @@
+#pragma once
+
+#include <cstdio>
+#include <memory>
+#include <random>
+#include <vector>
+
+#include "src/simulator/tracer/process.hpp"
+#include "src/simulator/tracer/spin_probe.hpp"
+
+namespace clio::tracer {
+
+/// Decides by the seed which thread runs, and takes it from one system call to the next.
+///
+/// At most one real thread runs, and only inside of run_turn(). A thread is runnable if it is ready, its process is not stopped, and its
+/// host is not paused. Only the running thread begins to wait or is held. A wait may end for no reason, so a woken call is handled again.
+class Scheduler {
+ public:
+  Scheduler(Kernel& kernel, const Options& options);
+
+  /// Ends a thread's wait. Its call, if it has one, is handled again.
+  void wake(Thread& thread);
+  /// After the thread's state changed, its process was stopped or continued, or its host paused.
+  void reconsider(Thread& thread);
+
+  [[nodiscard]] bool has_work() const { return !runnable_.empty(); }
+  /// Runs one thread for some calls. Precondition: has_work(). Throws Error.
+  void run_turn();
+  void reseed(std::uint64_t seed) { random_.seed(seed); }
+
+ private:
+  bool finish_call(Thread& thread);
+  Outcome handle(Call& call);
+  void run_to_next_call(Thread& thread);
+  Probed run_to_stop(Thread& thread);
+  void read_counter(Thread& thread);
+  void look_at_cpu_time(Thread& thread);
+  void suspend(Thread& thread, Nanos until);
+
+  Kernel& kernel_;
+  std::mt19937_64 random_;
+  std::vector<Thread*> runnable_;
+  std::unique_ptr<std::FILE, int (*)(std::FILE*)> log_;
+};
+
+}  // namespace clio::tracer

@@ -1,0 +1,30 @@
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "src/simulator/tracer/traps.hpp"
+#include "src/simulator/tracer/traps/program_file.hpp"
+
+namespace clio::tracer {
+
+struct FoundSites : Sites {
+  struct GoLine {
+    std::uint64_t address = 0;
+    const std::string* file = nullptr;
+    int number = 0;
+  };
+
+  std::uint64_t to_offset = 0;        ///< added to an address, it gives the position in the file
+  std::vector<GoLine> go_lines = {};  ///< by address
+  std::set<std::string, std::less<>> go_files = {};
+};
+
+/// Throws Error if the file is damaged.
+[[nodiscard]] FoundSites find_sites(const std::string& path);
+/// For programs of Go 1.18 and later.
+void add_go_sites(const ProgramFile& program, FoundSites& sites);
+
+}  // namespace clio::tracer

@@ -1,0 +1,45 @@
+// Tested by tests/gate/shard_test.cpp and tests/report/merged_verdicts_test.cpp.
+#include "src/support/text/shard.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+namespace clio {
+namespace {
+
+constexpr std::uint64_t kMostShards = 100'000;
+
+}  // namespace
+
+std::string text_of(const Shard& shard) { return std::to_string(shard.number) + "/" + std::to_string(shard.of); }
+
+Result<Shard, std::string> shard_named(std::string_view text) {
+  Shard shard;
+  const char* const end = text.data() + text.size();
+  const auto [slash, wrong] = std::from_chars(text.data(), end, shard.number);
+  if (wrong == std::errc() && slash != end && *slash == '/') {
+    const auto [behind, also_wrong] = std::from_chars(slash + 1, end, shard.of);
+    if (also_wrong == std::errc() && behind == end && shard.number >= 1 && shard.number <= shard.of && shard.of <= kMostShards)
+      return shard;
+  }
+  return Unexpected("found \"" + std::string(text) + "\"; expected one of several shares, from 1/8 to 8/8");
+}
+
+bool has_key(const Shard& shard, const Value& key) {
+  std::uint64_t hash = 14695981039346656037u;  // FNV-1a, and then its upper bits, which depend on all characters
+  for (const char c : key.to_json()) hash = (hash ^ static_cast<unsigned char>(c)) * 1099511628211u;
+  return (hash >> 20) % shard.of == shard.number - 1;
+}
+
+std::string gap_in(std::vector<std::pair<Shard, std::string>> shards) {
+  std::stable_sort(shards.begin(), shards.end(), [](const auto& a, const auto& b) { return a.first.number < b.first.number; });
+  std::uint64_t next = 1;
+  for (std::size_t i = 0; i < shards.size() && shards[i].first.number <= next; ++i, ++next) {
+    const auto& [shard, place] = shards[i];
+    if (shard.number < next) return "shard " + text_of(shard) + " is there twice: " + shards[i - 1].second + " and " + place;
+  }
+  const std::uint64_t of = shards.front().first.of;
+  return next <= of ? "shard " + text_of(Shard{next, of}) + " is missing" : "";
+}
+
+}  // namespace clio

@@ -1,0 +1,59 @@
+// Tested by tests/api/try_test.py and tests/servers/start_test.py.
+#include "src/testing/gate/client_doubts.hpp"
+
+#include <algorithm>
+#include <regex>
+#include <set>
+
+#include "adapters/text/utf8.hpp"
+#include "checker/support/listed.hpp"
+#include "src/simulator/api/api.hpp"
+#include "src/simulator/api/pattern.hpp"
+
+namespace clio::gate {
+
+std::string remark_on_rules(const std::string& api_text, const History& history, std::span<const OpId> operations) {
+  using enum api::Meaning;
+  const api::Api api = api::api_in(Members(parsed(api_text), ""));
+  std::map<api::Meaning, const char*> used;  // a response that contains the value needs no explanation
+  for (const OpId op : operations) {
+    if (history.status(op) != Status::ok) continue;
+    if (history.kind(op) == Kind::write) used[acknowledged] = " acknowledges a write";
+    if (history.kind(op) == Kind::read && history.value_at(history.value(op)).is_null()) used[missing] = " means that the key is missing";
+    if (history.kind(op) == Kind::cas)
+      used[history.success(op) ? swapped : mismatch] =
+          history.success(op) ? " means that a cas succeeded" : " means that a cas did not match";
+  }
+  const auto quoted_rule = [](const std::string& rule) { return "'" + api::abbreviated(rule) + "'"; };
+  std::vector<std::string> claims;
+  for (const auto& [meaning, claim] : used) claims.push_back(listed(api.rules_for(meaning), "or", quoted_rule) + claim);
+  if (claims.empty()) return "";
+  return "This assumes that the response " + joined(claims, ", and that ") + ". If that is wrong, pass " +
+         (used.contains(missing) ? "--no-missing or " : "") + "--unknown PATTERN to clio try, or edit the rules in the gate.";
+}
+
+std::string remark_on_wrapped_values(const History& history) {
+  constexpr std::size_t kLengthMax = 1000, kReadsMin = 3;
+  if (history.object() != Object::register_) return "";
+  std::set<std::pair<KeyId, std::string>> written;
+  std::vector<std::pair<KeyId, std::string>> texts;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (history.kind(op) == Kind::write) written.emplace(history.key(op), history.value_at(history.value(op)).to_json());
+    if (history.kind(op) != Kind::read || history.status(op) != Status::ok) continue;
+    const Value value = history.value_at(history.value(op));
+    if (value.as_int() != nullptr) return "";
+    if (!value.is_null()) texts.emplace_back(history.key(op), shortened(value.to_json(), kLengthMax));
+  }
+  const auto wraps_value = [&, number = std::regex("[0-9]+")](const std::pair<KeyId, std::string>& read) {
+    return std::any_of(std::sregex_iterator(read.second.begin(), read.second.end(), number), std::sregex_iterator(),
+                       [&](const std::smatch& found) {
+                         return written.contains({read.first, found.str()});
+                       });
+  };
+  if (texts.size() < kReadsMin || !std::ranges::all_of(texts, wraps_value)) return "";
+  return "Every read returned the written number inside a text or a list, such as " + shortened(texts.front().second, 60) +
+         ". This is probably not a bug of the store: the client must parse the response, and return only the number.";
+}
+
+}  // namespace clio::gate

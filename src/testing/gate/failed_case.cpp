@@ -1,0 +1,215 @@
+// Tested by tests/gate/known_test.cpp and tests/cli/transcripts/gate.txt.
+#include "src/testing/gate/failed_case.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+#include <sstream>
+
+#include "adapters/format.hpp"
+#include "adapters/text/shell_word.hpp"
+#include "src/simulator/run/fault_table.hpp"
+#include "src/support/text/joined.hpp"
+#include "src/support/text/words.hpp"
+#include "src/testing/gate/known_entries.hpp"
+#include "src/testing/gate/report_words.hpp"
+#include "src/testing/gate/timeline.hpp"
+#include "src/testing/search/scenario_edits.hpp"
+
+namespace clio::gate {
+namespace {
+
+constexpr const char* kIndent = "  ";
+
+/// "1 new bug in 48 runs, and 1 known (#412, in 4 runs)".
+std::string summary_text(const CaseResult& one) {
+  const std::string bugs = counted(one.bugs.size(), one.expect.known.empty() ? "bug" : "new bug") + " in " + counted(one.runs, "run");
+  const std::string others = findings_text(one, false);
+  std::string text = one.bugs.size() == kBugsMax ? "at least " + bugs : !one.bugs.empty() ? bugs : counted(one.runs, "run");
+  if (one.bugs.empty() && !others.empty()) text = one.runs == 0 ? others : text + ", " + others;
+  if (one.known.empty()) return text;
+  const auto with_runs = [](const KnownRuns& seen) { return seen.name + ", in " + counted(seen.runs, "run"); };
+  return text + (one.bugs.empty() ? "" : ", and " + std::to_string(one.known.size()) + " known") + " (" +
+         joined(one.known, "; ", with_runs) + ")";
+}
+
+/// "linearizable is violated: lost write, in 3 runs, first under seed 1".
+std::string title_text(const CaseResult& one, const Failure& failure) {
+  const bool is_named = failure.grade == Grade::not_available || failure.bug.starts_with(run::kFailedCheck);
+  std::string title(is_named && !failure.bug.empty() ? failure.bug : meaning_of(failure.grade));
+  if (failure.model != nullptr) title = std::string(failure.model->id) + " is violated";
+  if (failure.model != nullptr && !failure.anomaly_title.empty()) title += ": " + failure.anomaly_title;
+  const auto bug = std::ranges::find(one.bugs, failure.bug, &Bug::reason);
+  const std::uint64_t runs = bug != one.bugs.end() ? bug->runs : failure.bug.empty() ? one.grades.at(failure.grade) : 1;
+  const bool is_first = bug == one.bugs.end() || bug->first_seed == failure.seed;
+  return title +
+         (runs == 1 ? ", under seed " : ", in " + counted(runs, "run") + (is_first ? ", first under seed " : ", such as that of seed ")) +
+         std::to_string(failure.seed);
+}
+
+/// "crashes" for "crash". A fault of the user's keeps its name.
+std::string in_plural(const std::string& kind) {
+  const run::FaultType* const type = run::fault_type_named(kind);
+  if (kind == run::kMembersName || kind == run::kVersionsName) return "a change of " + kind;
+  if (type == nullptr) return kind == run::kPowerFailure ? kind + "s" : kind;
+  return !type->words.several.empty() ? std::string(type->words.several)
+                                      : (type->words.one.empty() ? kind : std::string(type->words.one)) + "s";
+}
+
+/// "smallest run: 7 operations, 2 crashes, 1 pause; it needs crashes, and perhaps pauses".
+std::string faults_text(const Failure& failure) {
+  const bool is_shrunk = failure.operations_before + failure.faults_before > 0;
+  const std::string faults = failure.injected.empty() ? "no faults" : joined(failure.injected, ", ");
+  if (!is_shrunk) {
+    const std::string why = failure.shrinking.empty() ? "" : "not shrunk: " + failure.shrinking;
+    return failure.injected.empty() ? why : "the whole run had " + faults + (why.empty() ? "" : "; " + why);
+  }
+  std::string text = "smallest run: " + counted(failure.operations_after, "operation") + ", " + faults;
+  if (const std::string needs = needed_kinds_text(failure); !needs.empty()) text += "; it needs " + needs;
+  return failure.shrinking.empty() || failure.shrinking == run::kShrinkLimitReached ? text : text + "; " + failure.shrinking;
+}
+
+/// Empty if more time would not help.
+std::string further_shrinking(const GateResult& result, const CaseResult& one, const Failure& failure, const Rerun& rerun) {
+  constexpr std::uint64_t kSecondsMin = 600;
+  constexpr std::uint64_t kSmallEnough = 4;  // operations and faults
+  if (failure.operations_before > 0 && failure.operations_after + failure.faults_after <= kSmallEnough) return "";
+  if (rerun.command.empty() || (failure.shrinking != run::kShrinkLimitReached && !failure.shrinking.starts_with(run::kShrinkInterrupted)))
+    return "";
+  const bool is_alone = std::ranges::all_of(result.cases, [&](const CaseResult& other) { return other.subject == one.subject; });
+  return rerun.command + (is_alone || rerun.command.find(" --only ") != std::string::npos ? "" : " --only " + shell_quoted(one.subject)) +
+         " --from " + std::to_string(failure.seed) + " --seeds 1 --shrink " +
+         std::to_string(std::max(kSecondsMin, result.elapsed_ms / 1000 / 60 * 120));
+}
+
+/// The last lines of each part of the output. A part is a heading, which says whose lines follow, and the indented lines below it.
+std::string ends_of_parts(const std::string& output, std::size_t lines_max) {
+  constexpr std::size_t kLinesOfPartMin = 3;
+  std::vector<std::pair<std::string, std::vector<std::string>>> parts(1);
+  std::istringstream in(output);
+  for (std::string line; std::getline(in, line);) {
+    const bool is_heading = lines_max >= kLinesOfPartMin && !line.starts_with(' ') && in.peek() == ' ';
+    if (is_heading) parts.emplace_back().first = line + "\n";
+    if (!is_heading) parts.back().second.push_back(line + "\n");
+  }
+  if (parts.size() > 1) lines_max = std::max(kLinesOfPartMin, lines_max / (parts.size() - 1));
+  std::string text;
+  for (const auto& [heading, lines] : parts) {
+    text += heading;
+    for (std::size_t i = lines.size() - std::min(lines.size(), lines_max); i < lines.size(); ++i) text += lines[i];
+  }
+  return text;
+}
+
+/// What a program has said. The folder has the rest of what a server said.
+std::string output_text(const Failure& failure) {
+  constexpr std::size_t kLinesMax = 8;
+  if (failure.output.empty()) return "";
+  const std::size_t lines_max = failure.grade == Grade::not_available ? kLinesMax : failure.grade == Grade::nothing_done ? 1 : SIZE_MAX;
+  return indented(printable_text(ends_of_parts(failure.output, lines_max)), "    ") + "\n";
+}
+
+std::string sign_of(ExitStatus outcome, const Palette& palette) {
+  return palette.sign(outcome == ExitStatus::violated ? Answer::violated : Answer::unknown) + " ";
+}
+
+std::string bug_text(const GateResult& result, const CaseResult& one, Failure failure, const Rerun& rerun, std::size_t width,
+                     const Palette& palette) {
+  const auto paragraph = [&](const std::string& text) { return text.empty() ? "" : wrapped(printable(text), width, kIndent) + "\n"; };
+  const auto line = [](const char* label, const std::string& text) {
+    return text.empty() ? "" : kIndent + (label + printable(text)) + "\n";
+  };
+  // The timeline has the lines of its operations.
+  const auto located = [&](const std::string& text) { return with_file(text, failure.timeline.empty() ? failure.history : ""); };
+  std::string text = "\n" + sign_of(exit_status_of(failure.grade), palette) +
+                     palette.bad(wrapped(printable(one.name + ": " + title_text(one, failure)), width, kIndent).substr(2)) + "\n";
+  const bool is_in_title = failure.model != nullptr && failure.names_model;
+  if (failure.model != nullptr) text += timeline_text(failure, "    ");
+  text += paragraph(located(failure.explanation));
+  if (failure.timeline.empty() && !picture_text(failure).empty()) text += indented(printable_lines(picture_text(failure)), "    ") + "\n";
+  const std::size_t choices =
+      failure.grade == Grade::not_run ? std::min(failure.what.find(kChoiceBegin), failure.what.size()) : failure.what.size();
+  text += paragraph(!is_in_title ? failure.what.substr(0, choices) : failure.further.empty() ? "" : "also: " + failure.further);
+  if (choices < failure.what.size()) text += indented(printable_text(failure.what.substr(choices + 1)), kIndent) + "\n";  // to be copied
+  text += output_text(failure);
+  if (failure.model == nullptr) text += timeline_text(failure, "    ");
+  const std::string faults = faults_text(failure);
+  failure.meanwhile.clear();
+  failure.injected.clear();
+  if (one.source != Source::simulated) failure.cause.clear();  // it lists the faults
+  for (std::string& remark : failure.remarks) remark = failure.model == nullptr ? remark : with_file(remark, failure.history);
+  for (const std::string& cause : cause_paragraphs(failure)) text += paragraph(cause);
+  text += paragraph(faults);
+  const std::string folder = folder_of(result, failure), page = folder + "/report.html";
+  std::error_code missing;
+  text += (std::filesystem::exists(page, missing) ? line("report: ", page) : line("folder: ", folder)) + line("replay: ", failure.command);
+  return text + line("shrink further: ", further_shrinking(result, one, failure, rerun)) + entry_lines(failure, width, kIndent);
+}
+
+/// The first run of each bug, and of each other kind of finding.
+std::vector<const Failure*> shown_failures(const CaseResult& one) {
+  std::vector<const Failure*> shown = distinct_failures_of(one);
+  std::set<Grade> grades;
+  std::erase_if(shown, [&](const Failure* failure) { return !grades.insert(failure->grade).second && failure->bug.empty(); });
+  return shown;
+}
+
+}  // namespace
+
+std::string needed_kinds_text(const Failure& failure) {
+  std::vector<std::string> kinds;
+  const bool needs_power = std::ranges::count(failure.needed_kinds, run::kPowerFailure) > 0;
+  for (const std::string& kind : failure.needed_kinds) {
+    if (!failure.needed_holds.empty() && kind == name_of(run::Fault::Kind::threads)) continue;
+    if (!needs_power || kind != name_of(run::Fault::Kind::crash)) kinds.push_back(in_plural(kind));
+  }
+  kinds.insert(kinds.end(), failure.needed_holds.rbegin(), failure.needed_holds.rend());
+  std::vector<std::string> untested = failure.untested_kinds;
+  if (!failure.needed_holds.empty()) std::erase(untested, name_of(run::Fault::Kind::threads));
+  if (needs_power) std::erase(untested, name_of(run::Fault::Kind::crash));
+  return listed(kinds) + (kinds.empty() || untested.empty() ? "" : ", and perhaps " + listed(untested, "or", in_plural));
+}
+
+std::string entry_lines(const Failure& failure, std::size_t width, const std::string& indent) {
+  std::string text;
+  for (std::size_t i = 0; i < failure.entries.size(); ++i) {
+    text += indent + (i == 0 ? "to suppress it," : "and") + " add to \"known\": " + printable(entry_text(failure.entries[i])) + "\n";
+    if (i < failure.entry_notes.size() && !failure.entry_notes[i].empty())
+      text += wrapped(printable(failure.entry_notes[i]), width, indent + "  ") + "\n";
+  }
+  return text;
+}
+
+std::string timeline_text(const Failure& failure, const std::string& indent) {
+  std::string text;
+  for (const std::string& line : failure.timeline) text += indent + printable(line) + "\n";
+  return text;
+}
+
+std::string bugs_text(const GateResult& result, const CaseResult& one, const Rerun& rerun, std::size_t width, const Palette& palette) {
+  std::string text;
+  for (const Failure* failure : shown_failures(one)) text += bug_text(result, one, *failure, rerun, width, palette);
+  return text;
+}
+
+std::string case_summary_text(const GateResult& result, const CaseResult& one, std::size_t width, const Palette& palette) {
+  const bool has_bugs = !shown_failures(one).empty();
+  CaseResult told = one;
+  if (result.interrupted && !one.complete) {  // the last line says that
+    told.complete = true;
+    told.complaints.clear();
+  }
+  std::set<std::string> said;
+  std::string checks;
+  for (const Check& check : checks_of(one.canary ? one : told)) {
+    const bool is_shown = !one.canary && has_bugs && (check.grade == Grade::violated || !check.failures.empty());
+    const bool is_moot = result.interrupted && one.runs == 0;
+    if (check.standing != CheckStanding::met && !is_shown && !is_moot && said.insert(check.message).second)
+      checks += wrapped(printable(check.message), width, kIndent) + "\n";
+  }
+  if (checks.empty() && !has_bugs && result.cases.size() == 1) return "";
+  return sign_of(exit_status_of(one), palette) +
+         palette.bad(wrapped(printable(one.name + ": " + summary_text(one)), width, kIndent).substr(2)) + "\n" + checks;
+}
+
+}  // namespace clio::gate

@@ -1,0 +1,123 @@
+// Tested by tests/maelstrom/swarm_test.cpp.
+#include "src/testing/maelstrom/swarm.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "src/simulator/run/fault_table.hpp"
+#include "src/simulator/run/network.hpp"
+#include "src/simulator/run/time_scale.hpp"
+#include "src/simulator/run/time_units.hpp"
+#include "src/support/text/commas.hpp"
+#include "src/support/text/joined.hpp"
+#include "src/testing/maelstrom/run.hpp"
+
+namespace clio::maelstrom {
+namespace {
+
+Micros scale_of(const Test& test) { return test.swarm->scale != 0 ? test.swarm->scale : run::kUsualScale; }
+
+/// Lists the links that a partition cuts.
+void list_blocked_links(Fault& fault, std::size_t nodes) {
+  if (fault.kind != Fault::Kind::partition) return;
+  for (std::size_t from = 0; from < nodes; ++from) {
+    for (std::size_t to = 0; to < nodes; ++to) {
+      if (run::cuts(fault, nodes, run::node_at(from), run::node_at(to), fault.at))
+        fault.blocked.emplace_back(run::node_at(from), run::node_at(to));
+    }
+  }
+  fault = {.kind = fault.kind, .at = fault.at, .until = fault.until, .blocked = std::move(fault.blocked)};
+}
+
+}  // namespace
+
+Result<run::Swarm, std::string> swarm_of_nodes(std::string_view list) {
+  const std::vector<std::string> items = split_at_commas(faults_in_microseconds(list));
+  for (const std::string& item : items) {
+    if (item.find('=') != std::string::npos && !item.starts_with("scale="))
+      return Unexpected("found \"" + item + "\"; Maelstrom's nodes take no parameter but scale");
+  }
+  std::vector<run::Swarm::Kind> kinds;
+  for (const run::FaultType& type : run::fault_table()) {
+    if (type.in_nodes) kinds.push_back({std::string(type.name), std::string(*type.in_nodes)});
+  }
+  const auto in_its_words = [](std::string text) {
+    for (std::size_t at = 0; (at = text.find("crash", at)) != std::string::npos;) text.replace(at, 5, "kill");
+    return text;
+  };
+  Result<run::Swarm, std::string> swarm = run::swarm_named(joined(items, ","), kinds);
+  if (!swarm) return Unexpected(in_its_words(swarm.error()));
+  swarm->list = in_its_words(swarm->list);
+  return swarm;
+}
+
+Scenario world_of(const Test& test) {
+  Scenario world{.seed = test.seed, .nodes = test.nodes.size()};
+  if (!test.swarm) return world;
+  world.faults.swarm = test.swarm;
+  world.faults.swarm->scale = scale_of(test);
+  run::draw_world(world, {});
+  if (test.runtime != RuntimeKind::sim) world.faults.clock_every = 0;
+  // Maelstrom calls a run invalid in which some kind of operation never succeeds. So the last third is calm.
+  world.duration = test.time_limit / 3 * 2;
+  if (test.scenario) world.schedule = test.scenario->schedule;
+  return world;
+}
+
+Test with_seed(Test test, std::uint64_t seed) {
+  test.seed = seed;
+  if (!test.swarm) return test;
+  run::Random random = run::Random(seed).fork(run::kWorld).fork(run::hash_of("maelstrom"));
+  const auto draw = [&]<class Value>(std::string_view option, Value& setting, auto value) {
+    if (!test.given.contains(option)) setting = static_cast<Value>(value);
+  };
+  const Micros scale = scale_of(test);
+  draw("--concurrency", test.concurrency, test.nodes.size() * (test.workload == Workload::lin_kv ? 2 : 1) * (1 + random.below(2)));
+  // A worker waits up to 5 s for a node that is away.
+  draw("--time-limit", test.time_limit, (random.across(12 * scale, 36 * scale) / kSecond + 24) * kSecond);
+  draw("--rate", test.rate, std::ceil(static_cast<double>(random.across(400, 1200) * kSecond) / static_cast<double>(test.time_limit)));
+  draw("--key-count", test.key_count, random.across(1, 16));
+  draw("--max-txn-length", test.max_txn_length, 2 + random.below(5));
+  draw("--max-writes-per-key", test.max_writes_per_key, random.across(8, 64));
+  draw("--topology", test.topology, random.below(std::size(kTopologyNames)));
+  draw("--latency-dist", test.latency_distribution, random.below(std::size(kLatencyDistributionNames)));
+  draw("--latency", test.latency, world_of(test).faults.lag / kMillisecond * kMillisecond);
+  return test;
+}
+
+std::vector<Fault> schedule_of(const Scenario& world) {
+  std::vector<Fault> schedule;
+  for (const auto& [kind, ratio] :
+       {std::pair{Fault::Kind::loss, world.faults.loss}, {Fault::Kind::duplication, world.faults.duplication}}) {
+    if (ratio > 0) schedule.push_back({.kind = kind, .until = world.duration, .ratio = ratio});
+  }
+  for (Fault& fault :
+       draw_schedule(world.faults, world.nodes, world.nodes, false, world.duration, run::Random(world.seed).fork(run::kSchedule))) {
+    list_blocked_links(fault, world.nodes);
+    schedule.push_back(std::move(fault));
+  }
+  return schedule;
+}
+
+Micros time_scale_of(Test test) {
+  test.swarm.reset();
+  test.scenario.reset();
+  const Test usual;
+  test.seed = usual.seed;
+  test.concurrency = 2 * test.nodes.size();
+  test.key_count = usual.key_count, test.max_txn_length = usual.max_txn_length, test.max_writes_per_key = usual.max_writes_per_key;
+  test.topology = usual.topology, test.latency_distribution = usual.latency_distribution;
+  if (!test.given.contains("--latency")) test.latency = 0;
+  // Many nodes keep nothing on disk, so they are paused and not killed.
+  const auto make = [&](const run::Outages& outages) -> run::OutageCalls {
+    test.faults = outages.schedule;
+    test.time_limit = outages.duration;
+    test.rate = 2.0 * kSecond / static_cast<double>(outages.between_calls);  // half of the calls are reads
+    Result<Run, std::string> made = run_test(test);
+    return {made && made->abandoned.empty() ? std::move(made->invoked) : std::vector<run::Invoked>()};
+  };
+  const run::Roles no_roles;
+  return run::measure_failover({test.nodes.size(), no_roles}, Fault::Kind::pause, /*repeats=*/true, make).scale;
+}
+
+}  // namespace clio::maelstrom

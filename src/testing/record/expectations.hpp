@@ -1,0 +1,11 @@
+#pragma once
+
+#include "checker/history/history.hpp"
+#include "src/testing/record/scenario_file.hpp"
+
+namespace clio {
+
+/// Puts the scenario's name and expectations into a history's header.
+void add_expectations(Header& header, const ScenarioStory& scenario);
+
+}  // namespace clio

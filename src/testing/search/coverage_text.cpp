@@ -1,0 +1,213 @@
+// What runs have tested, in words.
+//
+// Tested by tests/gate/coverage_test.cpp, gallery_test.cpp and brief_test.cpp.
+#include "src/testing/search/coverage_text.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "src/simulator/run/fault_table.hpp"
+#include "src/simulator/run/time_units.hpp"
+#include "src/support/text/joined.hpp"
+#include "src/support/text/words.hpp"
+#include "src/testing/search/coverage_words.hpp"
+
+namespace clio::run {
+namespace {
+
+/// Faults such as crashes count as `events_by` says. Those such as lost messages count by what they have hit.
+std::vector<std::string> fault_counts(const Coverage& coverage, std::uint64_t FaultEffect::*events_by = &FaultEffect::had_effect) {
+  std::vector<std::string> events, amounts;
+  for (const auto& [kind, effect] : coverage.faults) {
+    const bool is_users = kind == name_of(Fault::Kind::threads) && coverage.sites.empty();
+    const FaultType* const type = is_users ? nullptr : fault_type_named(kind);
+    if (type != nullptr && type->family == kMembersName && coverage.member_changes.asked > 0) continue;  // these have a line of their own
+    const FaultType::Words words = type == nullptr || type->words.one.empty() ? FaultType::Words{kind} : type->words;
+    const std::uint64_t count = words.by_amount ? effect.amount : kind == kPowerFailures ? effect.had_effect : effect.*events_by;
+    if (count > 0) (words.by_amount ? amounts : events).push_back(many(count, words.one, words.several));
+  }
+  events.insert(events.end(), amounts.begin(), amounts.end());
+  return events;
+}
+
+/// Those that `all` and `swarm` leave out.
+std::vector<std::string> untried_disk_faults(const Coverage& coverage) {
+  std::vector<std::string> kinds;
+  for (const FaultType& type : fault_table()) {
+    if (coverage.simulated_runs > 0 && type.by_name && type.hits == FaultType::Hits::disk && !coverage.faults.contains(type.name))
+      kinds.emplace_back(type.name);
+  }
+  return kinds;
+}
+
+std::string untried_faults(const Coverage& coverage) {
+  if (coverage.simulated_runs == 0) return "";
+  const std::vector<std::string> kinds = untried_disk_faults(coverage);
+  std::vector<std::string> parts;
+  if (!kinds.empty())
+    parts.push_back(listed(kinds) + "; a store that is made for " + (kinds.size() == 1 ? "it" : "them") + " can ask, as in swarm," +
+                    kinds.back());
+  if (coverage.sites.empty())
+    parts.push_back(std::string(kinds.empty() ? "threads. " : "") + "Races in memory were not looked for" +
+                    (coverage.faults.contains("threads") ? "" : "; swarm,threads does that"));
+  return joined(parts, ". ");
+}
+
+}  // namespace
+
+std::string followed_lines(const Coverage& coverage) {
+  const auto quoted = [](const auto& entry) { return "\"" + entry.first + "\" (" + many(entry.second, "time") + ")"; };
+  return coverage.leader_lines.empty() ? "" : "rounds saw a new leader in " + joined(coverage.leader_lines, " and ", quoted);
+}
+
+std::string catching_up_text(const Coverage& coverage) {
+  if (coverage.late.runs == 0) return "";
+  return "updates arrived late" +
+         (coverage.runs == 1 ? "; the run"
+                             : " in " + with_commas(coverage.late.runs) + " of " + many(coverage.runs, "run") + "; the slowest") +
+         " needed " + milliseconds_text(coverage.late.needed_us) + " to show everything";
+}
+
+std::string still_missing_text(const Coverage& coverage) {
+  const Lateness& late = coverage.late;
+  if (late.missing_us == 0) return "";
+  std::string text = "a value stayed missing for " + milliseconds_text(late.missing_us) + " after the faults and updates had ended";
+  if (4 * late.changed_us > 3 * late.missing_us) return text + ", but others were still arriving; it may only be late, so raise liveness";
+  text += ", and nothing else arrived " + (late.changed_us == 0 ? "meanwhile" : "after the first " + milliseconds_text(late.changed_us));
+  const auto power = coverage.faults.find(kPowerFailures);
+  if (power != coverage.faults.end() && power->second.had_effect > 0)
+    return text + "; " + many(power->second.had_effect, "power failure") + " had lost unsynced data";
+  return text + "; if your system retries later than that, raise liveness";
+}
+
+std::string calibration_text(const Coverage& coverage) {
+  constexpr std::pair<const char*, const char*> kWords[] = {
+      {kWithLeader, "detected as a cluster with a leader"},
+      {kWithoutLeader, "treated as an application"},
+      {kPeersTalk, "treated as a store without a leader, because none was detected"},
+      {kNodesApart, "treated as an application, because nodes of one role never talk to each other"},
+      {kOneServer, "a single server"},
+      {kUninterrupted, "no stop of a node interrupted the updates, so the time scale could not be measured"}};
+  std::vector<std::string> parts;
+  for (const auto& [code, words] : kWords) {
+    const bool is_refined = std::string_view(code) == kWithoutLeader && coverage.calibration.contains(kPeersTalk);
+    if (coverage.calibration.contains(code) && !is_refined) parts.emplace_back(words);
+  }
+  return joined(parts, "; ");
+}
+
+std::vector<std::string> unchecked_lines(const Coverage& coverage) {
+  std::vector<std::string> lines;
+  lines.reserve(coverage.unchecked.size());
+  for (const auto& [check, runs] : coverage.unchecked) lines.push_back("not checked in " + many(runs, "run") + ": " + check);
+  return lines;
+}
+
+std::vector<std::string> coverage_lines(const Coverage& coverage) {
+  const Coverage::Share all = coverage.all_operations();
+  if (all.asked == 0) return {};
+  const std::string faults = joined(fault_counts(coverage), ", ");
+  std::vector<std::string> lines{!faults.empty()                        ? faults
+                                 : coverage.member_changes.answered > 0 ? "no fault but changes of members"
+                                 : coverage.faults.empty()              ? "no fault that Clio made"
+                                                                        : "no fault had an effect",
+                                 percentage(all) + " of " + many(all.asked, "operation") + " succeeded"};
+  const bool has_roles = !coverage.nodes.empty() && coverage.nodes.begin()->first.find('-') != std::string::npos;
+  if (const std::size_t serving = names_where(coverage.nodes, serves).size(); coverage.nodes.size() > 1)
+    lines.back() += ", at " + (serving == coverage.nodes.size() ? "all " : with_commas(serving) + " of ") +
+                    many(coverage.nodes.size(), "node") + (has_roles ? " that clients ask" : "");
+  if (const auto kinds = names_where(coverage.left_out, [](std::uint64_t runs) { return runs > 0; }); !kinds.empty())
+    lines.push_back("no " + listed(kinds, "or") +
+                    ", which needs a client that answers it, and no kept model but linearizable or sequential");
+  std::vector<std::string> at_end;
+  if (const Coverage::Share& keys = coverage.written_keys; keys.answered > 0)
+    at_end.push_back("a final read of " + with_commas(keys.answered) + " of " + many(keys.asked, "written key"));
+  if (const Coverage::Share& writes = coverage.write_after_faults; writes.asked > 0)
+    at_end.push_back("a successful write in " + with_commas(writes.answered) + " of " + many(writes.asked, "run"));
+  if (!at_end.empty()) lines.push_back("at the end, " + listed(at_end));
+  if (coverage.late.runs > 0) lines.push_back(catching_up_text(coverage));
+  if (coverage.late.watched_us > 0)
+    lines.push_back("a duplicate more than " + milliseconds_text(coverage.late.watched_us) +
+                    " after the last update may be missed; raise settle to look for one");
+  if (const Coverage::Share& served = coverage.majority_served; served.asked > 0)
+    lines.push_back("with a minority cut off, a successful update in " + with_commas(served.answered) + " of " + many(served.asked, "run"));
+  if (const Coverage::Share& back = coverage.rejoined; back.asked > 0)
+    lines.push_back("every node rejoined the cluster in " + with_commas(back.answered) + " of " + many(back.asked, "run"));
+  if (const Coverage::Share& changes = coverage.member_changes; changes.asked > 0)
+    lines.push_back("changes of members: " + with_commas(changes.answered) + " done, " + with_commas(changes.asked - changes.answered) +
+                    " in doubt");
+  if (const Coverage::Share& mixed = coverage.mixed_versions; mixed.asked > 0)
+    lines.push_back("mixed versions in " + with_commas(mixed.answered) + " of " + many(mixed.asked, "run"));
+  if (const Coverage::Share& whole = coverage.whole_upgrades; whole.asked > 0)
+    lines.push_back("all nodes on the newest version in " + with_commas(whole.answered) + " of " + many(whole.asked, "run"));
+  for (const auto& [check, runs] : coverage.finally)
+    lines.push_back("\"" + check + "\" held in " + with_commas(runs.answered) + " of " + many(coverage.runs, "run"));
+  for (const auto& [pattern, runs] : coverage.fail_on)
+    lines.push_back("the logs of " + many(runs, "run") + " searched for \"" + pattern + "\"");
+  for (std::string& line : unchecked_lines(coverage)) lines.push_back(std::move(line));
+  for (const auto& [role, sites] : coverage.sites) {
+    if (sites.locks + sites.others == 0) continue;
+    std::set<std::string> files;
+    for (const auto* held : {&sites.held_locks, &sites.held_others}) {
+      for (const std::string& site : *held) files.insert(site.substr(0, site.rfind('+')));
+    }
+    lines.push_back("threads of the " + role + " held at " + with_commas(sites.held_locks.size()) + " of " + many(sites.locks, "site") +
+                    " with a lock, and at " + with_commas(sites.held_others.size()) + " of " + many(sites.others, "other") +
+                    (files.empty() ? "" : ", in " + joined(files, ", ")));
+  }
+  if (const std::string untried = untried_faults(coverage); !untried.empty()) lines.push_back("not tried: " + untried);
+  if (!coverage.goals.empty()) {
+    const std::size_t met = names_where(coverage.goals, [](std::uint64_t runs) { return runs > 0; }).size();
+    lines.push_back(with_commas(met) + " of " + many(coverage.goals.size(), "assertion") + " of the servers met");
+  }
+  for (const auto& [rule, count] : coverage.rules) {
+    if (count > 0) lines.push_back(many(count, "log line") + " checked by " + rule);
+  }
+  if (!coverage.leader_lines.empty()) lines.push_back(followed_lines(coverage));
+  return lines;
+}
+
+std::vector<std::string> injected_faults(const Coverage& coverage) { return fault_counts(coverage, &FaultEffect::came); }
+
+std::string tested_in_brief(const Coverage& coverage) {
+  constexpr std::size_t kKindsMax = 5;
+  Coverage chief = coverage;
+  const auto is_minor = [](const auto& entry) {
+    const FaultType* const type = fault_type_named(entry.first);
+    return type != nullptr && !type->by_name && type->family.empty() &&
+           std::ranges::count(std::array<std::string_view, 6>{"crash", kPowerFailures, "partition", "round", "pause", "threads"},
+                              entry.first) == 0;
+  };
+  const std::size_t kinds = fault_counts(coverage).size();
+  if (kinds > kKindsMax) std::erase_if(chief.faults, is_minor);
+  std::vector<std::string> parts = fault_counts(chief);
+  if (parts.size() < kinds) parts.push_back(many(kinds - parts.size(), "more kind of fault", "more kinds of fault"));
+  if (coverage.member_changes.answered > 0) parts.push_back(many(coverage.member_changes.answered, "membership change"));
+  if (parts.empty()) parts.emplace_back(coverage.faults.empty() ? "no injected faults" : "no fault that had an effect");
+  parts.insert(parts.begin(), many(coverage.all_operations().answered, "successful operation"));
+  const auto has_run = [](const Coverage::Share& runs) { return runs.answered > 0; };
+  const std::size_t checks = names_where(coverage.finally, has_run).size() + coverage.fail_on.size() +
+                             names_where(coverage.rules, [](std::uint64_t lines) { return lines > 0; }).size();
+  if (checks > 0) parts.push_back(many(checks, "check") + " of your own");
+  return joined(parts, ", ");
+}
+
+std::vector<std::string> untested_in_brief(const Coverage& coverage) {
+  std::vector<std::string> all;
+  for (const auto& [setting, values] : coverage.values) {
+    const std::vector<std::string> untried = names_where(values, [](std::uint64_t runs) { return runs == 0; });
+    if (untried.empty() || !is_size_or_object(setting)) continue;
+    const std::string role = setting.substr(0, setting.rfind("nodes"));
+    all.push_back(setting == "object" ? listed(untried, "or", [](const std::string& object) { return object + "s"; })
+                                      : listed(untried, "or") + " nodes" + (role.empty() ? "" : " of " + role.substr(0, role.size() - 1)));
+  }
+  if (coverage.left_out.contains("cas") && !coverage.operations.contains("cas")) all.emplace_back("compare-and-set");
+  if (coverage.simulated_runs > 0 && coverage.sites.empty()) all.emplace_back("race conditions");
+  if (const std::vector<std::string> kinds = untried_disk_faults(coverage); !kinds.empty())
+    all.push_back("disk errors (" + joined(kinds, ", ") + ")");
+  if (coverage.late.watched_us > 0)
+    all.push_back("duplicated updates over " + milliseconds_text(coverage.late.watched_us) + " late (see settle)");
+  return all;
+}
+
+}  // namespace clio::run

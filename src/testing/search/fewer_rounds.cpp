@@ -1,0 +1,86 @@
+// The faults of a round fit its elections to the microsecond. Without an earlier fault the nodes time out at other moments, and no later
+// fault fits any more. So a scenario of rounds loses little but its end. But its world is known to show the bug, and short runs are cheap.
+// So the adversary plays again in that world, with other seeds and fewer rounds. Repeating the choices of the last rounds finds no more.
+//
+// Tested by tests/gate/rounds_test.cpp.
+#include "src/testing/search/fewer_rounds.hpp"
+
+#include <utility>
+
+#include "adapters/input/temporary.hpp"
+
+namespace clio::run {
+namespace {
+
+class ShortRunSearch {
+ public:
+  ShortRunSearch(const Subject& subject, FailingDraw failing, const ShrinkOptions& options, ShrinkBudget& budget)
+      : subject_(subject),
+        options_(options),
+        budget_(budget),
+        wanted_(failing.trial.finding),
+        world_seed_(failing.scenario.seed),
+        rounds_(failing.scenario.faults.rounds.value().rounds),
+        best_(std::move(failing)) {}
+
+  FailingDraw shortest() && {
+    constexpr std::size_t kFewRounds = 3, kTriesInVainMax = 100;
+    cut_end();
+    std::uint64_t seed = world_seed_;
+    for (std::size_t in_vain = 0; rounds_ > kFewRounds && in_vain < kTriesInVainMax; ++in_vain) {
+      if (!fails(++seed, rounds_ * 2 / 3)) continue;
+      cut_end();
+      in_vain = 0;
+    }
+    return std::move(best_);
+  }
+
+ private:
+  /// The closing reads show the damage, so the run can end soon after it is done.
+  void cut_end() {
+    for (std::size_t too_few = 0; too_few + 1 < rounds_;) {
+      const std::size_t rounds = (too_few + rounds_) / 2;
+      if (!fails(best_.scenario.seed, rounds)) too_few = rounds;
+    }
+  }
+
+  /// If so, it is the best from now on.
+  bool fails(std::uint64_t seed, std::size_t rounds) {
+    if (budget_.is_used_up()) return false;
+    budget_.announce(best_.trial.record.invoked.size(), best_.trial.record.schedule.size());
+    Scenario scenario = best_.scenario;
+    scenario.start_seed = scenario.seed_of_start();
+    scenario.fewer_rounds = {world_seed_, rounds};
+    scenario.seed = seed;
+    const TemporaryFolder folder;
+    Site site = options_.site;
+    site.folder = folder.path();
+    site.keep = Site::Keep::nothing;
+    site.wanted = &wanted_;
+    RunRecord record = subject_.run(scenario, site);
+    const std::size_t size = ShrinkBudget::size_of(record);
+    Trial trial = trial_of(subject_, std::move(record), wanted_, options_.check);
+    budget_.count(size, trial.outcome);
+    if (trial.outcome != Trial::Outcome::fails || site.stopped()) return false;
+    rounds_ = rounds;
+    best_.scenario = std::move(scenario);
+    best_.trial = std::move(trial);
+    return true;
+  }
+
+  const Subject& subject_;
+  const ShrinkOptions& options_;
+  ShrinkBudget& budget_;
+  const Finding wanted_;
+  const std::uint64_t world_seed_;
+  std::size_t rounds_;  ///< of the best
+  FailingDraw best_;
+};
+
+}  // namespace
+
+FailingDraw with_fewer_rounds(const Subject& subject, FailingDraw failing, const ShrinkOptions& options, ShrinkBudget& budget) {
+  return ShortRunSearch(subject, std::move(failing), options, budget).shortest();
+}
+
+}  // namespace clio::run

@@ -1,0 +1,44 @@
+// Tested by tests/api/try_test.py.
+#include "src/testing/search/unmatched_responses.hpp"
+
+#include <algorithm>
+#include <numeric>
+
+#include "adapters/text/shell_word.hpp"
+#include "src/testing/search/coverage_words.hpp"
+
+namespace clio::run {
+namespace {
+
+std::uint64_t unmatched_count(const Coverage& coverage) {
+  return std::accumulate(coverage.unmatched.begin(), coverage.unmatched.end(), std::uint64_t{0},
+                         [](std::uint64_t sum, const auto& entry) { return sum + entry.second; });
+}
+
+}  // namespace
+
+bool rules_are_in_doubt(const Coverage& coverage) {
+  return !coverage.changed_fields.empty() || 4 * unmatched_count(coverage) > coverage.all_operations().asked;
+}
+
+std::string unmatched_text(const Coverage& coverage) {
+  if (!coverage.changed_fields.empty()) {
+    const auto& [field, response] = *coverage.changed_fields.begin();
+    if (field == "{value}") {
+      return "a read returned a value that no client wrote: " + shell_quoted(response) +
+             ". The store may have corrupted a value. If the response has another meaning, pass it as --missing or --unknown to clio try, "
+             "or add it to the gate's rules";
+    }
+    return "the response " + shell_quoted(response) + " differs from a rule only in what follows " + field +
+           ". If that may change, pass --varies " + shell_quoted(field) +
+           " to clio try, or write {word} for it in the gate's rules. If the response promises less, pass it as --unknown, or add it to "
+           "\"unknown\"";
+  }
+  if (coverage.unmatched.empty()) return "";
+  const auto commonest = std::ranges::max_element(coverage.unmatched, {}, [](const auto& entry) { return entry.second; });
+  return many(unmatched_count(coverage), "response") + " matched no rule, such as " + shell_quoted(commonest->first) +
+         ". If that is a rejection, pass it to clio try as --unknown, or add it to \"unknown\" in the gate. If it reports a result, "
+         "extend the rules (docs/try.md)";
+}
+
+}  // namespace clio::run

@@ -1,0 +1,25 @@
+#pragma once
+
+#include <string>
+
+#include "src/testing/search/subject.hpp"
+
+namespace clio::run {
+
+/// Any shell command that runs something and writes a history. Only the seed of a scenario reaches it.
+class CommandSubject final : public Subject {
+ public:
+  /// {seed} and {out} in `command` are filled in.
+  CommandSubject(std::string command, const Reading& reading);
+
+  [[nodiscard]] RunRecord run(const Scenario& scenario, const Site& site) const override;
+  [[nodiscard]] Replay replay(const Scenario& scenario, const std::string& file, const std::string& folder) const override;
+  [[nodiscard]] Description describe(std::optional<std::uint64_t> seed) const override;
+
+ private:
+  [[nodiscard]] std::string filled_in(std::string command, std::uint64_t seed, const std::string& folder) const;
+
+  std::string command_;
+};
+
+}  // namespace clio::run

@@ -1,0 +1,155 @@
+// Tested by tests/gate/run_test.cpp, shrink_test.cpp and gate_test.cpp.
+#include "src/testing/subjects/included_store.hpp"
+
+#include <sstream>
+
+#include "adapters/formats/native/native.hpp"
+#include "checker/history/duration.hpp"
+#include "checker/history/parts.hpp"
+#include "checker/support/assert.hpp"
+#include "src/testing/record/expectations.hpp"
+#include "src/testing/record/history_of_run.hpp"
+#include "src/testing/record/settings.hpp"
+#include "src/testing/search/file_text.hpp"
+#include "src/testing/subjects/shell_run.hpp"
+#include "src/testing/subjects/store_cause.hpp"
+
+namespace clio::run {
+namespace {
+
+/// A simulated run is recorded without its staleness bound, so that `clio record` gives the same bytes.
+History with_bound(const History& history, const std::string& staleness) {
+  History copy = sub_history(history, all_operations(history)).history;
+  if (staleness.empty()) return copy;
+  const Result<Time, std::string> bound = time_of(duration_of(staleness).value(), history.header().time_unit);
+  return bound ? with_staleness(std::move(copy), *bound) : std::move(copy);  // without a bound the model is not judged
+}
+
+void add_bound(RunRecord& record, const std::string& staleness) {
+  if (record.history && !staleness.empty()) record.history = std::make_shared<const History>(with_bound(*record.history, staleness));
+}
+
+/// Extra final reads are left out, so that results compare with bases that have none. No scenario could hold them either.
+void add_calls(const store::RunConfig& config, const store::RunResult& made, RunRecord& record) {
+  const std::size_t operations = made.before_extra_reads ? made.before_extra_reads->operations : made.operations.size();
+  const store::RunResult::Count& count = made.before_extra_reads ? made.before_extra_reads->count : made.count;
+  record.figures = {.messages = count.sent, .bytes = count.bytes};
+  record.invoked.reserve(operations);
+  std::vector<std::vector<std::size_t>> waiting(config.workload.sessions);  // places in the plan, the next one last
+  for (std::size_t place = made.plan.size(); place-- > 0;) waiting[made.plan[place].session].push_back(place);
+  for (std::size_t i = 0; i < operations; ++i) {
+    const store::Recorded& operation = made.operations[i];
+    const Status status = record.history->status(static_cast<OpId>(i));
+    record.figures.add(status);
+    Invoked& one = record.invoked.emplace_back(Invoked{.call = {.session = index(operation.session), .key = operation.command.key},
+                                                       .id = i,
+                                                       .began = operation.call,
+                                                       .ended = operation.response,
+                                                       .outcome = std::string(name_of(status))});
+    if (operation.final_read) continue;
+    if (status == Status::ok) record.figures.latencies.push_back(operation.response - operation.call);
+    one.place = waiting[one.call.session].back();
+    waiting[one.call.session].pop_back();
+    one.call = made.plan[*one.place];
+  }
+}
+
+/// What clients make of a broken invariant is what the models are judged on.
+TestDescription going_on_when_broken(TestDescription test) {
+  std::get<store::Setup>(test.what).stop_when_broken = false;
+  return test;
+}
+
+}  // namespace
+
+IncludedStore::IncludedStore(const TestDescription& test)
+    : Subject({.repeats = test.simulated(), .in_memory = test.simulated(), .shortest_fault = 2 * kMillisecond}, test.reading),
+      worlds_(going_on_when_broken(test)) {}
+
+void IncludedStore::prepare(const Site& site) const {
+  if (traits().in_memory) return worlds_.survey(*this, site, false);
+  worlds_.survey(IncludedStore(worlds_.test().of_store()), {}, false);  // those runs are not of this subject, so they are not judged
+}
+
+RunRecord IncludedStore::run(const Scenario& scenario, const Site& site) const {
+  if (traits().in_memory) return simulated(scenario, site);
+  const RecordOutputs outputs{.history = site.folder / traits().files.history, .trace = site.folder / traits().files.trace};
+  const Result<Ending, RunRecord> end = run_order({.test = worlds_.of(scenario), .outputs = outputs}, site, Runs::other);
+  if (!end || !(end->has_status(0) || end->has_status(1))) return end ? failed_command(*end) : end.error();
+  RunRecord record = stored(site.folder / traits().files.history, reading());
+  worlds_.account_for(scenario, record.coverage);
+  if (end->has_status(1))
+    record.findings.push_back({.grade = Grade::not_available, .what = "not everything was answered once faults had healed"});
+  return record;
+}
+
+RunRecord IncludedStore::simulated(const Scenario& scenario, const Site& site) const {
+  store::RunConfig config = worlds_.of(scenario).of_store();
+  config.trace = site.keep == Site::Keep::everything;
+  const store::RunResult made = store::simulate(config);
+  Header header = header_of(config);
+  if (config.trace && scenario.plan) {  // the history is that of `clio record --scenario`
+    ScenarioFile file{{.name = site.name + ", seed " + std::to_string(scenario.seed),
+                       .available = made.unavailable.empty(),
+                       .invariants = made.broken.empty(),
+                       .staleness = reading().staleness},
+                      config};
+    if (site.wanted != nullptr) header.about = file.about = "The smallest run that fails like it: " + site.wanted->what + ".";
+    if (site.wanted != nullptr && site.wanted->grade == Grade::violated) file.expect.emplace_back(site.wanted->model, false);
+    add_expectations(header, file);
+    write_file(site.folder / file_of(scenario), scenario_json(file));
+  }
+  RunRecord record = record_of(history_of(made, config, header));
+  if (config.trace) {
+    std::ostringstream history;
+    CLIO_ASSERT(write_native(*record.history, history).empty());
+    write_file(site.folder / traits().files.history, history.view());
+    write_file(site.folder / traits().files.trace, json_lines(made.trace));
+  }
+  add_calls(config, made, record);
+  if (site.wanted == nullptr || config.trace) record.coverage = clio::coverage_of(made, config, *record.history);  // no use in shrinking
+  worlds_.account_for(scenario, record.coverage);
+  add_bound(record, reading().staleness);
+  record.schedule = made.schedule;
+  record.healed_at = healed_at(made, config) + 1;
+  if (!made.broken.empty())
+    record.findings.push_back(
+        {.grade = Grade::invariant_broken, .what = "an invariant broke " + made.broken, .fatal_line = made.invariant});
+  if (!made.unavailable.empty())
+    record.findings.push_back(
+        {.grade = Grade::not_available, .code = "a client gets no answer", .what = "not available again: " + made.unavailable});
+  return record;
+}
+
+RunRecord IncludedStore::stored(const std::filesystem::path& history, const Reading& reading) const {
+  if (!traits().in_memory) return Subject::stored(history, reading);
+  RunRecord record = Subject::stored(history, {});
+  add_bound(record, reading.staleness);
+  return record;
+}
+
+Replay IncludedStore::replay(const Scenario& scenario, const std::string& file, const std::string& folder) const {
+  const std::string options = file.empty() ? options_of(worlds_.of(scenario).of_store()) : "--scenario " + file;
+  const std::string outputs =
+      folder.empty() ? "" : " -o " + folder + "/" + traits().files.history + " --trace " + folder + "/" + traits().files.trace;
+  Replay replay{.command = std::string(kClio) + " record " + options + (traits().in_memory ? "" : " --runtime tcp") + outputs};
+  if (traits().in_memory) replay.statuses.reset();  // a scenario expects its violation, and a mutant may break invariants
+  return replay;
+}
+
+Subject::Description IncludedStore::describe(std::optional<std::uint64_t> seed) const {
+  return {.options = seed ? options_of(worlds_.of_seed(*seed).of_store()) : options_of(worlds_.test().of_store(), Seed::left_out),
+          .scale = worlds_.scale()};
+}
+
+std::optional<Cause> IncludedStore::cause(const Scenario& scenario, const History& history, const Model& model,
+                                          const Counterexample& counterexample, const std::function<bool(const History&)>& violates) const {
+  store::RunConfig config = worlds_.of(scenario).of_store();
+  config.trace = true;
+  return cause_of(config, store::simulate(config), history, model, counterexample,
+                  [&](const store::RunConfig& changed, const store::RunResult& made) {
+                    return violates(with_bound(history_of(made, changed, header_of(changed)), reading().staleness));
+                  });
+}
+
+}  // namespace clio::run

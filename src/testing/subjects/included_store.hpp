@@ -1,0 +1,39 @@
+#pragma once
+
+#include <string>
+
+#include "src/simulator/runtime/runtime.hpp"
+#include "src/store/run/run.hpp"
+#include "src/testing/search/subject.hpp"
+#include "src/testing/subjects/worlds.hpp"
+
+namespace clio::run {
+
+/// A protocol of the included store: in its own simulator, in memory, or as processes over TCP.
+class IncludedStore final : public Subject {
+ public:
+  /// Of the test's reading, only the staleness bound counts.
+  explicit IncludedStore(const TestDescription& test);
+  explicit IncludedStore(const store::RunConfig& config) : IncludedStore(description_of(config)) {}
+
+  [[nodiscard]] const Worlds& worlds() const { return worlds_; }
+
+  void prepare(const Site& site) const override;
+  [[nodiscard]] const SurveyFailure* survey_failure() const override { return worlds_.survey_failure(); }
+  [[nodiscard]] Scenario draw(std::uint64_t seed) const override { return worlds_.draw(seed); }
+  [[nodiscard]] RunRecord run(const Scenario& scenario, const Site& site) const override;
+  [[nodiscard]] RunRecord stored(const std::filesystem::path& history, const Reading& reading) const override;
+  [[nodiscard]] Replay replay(const Scenario& scenario, const std::string& file, const std::string& folder) const override;
+  [[nodiscard]] Description describe(std::optional<std::uint64_t> seed) const override;
+  [[nodiscard]] std::vector<std::vector<std::size_t>> cluster_sizes() const override { return worlds_.cluster_sizes(); }
+  [[nodiscard]] std::optional<Cause> cause(const Scenario& scenario, const History& history, const Model& model,
+                                           const Counterexample& counterexample,
+                                           const std::function<bool(const History&)>& violates) const override;
+
+ private:
+  [[nodiscard]] RunRecord simulated(const Scenario& scenario, const Site& site) const;
+
+  Worlds worlds_;
+};
+
+}  // namespace clio::run

@@ -1,0 +1,33 @@
+// Tested by tests/search/subject_test.cpp.
+#include "src/testing/subjects/subject_of.hpp"
+
+#include "src/testing/search/coverage_text.hpp"
+#include "src/testing/search/shortfalls.hpp"
+#include "src/testing/subjects/command.hpp"
+#include "src/testing/subjects/included_store.hpp"
+#include "src/testing/subjects/maelstrom_nodes.hpp"
+#include "src/testing/subjects/servers.hpp"
+
+namespace clio::run {
+
+std::shared_ptr<const Subject> subject_of(const TestDescription& test) {
+  if (const auto* const nodes = std::get_if<MaelstromProgram>(&test.what))
+    return std::make_shared<MaelstromNodes>(nodes->options, test.runtime, test.reading);
+  if (const auto* const command = std::get_if<HistoryCommand>(&test.what))
+    return std::make_shared<CommandSubject>(command->line, test.reading);
+  if (test.is(kProtocol)) return std::make_shared<IncludedStore>(test);
+  return std::make_shared<ServersSubject>(test);
+}
+
+TestDescription world_of(const TestDescription& test, const Site& site, std::vector<Warning>* remarks) {
+  const auto drawn = [&](const auto& subject) {
+    subject.prepare(site);
+    if (remarks != nullptr) *remarks = subject.worlds().remarks();
+    if (remarks != nullptr && subject.worlds().calibrated().calibration.contains(kUninterrupted))
+      remarks->push_back({kUninterrupted, "calibration: " + calibration_text(subject.worlds().calibrated())});
+    return subject.worlds().of_seed(test.scenario.seed);
+  };
+  return test.is(kProtocol) ? drawn(IncludedStore(test)) : drawn(ServersSubject(test));
+}
+
+}  // namespace clio::run
