@@ -99,5 +99,26 @@ TEST(Includes, AreExactlyThoseThatTheTableAllows) {
   }
 }
 
+TEST(Includes, PointOneWayBetweenTheParts) {
+  const std::map<std::string, Folders> parts{{"support", {}},
+                                             {"analysis", {"support"}},
+                                             {"simulator", {"support"}},
+                                             {"store", {"support", "simulator"}},
+                                             {"testing", {"support", "simulator", "store", "analysis"}},
+                                             {"apps", {"support", "simulator", "store", "analysis", "testing"}}};
+  std::map<std::string, std::string> part_of{{"store", "store"}};
+  for (const auto& [part, allowed] : parts) {
+    if (part == "store") continue;
+    for (const fs::directory_entry& entry : fs::directory_iterator(fs::path(source_dir()) / "src" / part))
+      part_of[entry.path().filename().string()] = part;
+  }
+  for (const auto& [folder, others] : kLayers) {
+    for (const std::string& other : others) {
+      if (other == "checker" || other == "adapters" || part_of.at(folder) == part_of.at(other)) continue;
+      EXPECT_TRUE(parts.at(part_of.at(folder)).contains(part_of.at(other))) << folder << " includes " << other;
+    }
+  }
+}
+
 }  // namespace
 }  // namespace clio::test

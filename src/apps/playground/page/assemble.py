@@ -36,7 +36,7 @@ def captured(pattern: str, *path: str) -> str:
 
 def report_scripts() -> list[str]:
     """Those of the report, in their order, but for what opens its histories and tells runs of servers."""
-    files = captured(r"set\(clio_page_scripts ([^)]*)\)", SOURCE, "src", "CMakeLists.txt").split()
+    files = captured(r"set\(clio_page_scripts ([^)]*)\)", SOURCE, "src", "analysis", "CMakeLists.txt").split()
     return [text_of(REPORT, file) for file in files if file not in ("index.js", "app.js") and not file.startswith("story_")]
 
 
