@@ -42,7 +42,7 @@ void HeldThreads::heal() {
   alarm_.cancel();
   // A replay heals only after its last fault.
   for (Hold* one : in_order_) {
-    if (one->length > 0) one->fault.until = std::min(one->fault.until, events_.now());
+    if (one->is_generated()) one->fault.until = std::min(one->fault.until, events_.now());
   }
   for (const Hold* one : std::exchange(holding_, {})) traps_->remove(one->trap);
   for (const auto& [number, one] : std::exchange(armed_, {})) traps_->remove(one.trap);
@@ -60,7 +60,7 @@ void HeldThreads::set_alarm() {
 void HeldThreads::advance_to(run::Time now) {
   for (Hold* one : holding_) {
     // Such a node learns of a new leader only afterwards, and the other threads must act on that first.
-    if (one->fault.until <= now && one->length > 0 && !one->is_over && is_apart_(one->fault.node()))
+    if (one->fault.until <= now && one->is_generated() && !one->is_over && is_apart_(one->fault.node()))
       one->fault.until = std::min(now + one->length, config_.duration);
     if (one->fault.until <= now) traps_->remove(one->trap);
   }
@@ -123,8 +123,10 @@ void HeldThreads::arm(const run::Fault& fault, run::Time length, Share* share) {
 bool HeldThreads::hold(std::size_t number, const std::function<std::string()>& place) {
   Armed armed = armed_.extract(number).mapped();
   const auto is_on_node = [&](const Hold* other) { return !other->is_over && other->fault.nodes == armed.fault.nodes; };
-  if (armed.length > 0 && std::ranges::count_if(holding_, is_on_node) >= kHeldOnNodeMax) return false;
-  if (armed.length > 0) armed.fault.until = std::min(events_.now() + armed.length, config_.duration);
+  if (armed.is_generated()) {
+    if (std::ranges::count_if(holding_, is_on_node) >= kHeldOnNodeMax) return false;
+    armed.fault.until = std::min(events_.now() + armed.length, config_.duration);
+  }
   Hold& one = holds_[number] = {armed, {.fault = armed.fault, .from = events_.now(), .place = config_.trace ? place() : ""}};
   in_order_.push_back(&one);
   holding_.push_back(&one);
@@ -163,8 +165,11 @@ void HeldThreads::finish(ClientRunResult& result) {
   if (traps_ == nullptr) return;
   heal();
   for (const Hold* one : in_order_) {
-    run::Fault really = result.held.emplace_back(one->told).fault = one->fault;
-    really.at = one->told.from, really.until = one->told.to;
+    result.held.push_back(one->told);
+    result.held.back().fault = one->fault;
+    run::Fault really = one->fault;
+    really.at = one->told.from;
+    really.until = one->told.to;
     events_.annotate(annotation_of(really, config_.roles));
     if (holds_.size() <= kListedMax) events_.list("at " + milliseconds_text(really.at) + ", " + text_of(one->told, config_.roles));
     result.coverage.faults[name_of(really)].count(1);

@@ -34,7 +34,10 @@ class HeldThreads {
   struct Armed {
     run::Fault fault;
     tracer::Traps::Id trap = 0;
-    run::Time length = 0;  ///< of a drawn one, once it holds a thread
+    run::Time length = 0;  ///< How long a generated fault pauses its thread.
+
+    /// True if the fault was drawn during this run, and false if it is replayed from a schedule.
+    [[nodiscard]] bool is_generated() const { return length > 0; }
   };
   struct Hold : Armed {
     run::HeldThread told;
@@ -65,7 +68,7 @@ class HeldThreads {
   std::size_t begun_ = 0;  ///< faults are numbered as they begin
   std::map<std::size_t, Armed> armed_;
   std::map<std::size_t, Hold> holds_;
-  std::vector<Hold*> in_order_, holding_;  ///< of their arrival: all, and those that may not be over
+  std::vector<Hold*> in_order_, holding_;  ///< All holds, and the active ones, in arrival order.
   run::Random random_{0};
   std::optional<run::Time> next_epoch_;
   std::map<std::pair<run::Node, bool>, Share> shares_;
