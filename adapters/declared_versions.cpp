@@ -1,4 +1,4 @@
-// Tested by tests/evidence/version_order_test.cpp.
+// Tested by tests/checker/evidence/version_order_test.cpp.
 #include "adapters/declared_versions.hpp"
 
 #include <algorithm>

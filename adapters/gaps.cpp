@@ -1,4 +1,4 @@
-// Each need has a search that stops at the first operation which meets it. Tested by tests/cli/untested_test.cpp.
+// Each need has a search that stops at the first operation which meets it. Tested by tests/apps/cli/untested_test.cpp.
 #include "adapters/gaps.hpp"
 
 #include <algorithm>

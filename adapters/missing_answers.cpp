@@ -1,5 +1,5 @@
 // Many operations rightly have no answer, so a missing one is reported only with a sign that there was one.
-// Cost: one pass if all operations have answers, else up to three. Tested by tests/objects/event_answers_test.cpp.
+// Cost: one pass if all operations have answers, else up to three. Tested by tests/adapters/objects/event_answers_test.cpp.
 #include "adapters/missing_answers.hpp"
 
 #include <map>

@@ -1,4 +1,4 @@
-// Tested by tests/cli/unread_test.cpp.
+// Tested by tests/apps/cli/unread_test.cpp.
 #include "adapters/unread_members.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 //
 // Attempts are concluded in the order of the schedule, even if threads make them earlier, so the verdicts do not depend on the threads.
 //
-// Tested by tests/evidence/stages_test.cpp, inference_test.cpp and speculation_test.cpp.
+// Tested by tests/checker/evidence/stages_test.cpp, inference_test.cpp and speculation_test.cpp.
 
 #include "checker/decisions.hpp"
 

@@ -1,4 +1,4 @@
-// Tested by tests/evidence/inference_test.cpp and stages_test.cpp.
+// Tested by tests/checker/evidence/inference_test.cpp and stages_test.cpp.
 
 #include "checker/inference.hpp"
 

@@ -6,7 +6,7 @@
 //   search  the same without an end. Cache and sequential are the hardest and come last.
 // Where every read has one source, most models are polynomial and are decided at once in the first stage.
 //
-// Tested by tests/evidence/stages_test.cpp.
+// Tested by tests/checker/evidence/stages_test.cpp.
 
 #include "checker/schedule.hpp"
 

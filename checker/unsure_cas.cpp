@@ -1,7 +1,7 @@
 // A counterexample violates its model on its own. So the violation stands if it has no such compare-and-set, if it has no other write of
 // that transaction, or if one of its reads can have got its value only from the compare-and-set.
 // But if a compare-and-set failed, the write before it in its transaction is one more source, which the counterexample need not hold.
-// Tested by tests/transactional/unsure_cas_test.cpp.
+// Tested by tests/checker/transactional/unsure_cas_test.cpp.
 #include "checker/unsure_cas.hpp"
 
 #include <algorithm>

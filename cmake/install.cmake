@@ -60,10 +60,11 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/go DESTINATION ${CMAKE_INSTALL_DATADIR}/
 
 # The histories that the README begins with, and the pages that the program's help names, as they stand in the repository, so that their links hold.
 set(clio_pages ${CMAKE_INSTALL_DOCDIR})
-foreach(page IN ITEMS README.md CHANGELOG.md GLOSSARY.md CONTRIBUTING.md ARCHITECTURE.md LICENSE checker/engines/README.md tests/oracle/README.md tests/mutants/README.md tests/races/README.md tests/raft/README.md tests/runtimes/README.md tests/search/README.md src/apps/c_api/clio.h)
+foreach(page IN ITEMS README.md CHANGELOG.md GLOSSARY.md CONTRIBUTING.md ARCHITECTURE.md LICENSE checker/engines/README.md tests/oracle/README.md tests/mutants/README.md tests/races/README.md tests/raft/README.md tests/runtimes/README.md tests/testing/search/README.md src/apps/c_api/clio.h)
   cmake_path(GET page PARENT_PATH folder)
   install(FILES ${PROJECT_SOURCE_DIR}/${page} DESTINATION ${clio_pages}/${folder})
 endforeach()
 install(FILES ${PROJECT_SOURCE_DIR}/src/apps/c_api/clio.h DESTINATION ${clio_pages}/src/c_api)  # its path in releases up to 0.6.0
+install(FILES ${PROJECT_SOURCE_DIR}/tests/testing/search/README.md DESTINATION ${clio_pages}/tests/search)  # likewise
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs ${PROJECT_SOURCE_DIR}/histories DESTINATION ${clio_pages} USE_SOURCE_PERMISSIONS)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/adapters ${PROJECT_SOURCE_DIR}/recipes DESTINATION ${clio_pages} FILES_MATCHING PATTERN README.md PATTERN "*.lua" PATTERN clio_client.py PATTERN clio_client.cjs)

@@ -25,8 +25,8 @@ from collections.abc import Iterator
 from pathlib import Path
 
 SOURCE = Path(__file__).resolve().parent.parent
-INPUTS = ["docs/examples/client.py", "docs/examples/store/*", "docs/examples/maelstrom/*", "histories/lecture/scenarios/*", "tests/cli/inputs/gate.json",
-          "tests/gate/tiny_store.py", "tests/maelstrom/nodes/node.py", "tests/scripts/object_store.py", "tests/scripts/cell.lua"]
+INPUTS = ["docs/examples/client.py", "docs/examples/store/*", "docs/examples/maelstrom/*", "histories/lecture/scenarios/*", "tests/apps/cli/inputs/gate.json",
+          "tests/testing/gate/tiny_store.py", "tests/testing/maelstrom/nodes/node.py", "tests/scripts/object_store.py", "tests/scripts/cell.lua"]
 
 
 @dataclasses.dataclass
@@ -78,7 +78,7 @@ def store_cases() -> Iterator[Case]:
     yield Case("self-test/whole-old", [("clio gate --recheck old/clio-gate/latest -j 1", 1)], after="self-test/whole")
     yield Case("self-test/shards-old", [("clio gate --merge old/shards -j 1", 1)], after="self-test/shards")
 
-    red = example("tests/cli/inputs/gate.json", 8)
+    red = example("tests/apps/cli/inputs/gate.json", 8)
     yield from with_old_folders(Case("store/red", [(GATE, 1), replays("clio-gate/latest/[cf]*/*/*"), replays("clio-gate/latest/sampled/*/*", 0), (f"{GATE} --json --out json", 1)], red), "failing/*/*")
     yield Case("store/base", [(f"{GATE} --base old/clio-gate/latest", 1)], red, after="store/red")
     protocols = ["read-only-replicas", "primary-backup", "async-primary-backup", "causal", "quorum", "paxos", "multi-paxos"]
@@ -112,7 +112,7 @@ def server_cases() -> Iterator[Case]:
     yield Case("servers/example-bugs", [copy, (GATE, 0)], example("docs/examples/store/bugs.json", 100), slow=True)
 
     def tiny(flaw: str) -> dict[str, object]:
-        program = "python3 -S in/tests/gate/tiny_store.py"
+        program = "python3 -S in/tests/testing/gate/tiny_store.py"
         return gate_of([{"name": flaw, "server": f"{program} server {{port}} {{folder}} {flaw}", "client": f"{program} client {{ports}}", "nodes": 1, "keeps": ["linearizable"]}], 2,
                        workloads={"few": {"ops": 40, "clients": 2, "keys": 2, "think": "200ms"}}, faults={"crashes": "crash,disk,pause,crash_every=2s,crash_for=300ms"})
 
@@ -143,7 +143,7 @@ def server_cases() -> Iterator[Case]:
 
 def maelstrom_cases() -> Iterator[Case]:
     def test(workload: str, options: str, bug: str = "") -> str:
-        return (f"clio maelstrom test -w {workload} --bin in/tests/maelstrom/nodes/node.py --node-count 3 --time-limit 5 --rate 20 --nemesis-interval 1 "
+        return (f"clio maelstrom test -w {workload} --bin in/tests/testing/maelstrom/nodes/node.py --node-count 3 --time-limit 5 --rate 20 --nemesis-interval 1 "
                 f"--seed 1 --jobs 1 --shrink-limit 60min {options} -- {workload} {bug}")
 
     every_fault = "--concurrency 10n --latency 5 --nemesis partition,kill,pause,loss,duplication,clock"
@@ -162,7 +162,7 @@ def maelstrom_cases() -> Iterator[Case]:
 
     copy = ("cp in/docs/examples/maelstrom/raft.py .", 0)
     yield Case("maelstrom/gate-example", [copy, (GATE, 0)], example("docs/examples/maelstrom/gate.json", 4), slow=True)
-    node = "--bin in/tests/maelstrom/nodes/node.py -w broadcast --node-count 2 --time-limit 3 --nemesis-interval 1 -- broadcast"
+    node = "--bin in/tests/testing/maelstrom/nodes/node.py -w broadcast --node-count 2 --time-limit 3 --nemesis-interval 1 -- broadcast"
     gate = gate_of([{"name": "green", "maelstrom": node}, {"name": "red", "maelstrom": f"{node} no-retry"},
                     {"name": "canary", "maelstrom": f"{node} no-retry", "canary": True}], 2, workloads={"slow": "--rate 10"}, faults={"cuts": "partition,loss"})
     yield from with_old_folders(Case("maelstrom/gate", [(GATE, 1), replays("clio-gate/latest/runs/*/*")], gate), "runs/red*/*")

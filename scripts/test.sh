@@ -18,12 +18,18 @@ run_tests() { exec ctest --output-on-failure --no-tests=error --parallel "$cores
 case ${1:-} in
   --quick)
     folder=$(basename -- "${2:-.}")
-    if [[ $folder == .* || ! -d tests/$folder ]]; then
-      echo "clio: --quick needs one of these folders: $(cd tests && printf '%s ' */ | tr -d /)" >&2
+    path=""
+    for known in tests/{,adapters/,analysis/,apps/,checker/,simulator/,testing/}*/; do
+      compgen -G "$known*_test.c*" >/dev/null || [[ -f ${known}CMakeLists.txt ]] || continue
+      choices+=("$(basename "$known")")
+      [[ $known != */"$folder"/ ]] || path=$known
+    done
+    if [[ -z $path ]]; then
+      echo "clio: --quick needs one of these directories: ${choices[*]}" >&2
       exit 2
     fi
     targets=(clio clio_c)  # for a folder whose tests are scripts
-    ! compgen -G "tests/$folder/*_test.c*" >/dev/null || targets=("clio_${folder}_tests")
+    ! compgen -G "$path*_test.c*" >/dev/null || targets=("clio_${folder}_tests")
     if [[ ! -f build-dev/build.ninja ]]; then
       echo "With $cores processors, the first build takes about $(((21 + cores - 1) / cores)) minutes."
       scripts/install-dependencies.sh

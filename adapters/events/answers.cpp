@@ -5,7 +5,7 @@
 // The other completions of that operation decide, or else what the script answers at first. ValueSorter moves each such value to where
 // a recording has it. Then the members are merged as those of a recording are, and the key is computed last.
 // Cost: linear. The script is tried a few times for each name, and once for each repeated value that may be an answer.
-// Tested by tests/objects/event_answers_test.cpp.
+// Tested by tests/adapters/objects/event_answers_test.cpp.
 #include "adapters/events/answers.hpp"
 
 #include <algorithm>

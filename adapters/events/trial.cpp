@@ -1,4 +1,4 @@
-// Tested by tests/objects/event_answers_test.cpp.
+// Tested by tests/adapters/objects/event_answers_test.cpp.
 #include "adapters/events/trial.hpp"
 
 #include <algorithm>

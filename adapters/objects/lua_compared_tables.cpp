@@ -1,4 +1,4 @@
-// Lua errors jump, so all strings are members. Tested by tests/objects/lua_values_test.cpp.
+// Lua errors jump, so all strings are members. Tested by tests/adapters/objects/lua_values_test.cpp.
 #include "adapters/objects/lua_compared_tables.hpp"
 
 #include <lua.hpp>

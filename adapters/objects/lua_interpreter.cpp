@@ -4,7 +4,7 @@
 // instruction or library call may touch all of the interpreter's memory, as when it joins two long strings or shifts a long list. So the
 // hook also reads the clock, and it is called more often the more memory is in use. The few library calls whose time is not bounded by
 // memory announce their work beforehand (lua_library.cpp). The limit is on processor time, so that a busy machine does not get a script
-// refused. Tested by tests/objects/lua_limits_test.cpp.
+// refused. Tested by tests/adapters/objects/lua_limits_test.cpp.
 #include "adapters/objects/lua_interpreter.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/objects/lua_values_test.cpp.
+// Tested by tests/adapters/objects/lua_values_test.cpp.
 #include "adapters/objects/lua_large_integer.hpp"
 
 #include <algorithm>

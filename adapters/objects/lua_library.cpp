@@ -3,7 +3,7 @@
 // Functions that reach the world, catch errors or set metatables are removed, so a script cannot swallow the error of a limit, and no table
 // has __len or __index. Some functions are wrapped: those that can loop for longer than it takes to go through the interpreter's memory,
 // those that print addresses, and those that must know large integers. A wrapper has Lua's own function as its first upvalue.
-// Tested by tests/objects/lua_limits_test.cpp and lua_values_test.cpp.
+// Tested by tests/adapters/objects/lua_limits_test.cpp and lua_values_test.cpp.
 #include "adapters/objects/lua_library.hpp"
 
 #include <algorithm>

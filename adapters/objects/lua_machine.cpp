@@ -5,7 +5,7 @@
 // offer, like a counter. The text sees a few harmless functions. What would make it answer differently the next time is absent (time,
 // random numbers), in a fixed order (pairs), or refused (setting globals); and some questions are asked twice, to find what is left, such
 // as a local variable that counts. Lua errors jump, so they are raised only within guarded(), where no frame owns anything: strings and
-// vectors are members. Tested by tests/objects/.
+// vectors are members. Tested by tests/adapters/objects/.
 #include "adapters/objects/lua_machine.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 //
 // A pass over the tokens notes how each place is used, and which places are copied to which by assignments, table constructors and calls
 // of the script's own functions. A place is a member of the operation, a variable of one function, or all fields of one name. A member's
-// meaning follows from the places that it can reach. Tested by tests/objects/lua_values_test.cpp.
+// meaning follows from the places that it can reach. Tested by tests/adapters/objects/lua_values_test.cpp.
 #include "adapters/objects/lua_nulls.hpp"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 // An object's text, and the interpreters that run it: one for each thread that has servers, however many keys these are for.
-// Tested by tests/objects/.
+// Tested by tests/adapters/objects/.
 #include "adapters/objects/lua_object.hpp"
 
 #include <algorithm>

@@ -2,7 +2,8 @@
 //
 // Lua's matcher backtracks and cannot be interrupted, so a short pattern can keep it busy for years. No formula tells such a search from an
 // ordinary one on a long string. So the search is tried here first, with the same choices in the same order (Lua 5.4 manual, section
-// 6.4.1), and its steps are counted. Only the count is used: all results come from Lua. Tested by tests/objects/lua_limits_test.cpp.
+// 6.4.1), and its steps are counted. Only the count is used: all results come from Lua. Tested by
+// tests/adapters/objects/lua_limits_test.cpp.
 #include "adapters/objects/lua_pattern.hpp"
 
 #include <algorithm>

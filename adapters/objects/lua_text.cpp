@@ -7,7 +7,7 @@
 // - list[#list + 1] = ..., list[#list] = ..., table.insert(list, ...), table.insert(list, 1, ...), table.remove(list),
 //   table.remove(list, 1): these leave no gaps.
 // Who relies on it tries numbers as values, and a number in the place of a list raises an error. Tested by
-// tests/objects/as_built_in_test.cpp.
+// tests/adapters/objects/as_built_in_test.cpp.
 #include "adapters/objects/lua_text.hpp"
 
 #include <algorithm>

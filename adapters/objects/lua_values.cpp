@@ -1,4 +1,4 @@
-// Tested by tests/objects/.
+// Tested by tests/adapters/objects/.
 #include "adapters/objects/lua_values.hpp"
 
 #include <algorithm>

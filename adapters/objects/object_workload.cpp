@@ -1,4 +1,4 @@
-// Tested by tests/objects/workload_test.cpp.
+// Tested by tests/adapters/objects/workload_test.cpp.
 #include "adapters/objects/object_workload.hpp"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 // A state is the kind's number and the state that it has there, so that whoever holds one needs no key.
-// Tested by tests/objects/objects_by_key_test.cpp.
+// Tested by tests/adapters/objects/objects_by_key_test.cpp.
 #include "adapters/objects/objects_by_key.hpp"
 
 #include <algorithm>

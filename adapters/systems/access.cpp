@@ -4,7 +4,7 @@
 // name another server than that reading does, the URL is refused: a password must not go to the wrong host. Any part of a URL that
 // cannot be read may be a password, so messages do not quote URLs.
 //
-// Tested by tests/systems/access_test.cpp.
+// Tested by tests/adapters/systems/access_test.cpp.
 #include "adapters/systems/access.hpp"
 
 #include <algorithm>

@@ -13,7 +13,7 @@
 // Each answer names the member that was asked and the revision that it had applied. For a put, header.revision is the
 // revision that the put created, so histories of registers may declare the version order.
 //
-// Tested by tests/systems/.
+// Tested by tests/adapters/systems/.
 #include <algorithm>
 #include <memory>
 #include <optional>

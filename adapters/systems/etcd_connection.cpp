@@ -1,4 +1,4 @@
-// Tested by tests/systems/.
+// Tested by tests/adapters/systems/.
 #include "adapters/systems/etcd_connection.hpp"
 
 #include <array>

@@ -6,7 +6,7 @@
 // It ends a primary that is silent, promotes the standby that has received most, and ends the others, which then copy the new primary.
 // While it cannot choose a standby, it waits for the old primary.
 //
-// Tested by tests/systems/.
+// Tested by tests/adapters/systems/.
 #include <unistd.h>
 
 #include <chrono>

@@ -9,7 +9,7 @@
 //
 // Each answer names the server and how far its log was: a position (LSN) as a number.
 //
-// Tested by tests/systems/.
+// Tested by tests/adapters/systems/.
 #include "adapters/systems/postgres_client.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/systems/.
+// Tested by tests/adapters/systems/.
 #include "adapters/systems/postgres_connection.hpp"
 
 #include <poll.h>

@@ -1,7 +1,7 @@
 // clio-redis: its options, and the servers of --launch: Redis with replicas, and Sentinel, which promotes one of them if the primary fails.
 // The client is in redis_client.cpp.
 //
-// Tested by tests/systems/.
+// Tested by tests/adapters/systems/.
 #include <memory>
 #include <sstream>
 #include <stdexcept>

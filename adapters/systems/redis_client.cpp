@@ -10,7 +10,7 @@
 // The second ROLE gives the answer's version, the replication offset. A cluster's answers have none: each shard counts its own offset,
 // Clio compares versions across keys, and a key may move to another shard.
 //
-// Tested by tests/systems/.
+// Tested by tests/adapters/systems/.
 #include "adapters/systems/redis_client.hpp"
 
 #include <algorithm>

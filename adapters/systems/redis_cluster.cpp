@@ -3,7 +3,7 @@
 // CLUSTER SLOTS tells the servers of all slots. It is asked first, and again after a server has failed or a slot has moved. Where the user
 // may not run it, any node is asked for the key, and its MOVED tells the slot's primary.
 //
-// Tested by tests/systems/running_redis_test.cpp.
+// Tested by tests/adapters/systems/running_redis_test.cpp.
 #include <algorithm>
 #include <charconv>
 #include <chrono>

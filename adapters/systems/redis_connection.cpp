@@ -3,7 +3,7 @@
 // ROLE belongs to the ACL categories @admin and @dangerous, so many users may not run it. No ACL can forbid HELLO (Redis 6), which also
 // tells the role, but no replication offset.
 //
-// Tested by tests/systems/running_redis_test.cpp.
+// Tested by tests/adapters/systems/running_redis_test.cpp.
 #include "adapters/systems/redis_connection.hpp"
 
 #include <hiredis/hiredis.h>

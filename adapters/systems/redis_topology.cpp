@@ -3,7 +3,7 @@
 // Sentinel's client specification (https://redis.io/docs/latest/develop/reference/sentinel-clients/) demands: ask the Sentinels in turn,
 // check the role of the server that one names, put that Sentinel first, and ask again after each lost connection.
 //
-// Tested by tests/systems/running_redis_test.cpp.
+// Tested by tests/adapters/systems/running_redis_test.cpp.
 #include "adapters/systems/redis_topology.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // OpenSSL reads and writes buffers in memory and never the socket, so both kinds of connection wait and fail in the same way, and no
 // write raises SIGPIPE. A plain connection calls nothing of OpenSSL.
 //
-// Tested by tests/systems/record_at_test.cpp.
+// Tested by tests/adapters/systems/record_at_test.cpp.
 #include "adapters/systems/stream.hpp"
 
 #include <openssl/err.h>

@@ -1,6 +1,6 @@
 // One socket that never blocks, and poll() for the timeouts.
 //
-// Tested by tests/systems/record_at_test.cpp and tests/api/try_test.py.
+// Tested by tests/adapters/systems/record_at_test.cpp and tests/simulator/api/try_test.py.
 #include "adapters/systems/timed_socket.hpp"
 
 #include <fcntl.h>

@@ -11,7 +11,7 @@
 //
 // A chroot is a prefix of all paths. The client adds it itself, so that messages name the paths that the server knows.
 //
-// Tested by tests/systems/.
+// Tested by tests/adapters/systems/.
 #include <netdb.h>
 #include <sys/socket.h>
 #include <zookeeper/zookeeper.h>

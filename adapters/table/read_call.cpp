@@ -1,5 +1,5 @@
 // Operations on a user's object: what they were asked with is whatever a row has beside who asked, when, and how it ended.
-// Tested by tests/objects/tables_test.cpp.
+// Tested by tests/adapters/objects/tables_test.cpp.
 #include <algorithm>
 #include <map>
 #include <set>

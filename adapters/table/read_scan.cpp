@@ -1,5 +1,5 @@
 // The columns that say what a scan asks for, and what it returned.
-// Tested by tests/scans/request_test.cpp.
+// Tested by tests/checker/scans/request_test.cpp.
 #include <algorithm>
 
 #include "adapters/table/advice.hpp"

@@ -1,5 +1,5 @@
 // Each row asks one or two questions of a changed history (changed_histories.hpp), and questions.cpp answers them.
-// Tested by tests/oracle against the reference, and by tests/asynchronous.
+// Tested by tests/oracle against the reference, and by tests/checker/asynchronous.
 
 #include "checker/asynchronous/asynchronous.hpp"
 

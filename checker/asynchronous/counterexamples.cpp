@@ -1,5 +1,5 @@
 // The core violates linearizability in the changed history, so the usual explainer shrinks it there and has it validated. The times of
-// eventual's changed histories mean nothing to a reader, so that row has sentences of its own. Tested by tests/asynchronous and
+// eventual's changed histories mean nothing to a reader, so that row has sentences of its own. Tested by tests/checker/asynchronous and
 // tests/oracle.
 
 #include "checker/asynchronous/counterexamples.hpp"

@@ -2,7 +2,7 @@
 // an update if it brings the object's answer closer to the recorded one, which finds the subset for sets, counters and maps of these.
 //
 // Replicas only move forward, so a read usually continues the order of an earlier one. A few such orders are kept open.
-// Tested by tests/asynchronous/large_histories_test.cpp.
+// Tested by tests/checker/asynchronous/large_histories_test.cpp.
 
 #include "checker/asynchronous/greedy_orders.hpp"
 

@@ -7,7 +7,8 @@
 // only those elements of a set need a search on which the reads differ.
 //
 // Without an order of the updates the search has far too many choices, so it first tries the order that their recorded times give. A user's
-// object gets a greedy guess before that (greedy_orders.hpp). Tested by tests/oracle against the reference, and by tests/asynchronous.
+// object gets a greedy guess before that (greedy_orders.hpp). Tested by tests/oracle against the reference, and by
+// tests/checker/asynchronous.
 
 #include "checker/asynchronous/questions.hpp"
 

@@ -1,4 +1,4 @@
-// Tested by tests/asynchronous/stories_test.cpp.
+// Tested by tests/checker/asynchronous/stories_test.cpp.
 
 #include "checker/asynchronous/stories.hpp"
 

@@ -2,7 +2,7 @@
 //
 // What remains must lie between the least and the greatest sum of the smaller deltas, and be a multiple of their common divisor. The sums
 // are densest in the middle of that range, so the search aims there first. With Jepsen's small deltas it hardly ever backtracks.
-// Remainders that failed are remembered, which bounds the search by the range of the sums. Tested by tests/asynchronous.
+// Remainders that failed are remembered, which bounds the search by the range of the sums. Tested by tests/checker/asynchronous.
 
 #include "checker/asynchronous/subset_sum.hpp"
 

@@ -3,7 +3,7 @@
 //
 // The sweep walks through calls and returns in the order of time, and keeps what the object may hold. A call only adds possibilities, and
 // a return only takes some away. So a waiting read is tried just before each return, and only if an update was called since its last try.
-// Tested by tests/oracle against the reference, and by tests/asynchronous on large histories.
+// Tested by tests/oracle against the reference, and by tests/checker/asynchronous on large histories.
 
 #include "checker/asynchronous/sweep.hpp"
 

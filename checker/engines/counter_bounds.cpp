@@ -3,7 +3,7 @@
 // A read does not say which adds it saw. But if all adds lead the same way, seeing more adds means being further from the initial value.
 // So each guarantee is a bound on that distance, and one pass over each session checks it.
 //
-// Tested by tests/evidence/counter_bounds_test.cpp and tests/oracle/agreement_test.cpp.
+// Tested by tests/checker/evidence/counter_bounds_test.cpp and tests/oracle/agreement_test.cpp.
 
 #include "checker/engines/counter_bounds.hpp"
 

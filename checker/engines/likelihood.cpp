@@ -7,7 +7,7 @@
 // way. The first guess is then that all sessions ran side by side at an even pace. A caller who knows a better order hands it in.
 // Such an order errs in both directions by a few places, so the candidate that needs the smallest change of it comes first.
 //
-// Tested by tests/transactional/likelihood_test.cpp.
+// Tested by tests/checker/transactional/likelihood_test.cpp.
 
 #include "checker/engines/likelihood.hpp"
 

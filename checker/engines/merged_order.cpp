@@ -5,7 +5,7 @@
 // that stands before a was called after a had returned, or a's order would break real time; so a's point is no later than its response (plus
 // the clock uncertainty), which is earlier than b's call, which is no later than b's point: a is sorted before b.
 //
-// Cost: O(n log n). Tested by tests/linearizable/merged_order_test.cpp.
+// Cost: O(n log n). Tested by tests/checker/linearizable/merged_order_test.cpp.
 
 #include "checker/engines/merged_order.hpp"
 

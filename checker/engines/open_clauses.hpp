@@ -11,7 +11,7 @@ namespace clio {
 /// Clauses "one of these literals", of which the solver is shown a few at a time: what is shown ends with a literal "one of the others", which is assumed false until a refutation
 /// rests on that. One read may have as many possible sources as its key has writes; hardly any matter.
 ///
-/// Lifetime: borrows the solver. Tested by tests/sequential/open_clauses_test.cpp.
+/// Lifetime: borrows the solver. Tested by tests/checker/sequential/open_clauses_test.cpp.
 class OpenClauses {
  public:
   static constexpr std::size_t kShownAtFirst = 4;  ///< a usual first number of literals

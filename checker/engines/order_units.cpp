@@ -1,6 +1,6 @@
 // Some unknown transactions need never be tried: an enqueue, push or append whose value no answer shows. If it took effect, then at the far
 // end, or an unknown dequeue or pop took it away again, and both can be left out. That fails if the dequeue or pop is part of a longer
-// transaction, whose other operations may be needed. Tested by tests/sequential/object_agreement_test.cpp and
+// transaction, whose other operations may be needed. Tested by tests/checker/sequential/object_agreement_test.cpp and
 // tests/oracle/long_runs_test.cpp.
 #include "checker/engines/order_units.hpp"
 

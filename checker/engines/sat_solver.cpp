@@ -1,4 +1,4 @@
-// Tested by tests/sequential/sat_solver_test.cpp.
+// Tested by tests/checker/sequential/sat_solver_test.cpp.
 
 #include "checker/engines/sat_solver.hpp"
 

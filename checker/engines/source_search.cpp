@@ -18,7 +18,7 @@
 // The core of a violation: a second solver, in which each read's clause is switched on by an assumption, names the reads whose candidates are used up; clauses
 // within these reads refute them, and their conflicts with all the candidates are the core.
 //
-// Tested by: tests/transactional/source_search_test.cpp and tests/causal (repeated values, failed and unknown cas, against the reference evaluator; with Choosable::all on distinct values too).
+// Tested by: tests/checker/transactional/source_search_test.cpp and tests/checker/causal (repeated values, failed and unknown cas, against the reference evaluator; with Choosable::all on distinct values too).
 
 #include "checker/engines/source_search.hpp"
 

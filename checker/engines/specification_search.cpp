@@ -7,7 +7,7 @@
 // between. An unknown transaction is tried only where it changes something. Of unknown ones that are alike only the first is tried. Sound
 // since every step is the specification's; complete since only states seen before are skipped.
 //
-// Tested by tests/sequential/search_test.cpp and object_agreement_test.cpp, and tests/transactional/object_orders_test.cpp.
+// Tested by tests/checker/sequential/search_test.cpp and object_agreement_test.cpp, and tests/checker/transactional/object_orders_test.cpp.
 #include "checker/engines/specification_search.hpp"
 
 #include <algorithm>

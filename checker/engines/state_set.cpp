@@ -1,5 +1,5 @@
 // Open addressing over states stored end to end in chunks. A 32-bit tag saves most comparisons; equality is always decided on the bytes.
-// Tested by tests/sequential/state_set_test.cpp and agreement_test.cpp.
+// Tested by tests/checker/sequential/state_set_test.cpp and agreement_test.cpp.
 
 #include "checker/engines/state_set.hpp"
 

@@ -1,4 +1,4 @@
-// Tested by tests/evidence/ambiguous_cas_test.cpp.
+// Tested by tests/checker/evidence/ambiguous_cas_test.cpp.
 #include "checker/explain/ambiguous_cas.hpp"
 
 #include <algorithm>

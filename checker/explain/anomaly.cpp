@@ -1,6 +1,6 @@
 // Which name people give to a cycle. Names describe what a client saw, so most of them look at the reading that the contradiction hangs on
-// and at how the newer write had come before it. A session guarantee names its own violation. Tested by tests/evidence/anomaly_test.cpp and
-// tests/evidence/anomaly_table_test.cpp.
+// and at how the newer write had come before it. A session guarantee names its own violation. Tested by tests/checker/evidence/anomaly_test.cpp and
+// tests/checker/evidence/anomaly_table_test.cpp.
 
 #include "checker/explain/anomaly.hpp"
 

@@ -3,7 +3,7 @@
 // The wording says how much is known. "Expected 4": nothing else fits. "Only 4 or 5 would fit": the list is complete. "4, for example,
 // would fit": there may be others. "Might fit": time ran out before a candidate was confirmed.
 //
-// Tested by tests/evidence/first_wrong_test.cpp.
+// Tested by tests/checker/evidence/first_wrong_test.cpp.
 
 #include "checker/explain/answer_story.hpp"
 

@@ -7,7 +7,7 @@
 // - Without versions, all that is known is that two different replicas answered.
 //
 // Cost: one sort of the history's writes, and a pass over the history for each write that is shown.
-// Tested by tests/evidence/cause_test.cpp.
+// Tested by tests/checker/evidence/cause_test.cpp.
 
 #include "checker/explain/cause.hpp"
 

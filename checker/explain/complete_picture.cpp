@@ -1,4 +1,4 @@
-// Tested by tests/stories/pictures_test.cpp.
+// Tested by tests/analysis/stories/pictures_test.cpp.
 #include "checker/explain/complete_picture.hpp"
 
 #include <algorithm>

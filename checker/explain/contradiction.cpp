@@ -1,6 +1,6 @@
 // Where reads have several possible sources, every way to match them with writes has to be refuted, and a row that is agreed by each
 // process, or each read, is taken from one point of view after the other. Choices are made one reading after the other, and only for
-// readings that a contradiction hangs on. Tested by tests/evidence/contradiction_test.cpp.
+// readings that a contradiction hangs on. Tested by tests/checker/evidence/contradiction_test.cpp.
 
 #include "checker/explain/contradiction.hpp"
 

@@ -1,5 +1,6 @@
 // A counterexample's operations as transactions. Parts of transactions are transactions here, as they are for whoever decides the
-// counterexample alone. Tested by tests/evidence/contradiction_test.cpp and tests/evidence/transaction_contradiction_test.cpp.
+// counterexample alone. Tested by tests/checker/evidence/contradiction_test.cpp and
+// tests/checker/evidence/transaction_contradiction_test.cpp.
 
 #include "checker/explain/core.hpp"
 

@@ -1,4 +1,5 @@
-// Compares a wrong answer with a right one, so that a sentence can show only what differs. Tested by tests/evidence/difference_test.cpp.
+// Compares a wrong answer with a right one, so that a sentence can show only what differs. Tested by
+// tests/checker/evidence/difference_test.cpp.
 
 #include "checker/explain/difference.hpp"
 

@@ -1,4 +1,4 @@
-// Tested by tests/evidence/likeliest_story_test.cpp.
+// Tested by tests/checker/evidence/likeliest_story_test.cpp.
 
 #include "checker/explain/earliest_core.hpp"
 

@@ -6,7 +6,7 @@
 // Every step is bounded and may fall short without losing what the earlier ones found: a core that could not be shrunk to the end is still a proof.
 // `degraded` collects what fell short. Nothing here decides whether the history violates the model: that was the engine, and the validator has the
 // last word on the evidence. ExplainingTime says how long each step may take.
-// Tested by tests/evidence/explain_random_test.cpp and first_wrong_test.cpp, and within limits by tests/evidence/shrink_test.cpp.
+// Tested by tests/checker/evidence/explain_random_test.cpp and first_wrong_test.cpp, and within limits by tests/checker/evidence/shrink_test.cpp.
 
 #include "checker/explain/explain.hpp"
 

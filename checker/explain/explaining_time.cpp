@@ -1,4 +1,4 @@
-// Tested by tests/evidence/explaining_time_test.cpp.
+// Tested by tests/checker/evidence/explaining_time_test.cpp.
 
 #include "checker/explain/explaining_time.hpp"
 

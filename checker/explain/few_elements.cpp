@@ -3,7 +3,7 @@
 // A history that satisfies a row still does if an element is taken out of it, with its operations and its place in every read. So this
 // file takes out elements in chunks that halve, as long as the violation stays.
 //
-// Tested by tests/oracle/growing_sets_test.cpp and tests/asynchronous.
+// Tested by tests/oracle/growing_sets_test.cpp and tests/checker/asynchronous.
 
 #include "checker/explain/few_elements.hpp"
 

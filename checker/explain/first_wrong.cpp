@@ -7,7 +7,7 @@
 // A transaction takes effect as a whole. If a prefix ends inside of one, the later dequeues, pops and lock operations of that transaction
 // keep their answers, since a history cannot say that they happened with an unknown result.
 //
-// Tested by tests/evidence/first_wrong_test.cpp.
+// Tested by tests/checker/evidence/first_wrong_test.cpp.
 
 #include "checker/explain/first_wrong.hpp"
 

@@ -4,7 +4,7 @@
 // is the sentence. Cycles with two such reads often have a well-known shape: lost update, write skew, long fork, two orders of two writes.
 // Cycles without one are reads from the future, or lists in an impossible order. Each group ends with a general sentence, and where the
 // argument needs many cases the sentence lists the answers that do not fit together. The blamed read is always one that it names.
-// Tested by tests/evidence/headline_test.cpp and tests/evidence/transcript_test.cpp.
+// Tested by tests/checker/evidence/headline_test.cpp and tests/checker/evidence/transcript_test.cpp.
 
 #include "checker/explain/headline.hpp"
 

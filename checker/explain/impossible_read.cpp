@@ -1,6 +1,6 @@
 // Reads that no order explains: of what nobody wrote, or of what a transaction should have hidden or shown. The engine's tables say which
-// read is wrong and how. This file finds the element and the write that it is about. Tested by tests/evidence/headline_test.cpp and
-// tests/evidence/transcript_test.cpp.
+// read is wrong and how. This file finds the element and the write that it is about. Tested by tests/checker/evidence/headline_test.cpp and
+// tests/checker/evidence/transcript_test.cpp.
 
 #include "checker/explain/impossible_read.hpp"
 

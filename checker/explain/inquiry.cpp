@@ -19,7 +19,7 @@
 // before with; and where both orders of two writers close circles, these are the contradiction: "either way".
 //
 // Cost: O(levels * pairs * links) for each point of view and case; bounded by kTransactionsMax and the budget.
-// Tested by tests/evidence/contradiction_test.cpp and tests/evidence/transaction_contradiction_test.cpp.
+// Tested by tests/checker/evidence/contradiction_test.cpp and tests/checker/evidence/transaction_contradiction_test.cpp.
 
 #include "checker/explain/inquiry.hpp"
 

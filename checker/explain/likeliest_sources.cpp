@@ -1,7 +1,7 @@
 // A counterexample has to refute every source that its reads may have had, so where values repeat it is large, and its shortest cycle may
 // be about a write that had nothing to do with the fault. People want the one story that probably happened. So each reading gets its
 // likeliest source, each write a value of its own, and that history is shrunk. What remains is told; the counterexample stays the proof.
-// Tested by tests/evidence/likeliest_story_test.cpp and tests/evidence/planted_faults_test.cpp.
+// Tested by tests/checker/evidence/likeliest_story_test.cpp and tests/checker/evidence/planted_faults_test.cpp.
 
 #include "checker/explain/likeliest_sources.hpp"
 

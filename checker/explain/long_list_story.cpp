@@ -1,7 +1,7 @@
 // Most faults show in one list alone: an append is lost, doubled or out of its place. The teller of lists finds these without looking at
 // transactions. For the others, the lists are cut down to the few elements that matter, and the cycle is looked for there.
 //
-// Tested by tests/stories/pictures_test.cpp.
+// Tested by tests/analysis/stories/pictures_test.cpp.
 #include "checker/explain/long_list_story.hpp"
 
 #include <utility>

@@ -1,7 +1,7 @@
 // Violations of objects other than registers have no write order to argue with, but most are one of a few situations that people know by
 // sight: a value from nowhere, taken twice or out of turn, an update that was missed. Each object has a teller in objects/ that looks for them.
 // A sentence is true of the whole history, not only of the core.
-// Tested by tests/evidence/transcript_test.cpp and tests/evidence/explain_random_test.cpp.
+// Tested by tests/checker/evidence/transcript_test.cpp and tests/checker/evidence/explain_random_test.cpp.
 
 #include "checker/explain/object_story.hpp"
 

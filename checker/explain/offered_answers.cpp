@@ -5,7 +5,7 @@
 // state where success would have led to an order. So the noted answers include all right ones, for every model, at the cost of one search.
 // A PredicateObject offers no answers, so the wrapper notes the states that reject the request.
 //
-// Tested by tests/evidence/first_wrong_test.cpp.
+// Tested by tests/checker/evidence/first_wrong_test.cpp.
 
 #include <memory>
 #include <mutex>

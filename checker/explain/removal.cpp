@@ -18,7 +18,7 @@
 // Over transactions the same rules hold for the order of transactions, as far as they speak of orders that the row keeps: where it keeps none (Adya's rows) only operations of one transaction certainly come
 // before each other; a lock is left out only together with all that its process did to it; and as long as an unknown dequeue or pop stays, whatever is missing on its key may matter, since what
 // shares its transaction may have taken effect.
-// The validator has its own version of these rules (checker/validate/closed.cpp). Tested by tests/evidence/removal_test.cpp.
+// The validator has its own version of these rules (checker/validate/closed.cpp). Tested by tests/checker/evidence/removal_test.cpp.
 
 #include "checker/explain/removal.hpp"
 

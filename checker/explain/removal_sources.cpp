@@ -10,7 +10,7 @@
 // seem to read from others; and a value that somebody else asks for keeps what overwrote it in its own transaction, without which it would seem to be there for others. A transaction's appends to a list are one step.
 // For registers the rule of what was overwritten takes readings away where a write stays and another one does not. Unions of closed sets need not be closed then: the readings may come from one set, and the write that
 // is to be overwritten from another, so that a set without that write may be closed, violate the model and have no closed superset with it (monotone()).
-// Tested by tests/evidence/removal_test.cpp and tests/evidence/transaction_contradiction_test.cpp.
+// Tested by tests/checker/evidence/removal_test.cpp and tests/checker/evidence/transaction_contradiction_test.cpp.
 
 #include <algorithm>
 #include <iterator>

@@ -3,7 +3,7 @@
 // The candidates of a built-in object follow from the updates of the key. They include every right answer, except for counters with many
 // open additions, and for sets, lists and texts with more than a few updates. A user's object supplies its own (offered_answers.cpp).
 //
-// Tested by tests/evidence/first_wrong_test.cpp.
+// Tested by tests/checker/evidence/first_wrong_test.cpp.
 
 #include "checker/explain/right_answers.hpp"
 

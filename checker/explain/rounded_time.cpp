@@ -1,4 +1,4 @@
-// Tested by tests/history/rounded_time_test.cpp.
+// Tested by tests/checker/history/rounded_time_test.cpp.
 #include "checker/explain/rounded_time.hpp"
 
 namespace clio {

@@ -1,7 +1,7 @@
 // A contradiction as a proof, one step a line: who came before whom and why, who missed what and why, until the steps form a cycle. What a
 // step rests on is told before it, and no step is told twice. Where either order of two writes closes a cycle, both are told. The form is
 // Elle's (Kingsbury and Alvaro, VLDB 2020). The edges of a cycle get the same reasons, but each must stand alone, so it carries its
-// premises with it. Tested by tests/evidence/transcript_test.cpp.
+// premises with it. Tested by tests/checker/evidence/transcript_test.cpp.
 
 #include "checker/explain/sentence.hpp"
 

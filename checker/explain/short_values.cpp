@@ -4,7 +4,7 @@
 // differ only in between would then look alike, and their difference is often the whole point. So those are sorted: a value differs from
 // all others of its group after the longest beginning that it shares with a neighbour, and that place is shown besides.
 //
-// Tested by tests/evidence/short_values_test.cpp.
+// Tested by tests/checker/evidence/short_values_test.cpp.
 
 #include "checker/explain/short_values.hpp"
 

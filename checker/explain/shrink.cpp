@@ -10,7 +10,7 @@
 // left out once cannot be later, and one pass over single operations proves the rest minimal. Under real time (where leaving out an overwrite makes another source
 // look possible), and where a transaction overwrites what it has written (the overwriting stays for as long as the overwritten does), passes are repeated until nothing goes; for other objects families and single
 // operations take turns.
-// Invariant: `kept_` is closed and violates the model. Cost: see shrink.hpp. Tested by tests/evidence/shrink_test.cpp.
+// Invariant: `kept_` is closed and violates the model. Cost: see shrink.hpp. Tested by tests/checker/evidence/shrink_test.cpp.
 
 #include "checker/explain/shrink.hpp"
 

@@ -4,7 +4,7 @@
 //
 // A write w is overwritten by the time E(w), the earliest that a write called after w had settled has itself settled. Sorted by settling, E grows, so it
 // is one pass from the back. A reading's possible sources are among the writes called before it returned; going back from there, the latest E of
-// all earlier writes says when to stop. Tested by tests/evidence/removal_test.cpp.
+// all earlier writes says when to stop. Tested by tests/checker/evidence/removal_test.cpp.
 
 #include "checker/explain/sources_in_time.hpp"
 

@@ -2,7 +2,7 @@
 // they are linearizable once its answer is ignored, it is the suspect. Of equal suspects the one is taken that looks stale by itself, and
 // then the latest. If no answer will do, but dropping one acknowledged write does, the store probably lost that write.
 //
-// Tested by tests/evidence/likeliest_story_test.cpp and tests/evidence/planted_faults_test.cpp.
+// Tested by tests/checker/evidence/likeliest_story_test.cpp and tests/checker/evidence/planted_faults_test.cpp.
 
 #include "checker/explain/suspect.hpp"
 

@@ -1,4 +1,4 @@
-// Tested by tests/evidence/version_order_test.cpp.
+// Tested by tests/checker/evidence/version_order_test.cpp.
 #include "checker/explain/version_order_story.hpp"
 
 #include <algorithm>

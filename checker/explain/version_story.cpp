@@ -1,5 +1,5 @@
 // The counterexample gives the proof and the cycle. The sentence is about one case of it, that of the likeliest sources.
-// Tested by tests/evidence/likeliest_story_test.cpp and tests/evidence/transcript_test.cpp.
+// Tested by tests/checker/evidence/likeliest_story_test.cpp and tests/checker/evidence/transcript_test.cpp.
 
 #include "checker/explain/version_story.hpp"
 

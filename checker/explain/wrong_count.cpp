@@ -1,5 +1,5 @@
 // A read of a counter that breaks a bound needs no shrinking and has no cycle: the bound says which operations matter.
-// Tested by tests/evidence/counter_bounds_test.cpp.
+// Tested by tests/checker/evidence/counter_bounds_test.cpp.
 
 #include "checker/explain/wrong_count.hpp"
 

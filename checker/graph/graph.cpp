@@ -1,7 +1,7 @@
 // The only file that instantiates the heavy templates of Boost.Graph.
 //
 // Breadth-first search and Dijkstra's algorithm run on a model of Boost's IncidenceGraph that asks the caller for edges. Depth-first
-// algorithms hold the edges of many vertices at once, so they run on a stored graph. Tested by tests/history/graph_test.cpp.
+// algorithms hold the edges of many vertices at once, so they run on a stored graph. Tested by tests/checker/history/graph_test.cpp.
 
 #include "checker/graph/graph.hpp"
 

@@ -9,7 +9,7 @@
 // This need not be tried for every n. The object looks at few places, near the ends of lists, so that from some length on it does the same
 // with one element more. If its state differs by that element alone, so does the next, and so on.
 //
-// Tested by tests/objects/as_built_in_test.cpp.
+// Tested by tests/adapters/objects/as_built_in_test.cpp.
 #include "checker/history/as_built_in.hpp"
 
 #include <algorithm>

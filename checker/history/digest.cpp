@@ -1,5 +1,5 @@
 // The hash of Fowler, Noll and Vo (FNV-1a, 64 bits) over a text of what a verdict depends on: neither names, lines nor nodes. Versions count only with Header::version_order.
-// Tested by: tests/certificate/verify_test.cpp.
+// Tested by: tests/analysis/certificate/verify_test.cpp.
 #include "checker/history/digest.hpp"
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // Durations are decimal numbers throughout, so a bound that Clio prints is the same bound when it is typed again.
-// Tested by tests/history/duration_test.cpp.
+// Tested by tests/checker/history/duration_test.cpp.
 
 #include "checker/history/duration.hpp"
 

@@ -1,4 +1,4 @@
-// Tested by tests/history/final_reads_test.cpp.
+// Tested by tests/checker/history/final_reads_test.cpp.
 
 #include "checker/history/final_reads.hpp"
 

@@ -1,6 +1,6 @@
 // Reads and writes of each transaction are followed in its order: what it has written itself explains a read of the same cell or makes it
 // wrong, and every other read came from outside. Sets fall into their elements; of lists, the longest one read gives the versions, and every
-// other has to be a beginning of it. Tested by: tests/certificate/certificate_test.cpp, tests/certificate/verify_test.cpp.
+// other has to be a beginning of it. Tested by: tests/analysis/certificate/certificate_test.cpp, tests/analysis/certificate/verify_test.cpp.
 #include "checker/history/footprints.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/scans/request_test.cpp.
+// Tested by tests/checker/scans/request_test.cpp.
 #include "checker/history/scan_rows.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// One switch over the kinds of operations. Tested by: tests/certificate/replay_test.cpp.
+// One switch over the kinds of operations. Tested by: tests/analysis/certificate/replay_test.cpp.
 #include "checker/history/sequential_objects.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // How operations on a user's object are kept in a history: `expected` is the request with all its members, `value` the answer, and
 // `success` says whether there was one. Where a server has a choice, all that it may do is followed at once: an order is right if some
-// choices are. Tested by tests/objects/.
+// choices are. Tested by tests/adapters/objects/.
 #include "checker/history/user_object.hpp"
 
 #include <algorithm>

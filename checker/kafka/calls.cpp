@@ -1,4 +1,4 @@
-// Tested by tests/kafka/model_test.cpp.
+// Tested by tests/checker/kafka/model_test.cpp.
 #include "checker/kafka/calls.hpp"
 
 #include <algorithm>

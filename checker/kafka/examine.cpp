@@ -7,7 +7,7 @@
 // A poll is *blind* if the history does not show its answer. It may have returned and committed any messages of the client's keys, also if
 // it failed, because the commit that follows the poll is part of the operation. So a position is *exact* only until the next blind poll.
 //
-// Cost: O(n log n) in the operations and polled messages. Tested by tests/kafka/model_test.cpp and reference_test.cpp.
+// Cost: O(n log n) in the operations and polled messages. Tested by tests/checker/kafka/model_test.cpp and reference_test.cpp.
 #include <algorithm>
 #include <iterator>
 #include <limits>

@@ -2,7 +2,7 @@
 //
 // Two things save most of these. For registers the stalest read gives a lower bound, which usually holds. And a violation has a small core,
 // whose own least bound is cheap to find: the search jumps there. Jumps take turns with bisection, since a lag that keeps growing would
-// need a jump for each read. Tested by tests/oracle against the reference, and by tests/asynchronous.
+// need a jump for each read. Tested by tests/oracle against the reference, and by tests/checker/asynchronous.
 
 #include "checker/measures/least_staleness.hpp"
 

@@ -7,7 +7,7 @@
 // Sets and lists: the reads are numbered in order of call, and each element keeps the runs of consecutive reads that show it. A write looks
 // backward through these runs. Each element of a set is a register that holds "present" or "absent".
 //
-// Tested by tests/measures/write_visibility_test.cpp against the definition.
+// Tested by tests/checker/measures/write_visibility_test.cpp against the definition.
 
 #include "checker/measures/missed_writes.hpp"
 

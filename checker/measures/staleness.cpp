@@ -5,7 +5,7 @@
 // a Fenwick tree over the ranks of their calls: O(n log n). The earliest end among the writes called after f does not depend on r: a suffix minimum, and
 // it alone says whether r is stale at all; only keys with stale reads need the tree. Most keys have none, which one walk over a file in order of call finds out.
 // With repeated values the source that ended last has the fewest overwrites and the latest first one, so it is the most favourable in both measures;
-// a writer called after r settled cannot be the source. Tested by tests/measures/staleness_test.cpp against the definition.
+// a writer called after r settled cannot be the source. Tested by tests/checker/measures/staleness_test.cpp against the definition.
 
 #include "checker/measures/staleness.hpp"
 

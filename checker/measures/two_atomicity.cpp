@@ -12,7 +12,7 @@
 // from event to event; reads take effect as soon as they can (they change nothing), writes only when an operation has to return, unknown ones only while
 // somebody has yet to find their value, and of several that do the same only one is tried. A configuration that used more unknown operations than
 // another that is otherwise the same is dropped. Exponential in open operations.
-// Tested by tests/measures/two_atomicity_test.cpp: both ways against each other and against permutations.
+// Tested by tests/checker/measures/two_atomicity_test.cpp: both ways against each other and against permutations.
 
 #include "checker/measures/two_atomicity.hpp"
 

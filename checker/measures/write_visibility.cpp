@@ -1,5 +1,5 @@
 // Lost writes are those that a final read misses, and delays come from the last of all reads that does (missed_writes.cpp). Counters and
-// queues are counted by their sums instead. Tested by tests/measures/write_visibility_test.cpp against the definition.
+// queues are counted by their sums instead. Tested by tests/checker/measures/write_visibility_test.cpp against the definition.
 
 #include "checker/measures/write_visibility.hpp"
 

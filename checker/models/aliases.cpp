@@ -2,7 +2,7 @@
 // 2006) and real time as "strong" ones. Only what is exactly a row is an alias: a verdict under another name must be the verdict of that name.
 // docs/semantics.md, "Other names", says why each is one. Ids of rows win: Elle's own `serializable`, `snapshot-isolation` and `read-committed` know no
 // sessions, and are the rows adya-serializable, adya-snapshot-isolation and adya-read-committed here.
-// Tested by: tests/history/catalogue_test.cpp.
+// Tested by: tests/checker/history/catalogue_test.cpp.
 #include "checker/models/aliases.hpp"
 
 #include <algorithm>

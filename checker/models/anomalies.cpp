@@ -5,7 +5,7 @@
 // - One anti-dependency, or several apart: the snapshot isolations forbid (B ∪ ww);rw? to be a circle; Adya's has no so in B. Two in a row: only the serializable rows.
 // - Rows between read-committed and prefix forbid fewer shapes; the names that are about them say which (Biswas and Enea 2019; Cerone, Bernardi and Gotsman 2015).
 // - Real time is part of strict-serializable and strong-snapshot-isolation alone.
-// Tested by tests/evidence/anomaly_table_test.cpp, each row on its classic history.
+// Tested by tests/checker/evidence/anomaly_table_test.cpp, each row on its classic history.
 
 #include "checker/models/anomalies.hpp"
 

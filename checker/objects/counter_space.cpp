@@ -1,5 +1,5 @@
 // A counter: the state is the sum. Sums are kept in 128 bits: 2^32 operations of 64 bits each cannot overflow them.
-// Tested by tests/linearizable/objects_test.cpp.
+// Tested by tests/checker/linearizable/objects_test.cpp.
 
 #include <variant>
 

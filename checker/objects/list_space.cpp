@@ -1,5 +1,5 @@
 // A list: appends make it longer. What no read shows, not even as a beginning, is all one state (beginnings.hpp).
-// Tested by tests/linearizable/objects_test.cpp.
+// Tested by tests/checker/linearizable/objects_test.cpp.
 
 #include <unordered_map>
 

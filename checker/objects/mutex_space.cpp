@@ -1,5 +1,5 @@
 // A mutex: free, or held by a process that alone may release it.
-// Tested by tests/linearizable/objects_test.cpp.
+// Tested by tests/checker/linearizable/objects_test.cpp.
 
 #include "checker/objects/spaces.hpp"
 

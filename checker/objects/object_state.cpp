@@ -1,5 +1,5 @@
 // From the object that a history names to its specification.
-// Tested by tests/linearizable/objects_test.cpp.
+// Tested by tests/checker/linearizable/objects_test.cpp.
 
 #include "checker/objects/object_state.hpp"
 

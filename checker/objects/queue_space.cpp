@@ -5,7 +5,7 @@
 // are equal are compared value by value, once for each time that two ways meet, and from then on they share one id. The first value is the
 // ancestor of length dequeued + 1: O(log n).
 // Behind a value that nobody takes out everything is one: such a value ends the queue, and all of them are alike.
-// Tested by tests/linearizable/objects_test.cpp.
+// Tested by tests/checker/linearizable/objects_test.cpp.
 
 #include "checker/objects/never_taken.hpp"
 #include "checker/objects/sequence_trie.hpp"

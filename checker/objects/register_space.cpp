@@ -1,5 +1,5 @@
 // A register: the state is the cell of the current value.
-// Tested by tests/linearizable/objects_test.cpp.
+// Tested by tests/checker/linearizable/objects_test.cpp.
 
 #include "checker/objects/spaces.hpp"
 

@@ -2,7 +2,7 @@
 //
 // Equal sets are then the same node whatever the order of additions and removals, a change makes O(log n) nodes, and what a read returned is
 // itself a node, found once for each different array. An empty subtree is node 0 at every height.
-// Tested by tests/linearizable/objects_test.cpp.
+// Tested by tests/checker/linearizable/objects_test.cpp.
 
 #include <algorithm>
 #include <bit>

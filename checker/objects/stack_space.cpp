@@ -1,6 +1,6 @@
 // A stack: the state is the sequence of its values, so that a push is a child and a pop the parent.
 // What lies below a value that nobody takes out never comes up again: such a value is the bottom, and all of them are alike.
-// Tested by tests/linearizable/objects_test.cpp.
+// Tested by tests/checker/linearizable/objects_test.cpp.
 
 #include "checker/objects/never_taken.hpp"
 #include "checker/objects/sequence_trie.hpp"

@@ -4,7 +4,7 @@
 // A correct server may have a choice, and an unknown operation any answer, so there may be several states after one. They are followed
 // together: a state of this space is the set of what the object may hold. An order is right if some choices are, which is if the set never
 // becomes empty; so every engine searches it like any other object, and none has to know of choices. Memory: the texts of the states, and
-// 24 bytes for each pair; it is reserved in the budget before every question to the server. Tested by tests/objects/.
+// 24 bytes for each pair; it is reserved in the budget before every question to the server. Tested by tests/adapters/objects/.
 #include <algorithm>
 #include <memory>
 #include <optional>

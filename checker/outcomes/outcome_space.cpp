@@ -1,4 +1,4 @@
-// Tested by tests/outcomes/outcomes_test.cpp.
+// Tested by tests/checker/outcomes/outcomes_test.cpp.
 
 #include "checker/outcomes/outcome_space.hpp"
 

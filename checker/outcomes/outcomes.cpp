@@ -9,7 +9,7 @@
 //
 // Eventual may stop applying when a final read is removed. That counts as no violation, and the read stays in the pattern.
 //
-// Tested by tests/outcomes/outcomes_test.cpp.
+// Tested by tests/checker/outcomes/outcomes_test.cpp.
 
 #include "checker/outcomes/outcomes.hpp"
 

@@ -7,7 +7,7 @@
 // holds there. The reads are placed in an order that extends the model's. For each answer the earliest place is enough, because it leaves
 // the most room to the later reads.
 //
-// Tested by tests/outcomes/outcomes_test.cpp.
+// Tested by tests/checker/outcomes/outcomes_test.cpp.
 
 #include "checker/outcomes/shortcuts.hpp"
 

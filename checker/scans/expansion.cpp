@@ -1,4 +1,4 @@
-// Tested by tests/scans/agreement_test.cpp.
+// Tested by tests/checker/scans/agreement_test.cpp.
 #include "checker/scans/expansion.hpp"
 
 #include <algorithm>

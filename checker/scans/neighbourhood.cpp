@@ -1,4 +1,4 @@
-// Tested by tests/scans/timed_order_test.cpp, and against the reference by agreement_test.cpp.
+// Tested by tests/checker/scans/timed_order_test.cpp, and against the reference by agreement_test.cpp.
 #include "checker/scans/neighbourhood.hpp"
 
 #include <algorithm>

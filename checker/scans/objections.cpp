@@ -2,7 +2,7 @@
 // have not returned. A write stays live until a later write of its key, or a later reader that objects to it, has returned.
 //
 // Only a row can object to a delete, so a scan passes over the keys that have no other live write. Cost: for each scan its rows and the
-// keys that exist in its range, and for each write the concurrent readers. Tested by tests/scans/timed_order_test.cpp.
+// keys that exist in its range, and for each write the concurrent readers. Tested by tests/checker/scans/timed_order_test.cpp.
 #include "checker/scans/objections.hpp"
 
 #include <algorithm>

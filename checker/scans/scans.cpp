@@ -9,7 +9,7 @@
 // weaker model survives them can only be shown on the whole history, and says little about the store. So a classification gives that
 // little time (time_account.hpp).
 //
-// Tested by tests/scans/agreement_test.cpp.
+// Tested by tests/checker/scans/agreement_test.cpp.
 #include "checker/scans/scans.hpp"
 
 #include <algorithm>

@@ -6,8 +6,8 @@
 // again from a little further back, with its choices in a pseudo-random order.
 //
 // Invariant: the order so far keeps real time and session order, and gives the recorded answers. The validator checks it all the same.
-// Cost: linear in the operations and rows, because the steps are counted. Tested by tests/scans/timed_order_test.cpp, and against the
-// reference by agreement_test.cpp.
+// Cost: linear in the operations and rows, because the steps are counted. Tested by tests/checker/scans/timed_order_test.cpp, and against
+// the reference by agreement_test.cpp.
 #include "checker/scans/timed_order.hpp"
 
 #include <algorithm>

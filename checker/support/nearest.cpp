@@ -2,7 +2,7 @@
 // 1964, in the form of the optimal string alignment), up to a third of the word; then abbreviations ("lin"), then longer forms
 // ("sequential-consistency"), then parts ("edn" of "jepsen-edn").
 //
-// Cost: the product of the two lengths for each known word. Tested by tests/cli/nearest_test.cpp.
+// Cost: the product of the two lengths for each known word. Tested by tests/apps/cli/nearest_test.cpp.
 #include "checker/support/nearest.hpp"
 
 #include <algorithm>

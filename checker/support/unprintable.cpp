@@ -1,5 +1,5 @@
 // What a name or value may hold and no terminal should get raw: right-to-left overrides make a report say something else than it says.
-// Tested by: tests/report/words_test.cpp, tests/history/value_test.cpp.
+// Tested by: tests/analysis/report/words_test.cpp, tests/checker/history/value_test.cpp.
 #include "checker/support/unprintable.hpp"
 
 namespace clio {

@@ -5,7 +5,7 @@
 // The whole graph has quadratic size. So a step gets edges only from its key's last few writes, and from the reads since the oldest of
 // them. Every other edge follows from a path of these, so the graph has a cycle exactly if the whole one has.
 //
-// Cost: O(n). Tested by tests/textbook/.
+// Cost: O(n). Tested by tests/checker/textbook/.
 #include <algorithm>
 #include <utility>
 #include <vector>

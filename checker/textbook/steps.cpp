@@ -1,4 +1,4 @@
-// Tested by tests/textbook/.
+// Tested by tests/checker/textbook/.
 #include "checker/textbook/steps.hpp"
 
 #include <algorithm>

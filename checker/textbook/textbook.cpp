@@ -1,4 +1,4 @@
-// Tested by tests/textbook/, which compares both models with a brute force.
+// Tested by tests/checker/textbook/, which compares both models with a brute force.
 #include "checker/textbook/textbook.hpp"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 // That is a question about serializability. Each write gets a value of its own, and each read the value of the last write before it. One
 // more transaction reads the last write of every key. It has to come last, because it also reads a mark that each of the others writes.
 //
-// Cost: exponential at worst, since the question is NP-complete. Tested by tests/textbook/.
+// Cost: exponential at worst, since the question is NP-complete. Tested by tests/checker/textbook/.
 #include <algorithm>
 #include <utility>
 #include <vector>

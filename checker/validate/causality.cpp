@@ -17,7 +17,7 @@
 // sees what it read from through it sees itself, which is of the same key and later in the order, and only the latest counts.
 //
 // Cost: O(n * sessions) where choices do not fail; O(sessions) memory for each transaction that has readers to come. Beyond the bounds: undecided.
-// Tested by tests/evidence/arbitration_test.cpp and transactions_witness_test.cpp.
+// Tested by tests/checker/evidence/arbitration_test.cpp and transactions_witness_test.cpp.
 
 #include <algorithm>
 #include <unordered_map>

@@ -21,7 +21,7 @@
 //     process on the key go together;)
 // and all operations of a key may go, since the objects of different keys are independent. Here too one operation that put a value in has to stay with
 // whoever found it, if there is one.
-// Tested by tests/evidence/closed_test.cpp.
+// Tested by tests/checker/evidence/closed_test.cpp.
 
 #include "checker/validate/closed.hpp"
 

@@ -28,7 +28,7 @@
 // Where nothing that may have been a read's source is left, some write of its value has to stay all the same, if there is one: otherwise every read of an intermediate or a
 // stale value would be one of a value that nobody wrote. That is more than the proof needs.
 //
-// Cost: as the header says. Tested by tests/evidence/transactions_counterexample_test.cpp.
+// Cost: as the header says. Tested by tests/checker/evidence/transactions_counterexample_test.cpp.
 
 #include <algorithm>
 #include <map>

@@ -3,7 +3,7 @@
 // What a session did itself bounds a read whatever else happened, so those operations suffice. The bound on the other side comes from all
 // adds that the read may have seen, so none of them may be missing.
 //
-// Tested by tests/evidence/counter_bounds_test.cpp.
+// Tested by tests/checker/evidence/counter_bounds_test.cpp.
 
 #include "checker/validate/counter_bounds.hpp"
 

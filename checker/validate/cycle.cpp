@@ -11,7 +11,7 @@
 // - Adya's read-committed: none.
 // Nothing is asked of how they stand in cycles of the session guarantees.
 //
-// Tested by tests/evidence/counterexample_test.cpp and tests/evidence/transactions_cycle_test.cpp.
+// Tested by tests/checker/evidence/counterexample_test.cpp and tests/checker/evidence/transactions_cycle_test.cpp.
 
 #include <algorithm>
 #include <string>

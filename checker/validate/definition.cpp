@@ -14,7 +14,7 @@
 // An unknown transaction reads nothing, so it starts and commits at once; only an unknown compare-and-set may have to find what it expected.
 //
 // Cost: exponential; every placement and every choice is a step, and the steps are bounded. At most 64 transactions, so that sets of them are words.
-// Tested by tests/evidence/counterexample_test.cpp and transactions_counterexample_test.cpp.
+// Tested by tests/checker/evidence/counterexample_test.cpp and transactions_counterexample_test.cpp.
 
 #include "checker/validate/definition.hpp"
 

@@ -1,6 +1,6 @@
 // A read at instant t is linearizable with the updates if the updates before it can be all that returned before t and some of those that
 // are open at t. Open updates all overlap each other, so any choice among them is allowed.
-// Tested by tests/asynchronous/read_proofs_test.cpp.
+// Tested by tests/checker/asynchronous/read_proofs_test.cpp.
 
 #include "checker/validate/read_proofs.hpp"
 

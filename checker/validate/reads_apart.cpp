@@ -15,7 +15,7 @@
 // Since nothing is shared between sessions, a large order is checked in parts, each a part of the sessions, on as many threads; what is not right in all of them is asked again
 // on one, whose answer counts: it does not depend on the number of threads.
 //
-// Cost: O(n √n log n), mostly O(n), where the first choice fits. Memory: that of Writers for each part. Tested by tests/evidence/transactions_witness_test.cpp.
+// Cost: O(n √n log n), mostly O(n), where the first choice fits. Memory: that of Writers for each part. Tested by tests/checker/evidence/transactions_witness_test.cpp.
 
 #include <algorithm>
 #include <future>

@@ -9,7 +9,7 @@
 // Where keys count apart, their parts of the witness are walked side by side, some operations adjacent in the file at a time: one key after the other would
 // touch a cache line of its own in every column with every step.
 // Invariant: before each step the prefix walked (of each key) has all four properties. Cost: O(n); registers keep one value a key, other objects
-// step the validator's own specifications. Tested by tests/evidence/witness_test.cpp.
+// step the validator's own specifications. Tested by tests/checker/evidence/witness_test.cpp.
 
 #include <algorithm>
 #include <limits>

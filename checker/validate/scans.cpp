@@ -1,6 +1,6 @@
 // One state goes through the writes of the order. Each transaction runs on it when it has reached the transaction's snapshot, and its
 // writes are then undone. A scan walks only the keys that exist, so an empty range costs a look-up.
-// Tested by tests/scans/replay_test.cpp.
+// Tested by tests/checker/scans/replay_test.cpp.
 #include "checker/validate/scans.hpp"
 
 #include <algorithm>

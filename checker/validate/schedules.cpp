@@ -1,7 +1,7 @@
 // Two orders of the same steps are view equivalent if each read follows the same write of its key, and each key has the same last write.
 // They are conflict equivalent if each write follows the same write too.
 //
-// Tested by tests/textbook/.
+// Tested by tests/checker/textbook/.
 #include "checker/validate/schedules.hpp"
 
 #include <algorithm>

@@ -11,7 +11,7 @@
 // If the row extends real time, the bound also holds every transaction that returned before T3 was called.
 // Nothing else has to be asked for snapshot isolation: that nobody in between wrote what T3 writes is that all who wrote it before T3 are within s.
 //
-// Cost: O(n log n); with repeated values the pushing is bounded by steps. Tested by tests/evidence/transactions_witness_test.cpp.
+// Cost: O(n log n); with repeated values the pushing is bounded by steps. Tested by tests/checker/evidence/transactions_witness_test.cpp.
 
 #include <algorithm>
 

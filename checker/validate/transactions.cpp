@@ -12,7 +12,7 @@
 // reads-from is found with the sources.
 //
 // Cost: O(n), and O(elements of its key) for each read of a set, O(length) for each read of a list. Memory: 4 bytes a transaction, 8 a write, and where values are looked
-// up 8 a value (registers; at most 16 a write) or, of values that were written several times or are large, 8 a write. Tested by tests/evidence/transactions_witness_test.cpp.
+// up 8 a value (registers; at most 16 a write) or, of values that were written several times or are large, 8 a write. Tested by tests/checker/evidence/transactions_witness_test.cpp.
 
 #include "checker/validate/transactions.hpp"
 

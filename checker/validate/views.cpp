@@ -4,7 +4,7 @@
 // writes that the row's base puts before it: the other writes can then follow at the end. They have an order there unless the base has a
 // cycle. A cycle passes through the source of some read, and that source cannot be placed in the reader's view.
 //
-// Tested by tests/evidence/views_test.cpp.
+// Tested by tests/checker/evidence/views_test.cpp.
 #include "checker/validate/views.hpp"
 
 #include <algorithm>

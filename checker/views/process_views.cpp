@@ -3,7 +3,7 @@
 // A verdict does not keep the sources that its engine chose. Where values do not tell them, they come from a serial order, or from the
 // engine that answered. Sources that satisfy a model also satisfy the models that it implies.
 //
-// Tested by tests/evidence/views_test.cpp.
+// Tested by tests/checker/evidence/views_test.cpp.
 #include "checker/views/process_views.hpp"
 
 #include <algorithm>

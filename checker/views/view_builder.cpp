@@ -6,7 +6,7 @@
 // Placing anything but a read never does harm, so reads wait longest. They form a chain, so if the walk gets stuck there is no order
 // (the argument is in engines/causal/process_order.cpp).
 //
-// Tested by tests/evidence/views_test.cpp and tests/certificate/lagging_test.cpp.
+// Tested by tests/checker/evidence/views_test.cpp and tests/analysis/certificate/lagging_test.cpp.
 #include "checker/views/view_builder.hpp"
 
 #include <algorithm>

@@ -38,8 +38,8 @@ TEST(Advice, LeadsToAHistoryFromEveryRefusedSample) {
   namespace fs = std::filesystem;
   const fs::path source = test::source_dir();
   std::size_t followed = 0;
-  for (const fs::path& folder :
-       {source / "tests/adapters/malformed", source / "tests/fuzz/corpus/csv", source / "tests/fuzz/corpus/json", source / "tests/cli"}) {
+  for (const fs::path& folder : {source / "tests/adapters/malformed", source / "tests/fuzz/corpus/csv", source / "tests/fuzz/corpus/json",
+                                 source / "tests/apps/cli"}) {
     for (const fs::directory_entry& file : fs::recursive_directory_iterator(folder)) {
       if (!file.is_regular_file() || file.file_size() > 100'000) continue;
       SCOPED_TRACE(file.path().string());

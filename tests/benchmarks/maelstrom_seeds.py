@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the rows of tests/maelstrom/nodes/cases.txt with many seeds, and prints a table.
+"""Runs the rows of tests/testing/maelstrom/nodes/cases.txt with many seeds, and prints a table.
 
 A correct node must be valid under every seed, without a warning.
 A bug must be caught by one seed at least, with the finding of its row.
@@ -15,7 +15,7 @@ import tempfile
 import time
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-NODES = ROOT / "tests/maelstrom/nodes"
+NODES = ROOT / "tests/testing/maelstrom/nodes"
 
 
 def cases(go_node):

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Prints how long two Gossip Glomers challenges take with the Go node of tests/maelstrom/nodes.
+"""Prints how long two Gossip Glomers challenges take with the Go node of tests/testing/maelstrom/nodes.
 
 Each run is a whole `clio maelstrom test`, with its analysis, trace and report. It shares one core with its nodes.
 Maelstrom needs 30 s for each: 20 s of operations, and 10 s before the final reads.
@@ -14,7 +14,7 @@ import sys
 import tempfile
 import time
 
-NODES = pathlib.Path(__file__).resolve().parents[1] / "maelstrom/nodes"
+NODES = pathlib.Path(__file__).resolve().parents[1] / "testing/maelstrom/nodes"
 CHALLENGES = [  # name, target in seconds, options
     ("3c", 2, "--node-count 5 --time-limit 20 --rate 10 --nemesis partition"),
     ("3d", 30, "--node-count 25 --time-limit 20 --rate 100 --latency 100"),

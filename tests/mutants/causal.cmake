@@ -60,19 +60,19 @@ mutant(NAME causal_takes_foreign_cas_for_reads TESTS clio_causal_tests FILE ${fo
 
 # Session guarantees.
 mutant(NAME guarantees_forget_initial_reads TESTS clio_causal_tests FILE ${folder}/write_order.hpp
-  COMPILE ${folder}/session_guarantees.cpp tests/causal/session_guarantees_test.cpp
+  COMPILE ${folder}/session_guarantees.cpp tests/checker/causal/session_guarantees_test.cpp
   FIND "if (sees_write_of_initial()) return End::impossible;" REPLACE ""
   CAUGHT_BY "WriteOrder.*")
 mutant(NAME guarantees_let_a_cas_see_itself TESTS clio_causal_tests FILE ${folder}/write_order.hpp
-  COMPILE ${folder}/session_guarantees.cpp tests/causal/session_guarantees_test.cpp
+  COMPILE ${folder}/session_guarantees.cpp tests/checker/causal/session_guarantees_test.cpp
   FIND "if (read != kNever && all.own_read(read, w))" REPLACE "if (false)"
   CAUGHT_BY "WriteOrder.*:${distinct}:${ambiguous}")
 mutant(NAME guarantees_take_what_precedes_a_side_event_first TESTS clio_causal_tests FILE ${folder}/write_order.hpp
-  COMPILE ${folder}/session_guarantees.cpp tests/causal/session_guarantees_test.cpp
+  COMPILE ${folder}/session_guarantees.cpp tests/checker/causal/session_guarantees_test.cpp
   FIND "if (!sides_left_.empty() && sides_left_[w] != 0) return false;" REPLACE ""
   CAUGHT_BY "WriteOrder.*")
 mutant(NAME guarantees_see_what_was_read_too_late TESTS clio_causal_tests FILE ${folder}/first_sight.hpp
-  COMPILE ${folder}/session_guarantees.cpp tests/causal/session_guarantees_test.cpp
+  COMPILE ${folder}/session_guarantees.cpp tests/checker/causal/session_guarantees_test.cpp
   FIND "return see(read.source, next);" REPLACE "return see(read.source, next + 1);"
   CAUGHT_BY "Guarantees/FirstSights.*")
 

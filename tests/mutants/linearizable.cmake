@@ -17,7 +17,7 @@ mutant(NAME zones_core_lacks_the_last_call FILE ${file}
   FIND "if (settles_first || called_last) core.push_back(op);" REPLACE "if (settles_first) core.push_back(op);"
   CAUGHT_BY "${timed}")
 
-# The rest is held to brute force by tests/linearizable, which takes seconds.
+# The rest is held to brute force by tests/checker/linearizable, which takes seconds.
 set(folder checker/engines/linearizable)
 set(agreement "*Agreement*")
 
@@ -134,6 +134,6 @@ mutant(NAME time_order_turns_equals_round TESTS clio_linearizable_tests FILE ${f
   REPLACE "entries[place - 1].at >= entry.at"
   CAUGHT_BY "TimeOrder*")
 mutant(NAME depth_first_takes_dropped_frames_for_searched TESTS clio_linearizable_tests FILE ${folder}/explore.hpp
-  COMPILE tests/linearizable/methods_test.cpp
+  COMPILE tests/checker/linearizable/methods_test.cpp
   FIND "if (!forgetful_) return Search::exhausted;" REPLACE "return Search::exhausted;"
   CAUGHT_BY "DepthFirst.StartsAgainWhenItNeedsFramesThatItDropped")

@@ -155,7 +155,7 @@ class ProgramsTest(PlatformTest):
 
     def test_what_needs_linux_is_refused(self):
         node = ["maelstrom", "test", "-w", "echo", "--bin", sys.executable, "--node-count", "1", "--time-limit", "30"]
-        source = ["--", ROOT / "tests/maelstrom/nodes/node.py", "echo"]
+        source = ["--", ROOT / "tests/testing/maelstrom/nodes/node.py", "echo"]
         for arguments in (["record", "--server", "true", "--client", "true", "--runtime", "tcp", "-o", "run.jsonl"],
                           ["record", "--server", "true", "--client", "true", "--runtime", "sim", "-o", "run.jsonl"],
                           [*node, "--runtime", "sim", *source],

@@ -6,7 +6,7 @@ import shlex
 import sys
 
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parent / "search"))
+sys.path.insert(0, str(HERE.parent / "testing/search"))
 from bug_search import Target, read_options, run_benchmark  # noqa: E402
 
 CLIENT = "exec ./races-client {port} {ports}"

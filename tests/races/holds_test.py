@@ -119,7 +119,7 @@ class Holds(unittest.TestCase):
         self.assertRegex(self.gate(STORE + "none", 0, faults="swarm", seeds=1), "not tested: .*race conditions")
 
     def test_a_server_without_sites_is_not_counted(self):
-        tiny = f"exec /usr/bin/python3 -S '{HERE.parent}/gate/tiny_store.py'"
+        tiny = f"exec /usr/bin/python3 -S '{HERE.parent}/testing/gate/tiny_store.py'"
         said = self.gate(tiny + " server {port} {folder}", 0, faults="swarm,threads,-crash", seeds=1, client=tiny + " client {ports}")
         self.assertIn("races in the server are not tested, because it has no sites", said)
         self.assertNotIn("held thread", said)

@@ -5,7 +5,7 @@ import re
 import subprocess
 import sys
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "search"))
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "testing/search"))
 from bug_search import Target, read_options, run_benchmark  # noqa: E402
 
 

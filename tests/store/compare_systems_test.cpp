@@ -8,7 +8,7 @@
 #include <sstream>
 
 #include "src/testing/compare/systems.hpp"
-#include "tests/search/made_up_subject.hpp"
+#include "tests/testing/search/made_up_subject.hpp"
 
 namespace clio {
 namespace {

@@ -66,7 +66,7 @@ TEST(Comparisons, GiveTheSameBytesForTheSameSeeds) {
   }
 }
 
-// tests/cli/documents_test.cpp runs these commands and compares their output with the rows that the page shows.
+// tests/apps/cli/documents_test.cpp runs these commands and compares their output with the rows that the page shows.
 TEST(Comparisons, AreAllInTheDocuments) {
   std::ifstream file(test::source_dir() + "/docs/store.md");
   const std::string document{std::istreambuf_iterator<char>(file), {}};

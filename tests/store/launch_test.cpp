@@ -1,4 +1,4 @@
-// Which program belongs to a store. Real servers are in tests/systems/.
+// Which program belongs to a store. Real servers are in tests/adapters/systems/.
 #include "src/simulator/servers/launch.hpp"
 
 #include <gtest/gtest.h>

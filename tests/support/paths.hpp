@@ -12,7 +12,7 @@ namespace clio::test {
 /// The program `clio`.
 [[nodiscard]] std::string clio_program();
 
-/// The same program with a bug planted in a protocol (tests/gate/CMakeLists.txt).
+/// The same program with a bug planted in a protocol (tests/testing/gate/CMakeLists.txt).
 [[nodiscard]] std::string planted_program();
 
 }  // namespace clio::test

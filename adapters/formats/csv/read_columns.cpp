@@ -1,5 +1,5 @@
 // The mapping of columns as a small JSON file.
-// Tested by tests/adapters/csv_test.cpp and tests/cli/transcripts_test.cpp.
+// Tested by tests/adapters/csv_test.cpp and tests/apps/cli/transcripts_test.cpp.
 #include "adapters/formats/csv/csv.hpp"
 
 #include <algorithm>

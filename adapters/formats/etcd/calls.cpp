@@ -7,7 +7,7 @@
 // it has a process of its own, it returns with the range, and it is called no later than some request that was answered with a revision
 // below r. Equal snapshots say the same, so only the first to return is kept.
 //
-// revisions.cpp says what is added to unanswered requests. Tested by tests/objects/etcd_test.cpp and etcd_simulated_test.cpp.
+// revisions.cpp says what is added to unanswered requests. Tested by tests/adapters/objects/etcd_test.cpp and etcd_simulated_test.cpp.
 #include "adapters/formats/etcd/calls.hpp"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 // From a report's files to one history, with notes on what is left out. report_text.cpp reads the requests, and calls.cpp turns them into
-// operations. Tested by tests/objects/etcd_test.cpp.
+// operations. Tested by tests/adapters/objects/etcd_test.cpp.
 #include "adapters/formats/etcd/etcd.hpp"
 
 #include <algorithm>

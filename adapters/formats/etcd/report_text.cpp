@@ -1,5 +1,5 @@
 // etcd writes its requests with Go's encoding/json, so a member that is missing or null has its type's zero value. The members are those
-// of every version since June 2023. Tested by tests/objects/etcd_test.cpp.
+// of every version since June 2023. Tested by tests/adapters/objects/etcd_test.cpp.
 #include "adapters/formats/etcd/report_text.hpp"
 
 #include <algorithm>

@@ -21,7 +21,7 @@
 // search then fails near the answer that is wrong, and not at an earlier one that it contradicts.
 //
 // Cost: O(n log n) for n entries in answers, and O(log n) for each pair of an unanswered request and a revision without a known creator.
-// Tested by tests/objects/etcd_simulated_test.cpp, which compares with a search that knows none of this.
+// Tested by tests/adapters/objects/etcd_simulated_test.cpp, which compares with a search that knows none of this.
 #include "adapters/formats/etcd/revisions.hpp"
 
 #include <algorithm>

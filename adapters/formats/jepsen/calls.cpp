@@ -1,5 +1,5 @@
 // Jepsen's events as calls of a user's object. Keywords become texts, maps objects, and numbers as keys of maps their digits.
-// Tested by tests/objects/jepsen_calls_test.cpp and event_answers_test.cpp.
+// Tested by tests/adapters/objects/jepsen_calls_test.cpp and event_answers_test.cpp.
 #include "adapters/formats/jepsen/calls.hpp"
 
 #include <algorithm>

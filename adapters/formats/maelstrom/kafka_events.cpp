@@ -1,6 +1,6 @@
 // Jepsen wraps a send or a poll in a transaction of one step: [[:send KEY MESSAGE]] completes as [[:send KEY [OFFSET MESSAGE]]], and
 // [[:poll]] as [[:poll MESSAGES]], or without its answer as [[:poll]]. This file unwraps them; checker/kafka/calls.cpp checks what is
-// inside. Tested by tests/kafka/reader_test.cpp and tests/fuzz/.
+// inside. Tested by tests/checker/kafka/reader_test.cpp and tests/fuzz/.
 #include "adapters/formats/maelstrom/kafka_events.hpp"
 
 #include <algorithm>

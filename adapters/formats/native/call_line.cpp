@@ -1,4 +1,4 @@
-// Tested by tests/objects/.
+// Tested by tests/adapters/objects/.
 #include "adapters/formats/native/call_line.hpp"
 
 #include <algorithm>

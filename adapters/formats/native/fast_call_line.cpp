@@ -1,6 +1,6 @@
 // The bulk reader for operations on a user's object. It makes the request and the answer straight from simdjson's elements. Transactions
 // and whatever is wrong are left to CallLineReader::read(), so this file has no messages.
-// Invariant: a line that is read here gives the same row there. Tested by tests/objects/call_lines_test.cpp.
+// Invariant: a line that is read here gives the same row there. Tested by tests/adapters/objects/call_lines_test.cpp.
 #include <algorithm>
 #include <optional>
 #include <utility>

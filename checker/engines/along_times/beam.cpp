@@ -7,7 +7,8 @@
 // order is on time again. A failover needs that for a while; skewed clocks and files without times need it throughout.
 //
 // Every step is the specification's and keeps session order, so an order that is found is right; the validator checks it all the same.
-// Cost: linear in the operations, because the work is counted. Tested by tests/sequential/along_times_test.cpp, and against the oracle.
+// Cost: linear in the operations, because the work is counted. Tested by tests/checker/sequential/along_times_test.cpp, and against the
+// oracle.
 #include <algorithm>
 #include <bit>
 #include <utility>

@@ -1,6 +1,6 @@
 // Every hint is first put as an interval on some clock for each transaction. A hint that is an order gives them
 // points instead, as merged_order.cpp does: the latest call up to the operation, with the place in the order to break ties. The middles of
-// the updates' intervals are then the ticks by which windows are counted. Tested by tests/sequential/along_times_test.cpp.
+// the updates' intervals are then the ticks by which windows are counted. Tested by tests/checker/sequential/along_times_test.cpp.
 #include "checker/engines/along_times/timetable.hpp"
 
 #include <algorithm>

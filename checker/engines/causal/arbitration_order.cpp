@@ -2,7 +2,7 @@
 //
 // Where events are left over, the first one left of a session waits for something left of another session, by reads-from or by a conflict edge; that session has a
 // first one left as well, and so on: a cycle after at most as many steps as there are sessions. Taking one of its conflict edges out lets the sorting go on to
-// the next cycle: a search for sources learns from many at once, instead of judging everything again for each. Tested by tests/causal.
+// the next cycle: a search for sources learns from many at once, instead of judging everything again for each. Tested by tests/checker/causal.
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 // still holds. Reordering the arrivals mends this: the overwriting write moves to an earlier place, and so does what it depends on.
 //
 // The new order is built from the back, as in process_order.cpp, but only until it meets the old one. Tested by
-// tests/causal/guess_test.cpp.
+// tests/checker/causal/guess_test.cpp.
 
 #include "checker/engines/causal/arrivals.hpp"
 

@@ -12,7 +12,7 @@
 // edges that are not decided, and sees at a w2 whether w1 is in its past.
 //
 // Cost: O(n * sessions that write the key); memory about 20 bytes an event, and the clocks that are still wanted.
-// Tested by: tests/causal (against the reference evaluator; the figures of the paper).
+// Tested by: tests/checker/causal (against the reference evaluator; the figures of the paper).
 
 #include <algorithm>
 #include <optional>

@@ -1,7 +1,7 @@
 // The events of one choice of sources.
 //
 // Operations are renumbered session by session, so that theories walk each session in memory order and "is in this prefix of that session" is one comparison
-// of numbers. Which unknown operations take effect is a closure: whoever is read by an event that takes effect does so too. Tested by tests/causal.
+// of numbers. Which unknown operations take effect is a closure: whoever is read by an event that takes effect does so too. Tested by tests/checker/causal.
 
 #include "checker/engines/causal/events.hpp"
 

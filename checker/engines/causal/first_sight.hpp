@@ -6,7 +6,7 @@
 //   monotonic-writes      so;wr;so?          whatever precedes, in its session, a write that the process has read;
 //   writes-follow-reads   wr;so;wr;so?       whatever was read, in that session, before such a write.
 // The last two only ever learn longer prefixes of each session, so that every event is looked at once. Reads are told by their numbers (session_writes.hpp), which are
-// in session order. Tested by: tests/causal/session_guarantees_test.cpp.
+// in session order. Tested by: tests/checker/causal/session_guarantees_test.cpp.
 
 #include <algorithm>
 #include <cstdint>

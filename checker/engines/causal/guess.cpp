@@ -1,5 +1,5 @@
 // Guesses of sources for the causal family. A wrong guess costs time only, because the theory that decides the model judges it.
-// Tested by tests/causal/guess_test.cpp.
+// Tested by tests/checker/causal/guess_test.cpp.
 
 #include "checker/engines/causal/guess.hpp"
 

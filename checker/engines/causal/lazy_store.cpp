@@ -7,7 +7,7 @@
 // When a session waits too long, the simulation undoes its latest steps and repeats them with slightly different times and sources. Every
 // second retry follows the recorded nodes and versions.
 //
-// The numbers of steps and of table entries are limited to a multiple of the history's size. Tested by tests/causal/guess_test.cpp.
+// The numbers of steps and of table entries are limited to a multiple of the history's size. Tested by tests/checker/causal/guess_test.cpp.
 
 #include "checker/engines/causal/lazy_store.hpp"
 

@@ -10,7 +10,7 @@
 // For the row agreed by everyone the reads of a session tell which writes come before which sources. A write that a read has in its past is
 // named once: the next read of the key names that read's source, which stands behind it.
 //
-// Tested by tests/causal/many_sessions_test.cpp, against the other theories.
+// Tested by tests/checker/causal/many_sessions_test.cpp, against the other theories.
 
 #include "checker/engines/causal/many_sessions.hpp"
 

@@ -5,7 +5,7 @@
 // r was placed. Where there is no path, what was left then was left because of a cycle, which is then all there is to explain. Steps only go down, so
 // this ends. Paths with few tops are preferred, so that most explanations are one path each.
 //
-// Cost: O(n) for each top used. Tested by: tests/causal (every explanation is judged again on its own).
+// Cost: O(n) for each top used. Tested by: tests/checker/causal (every explanation is judged again on its own).
 
 #include <algorithm>
 #include <set>

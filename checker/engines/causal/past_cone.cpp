@@ -1,7 +1,7 @@
 // Backward breadth-first search over reads-from, where a step within a session is free.
 //
 // The known part of a session is always a prefix; each growth of it is one stretch, remembered with the reader that caused it. A path from an event up to the top
-// is read off the stretches: the event, the source at the end of its stretch, the source's reader, and on from there. Tested by tests/causal (every core there is
+// is read off the stretches: the event, the source at the end of its stretch, the source's reader, and on from there. Tested by tests/checker/causal (every core there is
 // judged again on its own).
 
 #include "checker/engines/causal/past_cone.hpp"

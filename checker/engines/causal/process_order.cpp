@@ -17,7 +17,7 @@
 //
 // Cost: each event is taken once; a taker that waits is woken when the one event that it waits for is taken, or by the key's top, for which at most
 // one taker for each session waits. O(n) for a process, no clocks, no closure.
-// Tested by: tests/causal (against the reference evaluator, every history up to a bound and random ones; every explanation is judged again on its own).
+// Tested by: tests/checker/causal (against the reference evaluator, every history up to a bound and random ones; every explanation is judged again on its own).
 
 #include "checker/engines/causal/process_order.hpp"
 

@@ -1,5 +1,5 @@
 // The tables of all replicas share one hash map, because a history with timeouts has many short sessions that each need few entries.
-// Tested by tests/causal/guess_test.cpp.
+// Tested by tests/checker/causal/guess_test.cpp.
 
 #include "checker/engines/causal/replicas.hpp"
 

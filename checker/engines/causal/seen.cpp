@@ -1,5 +1,5 @@
 // Breadth first, so that nothing is found by a longer way than it has to be: a depth counts reads. Tested by
-// tests/causal/many_sessions_test.cpp.
+// tests/checker/causal/many_sessions_test.cpp.
 
 #include "checker/engines/causal/seen.hpp"
 

@@ -1,4 +1,4 @@
-// The session guarantees: an order of the writes for each process that reads. Tested by: tests/causal/session_guarantees_test.cpp.
+// The session guarantees: an order of the writes for each process that reads. Tested by: tests/checker/causal/session_guarantees_test.cpp.
 
 #include "checker/engines/causal/process_write_orders.hpp"
 #include "checker/engines/causal/theory.hpp"

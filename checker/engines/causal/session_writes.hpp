@@ -22,7 +22,7 @@ using Write = std::uint32_t;
 ///
 /// A *lane* is what is ordered by session order alone: a session's writes, or one side event. Memory: 16 bytes a write, 12 bytes a read. Cost: O(n).
 /// Lifetime: borrows `events`. `Layout`: Events, or whatever else numbers what happened session by session, each writing any number of keys and reading any number of times.
-/// Tested by: tests/causal/session_guarantees_test.cpp, tests/transactional/theories_test.cpp.
+/// Tested by: tests/checker/causal/session_guarantees_test.cpp, tests/checker/transactional/theories_test.cpp.
 template <class Layout>
 class SessionWrites {
  public:

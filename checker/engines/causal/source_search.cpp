@@ -1,4 +1,4 @@
-// The search for sources over operations: what it asks of the causal family. The search itself: checker/engines/source_search.cpp. Tested by: tests/causal/source_search_test.cpp.
+// The search for sources over operations: what it asks of the causal family. The search itself: checker/engines/source_search.cpp. Tested by: tests/checker/causal/source_search_test.cpp.
 
 #include "checker/engines/causal/source_search.hpp"
 

@@ -2,7 +2,7 @@
 //
 // BaseRelations already groups the writers of a value, so that a read with one writer (and another value than the initial one) is answered in O(1); only a
 // failed cas, which read anything but one value, looks at the values of its key, no further than it must: a key may have as many failed cas as values.
-// Tested by tests/causal.
+// Tested by tests/checker/causal.
 
 #include "checker/engines/causal/sources.hpp"
 

@@ -17,8 +17,8 @@
 // Lists have version orders beside that: a write is taken only when what their versions have after it is.
 //
 // Cost: O(n) for a process: what a search passes by is taken, or belongs to w2, and then the key's end moves below it when w2 is taken.
-// Tested by: tests/causal/session_guarantees_test.cpp, and against the reference evaluator by the other tests of tests/causal;
-// tests/transactional/theories_test.cpp.
+// Tested by: tests/checker/causal/session_guarantees_test.cpp, and against the reference evaluator by the other tests of tests/checker/causal;
+// tests/checker/transactional/theories_test.cpp.
 
 #include <algorithm>
 #include <cstdint>

@@ -12,7 +12,7 @@
 // follow it where another value is current. Each takes the earliest such gap, in order of call: failed cas that precede each other in real time then stand in order if they can.
 // If that fails another order of the chains might do, so the answer is left to the search. Without them, the answer is always given.
 //
-// Cost: O(n) and sorts by time. Tested by tests/linearizable/chains_test.cpp and agreement_test.cpp.
+// Cost: O(n) and sorts by time. Tested by tests/checker/linearizable/chains_test.cpp and agreement_test.cpp.
 
 #include "checker/engines/linearizable/chains.hpp"
 

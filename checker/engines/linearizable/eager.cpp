@@ -10,7 +10,7 @@
 //   there, and what is found there first makes later configurations needless.
 //
 // Cost: with k open operations at most 2^k configurations for each layer and state, all of which are kept; about 2 k steps of the object
-// for each operation where no guess is wrong. Tested by tests/objects/search_test.cpp.
+// for each operation where no guess is wrong. Tested by tests/adapters/objects/search_test.cpp.
 #include "checker/engines/linearizable/eager.hpp"
 
 #include <algorithm>

@@ -16,7 +16,7 @@
 //
 // Then let each operation take effect as early as its predecessors allow: enqueues at the latest in_from so far (and after the last p), dequeues at the latest out_from
 // or their own enqueue's time. By the conditions above no time exceeds in_by, out_by or the block's p. Merging enqueues and dequeues by time is a linearization.
-// Tested by tests/linearizable/containers_test.cpp and agreement_test.cpp.
+// Tested by tests/checker/linearizable/containers_test.cpp and agreement_test.cpp.
 
 #include <algorithm>
 #include <limits>

@@ -16,7 +16,7 @@
 // What remains is which value is next. The one whose pair settles earliest in sum is tried first.
 //
 // Cost: with k operations open at once O(k) a step and at most as many steps as pairs of sets, n 2^k; n where no guess is wrong. Memory: the choices on the way, and what failed.
-// Tested by tests/linearizable/containers_test.cpp and agreement_test.cpp.
+// Tested by tests/checker/linearizable/containers_test.cpp and agreement_test.cpp.
 
 #include <algorithm>
 #include <limits>

@@ -2,7 +2,7 @@
 // the reads: by size, and equal ones by call. Each then takes effect as early as it can: after its call, after the read before it, and
 // after the first add of each of its elements was called. If it has returned by then, or if an add that it lacks has, no order exists.
 //
-// Cost: linear in the size of the reads, and a sort. Tested by tests/linearizable/agreement_test.cpp and tests/oracle.
+// Cost: linear in the size of the reads, and a sort. Tested by tests/checker/linearizable/agreement_test.cpp and tests/oracle.
 
 #include <algorithm>
 

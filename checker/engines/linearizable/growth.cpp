@@ -1,4 +1,4 @@
-// Tested by tests/objects/search_test.cpp.
+// Tested by tests/adapters/objects/search_test.cpp.
 #include "checker/engines/linearizable/growth.hpp"
 
 #include <algorithm>

@@ -15,7 +15,7 @@
 //
 // These are guesses, but the object checks every order, so one that is found is right. Where nothing helps, the search over configurations
 // decides. Cost: O(1) steps of the object for what fits at once, and kStepsForEach for each operation on average at most. Tested by
-// tests/objects/.
+// tests/adapters/objects/.
 
 #include "checker/engines/linearizable/insertion.hpp"
 

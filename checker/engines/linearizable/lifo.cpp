@@ -17,7 +17,7 @@
 // come down to zero are cut out for good.
 //
 // The order: each value's push at its L, what it contains, its pop at its R; instantaneous values and pops that found nothing in between, by time.
-// Tested by tests/linearizable/containers_test.cpp and agreement_test.cpp.
+// Tested by tests/checker/linearizable/containers_test.cpp and agreement_test.cpp.
 
 #include <algorithm>
 #include <bit>

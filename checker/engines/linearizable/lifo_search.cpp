@@ -41,7 +41,7 @@
 //
 // Cost: with k operations open at once at most n 2^k moments, and each of them in as many levels as it is reached in, whatever the depth of
 // the stack; about n where no guess is wrong. Memory: all of them.
-// Tested by tests/linearizable/containers_test.cpp and agreement_test.cpp.
+// Tested by tests/checker/linearizable/containers_test.cpp and agreement_test.cpp.
 
 #include <algorithm>
 #include <bit>

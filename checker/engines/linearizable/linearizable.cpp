@@ -5,7 +5,7 @@
 // other keys would take. It ends the work. Which key is blamed does not depend on the threads: keys are numbered in the order in which they are
 // taken up, and a violation only calls off the keys after it.
 //
-// Tested by tests/linearizable/.
+// Tested by tests/checker/linearizable/.
 
 #include <algorithm>
 #include <atomic>

@@ -1,4 +1,4 @@
-// The table of methods. checker/engines/README.md shows it, and tests/linearizable/methods_test.cpp holds the two together.
+// The table of methods. checker/engines/README.md shows it, and tests/checker/linearizable/methods_test.cpp holds the two together.
 #include "checker/engines/linearizable/methods.hpp"
 
 #include <memory>

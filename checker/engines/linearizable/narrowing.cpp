@@ -8,7 +8,7 @@
 // What is moved makes stretches longer, so this is repeated while it moves anything, kRounds times at most: where to stop is a matter of cost alone, each round being sound.
 //
 // A stale read of a value that is not being written is refuted here at once, which the search could only do by going through all orders of what is open between.
-// Tested by tests/linearizable/narrowing_test.cpp and agreement_test.cpp.
+// Tested by tests/checker/linearizable/narrowing_test.cpp and agreement_test.cpp.
 
 #include "checker/engines/linearizable/narrowing.hpp"
 

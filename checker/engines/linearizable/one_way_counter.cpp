@@ -6,7 +6,7 @@
 // reserve that makes up the rest, and the states that have used least of it come first. Where the beam dies out, it goes back a few gaps
 // and tries again with more states.
 //
-// Cost: linear. It never refutes. Tested by tests/linearizable/agreement_test.cpp and tests/asynchronous.
+// Cost: linear. It never refutes. Tested by tests/checker/linearizable/agreement_test.cpp and tests/checker/asynchronous.
 
 #include <algorithm>
 #include <map>

@@ -3,7 +3,7 @@
 // taken effect no shorter length can come back, so it stands after all reads and shown appends, as it must. The values of this register are distinct: chains decide it.
 //
 // Cores hold the longest read with the appends of all its values besides what the register's core holds: it is what puts the appends into this order.
-// Tested by tests/linearizable/agreement_test.cpp.
+// Tested by tests/checker/linearizable/agreement_test.cpp.
 
 #include <algorithm>
 #include <unordered_map>

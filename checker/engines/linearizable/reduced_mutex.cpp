@@ -2,7 +2,7 @@
 //
 // A core that is closed for the register (with every cas all that set what it finds) is violated, and so is everything that holds more; it is blown up to all
 // operations of its processes, since an acquire can only be left out together with its release.
-// Tested by tests/linearizable/agreement_test.cpp.
+// Tested by tests/checker/linearizable/agreement_test.cpp.
 
 #include <algorithm>
 #include <unordered_map>

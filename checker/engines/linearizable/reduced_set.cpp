@@ -3,7 +3,7 @@
 //
 // The elements' orders are joined by giving each operation the time of the latest call up to it in its element's order. That time lies within the operation, since nothing before it in
 // the order is called after it has settled; so ordering all by these times extends real time and keeps each element's order.
-// Tested by tests/linearizable/agreement_test.cpp.
+// Tested by tests/checker/linearizable/agreement_test.cpp.
 
 #include <algorithm>
 

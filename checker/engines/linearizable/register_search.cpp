@@ -40,7 +40,7 @@
 //
 // Cost: with k open operations at most 4^k configurations for each value and layer, far fewer in practice, since only wanted values make choices.
 // Memory: the choices on the way, and the configurations that failed.
-// Tested by tests/linearizable/agreement_test.cpp and search_test.cpp.
+// Tested by tests/checker/linearizable/agreement_test.cpp and search_test.cpp.
 
 #include <algorithm>
 #include <numeric>

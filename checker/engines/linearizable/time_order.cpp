@@ -3,7 +3,7 @@
 // A recording is written in the order of calls or responses, and with k clients an entry is rarely more than k places from where it
 // belongs: insertion sort then does n * k/2 moves within one cache line or two. It is given 8 moves an entry; whoever needs more (many clients, files joined
 // from several hosts) gets a radix sort over the digits in which the times differ at all, which never looks at more than 6 digits of 11 bits.
-// Tested by tests/linearizable/time_order_test.cpp.
+// Tested by tests/checker/linearizable/time_order_test.cpp.
 
 #include "checker/engines/linearizable/time_order.hpp"
 

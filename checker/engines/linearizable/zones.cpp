@@ -20,7 +20,7 @@
 // All keys are gathered in one pass over the columns in file order, since to follow one key at a time through a history of many would miss the cache with every
 // operation; likewise the witness is laid out in one pass. What the judging of a key asks of a write is gathered with its cluster. Only the sorts go key by key, in parallel.
 //
-// Cost: O(n) and a sort of each key's clusters. Tested by tests/linearizable/zones_test.cpp, and against the search and a brute force by agreement_test.cpp.
+// Cost: O(n) and a sort of each key's clusters. Tested by tests/checker/linearizable/zones_test.cpp, and against the search and a brute force by agreement_test.cpp.
 
 #include "checker/engines/linearizable/zones.hpp"
 

@@ -1,6 +1,6 @@
 // The unambiguous part of a history of queues, stacks or counters: what counting alone refutes, whatever the order.
 //
-// Tested by tests/sequential/counting_test.cpp.
+// Tested by tests/checker/sequential/counting_test.cpp.
 
 #include "checker/engines/sequential/counting.hpp"
 

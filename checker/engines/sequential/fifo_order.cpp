@@ -3,7 +3,7 @@
 // Such values leave in the order in which they came, and none of them is inside when the queue is found empty. These rules extend session
 // order until nothing is new or there is a cycle. Any values may be judged without the others, so windows of a few dequeues keep it linear.
 //
-// Tested by tests/sequential/counting_test.cpp.
+// Tested by tests/checker/sequential/counting_test.cpp.
 
 #include "checker/engines/sequential/fifo_order.hpp"
 

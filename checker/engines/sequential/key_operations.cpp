@@ -4,7 +4,7 @@
 // is used twice, and a history beyond the processor's cache costs several times as much an operation as one within. So one pass in file order gathers what is asked:
 // it reads the columns in sequence and writes at as many places as there are keys, each of which only advances. Afterwards each key lies in sequence.
 //
-// Cost: O(n). Tested by tests/sequential/key_clusters_test.cpp.
+// Cost: O(n). Tested by tests/checker/sequential/key_clusters_test.cpp.
 
 #include "checker/engines/sequential/key_operations.hpp"
 

@@ -1,7 +1,7 @@
 // The table of methods for sequential and cache consistency. Registers, lists and sets are judged by the engine for transactions, each
 // operation as a transaction of its own. Other objects are judged by their specification.
 //
-// Tested by tests/sequential/.
+// Tested by tests/checker/sequential/.
 
 #include "checker/engines/sequential/methods.hpp"
 

@@ -1,4 +1,4 @@
-// Tested by tests/sequential/.
+// Tested by tests/checker/sequential/.
 
 #include "checker/engines/sequential/parts.hpp"
 

@@ -6,7 +6,7 @@
 // linearization comes before them all: it proves cache, and sequential too if session order lies within real time. Real time makes it easy
 // to find.
 //
-// Tested by tests/sequential/.
+// Tested by tests/checker/sequential/.
 
 #include <algorithm>
 #include <optional>

@@ -4,7 +4,7 @@
 // process has met that base before, then nobody has written in between, so the text has only grown. Everything that the process did in
 // between must then show in it: earlier reads as its beginning, appends somewhere inside, and writes not at all.
 //
-// Tested by tests/sequential/text_reads_test.cpp.
+// Tested by tests/checker/sequential/text_reads_test.cpp.
 
 #include "checker/engines/sequential/text_reads.hpp"
 

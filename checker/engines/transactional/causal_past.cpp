@@ -8,7 +8,7 @@
 // The walk's own order is the answer if no constraint goes backward in it, which is the common case.
 //
 // Cost: O(reads * sessions that write the place). Memory: about 16 bytes a node, 8 bytes a write, and the clocks that are still wanted.
-// Tested by: tests/transactional/theories_test.cpp.
+// Tested by: tests/checker/transactional/theories_test.cpp.
 
 #include "checker/engines/causal/seen_writes.hpp"
 #include "checker/engines/transactional/constraints.hpp"

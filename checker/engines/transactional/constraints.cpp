@@ -1,5 +1,5 @@
 // From constraints to a ruling. A read of the initial value that sees a write of its place is a conflict by itself.
-// Tested by tests/transactional/theories_test.cpp.
+// Tested by tests/checker/transactional/theories_test.cpp.
 
 #include "checker/engines/transactional/constraints.hpp"
 

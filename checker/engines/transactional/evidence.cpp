@@ -1,7 +1,7 @@
 // The operations behind a constraint. Nothing here decides; all of it costs O(n) at most and is asked only where something is violated.
 //
 // A path under (so ∪ wr)+ is searched backward, breadth first by the number of reads: what precedes a node in its session is reached together with it, since session order needs no operation in
-// between. Tested by tests/transactional/theories_test.cpp, which judges each conflict by itself.
+// between. Tested by tests/checker/transactional/theories_test.cpp, which judges each conflict by itself.
 
 #include "checker/engines/transactional/evidence.hpp"
 

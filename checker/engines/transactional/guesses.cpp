@@ -5,7 +5,7 @@
 //
 // A serial order that keeps session order proves every row that ignores real time, and it needs no sources.
 //
-// Tested by tests/transactional/stages_test.cpp.
+// Tested by tests/checker/transactional/stages_test.cpp.
 
 #include "checker/engines/transactional/guesses.hpp"
 

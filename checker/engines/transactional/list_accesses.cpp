@@ -1,7 +1,7 @@
 // Lists: what a read returned names everything that was there, so the longest list of a key is its version order as far as anybody saw it, and each read is the name of a version.
 //
 // The idea is Elle's (Kingsbury and Alvaro, VLDB 2020, section 4): traceable, recoverable histories. Unlike there, an appender whose element nobody read is kept: it comes behind all that were
-// read, since every read shows a beginning of the whole list. Tested by tests/transactional/accesses_test.cpp.
+// read, since every read shows a beginning of the whole list. Tested by tests/checker/transactional/accesses_test.cpp.
 
 #include <algorithm>
 #include <unordered_map>

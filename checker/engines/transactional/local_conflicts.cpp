@@ -1,5 +1,5 @@
 // Each part becomes a small history of its own: its transactions' final writes and external reads, and the chosen sources of these reads.
-// A conflict of some operations is one of all (theory.hpp). Tested by tests/scans/local_conflicts_test.cpp.
+// A conflict of some operations is one of all (theory.hpp). Tested by tests/checker/scans/local_conflicts_test.cpp.
 #include "checker/engines/transactional/local_conflicts.hpp"
 
 #include <algorithm>

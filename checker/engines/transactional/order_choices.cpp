@@ -1,6 +1,6 @@
 // Choices are variables, and what does not go together is a clause. Whoever makes a long order meets thousands of such clauses, but only
 // the latest matter: what lies far back is done. So the solver starts afresh with these now and then; earlier choices stay as they are.
-// Each time it keeps more, so that nothing is forgotten for ever and learnt again. Tested by tests/transactional/orders_test.cpp.
+// Each time it keeps more, so that nothing is forgotten for ever and learnt again. Tested by tests/checker/transactional/orders_test.cpp.
 
 #include "checker/engines/transactional/order_choices.hpp"
 

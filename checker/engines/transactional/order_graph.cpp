@@ -8,7 +8,7 @@
 // cycle found, a few of them, since the first node may lie on a longer one. Taking one of its constraints out lets the sorting go on to the next cycle: a search for sources learns from
 // many at once.
 //
-// Tested by: tests/transactional/order_graph_test.cpp.
+// Tested by: tests/checker/transactional/order_graph_test.cpp.
 
 #include "checker/engines/transactional/order_graph.hpp"
 

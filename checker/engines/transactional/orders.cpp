@@ -18,7 +18,7 @@
 //
 // Without session order every transaction may come on its own, yet stores keep it nearly always: so the row with session order is tried first.
 // Invariant: what a prefix of the order determines (positions, held values) is as if nothing had been taken back. Who began to wait later than the place to which it is taken back is looked at anew.
-// Tested by tests/transactional/orders_test.cpp.
+// Tested by tests/checker/transactional/orders_test.cpp.
 
 #include <algorithm>
 #include <deque>

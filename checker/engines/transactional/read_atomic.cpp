@@ -10,7 +10,7 @@
 // Transactions are walked as the file has them, since what one reads from was mostly written a moment before; then each session has last writers of its own. Where these would be more than the reads, or
 // the file has a session in another order than its own, sessions are walked one after the other, with one table.
 //
-// Cost: O(n^1.5). Memory: 4 bytes a node, at most 4 a read, 12 a place, and the graph's. Tested by: tests/transactional/theories_test.cpp.
+// Cost: O(n^1.5). Memory: 4 bytes a node, at most 4 a read, 12 a place, and the graph's. Tested by: tests/checker/transactional/theories_test.cpp.
 
 #include "checker/engines/transactional/constraints.hpp"
 #include "checker/engines/transactional/reads_by_place.hpp"

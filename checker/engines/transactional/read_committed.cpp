@@ -10,7 +10,7 @@
 //
 // adya-read-committed has no constraints at all: wr alone, with the version orders of lists, must be acyclic (PL-2's G1c, Adya 1999, section 4.2.2, with some version order).
 //
-// Cost: O(n^1.5). Memory: 4 bytes a node and 8 bytes a place, and the graph's. Tested by: tests/transactional/theories_test.cpp.
+// Cost: O(n^1.5). Memory: 4 bytes a node and 8 bytes a place, and the graph's. Tested by: tests/checker/transactional/theories_test.cpp.
 
 #include "checker/engines/transactional/constraints.hpp"
 #include "checker/engines/transactional/reads_by_place.hpp"

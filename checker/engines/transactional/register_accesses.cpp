@@ -3,7 +3,7 @@
 //
 // A write that is not its transaction's last at the key is nobody's source, so what is distinct here may be less than what is distinct among operations. Nor is an unknown compare-and-set that can have
 // found what it expected only if it, or another that waits for it, had been there before. Tested by
-// tests/transactional/accesses_test.cpp.
+// tests/checker/transactional/accesses_test.cpp.
 
 #include <unordered_map>
 #include <vector>

@@ -4,7 +4,7 @@
 // places and reads many times, and the method is that for operations (checker/engines/causal/write_order.hpp): the order is built from the back, and a transaction may be taken once no place that it writes
 // forbids it. Version orders of lists are further constraints, the same for every process.
 //
-// Cost: O(n) for a process. Tested by: tests/transactional/theories_test.cpp.
+// Cost: O(n) for a process. Tested by: tests/checker/transactional/theories_test.cpp.
 
 #include "checker/engines/causal/process_write_orders.hpp"
 #include "checker/engines/transactional/theory.hpp"

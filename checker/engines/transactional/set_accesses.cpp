@@ -1,6 +1,6 @@
 // Sets: a register for each element that the history names, "it is there" or "it is not". Additions and removals of different elements do not know of each other, and those of one
 // element overwrite each other, so this says exactly what the specification of a set says. A read of the set reads all its elements.
-// Tested by tests/transactional/accesses_test.cpp.
+// Tested by tests/checker/transactional/accesses_test.cpp.
 
 #include <algorithm>
 #include <unordered_map>

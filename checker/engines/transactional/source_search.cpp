@@ -1,7 +1,7 @@
 // The search for sources over transactions, around any of their theories. The search itself: checker/engines/source_search.cpp.
 //
 // Every external read is a slot: a transaction may read a place twice, from different sources, and a read of a set has a slot for each element. Reads of unknown transactions are not checked, so of
-// what is chosen only an unknown compare-and-set may ask for a source of its own. Tested by: tests/transactional/source_search_test.cpp.
+// what is chosen only an unknown compare-and-set may ask for a source of its own. Tested by: tests/checker/transactional/source_search_test.cpp.
 
 #include "checker/engines/transactional/source_search.hpp"
 

@@ -5,7 +5,7 @@
 // The stages. `fast` judges the reads that have one possible source. `guess` tries the likeliest sources, then a serial order along the recorded times, which proves every row but those of
 // real time. Both have a turn that is linear in the history. `search` has no limit but the budget.
 //
-// Tested by tests/transactional/stages_test.cpp.
+// Tested by tests/checker/transactional/stages_test.cpp.
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // The effective transactions of one choice of sources, renumbered session by session, so that engines walk a session in memory order and "is in this prefix of that session" is one comparison.
 //
 // Which unknown transactions take effect is a closure: whoever is read by one that did, or is shown by a list that was read. It has one step but where unknown compare-and-sets read.
-// Tested by tests/transactional/transactions_test.cpp.
+// Tested by tests/checker/transactional/transactions_test.cpp.
 
 #include "checker/engines/transactional/transactions.hpp"
 

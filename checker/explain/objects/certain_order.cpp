@@ -1,4 +1,4 @@
-// Tested by tests/evidence/element_story_test.cpp and tests/evidence/planted_objects_test.cpp.
+// Tested by tests/checker/evidence/element_story_test.cpp and tests/checker/evidence/planted_objects_test.cpp.
 
 #include "checker/explain/objects/certain_order.hpp"
 

@@ -1,5 +1,5 @@
 // The ranges of a counter's reads, from prefix sums over its additions.
-// Tested by tests/evidence/planted_objects_test.cpp and transcript_test.cpp.
+// Tested by tests/checker/evidence/planted_objects_test.cpp and transcript_test.cpp.
 
 #include "checker/explain/objects/counter_ledger.hpp"
 

@@ -3,7 +3,7 @@
 //
 // A read does not say which additions it counted, so a guess is told with "as if". Later reads tell a lasting error from a passing one:
 // if an addition was lost or applied twice, none of them is right again.
-// Tested by tests/evidence/planted_objects_test.cpp and transcript_test.cpp.
+// Tested by tests/checker/evidence/planted_objects_test.cpp and transcript_test.cpp.
 
 #include <map>
 #include <set>

@@ -1,7 +1,7 @@
 // One element of a set is a register of one bit, so few states are possible at any moment. The sweep keeps them all, and lets open updates
 // take effect whenever an operation returns (Lowe 2017, "just-in-time linearization"). Timed-out updates are only counted.
 //
-// Tested by tests/evidence/element_story_test.cpp and tests/evidence/planted_faults_test.cpp.
+// Tested by tests/checker/evidence/element_story_test.cpp and tests/checker/evidence/planted_faults_test.cpp.
 
 #include "checker/explain/objects/element_sweep.hpp"
 

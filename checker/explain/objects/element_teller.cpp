@@ -1,7 +1,7 @@
 // The sentences about the elements of sets, lists and texts. set_story.cpp and list_story.cpp find the fault in a read of the core. The
 // sentence is about the whole history: it counts all updates of the element, and it asks all reads of the key whether an update was lost.
 //
-// Tested by tests/evidence/element_story_test.cpp.
+// Tested by tests/checker/evidence/element_story_test.cpp.
 
 #include "checker/explain/objects/element_teller.hpp"
 

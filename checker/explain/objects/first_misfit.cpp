@@ -1,7 +1,7 @@
 // An append can fill the next place if no unused acknowledged append returned before its call. Of several with the right value, the one
 // that returned first is the best choice: the others stay usable for longer. So one greedy pass is exact.
 //
-// Tested by tests/evidence/element_story_test.cpp.
+// Tested by tests/checker/evidence/element_story_test.cpp.
 
 #include "checker/explain/objects/first_misfit.hpp"
 

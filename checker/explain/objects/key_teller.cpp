@@ -1,4 +1,5 @@
-// Tested by tests/evidence/element_story_test.cpp, tests/evidence/transcript_test.cpp and tests/asynchronous/stories_test.cpp.
+// Tested by tests/checker/evidence/element_story_test.cpp, tests/checker/evidence/transcript_test.cpp and
+// tests/checker/asynchronous/stories_test.cpp.
 
 #include "checker/explain/objects/key_teller.hpp"
 

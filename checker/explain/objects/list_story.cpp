@@ -7,7 +7,7 @@
 // values repeat, first_misfit() finds the place, and says which single mistake would explain the read. Then reads are compared with each
 // other.
 //
-// Tested by tests/evidence/element_story_test.cpp.
+// Tested by tests/checker/evidence/element_story_test.cpp.
 
 #include <algorithm>
 #include <iterator>

@@ -2,7 +2,7 @@
 //
 // A process certainly holds the lock from the return of its k-th acknowledged acquire until the call of its k-th release, whether that
 // was acknowledged or timed out. One sweep finds two such holds that overlap. O(n log n).
-// Tested by tests/evidence/planted_objects_test.cpp and transcript_test.cpp.
+// Tested by tests/checker/evidence/planted_objects_test.cpp and transcript_test.cpp.
 
 #include <map>
 

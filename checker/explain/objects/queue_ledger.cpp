@@ -7,7 +7,7 @@
 // A stack is counted the other way round: whatever went in after the popped value, and before the pop, must be out.
 //
 // A timed-out take excuses one missing value, unless a later take returns the only copy of that value.
-// Tested by tests/evidence/planted_objects_test.cpp and transcript_test.cpp.
+// Tested by tests/checker/evidence/planted_objects_test.cpp and transcript_test.cpp.
 
 #include "checker/explain/objects/queue_ledger.hpp"
 

@@ -2,7 +2,7 @@
 //
 // A small core says which fault to tell. The whole history says what became of the value: it came out later, or never. Where values
 // repeat, the whole history also says where the fault is, because a core that keeps only a few values shows it too late.
-// Tested by tests/evidence/planted_objects_test.cpp and transcript_test.cpp.
+// Tested by tests/checker/evidence/planted_objects_test.cpp and transcript_test.cpp.
 
 #include "checker/explain/objects/key_teller.hpp"
 #include "checker/explain/objects/queue_ledger.hpp"

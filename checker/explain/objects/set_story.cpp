@@ -4,7 +4,7 @@
 // If an element is added and removed several times, real time says more: first_wrong_read() finds the first read that nothing explains. If
 // a second read is wrong too, and both are right without one update, that update was lost.
 //
-// Tested by tests/evidence/element_story_test.cpp.
+// Tested by tests/checker/evidence/element_story_test.cpp.
 
 #include <algorithm>
 #include <iterator>

@@ -1,4 +1,4 @@
-// Tested by tests/evidence/element_story_test.cpp.
+// Tested by tests/checker/evidence/element_story_test.cpp.
 
 #include "checker/explain/objects/text_pieces.hpp"
 

@@ -1,7 +1,7 @@
 // From a verdict to a certificate. A witness is written down with the sources of its reads (witness_execution.cpp); everything else is found once more, by the definition (refinement.cpp), with the verdict's evidence
 // telling where to look: first among the operations of the counterexample, then in the whole history. Of a violation only the clauses that a contradiction needs are kept, and CaDiCaL's proof over
 // these is written with them. Where there are no sources, a certificate is the witness, or names operations that no order explains: those of the counterexample, with all that these may depend on;
-// if that is not enough, all of a key or of the history. What is handed out has passed verify(). Tested by tests/certificate/certificate_test.cpp and replay_test.cpp.
+// if that is not enough, all of a key or of the history. What is handed out has passed verify(). Tested by tests/analysis/certificate/certificate_test.cpp and replay_test.cpp.
 
 #include "src/analysis/certificate/certificate.hpp"
 

@@ -1,6 +1,6 @@
 // Later rules only ask more of an execution, so only certificates of "satisfied" can break them. The old rules just tell such a
 // certificate from a damaged one. What is accepted has passed the verifier under today's rules.
-// Tested by tests/certificate/migration_test.cpp.
+// Tested by tests/analysis/certificate/migration_test.cpp.
 #include "src/analysis/certificate/migration.hpp"
 
 #include <chrono>

@@ -6,7 +6,7 @@
 // clause. Where nothing is broken, the proposal is an execution that the row allows.
 //
 // Invariant: every clause is true of every explanation of the history, so "no" is right; every clause is broken by the proposal that led to it, so no proposal comes twice and the rounds end.
-// Cost: a round costs O(units + edges) for each view and a search by the solver; rounds are few where evidence says where to look. Tested by tests/certificate/certificate_test.cpp.
+// Cost: a round costs O(units + edges) for each view and a search by the solver; rounds are few where evidence says where to look. Tested by tests/analysis/certificate/certificate_test.cpp.
 
 #include "src/analysis/certificate/refinement.hpp"
 

@@ -2,7 +2,7 @@
 //
 // The proof is made in a run of its own over the clauses that are needed. Clauses that come in between answers and inprocessing that removes solutions (bounded variable elimination, blocked
 // clauses) do not go together in a proof whose steps follow from all clauses, and the verifier checks steps by unit propagation only. The plain configuration learns by conflict analysis alone, and
-// what that learns follows by unit propagation from what came before (Goldberg and Novikov 2003). Tested by tests/certificate/solver_test.cpp.
+// what that learns follows by unit propagation from what came before (Goldberg and Novikov 2003). Tested by tests/analysis/certificate/solver_test.cpp.
 
 #include "src/analysis/certificate/solver.hpp"
 

@@ -2,7 +2,7 @@
 // last write before it, and where values are distinct it is the only write of the value. Otherwise the engine that answered is asked
 // again. An execution of a stronger model is also one of the weaker model, once each view keeps only the operations that it orders.
 //
-// Tested by tests/certificate/limits_test.cpp and lagging_test.cpp.
+// Tested by tests/analysis/certificate/limits_test.cpp and lagging_test.cpp.
 #include "src/analysis/certificate/witness_execution.hpp"
 
 #include <algorithm>

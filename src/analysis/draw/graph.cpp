@@ -2,7 +2,7 @@
 //
 // Graphviz places things itself, so the layout is not asked; what real time says of different processes is not drawn.
 //
-// Tested by tests/draw/golden_test.cpp and tests/draw/hostile_test.cpp.
+// Tested by tests/analysis/draw/golden_test.cpp and tests/analysis/draw/hostile_test.cpp.
 
 #include "src/analysis/draw/renderers.hpp"
 #include "src/support/text/palette.hpp"

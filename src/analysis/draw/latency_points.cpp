@@ -1,4 +1,4 @@
-// Tested by tests/draw/plot_test.cpp.
+// Tested by tests/analysis/draw/plot_test.cpp.
 #include <algorithm>
 #include <limits>
 

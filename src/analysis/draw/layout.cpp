@@ -8,7 +8,7 @@
 // line, and as many free columns at each side, as there are arrows, there is always a way. Labels come last: on the arrow where it runs level for long enough, else
 // beside it, else its number alone upon it.
 //
-// Cost: O(arrows * cells log cells). Tested by tests/draw/layout_test.cpp.
+// Cost: O(arrows * cells log cells). Tested by tests/analysis/draw/layout_test.cpp.
 
 #include "src/analysis/draw/layout.hpp"
 

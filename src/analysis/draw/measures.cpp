@@ -3,7 +3,7 @@
 // Over time, the recording is cut into equal spans, as many as leave some dozen operations in each, 60 at most. A span without operations has no latency and no availability: the line then
 // leaves it out rather than showing a 0 that nobody measured; its throughput is 0.
 //
-// Tested by tests/draw/plot_test.cpp.
+// Tested by tests/analysis/draw/plot_test.cpp.
 
 #include "src/analysis/draw/measures.hpp"
 

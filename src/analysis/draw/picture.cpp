@@ -3,7 +3,7 @@
 // A counterexample is drawn as a history of its own (its operations alone), so that nothing else takes room; with `whole` the other operations stay, faint.
 // Intervals, texts and untimed placement are those of lecture notation (adapters/formats/lecture/pieces.hpp): every picture is that notation with something on top.
 //
-// Tested by tests/draw/picture_test.cpp.
+// Tested by tests/analysis/draw/picture_test.cpp.
 
 #include "src/analysis/draw/picture.hpp"
 

@@ -3,7 +3,7 @@
 // Margins are measured before anything is drawn: the widest tick text makes the left one, the legend its own rows above the plot, the names of shaded spans a row at its top, so that no
 // text lies on another. Colours as in the pictures (src/support/text/palette.hpp); series also differ in their dashes, for those who see no colours and for print.
 //
-// Tested by tests/draw/plot_test.cpp.
+// Tested by tests/analysis/draw/plot_test.cpp.
 
 #include "src/analysis/draw/plot.hpp"
 

@@ -1,6 +1,6 @@
 // Charts as data and as a page of their own: what is plotted can always be read as numbers too.
 //
-// Tested by tests/draw/plot_test.cpp.
+// Tested by tests/analysis/draw/plot_test.cpp.
 
 #include <cmath>
 #include <nlohmann/json.hpp>

@@ -7,7 +7,7 @@
 // Invariant: no two arrows share a stretch, no arrow touches a text, and what is taken stays taken. Arrows are routed one after the other; the caller begins
 // with the short ones and gives more room where one finds no way.
 //
-// Cost: O(cells log cells) for each arrow. Tested by tests/draw/layout_test.cpp (no arrow touches a text or shares a stretch, over many random histories).
+// Cost: O(cells log cells) for each arrow. Tested by tests/analysis/draw/layout_test.cpp (no arrow touches a text or shares a stretch, over many random histories).
 
 #include "src/analysis/draw/routes.hpp"
 

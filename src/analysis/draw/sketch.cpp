@@ -1,6 +1,6 @@
 // The small picture below an explanation. It is only read by people, so it may leave lecture notation where that needs a second reading.
 //
-// Tested by tests/report/violation_text_test.cpp.
+// Tested by tests/analysis/report/violation_text_test.cpp.
 #include "src/analysis/draw/sketch.hpp"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 // This replays values, not ids, and checks nothing: the validator has accepted the order before (checker/validate), and its states cannot be printed. An
 // operation that took no effect (a failed cas, a dequeue that found nothing) leaves the state alone.
 //
-// Tested by tests/draw/picture_test.cpp.
+// Tested by tests/analysis/draw/picture_test.cpp.
 
 #include <algorithm>
 #include <map>

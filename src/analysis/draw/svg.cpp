@@ -4,7 +4,7 @@
 // else uses; so nothing overlaps, whatever the texts are. Monospaced texts are given their length, so that another font than the one in mind changes nothing. Text is escaped
 // where it is written (svg_words.cpp); colours are attributes with classes beside them, for a page's style sheet to change.
 //
-// Tested by tests/draw/golden_test.cpp and tests/draw/hostile_test.cpp.
+// Tested by tests/analysis/draw/golden_test.cpp and tests/analysis/draw/hostile_test.cpp.
 
 #include <algorithm>
 #include <cmath>

@@ -3,7 +3,7 @@
 // A canvas of cells, a character each; a wide character takes two, of which the second is empty. Colours are put around runs of one style when a row is
 // written, so that they never count as columns.
 //
-// Tested by tests/draw/golden_test.cpp.
+// Tested by tests/analysis/draw/golden_test.cpp.
 
 #include <algorithm>
 #include <functional>

@@ -2,7 +2,7 @@
 //
 // Steps of 1, 2 or 5 times a power of ten, the smallest that needs no more ticks than asked (Heckbert, "Nice Numbers for Graph Labels", Graphics Gems 1990, has the idea).
 //
-// Tested by tests/draw/plot_test.cpp.
+// Tested by tests/analysis/draw/plot_test.cpp.
 
 #include <algorithm>
 #include <cmath>

@@ -3,7 +3,7 @@
 // Every character that TeX gives a meaning is written so that it prints as itself, hyphens and angle brackets included, which the text fonts would turn into something else.
 // Letters beyond ASCII stay as they are; a comment then says that LaTeX needs fonts for them.
 //
-// Tested by tests/draw/golden_test.cpp and tests/draw/hostile_test.cpp.
+// Tested by tests/analysis/draw/golden_test.cpp and tests/analysis/draw/hostile_test.cpp.
 
 #include <algorithm>
 #include <array>

@@ -1,5 +1,5 @@
 // The checkers counter, bank and long-fork. They follow jepsen.checker and jepsen.tests.long-fork of Jepsen 0.3.11, and elle-cli's own
-// bank checker, which takes the accounts and the total from the first read. Tested by tests/cli/elle_cli_checkers_test.cpp.
+// bank checker, which takes the accounts and the total from the first read. Tested by tests/apps/cli/elle_cli_checkers_test.cpp.
 #include "src/analysis/jepsen/checkers.hpp"
 
 #include <algorithm>

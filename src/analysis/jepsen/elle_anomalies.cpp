@@ -1,4 +1,4 @@
-// Tested by tests/cli/elle_cli_test.cpp.
+// Tested by tests/apps/cli/elle_cli_test.cpp.
 #include "src/analysis/jepsen/elle_anomalies.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 //
 // set-full asks three things of each element: when it became known, which read is the last to show it, and which is the last to miss it.
 // Jepsen updates every element at every read. Here the reads are taken from the last call to the first, and an element leaves the list of
-// candidates once a read has missed it. So a read costs only as much as it shows. Tested by tests/cli/elle_cli_checkers_test.cpp.
+// candidates once a read has missed it. So a read costs only as much as it shows. Tested by tests/apps/cli/elle_cli_checkers_test.cpp.
 #include <algorithm>
 #include <array>
 #include <unordered_map>

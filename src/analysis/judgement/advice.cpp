@@ -1,5 +1,5 @@
 // Advice on unknown verdicts. A search is long where answers do not name the writes that they saw, so the facts here count such answers,
-// and then what widens the choice: timeouts, and a recording that gives no hint of the order. Tested by tests/cli/advice_test.cpp.
+// and then what widens the choice: timeouts, and a recording that gives no hint of the order. Tested by tests/apps/cli/advice_test.cpp.
 #include "src/analysis/judgement/advice.hpp"
 
 #include <algorithm>

@@ -5,7 +5,7 @@
 // if the history has its counterpart, and not with a step about other nodes. The end of a nemesis's step is only when the step returned.
 // The end of an annotation in plain words, such as "pause of n1", is that of the fault, and it stands.
 //
-// Tested by tests/report/annotations_test.cpp.
+// Tested by tests/analysis/report/annotations_test.cpp.
 
 #include "src/analysis/judgement/annotations.hpp"
 

@@ -1,4 +1,4 @@
-// Tested by tests/cli/transcripts/asynchronous.txt and tests/report/asynchrony_test.cpp.
+// Tested by tests/apps/cli/transcripts/asynchronous.txt and tests/analysis/report/asynchrony_test.cpp.
 #include "src/analysis/judgement/asynchrony.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/report/equal_times_test.cpp.
+// Tested by tests/analysis/report/equal_times_test.cpp.
 #include "src/analysis/judgement/equal_times.hpp"
 
 #include <algorithm>

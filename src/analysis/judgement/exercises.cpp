@@ -1,4 +1,4 @@
-// Tested by tests/report/exercises_test.cpp.
+// Tested by tests/analysis/report/exercises_test.cpp.
 #include "src/analysis/judgement/exercises.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // Several files as one history. Each is read by itself, so whatever a reader decides for a whole file has to agree between them: the
 // object, the initial values, the types of keys and values, and the scale of times.
 //
-// Tested by tests/cli/join_test.cpp.
+// Tested by tests/apps/cli/join_test.cpp.
 #include "src/analysis/judgement/joined_files.hpp"
 
 #include <algorithm>

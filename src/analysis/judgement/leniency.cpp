@@ -1,4 +1,4 @@
-// Tested by tests/cli/leniency_test.cpp.
+// Tested by tests/apps/cli/leniency_test.cpp.
 
 #include "src/analysis/judgement/leniency.hpp"
 

@@ -1,6 +1,6 @@
 // The limits count steps and bytes, so the answer is the same on every machine.
 //
-// Tested by tests/stories/pictures_test.cpp.
+// Tested by tests/analysis/stories/pictures_test.cpp.
 #include "src/analysis/judgement/picture_check.hpp"
 
 #include "checker/check.hpp"

@@ -1,4 +1,4 @@
-// Tested by tests/cli/join_test.cpp.
+// Tested by tests/apps/cli/join_test.cpp.
 #include "src/analysis/judgement/time_scale.hpp"
 
 #include <algorithm>

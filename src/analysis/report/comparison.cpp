@@ -1,6 +1,6 @@
 // How two models relate: by the lattice, or by the first example that one allows and the other does not.
 //
-// Tested by tests/report/comparison_test.cpp, which also holds the examples against histories/classics/separates_*.
+// Tested by tests/analysis/report/comparison_test.cpp, which also holds the examples against histories/classics/separates_*.
 #include "src/analysis/report/comparison.hpp"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 // A model that is judged key by key holds if it does for each key. So of each model the worst verdict of all shards is that of the whole.
-// Tested by tests/report/merged_verdicts_test.cpp.
+// Tested by tests/analysis/report/merged_verdicts_test.cpp.
 #include "src/analysis/report/merged_verdicts.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// The answer to "which outcomes are possible?", for people and as JSON. Tested by tests/cli/transcripts/outcomes.txt.
+// The answer to "which outcomes are possible?", for people and as JSON. Tested by tests/apps/cli/transcripts/outcomes.txt.
 
 #include "src/analysis/report/outcomes_report.hpp"
 

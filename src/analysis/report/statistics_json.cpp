@@ -1,4 +1,4 @@
-// Tested by tests/report/asynchrony_test.cpp.
+// Tested by tests/analysis/report/asynchrony_test.cpp.
 #include "src/analysis/report/statistics_json.hpp"
 
 #include <nlohmann/json.hpp>

@@ -1,6 +1,6 @@
 // Every paragraph has a limit, so that the words alone fit into kViolationLinesMax lines. The picture gets the lines that remain.
 //
-// Tested by tests/report/violation_text_test.cpp.
+// Tested by tests/analysis/report/violation_text_test.cpp.
 #include "src/analysis/report/violation_text.hpp"
 
 #include <algorithm>

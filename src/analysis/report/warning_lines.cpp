@@ -1,7 +1,7 @@
 // A warning that is too long for a line is shown in its brief form. If it has none, it loses its asides and later clauses until it fits.
 // Its code says which violations it would explain.
 //
-// Tested by tests/report/warning_lines_test.cpp.
+// Tested by tests/analysis/report/warning_lines_test.cpp.
 #include "src/analysis/report/warning_lines.hpp"
 
 #include <algorithm>

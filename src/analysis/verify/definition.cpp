@@ -1,5 +1,5 @@
 // The rows, and what they ask of an execution (sources, effective units, orders). Everything that docs/semantics.md asks is looked at, one
-// view after the other. Tested by tests/certificate/verify_test.cpp.
+// view after the other. Tested by tests/analysis/certificate/verify_test.cpp.
 #include "src/analysis/verify/definition.hpp"
 
 namespace clio::verify {

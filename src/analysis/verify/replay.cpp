@@ -16,7 +16,7 @@
 // - Counter. A named read after a removed add shows the initial value, and none of the remaining or removed adds is negative. So all adds
 //   before it add 0.
 //
-// Tested by tests/certificate/replay_test.cpp.
+// Tested by tests/analysis/certificate/replay_test.cpp.
 #include "checker/history/sequential_objects.hpp"
 #include "src/analysis/verify/definition.hpp"
 

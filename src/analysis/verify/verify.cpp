@@ -16,7 +16,7 @@
 //
 // Unit propagation derives only true clauses, so a contradiction refutes the supposition.
 //
-// Tested by tests/certificate/verify_test.cpp.
+// Tested by tests/analysis/certificate/verify_test.cpp.
 #include "src/analysis/verify/verify.hpp"
 
 #include <array>

@@ -1,4 +1,4 @@
-// What the version order adds to the definition (docs/semantics.md). Tested by tests/certificate/version_order_test.cpp.
+// What the version order adds to the definition (docs/semantics.md). Tested by tests/analysis/certificate/version_order_test.cpp.
 #include "src/analysis/verify/definition.hpp"
 
 namespace clio::verify {

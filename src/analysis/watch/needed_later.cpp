@@ -15,7 +15,7 @@
 // Other keys: a write that overlaps nothing on its key leaves one possible state, so everything before the last such write can go, but for
 // unknown operations that have not taken effect yet.
 //
-// Tested by tests/watch/, which compares verdicts with those on the whole history.
+// Tested by tests/analysis/watch/, which compares verdicts with those on the whole history.
 
 #include "src/analysis/watch/needed_later.hpp"
 

@@ -12,7 +12,7 @@
 // Violations are rare: that there is one is seen for many lines at a time, and then the line is searched by halving. Under real
 // time a later line may explain an earlier one, so the search hides the outcomes in later lines, but not their invocations.
 //
-// Tested by tests/watch/.
+// Tested by tests/analysis/watch/.
 
 #include "src/analysis/watch/watch.hpp"
 

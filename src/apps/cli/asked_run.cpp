@@ -1,6 +1,6 @@
 // The command line's reader of a test.
 //
-// Tested by tests/cli/transcripts/record.txt, record_clients.txt and record_servers.txt.
+// Tested by tests/apps/cli/transcripts/record.txt, record_clients.txt and record_servers.txt.
 
 #include "src/apps/cli/asked_run.hpp"
 

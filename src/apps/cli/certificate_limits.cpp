@@ -1,4 +1,4 @@
-// Tested by tests/cli/limits_test.cpp.
+// Tested by tests/apps/cli/limits_test.cpp.
 #include "src/apps/cli/certificate_limits.hpp"
 
 #include <algorithm>

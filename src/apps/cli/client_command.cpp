@@ -1,6 +1,6 @@
 // clio client: the built-in client. Clio starts it for each session, and once for the probe of `clio try`.
 //
-// Tested by tests/api/try_test.py.
+// Tested by tests/simulator/api/try_test.py.
 
 #include <cstdlib>
 #include <iostream>

@@ -1,6 +1,6 @@
 // clio debug: goes to a moment of a kept run, or finds the moment at which it went wrong.
 //
-// Tested by tests/gate/debug_test.cpp.
+// Tested by tests/testing/gate/debug_test.cpp.
 #include <algorithm>
 #include <cstdlib>
 #include <fstream>

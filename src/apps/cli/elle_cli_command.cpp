@@ -4,7 +4,7 @@
 // What elle-cli asks of a history becomes a question to the engines: a file is loaded, seen as elle-cli's checker sees it
 // (src/analysis/jepsen/elle_history.hpp), and judged for the rows that its model's name stands for (src/analysis/jepsen/elle_models.hpp).
 // Jepsen's checkers of single workloads are in src/analysis/jepsen/checkers.hpp. The exit status is Clio's: `unknown` is never 0. Tested
-// by: tests/cli/elle_cli_test.cpp and tests/cli/transcripts/elle_cli.txt. What users need to know: docs/elle-cli.md.
+// by: tests/apps/cli/elle_cli_test.cpp and tests/apps/cli/transcripts/elle_cli.txt. What users need to know: docs/elle-cli.md.
 
 #include <algorithm>
 #include <array>

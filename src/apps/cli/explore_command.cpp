@@ -1,6 +1,6 @@
 // clio explore: its options. The search is in explored.cpp, the words are in explore_report.cpp.
 //
-// Tested by tests/cli/transcripts/explore.txt.
+// Tested by tests/apps/cli/transcripts/explore.txt.
 
 #include "src/apps/cli/explore_command.hpp"
 

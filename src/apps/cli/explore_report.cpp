@@ -1,4 +1,4 @@
-// Tested by tests/cli/transcripts/explore.txt and tests/cli/explore_test.cpp.
+// Tested by tests/apps/cli/transcripts/explore.txt and tests/apps/cli/explore_test.cpp.
 
 #include "src/apps/cli/explore_report.hpp"
 

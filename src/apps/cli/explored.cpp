@@ -1,6 +1,6 @@
 // The search of src/store/hand with the checker as its judge. A failure counts only once a run by hand has shown it again.
 //
-// Tested by tests/cli/explore_test.cpp.
+// Tested by tests/apps/cli/explore_test.cpp.
 
 #include "src/apps/cli/explored.hpp"
 

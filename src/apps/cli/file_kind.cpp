@@ -1,7 +1,7 @@
 // What a file holds, told by its first kilobytes: only for deciding whether it may be replaced, so a file that is not surely of a kind is
 // not of that kind.
 //
-// Tested by tests/cli/output_file_test.cpp.
+// Tested by tests/apps/cli/output_file_test.cpp.
 #include "src/apps/cli/file_kind.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // The layout of --help. It reads the same view of a command as the manual page and the completion scripts.
 //
-// Tested by tests/cli/help_test.cpp.
+// Tested by tests/apps/cli/help_test.cpp.
 #include "src/apps/cli/help.hpp"
 
 #include <algorithm>

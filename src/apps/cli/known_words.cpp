@@ -1,4 +1,4 @@
-// Tested by tests/cli/transcripts/did_you_mean.txt.
+// Tested by tests/apps/cli/transcripts/did_you_mean.txt.
 #include "src/apps/cli/known_words.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/cli/live_verdicts_test.cpp.
+// Tested by tests/apps/cli/live_verdicts_test.cpp.
 #include "src/apps/cli/live_verdicts.hpp"
 
 #include <utility>

@@ -1,4 +1,4 @@
-// Tested by tests/cli/advice_test.cpp.
+// Tested by tests/apps/cli/advice_test.cpp.
 #include "src/apps/cli/longer_search.hpp"
 
 #include <algorithm>

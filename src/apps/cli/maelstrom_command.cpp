@@ -1,6 +1,6 @@
 // clio maelstrom: a drop-in for Maelstrom's commands `test` and `analyze`.
 //
-// Tested by tests/cli/transcripts/maelstrom.txt and tests/maelstrom/command_test.cpp.
+// Tested by tests/apps/cli/transcripts/maelstrom.txt and tests/testing/maelstrom/command_test.cpp.
 #include "src/apps/cli/maelstrom_command.hpp"
 
 #include <unistd.h>

@@ -1,4 +1,4 @@
-// Tested by tests/maelstrom/command_test.cpp.
+// Tested by tests/testing/maelstrom/command_test.cpp.
 #include "src/apps/cli/maelstrom_seed.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // With several seeds, each is a process, because a process makes one run at a time. The seed that ends the command is then read from its
 // folder and finished here. Seeds after it are stopped, and their folders are removed.
 //
-// Tested by tests/maelstrom/command_test.cpp.
+// Tested by tests/testing/maelstrom/command_test.cpp.
 #include "src/apps/cli/maelstrom_seeds.hpp"
 
 #include <atomic>

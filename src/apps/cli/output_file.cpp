@@ -3,7 +3,7 @@
 // A file is written without a name in the folder where it will stand, so that neither a signal nor a crash leaves a part of it. It gets a name of its own beside its
 // target and is renamed at once: whoever opens the target finds the old file or the new one. Where a file system has no files without a name, an unlinked one is copied instead.
 //
-// Tested by tests/cli/output_file_test.cpp.
+// Tested by tests/apps/cli/output_file_test.cpp.
 #include "src/apps/cli/output_file.hpp"
 
 #include <fcntl.h>

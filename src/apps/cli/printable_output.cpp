@@ -1,4 +1,4 @@
-// Tested by tests/cli/hostile_text_test.cpp.
+// Tested by tests/apps/cli/hostile_text_test.cpp.
 #include "src/apps/cli/printable_output.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // clio record --scenario, for a scenario with steps.
 //
-// Tested by tests/cli/transcripts/record_by_hand.txt.
+// Tested by tests/apps/cli/transcripts/record_by_hand.txt.
 
 #include "src/apps/cli/record_by_hand.hpp"
 

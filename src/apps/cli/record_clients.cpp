@@ -1,6 +1,6 @@
 // clio record with client programs: the user's own (--client, perhaps with --server), or that of a known system (--system).
 //
-// Tested by tests/servers/command_test.cpp and tests/cli/transcripts/record_clients.txt.
+// Tested by tests/simulator/servers/command_test.cpp and tests/apps/cli/transcripts/record_clients.txt.
 
 #include <algorithm>
 #include <chrono>

@@ -1,4 +1,4 @@
-// Tested by tests/cli/transcripts/record.txt and record_clients.txt.
+// Tested by tests/apps/cli/transcripts/record.txt and record_clients.txt.
 
 #include "src/apps/cli/record_output.hpp"
 

@@ -1,4 +1,4 @@
-// Tested by tests/cli/merge_test.cpp.
+// Tested by tests/apps/cli/merge_test.cpp.
 #include "src/apps/cli/shard_identity.hpp"
 
 #include <filesystem>

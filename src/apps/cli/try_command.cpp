@@ -1,6 +1,6 @@
 // clio try: learns a store's responses from a probe, saves a gate with these rules, and runs it.
 //
-// Tested by tests/api/try_test.py.
+// Tested by tests/simulator/api/try_test.py.
 
 #include <algorithm>
 #include <ostream>

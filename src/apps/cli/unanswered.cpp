@@ -1,4 +1,4 @@
-// Tested by tests/systems/record_at_test.cpp.
+// Tested by tests/adapters/systems/record_at_test.cpp.
 #include "src/apps/cli/unanswered.hpp"
 
 #include <algorithm>

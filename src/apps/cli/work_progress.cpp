@@ -1,4 +1,4 @@
-// Tested by tests/cli/work_progress_test.cpp.
+// Tested by tests/apps/cli/work_progress_test.cpp.
 #include "src/apps/cli/work_progress.hpp"
 
 #include <cmath>

@@ -1,4 +1,4 @@
-// Tested by tests/cli/transcripts/record.txt.
+// Tested by tests/apps/cli/transcripts/record.txt.
 #include "src/apps/cli/world_text.hpp"
 
 #include <vector>

@@ -1,4 +1,4 @@
-// Tested by tests/playground/goals_test.cpp.
+// Tested by tests/apps/playground/goals_test.cpp.
 #include "src/apps/playground/goals.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/playground/playground_test.cpp.
+// Tested by tests/apps/playground/playground_test.cpp.
 #include "src/apps/playground/open_reads.hpp"
 
 #include <chrono>

@@ -1,4 +1,4 @@
-// Tested by tests/playground/.
+// Tested by tests/apps/playground/.
 #include "src/apps/playground/playground.hpp"
 
 #include <algorithm>

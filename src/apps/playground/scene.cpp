@@ -1,4 +1,4 @@
-// Tested by tests/playground/store_test.cpp.
+// Tested by tests/apps/playground/store_test.cpp.
 #include "src/apps/playground/scene.hpp"
 
 #include <map>

@@ -1,4 +1,4 @@
-// Tested by tests/playground/store_test.cpp and compare.mjs.
+// Tested by tests/apps/playground/store_test.cpp and compare.mjs.
 #include "src/apps/playground/store.hpp"
 
 #include <exception>

@@ -4,7 +4,7 @@
 // an effect if it changes a fact, answers a client or sends a message that is shown. So the episodes are judged from the last to the first,
 // and every shown message is sent in one moment and ends in another.
 //
-// Tested by tests/playground/story_test.cpp.
+// Tested by tests/apps/playground/story_test.cpp.
 #include "src/apps/playground/story.hpp"
 
 #include <algorithm>

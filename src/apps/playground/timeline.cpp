@@ -2,7 +2,7 @@
 // request that causes it. A timer leaves no event; its step has the node's last effects before the mark. Effects that wait for the disk
 // come later in the trace, but they belong to the same episode, because a node takes no step while it waits.
 //
-// Tested by tests/playground/story_test.cpp.
+// Tested by tests/apps/playground/story_test.cpp.
 #include "src/apps/playground/timeline.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/api/request_test.cpp.
+// Tested by tests/simulator/api/request_test.cpp.
 #include "src/simulator/api/api.hpp"
 
 #include <algorithm>

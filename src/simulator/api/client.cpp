@@ -1,7 +1,7 @@
 // An update is sent at most once, because a rejected one may still take effect. A rejection or a redirect only selects the node of the
 // next update. A read has no effect, so it tries each node.
 //
-// Tested by tests/api/try_test.py.
+// Tested by tests/simulator/api/try_test.py.
 #include "src/simulator/api/client.hpp"
 
 #include <istream>

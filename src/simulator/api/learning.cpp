@@ -6,7 +6,7 @@
 //
 // That an update has failed can never be learnt, because the same response may also report an unreachable leader.
 //
-// Tested by tests/api/try_test.py.
+// Tested by tests/simulator/api/try_test.py.
 #include "src/simulator/api/learning.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/api/response_test.cpp, and fuzzed as api_response.
+// Tested by tests/simulator/api/response_test.cpp, and fuzzed as api_response.
 #include "src/simulator/api/pattern.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // Boost.Beast parses HTTP. It is a header-only library, so a client has no shared library to load and no TLS to set up.
 //
-// Tested by tests/api/response_test.cpp, and fuzzed as api_response.
+// Tested by tests/simulator/api/response_test.cpp, and fuzzed as api_response.
 #include "src/simulator/api/response.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/api/response_test.cpp.
+// Tested by tests/simulator/api/response_test.cpp.
 #include "src/simulator/api/rules.hpp"
 
 #include <algorithm>

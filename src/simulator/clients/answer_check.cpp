@@ -1,4 +1,4 @@
-// Tested by tests/gate/gallery_test.cpp and tests/cli/transcripts/record_clients.txt.
+// Tested by tests/testing/gate/gallery_test.cpp and tests/apps/cli/transcripts/record_clients.txt.
 #include "src/simulator/clients/answer_check.hpp"
 
 #include <algorithm>

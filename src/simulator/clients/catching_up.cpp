@@ -8,7 +8,7 @@
 // A client may move on from a node that is behind. That shows neither that the node has caught up, nor that it has not. So a new client is
 // started, which asks its home node again. A node that is still not reached gets a warning.
 //
-// Tested by tests/gate/late_test.cpp.
+// Tested by tests/testing/gate/late_test.cpp.
 #include "src/simulator/clients/catching_up.hpp"
 
 #include <algorithm>

@@ -5,7 +5,7 @@
 // So a recorded interval holds the real one. The recording's clock is the runtime's. The recorder waits until that clock has passed a
 // session's last completion; in virtual time it would wait for ever, so PlanRunner begins each operation at least a microsecond later.
 //
-// Tested by tests/store/client_run_test.cpp, client_plan_test.cpp and tests/cli/transcripts_test.cpp.
+// Tested by tests/store/client_run_test.cpp, client_plan_test.cpp and tests/apps/cli/transcripts_test.cpp.
 #include "src/simulator/clients/client_run.hpp"
 
 #include <algorithm>

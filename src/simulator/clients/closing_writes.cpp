@@ -1,4 +1,4 @@
-// Tested by tests/gate/gallery_test.cpp.
+// Tested by tests/testing/gate/gallery_test.cpp.
 #include "src/simulator/clients/closing_writes.hpp"
 
 #include <utility>

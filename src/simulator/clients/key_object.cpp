@@ -1,4 +1,4 @@
-// Tested by tests/cli/transcripts/record_clients.txt and tests/gate/objects_test.cpp.
+// Tested by tests/apps/cli/transcripts/record_clients.txt and tests/testing/gate/objects_test.cpp.
 #include "src/simulator/clients/key_object.hpp"
 
 #include <algorithm>

@@ -11,7 +11,7 @@
 namespace clio {
 
 /// Finds out whether a majority serves while the other nodes stay cut off. All sessions ask for updates until one succeeds or
-/// `liveness` is over. These are operations of the history. Tested by tests/gate/majority_test.cpp.
+/// `liveness` is over. These are operations of the history. Tested by tests/testing/gate/majority_test.cpp.
 class MajorityCalls {
  public:
   /// All references are borrowed. The plan's values end at `value_max`.

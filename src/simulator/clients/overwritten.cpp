@@ -1,4 +1,4 @@
-// Tested by tests/cli/record_safety_test.cpp.
+// Tested by tests/apps/cli/record_safety_test.cpp.
 #include "src/simulator/clients/overwritten.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 // only to the present leader. A run without faults tries every turn, because it shows what the calm cluster survives whoever leads. The
 // other turns also tell which node is missing: it is in each minority without which updates go on.
 //
-// Tested by tests/gate/rejoining_test.cpp.
+// Tested by tests/testing/gate/rejoining_test.cpp.
 #include "src/simulator/clients/rejoining.hpp"
 
 #include <algorithm>

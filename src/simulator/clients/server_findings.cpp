@@ -1,4 +1,4 @@
-// Tested by tests/gate/servers_test.cpp and known_test.cpp.
+// Tested by tests/testing/gate/servers_test.cpp and known_test.cpp.
 #include "src/simulator/clients/server_findings.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/gate/story_test.cpp.
+// Tested by tests/testing/gate/story_test.cpp.
 #include "src/simulator/clients/server_trace.hpp"
 
 #include <algorithm>

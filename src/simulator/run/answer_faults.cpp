@@ -1,7 +1,7 @@
 // A program asks whether it holds a lock or owns a job, and then acts on the answer. Less than a millisecond may lie between, so no clock
 // hits that moment. Here the answer itself sets the fault off. One fault comes at a time, so that the other nodes can take over.
 //
-// Tested by tests/search/focus_test.cpp.
+// Tested by tests/testing/search/focus_test.cpp.
 #include "src/simulator/run/answer_faults.hpp"
 
 #include <bit>

@@ -1,4 +1,4 @@
-// Tested by tests/servers/roles_test.cpp.
+// Tested by tests/simulator/servers/roles_test.cpp.
 #include "src/simulator/run/cluster.hpp"
 
 #include <algorithm>

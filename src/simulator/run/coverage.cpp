@@ -1,4 +1,4 @@
-// Tested by tests/gate/coverage_test.cpp.
+// Tested by tests/testing/gate/coverage_test.cpp.
 #include "src/simulator/run/coverage.hpp"
 
 #include <algorithm>

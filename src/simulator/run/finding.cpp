@@ -1,6 +1,6 @@
 // The names of findings: in results, reports and folders.
 //
-// Tested by tests/gate/result_test.cpp.
+// Tested by tests/testing/gate/result_test.cpp.
 
 #include "src/simulator/run/finding.hpp"
 

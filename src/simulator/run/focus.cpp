@@ -3,7 +3,7 @@
 //
 // Leases and limits on retries are set in seconds, whatever a failover takes. So the lengths here are not only multiples of the scale.
 //
-// Tested by tests/search/focus_test.cpp, and measured by tests/search/find_bugs.py.
+// Tested by tests/testing/search/focus_test.cpp, and measured by tests/testing/search/find_bugs.py.
 #include "src/simulator/run/focus.hpp"
 
 #include <algorithm>

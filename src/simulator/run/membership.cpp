@@ -1,4 +1,4 @@
-// Tested by tests/search/changes_test.cpp.
+// Tested by tests/testing/search/changes_test.cpp.
 #include "src/simulator/run/membership.hpp"
 
 namespace clio::run {

@@ -1,4 +1,4 @@
-// Tested by tests/search/subject_test.cpp.
+// Tested by tests/testing/search/subject_test.cpp.
 #include "src/simulator/run/record.hpp"
 
 #include <algorithm>

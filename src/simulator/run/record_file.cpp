@@ -1,4 +1,4 @@
-// A record as JSON, member by member. Tested by tests/search/subject_test.cpp.
+// A record as JSON, member by member. Tested by tests/testing/search/subject_test.cpp.
 #include <fstream>
 #include <nlohmann/json.hpp>
 

@@ -1,4 +1,4 @@
-// Tested by tests/search/rounds_test.cpp.
+// Tested by tests/testing/search/rounds_test.cpp.
 #include "src/simulator/run/round_account.hpp"
 
 #include <algorithm>

@@ -3,9 +3,9 @@
 //
 // A probability is uniform in its range, and then cut to [0, 1]. So a range that begins below 0 switches the feature off in some runs,
 // and one that ends above 1 makes it certain in some. The bounds are judgements, and their comments give the reasons. After changing one,
-// run find_bugs.py in tests/raft and tests/search, which count the runs that planted bugs need.
+// run find_bugs.py in tests/raft and tests/testing/search, which count the runs that planted bugs need.
 //
-// Tested by tests/search/swarm_test.cpp.
+// Tested by tests/testing/search/swarm_test.cpp.
 #include "src/simulator/run/round_odds.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/search/rounds_test.cpp and tests/gate/changes_test.cpp.
+// Tested by tests/testing/search/rounds_test.cpp and tests/testing/gate/changes_test.cpp.
 #include "src/simulator/run/round_sides.hpp"
 
 #include <utility>

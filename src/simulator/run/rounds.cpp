@@ -12,7 +12,7 @@
 //
 // round_odds.cpp has the tuning, round_sides.cpp chooses the sides, and assert_invariants() says what holds between two phases.
 //
-// Tested by tests/search/rounds_test.cpp and tests/gate/rounds_test.cpp. tests/raft measures how fast it finds bugs.
+// Tested by tests/testing/search/rounds_test.cpp and tests/testing/gate/rounds_test.cpp. tests/raft measures how fast it finds bugs.
 #include "src/simulator/run/rounds.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // A node that returns may take the lead, so a run that stops one node after the other can miss the leader each time. Runs in a simulator
 // are alike until their first fault. So there each run stops one node at the same moment, and one of them must hit the leader.
 //
-// Tested by tests/search/swarm_test.cpp.
+// Tested by tests/testing/search/swarm_test.cpp.
 #include "src/simulator/run/time_scale.hpp"
 
 #include <algorithm>

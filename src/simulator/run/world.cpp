@@ -8,7 +8,7 @@
 // Each kind draws from a stream of its own, so leaving one out changes little else. The kinds are dealt out over a few worlds at a time,
 // so the first eight seeds meet all of them.
 //
-// Tested by tests/search/swarm_test.cpp.
+// Tested by tests/testing/search/swarm_test.cpp.
 #include "src/simulator/run/world.hpp"
 
 #include <algorithm>

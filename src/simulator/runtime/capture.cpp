@@ -4,7 +4,7 @@
 // The blocks follow draft-ietf-opsawg-pcapng, and the headers RFC 791, 9293 and 768. Everything is big-endian, which the section's first
 // block declares. The checksums of TCP and UDP stay 0, and Wireshark does not test them unless it is asked to.
 //
-// Tested by tests/gate/capture_test.cpp.
+// Tested by tests/testing/gate/capture_test.cpp.
 #include "src/simulator/runtime/capture.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/servers/crash_reason_test.cpp.
+// Tested by tests/simulator/servers/crash_reason_test.cpp.
 #include "src/simulator/runtime/crash_reason.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // Only letters are compared, so that one phrase covers a message and the name of its constant.
 //
-// Tested by tests/servers/early_certificate_test.cpp.
+// Tested by tests/simulator/servers/early_certificate_test.cpp.
 #include "src/simulator/runtime/early_certificate.hpp"
 
 #include <algorithm>

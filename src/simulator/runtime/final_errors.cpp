@@ -1,7 +1,7 @@
 // Many programs log the cause of their end, and then a line that all causes share, such as "Aborting". So every final error line is part
 // of an exit's identity. In doubt a line counts: two identities for one bug cost a second entry of `known`, but one for two hides a bug.
 //
-// Tested by tests/servers/crash_reason_test.cpp.
+// Tested by tests/simulator/servers/crash_reason_test.cpp.
 #include "src/simulator/runtime/final_errors.hpp"
 
 #include <algorithm>

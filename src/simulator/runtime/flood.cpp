@@ -1,4 +1,4 @@
-// Tested by tests/servers/flood_test.cpp.
+// Tested by tests/simulator/servers/flood_test.cpp.
 #include "src/simulator/runtime/flood.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/gate/replay_inputs_test.cpp.
+// Tested by tests/testing/gate/replay_inputs_test.cpp.
 #include "src/simulator/runtime/inputs_file.hpp"
 
 #include <cstdlib>

@@ -1,7 +1,7 @@
 // An exit is named by all its final error lines and their stacks. They end with the best evidence: a signal that the simulator has seen,
 // a report such as a panic, or the last line. Released entries of `known` match that evidence alone, so its choice must not change.
 //
-// Tested by tests/servers/crash_reason_test.cpp, and tests/gate/exits_test.cpp and crashes_test.cpp.
+// Tested by tests/simulator/servers/crash_reason_test.cpp, and tests/testing/gate/exits_test.cpp and crashes_test.cpp.
 #include "src/simulator/runtime/last_words.hpp"
 
 #include <csignal>

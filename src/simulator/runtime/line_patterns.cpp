@@ -1,4 +1,4 @@
-// Tested by tests/gate/assertions_test.cpp.
+// Tested by tests/testing/gate/assertions_test.cpp.
 #include "src/simulator/runtime/line_patterns.hpp"
 
 #include <regex.h>

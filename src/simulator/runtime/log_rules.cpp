@@ -1,7 +1,7 @@
 // Many bugs of replication show in the nodes' states long before a client reads the wrong value, or without that ever happening. Two
 // forms of rule cover the usual invariants of Raft and Paxos: one value decides another, and a counter does not go back.
 //
-// Tested by tests/servers/log_rules_test.cpp and tests/gate/log_rules_test.cpp.
+// Tested by tests/simulator/servers/log_rules_test.cpp and tests/testing/gate/log_rules_test.cpp.
 #include "src/simulator/runtime/log_rules.hpp"
 
 #include "adapters/text/utf8.hpp"

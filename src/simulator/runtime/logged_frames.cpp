@@ -1,4 +1,4 @@
-// Tested by tests/servers/crash_reason_test.cpp.
+// Tested by tests/simulator/servers/crash_reason_test.cpp.
 #include "src/simulator/runtime/logged_frames.hpp"
 
 #include <algorithm>

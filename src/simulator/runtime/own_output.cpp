@@ -1,4 +1,4 @@
-// Tested by tests/servers/command_test.cpp.
+// Tested by tests/simulator/servers/command_test.cpp.
 
 #include "src/simulator/runtime/own_output.hpp"
 

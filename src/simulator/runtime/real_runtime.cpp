@@ -3,7 +3,7 @@
 // Servers listen on ports of their own and reach each other through proxies. A proxy finds out which node connects by asking the system
 // whose process holds the connection: servers do not say so, and most tell all others the same address.
 //
-// Tested by tests/servers/, tests/systems/ and tests/store/client_run_test.cpp.
+// Tested by tests/simulator/servers/, tests/adapters/systems/ and tests/store/client_run_test.cpp.
 #include <fcntl.h>
 #include <unistd.h>
 

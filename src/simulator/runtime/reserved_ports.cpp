@@ -1,7 +1,7 @@
 // A reservation is a Unix socket in the abstract namespace, named after the port (unix(7)). Such a name belongs to the network namespace,
 // as ports do, needs no file, and is free again when its process dies.
 //
-// Tested by tests/servers/.
+// Tested by tests/simulator/servers/.
 #include "src/simulator/runtime/reserved_ports.hpp"
 
 #include <netinet/in.h>

@@ -1,4 +1,4 @@
-// Tested by tests/gate/snapshots_test.cpp.
+// Tested by tests/testing/gate/snapshots_test.cpp.
 #include "src/simulator/runtime/scratch.hpp"
 
 #include <sys/stat.h>

@@ -1,4 +1,4 @@
-// Tested by tests/servers/server_log_test.cpp.
+// Tested by tests/simulator/servers/server_log_test.cpp.
 #include "src/simulator/runtime/server_log.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // The runtime in virtual time: it translates between a run (nodes, microseconds, the store's network) and the simulator (hosts,
 // nanoseconds, packets). Node i is host i. Each client has the first free host after the nodes.
 //
-// Tested by tests/servers/.
+// Tested by tests/simulator/servers/.
 
 #include <algorithm>
 #include <csignal>

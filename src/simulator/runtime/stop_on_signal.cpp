@@ -1,4 +1,4 @@
-// Tested by tests/cli/stop_on_signal_test.cpp and tests/gate/gate_test.cpp.
+// Tested by tests/apps/cli/stop_on_signal_test.cpp and tests/testing/gate/gate_test.cpp.
 #include "src/simulator/runtime/stop_on_signal.hpp"
 
 #include <unistd.h>

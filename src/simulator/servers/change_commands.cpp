@@ -1,4 +1,4 @@
-// Tested by tests/gate/changes_test.cpp.
+// Tested by tests/testing/gate/changes_test.cpp.
 #include "src/simulator/servers/change_commands.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/gate/exits_test.cpp and crashes_test.cpp.
+// Tested by tests/testing/gate/exits_test.cpp and crashes_test.cpp.
 #include "src/simulator/servers/exits.hpp"
 
 #include <algorithm>

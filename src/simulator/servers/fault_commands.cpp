@@ -1,4 +1,4 @@
-// Tested by tests/gate/own_faults_test.cpp.
+// Tested by tests/testing/gate/own_faults_test.cpp.
 #include "src/simulator/servers/fault_commands.hpp"
 
 #include <utility>

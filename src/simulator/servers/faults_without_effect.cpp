@@ -1,4 +1,4 @@
-// Tested by tests/servers/faults_without_effect_test.cpp.
+// Tested by tests/simulator/servers/faults_without_effect_test.cpp.
 #include "src/simulator/servers/faults_without_effect.hpp"
 
 #include "src/simulator/run/fault_table.hpp"

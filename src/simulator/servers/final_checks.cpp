@@ -1,7 +1,7 @@
 // One command may wait until a backlog is gone, while another looks for what the backlog has caused. Within a pass, the second can be too
 // early. So several commands must succeed in two passes in a row, and the second one begins after each has succeeded.
 //
-// Tested by tests/gate/finally_test.cpp.
+// Tested by tests/testing/gate/finally_test.cpp.
 #include "src/simulator/servers/final_checks.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // What starts a store. A system's program prints a server file too, so both take one way.
 //
-// Tested by tests/servers/server_file_test.cpp.
+// Tested by tests/simulator/servers/server_file_test.cpp.
 #include "src/simulator/servers/launch.hpp"
 
 #include <unistd.h>

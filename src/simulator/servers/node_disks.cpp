@@ -1,4 +1,4 @@
-// Tested by tests/gate/harsh_machine_test.cpp.
+// Tested by tests/testing/gate/harsh_machine_test.cpp.
 #include "src/simulator/servers/node_disks.hpp"
 
 #include <csignal>

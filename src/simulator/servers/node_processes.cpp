@@ -1,7 +1,7 @@
 // Faults only count how often a node is down and how often it is paused. run_node() starts whatever is missing once both counts are 0, so
 // faults may overlap in any way.
 //
-// Tested by tests/servers/, and tests/gate/exits_test.cpp and changes_test.cpp.
+// Tested by tests/simulator/servers/, and tests/testing/gate/exits_test.cpp and changes_test.cpp.
 #include "src/simulator/servers/node_processes.hpp"
 
 #include <algorithm>

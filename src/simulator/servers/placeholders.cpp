@@ -1,7 +1,7 @@
 // Commands are full of braces that mean something else: ${id}, awk's {print}, JSON. So only known names are replaced, and only what is
 // almost a known name is refused.
 //
-// Tested by tests/servers/placeholders_test.cpp.
+// Tested by tests/simulator/servers/placeholders_test.cpp.
 #include "src/simulator/servers/placeholders.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/servers/real_time_test.cpp.
+// Tested by tests/simulator/servers/real_time_test.cpp.
 #include "src/simulator/servers/readiness.hpp"
 
 #include <algorithm>

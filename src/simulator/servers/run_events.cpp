@@ -1,4 +1,4 @@
-// Tested by tests/servers/ and tests/gate/story_test.cpp.
+// Tested by tests/simulator/servers/ and tests/testing/gate/story_test.cpp.
 #include "src/simulator/servers/run_events.hpp"
 
 #include <algorithm>

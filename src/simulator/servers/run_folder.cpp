@@ -1,6 +1,6 @@
 // A file in the folder lists what Clio has made there. Only those entries are ever deleted.
 //
-// Tested by tests/servers/real_time_test.cpp.
+// Tested by tests/simulator/servers/real_time_test.cpp.
 #include "src/simulator/servers/run_folder.hpp"
 
 #include <fcntl.h>

@@ -1,7 +1,7 @@
 // The format is that of github.com/antithesishq/antithesis-sdk-go, assert/. An assertion is written when it is declared (hit is false),
 // when it first holds, and when it first fails. The SDK truncates its file, so that cannot be a pipe.
 //
-// Tested by tests/gate/assertions_test.cpp.
+// Tested by tests/testing/gate/assertions_test.cpp.
 #include "src/simulator/servers/sdk_output.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/servers/server_file_test.cpp and roles_test.cpp.
+// Tested by tests/simulator/servers/server_file_test.cpp and roles_test.cpp.
 #include "src/simulator/servers/server_file.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/servers/ and tests/gate/forming_test.cpp.
+// Tested by tests/simulator/servers/ and tests/testing/gate/forming_test.cpp.
 #include "src/simulator/servers/server_nodes.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 //
 // Nothing here reads a real clock, and programs never learn a real path from it.
 //
-// Tested by tests/servers/ and tests/systems/.
+// Tested by tests/simulator/servers/ and tests/adapters/systems/.
 #include "src/simulator/servers/servers.hpp"
 
 #include <algorithm>

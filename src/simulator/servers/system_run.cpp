@@ -1,4 +1,4 @@
-// Tested by tests/servers/ and tests/systems/.
+// Tested by tests/simulator/servers/ and tests/adapters/systems/.
 #include "src/simulator/servers/system_run.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/gate/rounds_test.cpp.
+// Tested by tests/testing/gate/rounds_test.cpp.
 #include "src/simulator/servers/watched_rounds.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // elfutils' libdw unwinds the stack.
 //
-// Tested by tests/gate/crashes_test.cpp.
+// Tested by tests/testing/gate/crashes_test.cpp.
 #include "src/simulator/tracer/crash_stack.hpp"
 
 #if __has_include(<elfutils/libdwfl.h>)

@@ -2,7 +2,7 @@
 // signals as a matter of course, and unwinding takes milliseconds. So a signal only leaves its address, and the stack is unwound when the
 // process ends: if the address is still on it, the thread has never got past that signal.
 //
-// Tested by tests/gate/crashes_test.cpp.
+// Tested by tests/testing/gate/crashes_test.cpp.
 #include "src/simulator/tracer/crashes.hpp"
 
 #include <algorithm>

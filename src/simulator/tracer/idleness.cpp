@@ -1,4 +1,4 @@
-// Tested by tests/tracer/spin_test.cpp.
+// Tested by tests/simulator/tracer/spin_test.cpp.
 #include "src/simulator/tracer/idleness.hpp"
 
 #include <sys/syscall.h>

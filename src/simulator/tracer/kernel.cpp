@@ -1,4 +1,4 @@
-// Tested by tests/tracer/.
+// Tested by tests/simulator/tracer/.
 #include "src/simulator/tracer/kernel.hpp"
 
 #include <unistd.h>

@@ -2,7 +2,7 @@
 // fallback, if the child process that met it succeeds, or if the program takes a new request. A refused socket option is also
 // forgotten once the program uses the socket without it.
 //
-// Tested by tests/tracer/refusals_test.cpp.
+// Tested by tests/simulator/tracer/refusals_test.cpp.
 #include "src/simulator/tracer/refusals.hpp"
 
 #include <sys/syscall.h>

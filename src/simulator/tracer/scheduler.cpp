@@ -1,4 +1,4 @@
-// Tested by tests/tracer/scheduler_test.cpp and spin_test.cpp.
+// Tested by tests/simulator/tracer/scheduler_test.cpp and spin_test.cpp.
 #include "src/simulator/tracer/scheduler.hpp"
 
 #include <sys/ptrace.h>

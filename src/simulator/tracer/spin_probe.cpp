@@ -2,7 +2,7 @@
 // memory that it can write, will go round for ever. Stepping changes nothing that a program can see, so it does not matter when and how
 // often it is tried.
 //
-// Tested by tests/tracer/spin_test.cpp.
+// Tested by tests/simulator/tracer/spin_test.cpp.
 #include "src/simulator/tracer/spin_probe.hpp"
 
 #include <sys/wait.h>

@@ -9,7 +9,7 @@
 
 // Which processes of a command get the SIGTERM of a clean stop. The simulator and real runs share the rule.
 //
-// Tested by tests/gate/clean_restart_test.cpp.
+// Tested by tests/testing/gate/clean_restart_test.cpp.
 namespace clio::tracer {
 
 struct ProcessTree {

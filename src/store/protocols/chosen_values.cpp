@@ -1,4 +1,4 @@
-// Tested by tests/playground/explanation_test.cpp.
+// Tested by tests/apps/playground/explanation_test.cpp.
 #include "src/store/protocols/chosen_values.hpp"
 
 #include "src/store/protocols/explain.hpp"

@@ -1,6 +1,6 @@
 // Reading configuration files member by member.
 //
-// Tested by tests/store/record_test.cpp and tests/gate/config_test.cpp.
+// Tested by tests/store/record_test.cpp and tests/testing/gate/config_test.cpp.
 
 #include "src/support/json/members.hpp"
 

@@ -5,7 +5,7 @@
 // widths included, as terminals outside East Asia draw them. The two tables are ranges of Unicode 14, bridged where nothing is assigned
 // between.
 //
-// Cost: O(log ranges) a character beyond ASCII. Tested by tests/draw/picture_test.cpp.
+// Cost: O(log ranges) a character beyond ASCII. Tested by tests/analysis/draw/picture_test.cpp.
 
 #include <algorithm>
 #include <array>

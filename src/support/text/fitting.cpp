@@ -1,4 +1,4 @@
-// Tested by tests/report/fitting_test.cpp.
+// Tested by tests/analysis/report/fitting_test.cpp.
 #include "src/support/text/fitting.hpp"
 
 #include <algorithm>

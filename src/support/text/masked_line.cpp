@@ -1,4 +1,4 @@
-// Tested by tests/report/masked_line_test.cpp.
+// Tested by tests/analysis/report/masked_line_test.cpp.
 #include "src/support/text/masked_line.hpp"
 
 #include <algorithm>

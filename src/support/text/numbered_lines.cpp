@@ -1,4 +1,4 @@
-// Tested by tests/report/story_test.cpp.
+// Tested by tests/analysis/report/story_test.cpp.
 #include "src/support/text/numbered_lines.hpp"
 
 #include <algorithm>

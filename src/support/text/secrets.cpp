@@ -1,7 +1,7 @@
 // The command is split into words as a shell splits it. Each letter remembers its place in the command, so that a password can be taken
 // out however it is quoted, and everything else stays as it was typed.
 //
-// Tested by tests/report/secrets_test.cpp.
+// Tested by tests/analysis/report/secrets_test.cpp.
 #include "src/support/text/secrets.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/systems/access_test.cpp.
+// Tested by tests/adapters/systems/access_test.cpp.
 #include "src/support/text/server_urls.hpp"
 
 #include <algorithm>

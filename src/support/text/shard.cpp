@@ -1,4 +1,4 @@
-// Tested by tests/gate/shard_test.cpp and tests/report/merged_verdicts_test.cpp.
+// Tested by tests/testing/gate/shard_test.cpp and tests/analysis/report/merged_verdicts_test.cpp.
 #include "src/support/text/shard.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // Text in XML documents. XML 1.0 has no way at all to write most control characters, not even escaped: they are replaced, as is what is no
 // UTF-8.
 //
-// Tested by tests/report/graph_and_junit_test.cpp.
+// Tested by tests/analysis/report/graph_and_junit_test.cpp.
 
 #include "src/support/text/xml.hpp"
 

@@ -1,7 +1,7 @@
 // Whether real stores keep what their documentation promises: each is started, broken and judged under every seed. What else held is
 // reported apart from that. Real runs don't repeat, so a row's first violation of the promise and its first anomaly keep their recordings.
 //
-// Tested by tests/store/compare_systems_test.cpp, and by tests/systems/ as far as runs go.
+// Tested by tests/store/compare_systems_test.cpp, and by tests/adapters/systems/ as far as runs go.
 
 #include "src/testing/compare/systems.hpp"
 

@@ -1,4 +1,4 @@
-// Tested by tests/gate/only_what_was_run_test.cpp.
+// Tested by tests/testing/gate/only_what_was_run_test.cpp.
 #include "src/testing/gate/check_line.hpp"
 
 #include <algorithm>

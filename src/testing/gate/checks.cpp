@@ -4,7 +4,7 @@
 // decided. A case is green only where all of these are met, and no finding and no complaint is left over that none of them has spoken
 // about: whoever adds a finding and forgets this file gets a red check, not a green case.
 //
-// Tested by tests/gate/checks_test.cpp.
+// Tested by tests/testing/gate/checks_test.cpp.
 
 #include "src/testing/gate/checks.hpp"
 

@@ -1,4 +1,4 @@
-// Tested by tests/api/try_test.py and tests/servers/start_test.py.
+// Tested by tests/simulator/api/try_test.py and tests/simulator/servers/start_test.py.
 #include "src/testing/gate/client_doubts.hpp"
 
 #include <algorithm>

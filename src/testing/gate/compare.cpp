@@ -8,7 +8,7 @@
 // What is compared is said in sentences, because a gate that fails has to say why; numbers carry both sides. Where the two results cannot
 // be compared at all, that is a weakening too: nothing that was not judged is green.
 //
-// Tested by tests/gate/compare_test.cpp.
+// Tested by tests/testing/gate/compare_test.cpp.
 
 #include <algorithm>
 #include <cmath>

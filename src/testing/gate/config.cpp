@@ -1,6 +1,6 @@
 // A gate's configuration: JSON, every member known, every value checked where it is read. Its subjects are read in subject_reader.cpp.
 //
-// Tested by tests/gate/config_test.cpp.
+// Tested by tests/testing/gate/config_test.cpp.
 
 #include "src/testing/gate/config.hpp"
 

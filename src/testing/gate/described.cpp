@@ -1,6 +1,6 @@
 // The bindings name every member of a description. So a new member does not compile until it is described here.
 //
-// Tested by tests/gate/described_test.cpp.
+// Tested by tests/testing/gate/described_test.cpp.
 #include "src/testing/gate/described.hpp"
 
 #include <nlohmann/json.hpp>

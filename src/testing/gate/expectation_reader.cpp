@@ -1,4 +1,4 @@
-// Tested by tests/gate/config_test.cpp.
+// Tested by tests/testing/gate/config_test.cpp.
 #include "src/testing/gate/expectation_reader.hpp"
 
 #include "checker/history/duration.hpp"

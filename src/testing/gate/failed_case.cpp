@@ -1,4 +1,4 @@
-// Tested by tests/gate/known_test.cpp and tests/cli/transcripts/gate.txt.
+// Tested by tests/testing/gate/known_test.cpp and tests/apps/cli/transcripts/gate.txt.
 #include "src/testing/gate/failed_case.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 // own faults. So a run is compared with the base's run of the same seed, and the mean of these differences must stand out from their
 // spread (a paired t-test with a fixed threshold).
 //
-// Tested by tests/gate/compare_test.cpp and maelstrom_compare_test.cpp.
+// Tested by tests/testing/gate/compare_test.cpp and maelstrom_compare_test.cpp.
 #include "src/testing/gate/figures_compare.hpp"
 
 #include <algorithm>

@@ -5,7 +5,7 @@
 // threads, and memory not on the number of runs. Failing runs are kept at once, with history and trace; only when all runs are over are they
 // made small, in parallel, for that can take a while.
 //
-// Tested by tests/gate/gate_test.cpp.
+// Tested by tests/testing/gate/gate_test.cpp.
 
 #include "src/testing/gate/gate.hpp"
 

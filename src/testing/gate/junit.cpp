@@ -1,7 +1,7 @@
 // The gate's result as JUnit XML: a suite for each case, a test for each thing that is asked of it; what was not judged is an error. One
 // suite more says whether everything asked was run, and what a base has to say.
 //
-// Tested by tests/gate/junit_test.cpp.
+// Tested by tests/testing/gate/junit_test.cpp.
 
 #include "src/testing/gate/report_words.hpp"
 #include "src/analysis/report/junit_document.hpp"

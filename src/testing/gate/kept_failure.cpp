@@ -1,4 +1,4 @@
-// Tested by tests/gate/debug_test.cpp.
+// Tested by tests/testing/gate/debug_test.cpp.
 #include "src/testing/gate/kept_failure.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/cli/record_safety_test.cpp.
+// Tested by tests/apps/cli/record_safety_test.cpp.
 #include "src/testing/gate/kept_secret.hpp"
 
 #include <nlohmann/json.hpp>

@@ -1,7 +1,7 @@
 // Each finding of a run is matched by itself, so a known crash does not excuse a lost write in the same run. A violation is one finding for
 // each weakest model that is kept and violated.
 //
-// Tested by tests/gate/known_test.cpp.
+// Tested by tests/testing/gate/known_test.cpp.
 #include "src/testing/gate/known.hpp"
 
 #include <algorithm>

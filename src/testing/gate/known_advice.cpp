@@ -1,6 +1,6 @@
 // Every entry that a gate prints passes through here, so that none is printed untried.
 //
-// Tested by tests/gate/known_test.cpp and crashes_test.cpp.
+// Tested by tests/testing/gate/known_test.cpp and crashes_test.cpp.
 #include "src/testing/gate/known_advice.hpp"
 
 #include <algorithm>

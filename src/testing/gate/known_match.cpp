@@ -1,4 +1,4 @@
-// Tested by tests/gate/known_test.cpp.
+// Tested by tests/testing/gate/known_test.cpp.
 #include "src/testing/gate/known_match.hpp"
 
 #include <algorithm>

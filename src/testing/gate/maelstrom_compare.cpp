@@ -1,4 +1,4 @@
-// Tested by tests/gate/maelstrom_compare_test.cpp.
+// Tested by tests/testing/gate/maelstrom_compare_test.cpp.
 #include "src/testing/gate/maelstrom_compare.hpp"
 
 #include <algorithm>

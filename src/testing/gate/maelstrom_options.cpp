@@ -1,4 +1,4 @@
-// Tested by tests/gate/maelstrom_test.cpp.
+// Tested by tests/testing/gate/maelstrom_test.cpp.
 #include "src/testing/gate/maelstrom_options.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // The gate's result for the summary page of a CI job, in GitHub's and GitLab's common Markdown. Names and sentences are shown as the text
 // that they are: markup in them is escaped, and drawings and commands stand in fences that are longer than any row of backticks inside.
 //
-// Tested by tests/gate/markdown_test.cpp.
+// Tested by tests/testing/gate/markdown_test.cpp.
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-// Tested by tests/gate/mechanism_test.cpp.
+// Tested by tests/testing/gate/mechanism_test.cpp.
 #include "src/testing/gate/mechanism.hpp"
 
 #include <algorithm>

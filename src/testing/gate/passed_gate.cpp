@@ -1,4 +1,4 @@
-// Tested by tests/gate/brief_test.cpp and tests/cli/transcripts/gate.txt.
+// Tested by tests/testing/gate/brief_test.cpp and tests/apps/cli/transcripts/gate.txt.
 #include "src/testing/gate/passed_gate.hpp"
 
 #include <algorithm>

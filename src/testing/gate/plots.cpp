@@ -2,7 +2,7 @@
 //
 // Everything comes from the result (result.hpp), so a result that was read back gives the same page.
 //
-// Tested by tests/gate/plots_test.cpp.
+// Tested by tests/testing/gate/plots_test.cpp.
 
 #include "src/testing/gate/plots.hpp"
 

@@ -1,6 +1,6 @@
 // What the text, JUnit, SARIF and Markdown reports say alike, so that they say the same.
 //
-// Tested by tests/gate/reports_test.cpp.
+// Tested by tests/testing/gate/reports_test.cpp.
 
 #include "src/testing/gate/report_words.hpp"
 

@@ -1,6 +1,6 @@
 // Paths as a repository knows them. Links are followed first: a code scanning service finds no file behind one.
 //
-// Tested by tests/gate/repository_test.cpp.
+// Tested by tests/testing/gate/repository_test.cpp.
 
 #include "src/testing/gate/repository.hpp"
 

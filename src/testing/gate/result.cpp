@@ -4,7 +4,7 @@
 // sixteenth of its values, which is finer than any tolerance that one would compare percentiles with; at most 960 buckets, however many
 // values. (The idea is that of Tene's HdrHistogram.)
 //
-// Tested by tests/gate/result_test.cpp.
+// Tested by tests/testing/gate/result_test.cpp.
 
 #include "src/testing/gate/result.hpp"
 

@@ -1,7 +1,7 @@
 // A gate's result as JSON and back. Members that follow from others (outcome, exit, passed, availability, percentiles, shortfalls) are written for
 // whoever reads with other tools, and not read.
 //
-// Tested by tests/gate/result_json_test.cpp.
+// Tested by tests/testing/gate/result_json_test.cpp.
 
 #include <limits>
 

@@ -1,6 +1,6 @@
 // One run: judged, and what that means for its case.
 //
-// Tested by tests/gate/run_test.cpp.
+// Tested by tests/testing/gate/run_test.cpp.
 
 #include "src/testing/gate/run.hpp"
 

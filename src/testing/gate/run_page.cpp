@@ -2,7 +2,7 @@
 //
 // The small run comes first: it is what one looks at. Both are judged for the whole table, whatever the case asks: the lattice then says how far the run fell. What the case asks and is not so comes first on each.
 //
-// Tested by tests/gate/gate_test.cpp.
+// Tested by tests/testing/gate/gate_test.cpp.
 
 #include "src/testing/gate/run_page.hpp"
 

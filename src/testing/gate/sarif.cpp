@@ -10,7 +10,7 @@
 // alone. Its upload would make a missing one from the text of the line, which all cases of a subject share: then one of them would be
 // shown. With ours in place the upload notes that it is not the line's, and keeps it.
 //
-// Tested by tests/gate/sarif_test.cpp.
+// Tested by tests/testing/gate/sarif_test.cpp.
 
 #include <cctype>
 #include <map>

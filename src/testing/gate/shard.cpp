@@ -1,5 +1,5 @@
 // Shards of a gate: which seeds they run, and what they write for whoever puts them together.
-// Tested by tests/gate/shard_test.cpp.
+// Tested by tests/testing/gate/shard_test.cpp.
 #include "src/testing/gate/shard.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // The least staleness bound of runs and cases. A bound is kept as text, because the runs of a command need not share a unit of time.
 //
-// Tested by tests/gate/asynchronous_test.cpp.
+// Tested by tests/testing/gate/asynchronous_test.cpp.
 
 #include "src/testing/gate/staleness.hpp"
 

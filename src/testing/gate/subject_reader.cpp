@@ -1,6 +1,6 @@
 // What suits which kind of subject is not decided here, but in src/testing/record/description_rules.cpp.
 //
-// Tested by tests/gate/config_test.cpp and tests/systems/record_at_test.cpp.
+// Tested by tests/testing/gate/config_test.cpp and tests/adapters/systems/record_at_test.cpp.
 #include "src/testing/gate/subject_reader.hpp"
 
 #include <algorithm>

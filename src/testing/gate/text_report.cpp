@@ -1,6 +1,6 @@
 // The report for people. Every name may come from a file or a command: nothing reaches the terminal that could command it.
 //
-// Tested by tests/gate/reports_test.cpp.
+// Tested by tests/testing/gate/reports_test.cpp.
 
 #include <algorithm>
 #include <utility>

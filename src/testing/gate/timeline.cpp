@@ -1,4 +1,4 @@
-// Tested by tests/gate/timeline_test.cpp.
+// Tested by tests/testing/gate/timeline_test.cpp.
 #include "src/testing/gate/timeline.hpp"
 
 #include <algorithm>

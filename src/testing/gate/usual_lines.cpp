@@ -1,4 +1,4 @@
-// Tested by tests/gate/story_test.cpp.
+// Tested by tests/testing/gate/story_test.cpp.
 #include "src/testing/gate/usual_lines.hpp"
 
 #include <unordered_map>

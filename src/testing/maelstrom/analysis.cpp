@@ -1,5 +1,5 @@
 // Puts the results of a run together from Maelstrom's parts. The workloads' checkers are in analysis/.
-// Tested by tests/maelstrom/analysis_results_test.cpp.
+// Tested by tests/testing/maelstrom/analysis_results_test.cpp.
 #include "src/testing/maelstrom/analysis.hpp"
 
 #include <algorithm>

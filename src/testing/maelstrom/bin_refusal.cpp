@@ -1,4 +1,4 @@
-// Tested by tests/cli/transcripts/maelstrom.txt.
+// Tested by tests/apps/cli/transcripts/maelstrom.txt.
 #include "src/testing/maelstrom/bin_refusal.hpp"
 
 #include <unistd.h>

@@ -1,4 +1,4 @@
-// Tested by tests/maelstrom/kafka_results_test.cpp.
+// Tested by tests/testing/maelstrom/kafka_results_test.cpp.
 #include "src/testing/maelstrom/kafka_results.hpp"
 
 #include <algorithm>

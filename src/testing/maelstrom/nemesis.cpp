@@ -1,6 +1,6 @@
 // Draws faults and puts them into words. Partitions are those of Jepsen's combined nemesis.
 //
-// Tested by tests/maelstrom/nemesis_test.cpp.
+// Tested by tests/testing/maelstrom/nemesis_test.cpp.
 
 #include "src/testing/maelstrom/nemesis.hpp"
 

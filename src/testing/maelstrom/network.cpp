@@ -1,7 +1,7 @@
 // Maelstrom's network. The fate of a link's n-th message depends on the seed, the link and n alone, so a run with one operation less
 // differs little.
 //
-// Tested by tests/maelstrom/network_test.cpp.
+// Tested by tests/testing/maelstrom/network_test.cpp.
 
 #include "src/testing/maelstrom/network.hpp"
 

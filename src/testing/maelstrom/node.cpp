@@ -1,4 +1,4 @@
-// Tested by tests/maelstrom/run_test.cpp.
+// Tested by tests/testing/maelstrom/run_test.cpp.
 
 #include "src/testing/maelstrom/node.hpp"
 

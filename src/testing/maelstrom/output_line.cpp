@@ -1,4 +1,4 @@
-// Tested by tests/maelstrom/network_test.cpp.
+// Tested by tests/testing/maelstrom/network_test.cpp.
 
 #include "src/testing/maelstrom/output_line.hpp"
 

@@ -1,6 +1,6 @@
 // A run as a page of the report: the judgement as `clio check --report` shows it, and before it what else the test has found.
 //
-// Tested by tests/maelstrom/page_test.cpp, and in a browser by tests/browser/report_test.py.
+// Tested by tests/testing/maelstrom/page_test.cpp, and in a browser by tests/browser/report_test.py.
 #include "src/testing/maelstrom/page.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // The course of a run: start, main phase under faults, final phase, end.
 //
-// Tested by tests/maelstrom/run_test.cpp.
+// Tested by tests/testing/maelstrom/run_test.cpp.
 
 #include "src/testing/maelstrom/run.hpp"
 

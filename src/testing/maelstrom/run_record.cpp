@@ -1,7 +1,7 @@
 // A checker's counterexample need not be the first violation, and making it small can take longer than a run. Judging beginnings of the
 // history is quick and does not depend on any time limit.
 //
-// Tested by tests/maelstrom/run_record_test.cpp.
+// Tested by tests/testing/maelstrom/run_record_test.cpp.
 
 #include "src/testing/maelstrom/run_record.hpp"
 

@@ -1,4 +1,4 @@
-// Scenario files (docs/formats/maelstrom-scenario.md). Tested by tests/maelstrom/scenario_file_test.cpp.
+// Scenario files (docs/formats/maelstrom-scenario.md). Tested by tests/testing/maelstrom/scenario_file_test.cpp.
 
 #include "src/testing/maelstrom/scenario_file.hpp"
 

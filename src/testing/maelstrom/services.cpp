@@ -7,7 +7,7 @@
 // lww-kv has two replicas with Lamport clocks. Before each request one random replica is merged into a random one. Maelstrom computes that
 // merge and drops it; its documentation says that replicas gossip, and that `create_if_not_exists` works.
 //
-// Tested by tests/maelstrom/services_test.cpp.
+// Tested by tests/testing/maelstrom/services_test.cpp.
 
 #include "src/testing/maelstrom/services.hpp"
 

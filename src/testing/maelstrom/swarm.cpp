@@ -1,4 +1,4 @@
-// Tested by tests/maelstrom/swarm_test.cpp.
+// Tested by tests/testing/maelstrom/swarm_test.cpp.
 #include "src/testing/maelstrom/swarm.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/maelstrom/scenario_file_test.cpp.
+// Tested by tests/testing/maelstrom/scenario_file_test.cpp.
 #include "src/testing/maelstrom/test.hpp"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 // both: while some worker is free, the next operation is dispatched if it is due, and otherwise one timer waits for it. In a drawn run
 // every such timer leads to an invocation, and the scenario has its time.
 //
-// Tested by tests/maelstrom/workers_test.cpp and replies_test.cpp.
+// Tested by tests/testing/maelstrom/workers_test.cpp and replies_test.cpp.
 #include "src/testing/maelstrom/workers.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/gate/calibration_test.cpp.
+// Tested by tests/testing/gate/calibration_test.cpp.
 #include "src/testing/record/calibration.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/servers/description_test.cpp.
+// Tested by tests/simulator/servers/description_test.cpp.
 #include "src/testing/record/description.hpp"
 
 #include <algorithm>

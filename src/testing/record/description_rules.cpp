@@ -1,4 +1,4 @@
-// Tested by tests/servers/description_test.cpp, which also compares the table with the gate's schema.
+// Tested by tests/simulator/servers/description_test.cpp, which also compares the table with the gate's schema.
 #include "src/testing/record/description_rules.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // The file is CBOR, because paths and commands need not be UTF-8. Settings go through their table, so a new one needs no line here.
 //
-// Tested by tests/servers/description_test.cpp and snapshots_test.cpp.
+// Tested by tests/simulator/servers/description_test.cpp and snapshots_test.cpp.
 #include "src/testing/record/order.hpp"
 
 #include <fstream>

@@ -1,6 +1,6 @@
 // What runs have tested, in words.
 //
-// Tested by tests/gate/coverage_test.cpp, gallery_test.cpp and brief_test.cpp.
+// Tested by tests/testing/gate/coverage_test.cpp, gallery_test.cpp and brief_test.cpp.
 #include "src/testing/search/coverage_text.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 // fault fits any more. So a scenario of rounds loses little but its end. But its world is known to show the bug, and short runs are cheap.
 // So the adversary plays again in that world, with other seeds and fewer rounds. Repeating the choices of the last rounds finds no more.
 //
-// Tested by tests/gate/rounds_test.cpp.
+// Tested by tests/testing/gate/rounds_test.cpp.
 #include "src/testing/search/fewer_rounds.hpp"
 
 #include <utility>

@@ -5,7 +5,7 @@
 // that rare. Faults that shift every message always stay. The pauses, holds and resets of rounds count as part of these. And faults that
 // only hold nodes or messages up are interchangeable, so they stay too, unless the run needs no other kind.
 //
-// Tested by tests/gate/known_test.cpp, and measured by tests/raft/pairs_of_bugs.py.
+// Tested by tests/testing/gate/known_test.cpp, and measured by tests/raft/pairs_of_bugs.py.
 #include "src/testing/search/kind_trials.hpp"
 
 #include <algorithm>

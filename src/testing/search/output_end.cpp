@@ -3,7 +3,7 @@
 // Output may be of any size, so only the end of the file is read. A line whose beginning is not among what was read is left out, unless it
 // is all there is.
 //
-// Tested by tests/search/output_end_test.cpp.
+// Tested by tests/testing/search/output_end_test.cpp.
 
 #include "src/testing/search/output_end.hpp"
 

@@ -1,4 +1,4 @@
-// Tested by tests/gate/gate_test.cpp, servers_test.cpp and maelstrom_test.cpp, and tests/maelstrom/command_test.cpp.
+// Tested by tests/testing/gate/gate_test.cpp, servers_test.cpp and maelstrom_test.cpp, and tests/testing/maelstrom/command_test.cpp.
 #include "src/testing/search/replay_script.hpp"
 
 #include "adapters/text/shell_word.hpp"

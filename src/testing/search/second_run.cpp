@@ -1,4 +1,4 @@
-// Tested by tests/search/second_run_test.cpp.
+// Tested by tests/testing/search/second_run_test.cpp.
 #include "src/testing/search/second_run.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // What a coverage means, in words. Every rule is about all runs together, so one unlucky run changes nothing.
 //
-// Tested by tests/gate/coverage_test.cpp and gallery_test.cpp.
+// Tested by tests/testing/gate/coverage_test.cpp and gallery_test.cpp.
 #include "src/testing/search/shortfalls.hpp"
 
 #include <algorithm>

@@ -12,7 +12,7 @@
 //
 // Cost: at most O(n^2) tries for n calls and faults, and usually some dozens.
 //
-// Tested by tests/search/shrink_test.cpp and tests/gate/shrink_test.cpp.
+// Tested by tests/testing/search/shrink_test.cpp and tests/testing/gate/shrink_test.cpp.
 
 #include "src/testing/search/shrink.hpp"
 

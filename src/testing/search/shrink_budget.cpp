@@ -1,7 +1,7 @@
 // A budget in runs gives the same result on a busy machine as on an idle one. A try costs the share of the whole run's operations and
 // faults that it has, so a run that shrinks well gets more tries.
 //
-// Tested by tests/search/shrink_test.cpp.
+// Tested by tests/testing/search/shrink_test.cpp.
 #include "src/testing/search/shrink_budget.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/search/shrink_test.cpp.
+// Tested by tests/testing/search/shrink_test.cpp.
 #include "src/testing/search/shrinker.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/search/subject_test.cpp.
+// Tested by tests/testing/search/subject_test.cpp.
 #include "src/testing/search/subject.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Tested by tests/search/swarm_test.cpp.
+// Tested by tests/testing/search/swarm_test.cpp.
 #include "src/testing/search/survey.hpp"
 
 #include <algorithm>

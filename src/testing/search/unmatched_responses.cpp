@@ -1,4 +1,4 @@
-// Tested by tests/api/try_test.py.
+// Tested by tests/simulator/api/try_test.py.
 #include "src/testing/search/unmatched_responses.hpp"
 
 #include <algorithm>

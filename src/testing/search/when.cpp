@@ -1,7 +1,7 @@
 // A violation often shows long after its cause. But once the cause has happened, the run fails however it goes on. So the share of random
 // continuations that fail rises at the cause. Antithesis calls this causality analysis.
 //
-// Tested by tests/search/when_test.cpp.
+// Tested by tests/testing/search/when_test.cpp.
 #include "src/testing/search/when.hpp"
 
 #include <algorithm>

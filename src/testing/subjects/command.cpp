@@ -1,4 +1,4 @@
-// Tested by tests/gate/gate_test.cpp.
+// Tested by tests/testing/gate/gate_test.cpp.
 #include "src/testing/subjects/command.hpp"
 
 #include "adapters/text/shell_word.hpp"

@@ -1,4 +1,4 @@
-// Tested by tests/gate/run_test.cpp, shrink_test.cpp and gate_test.cpp.
+// Tested by tests/testing/gate/run_test.cpp, shrink_test.cpp and gate_test.cpp.
 #include "src/testing/subjects/included_store.hpp"
 
 #include <sstream>

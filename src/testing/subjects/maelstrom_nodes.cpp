@@ -1,6 +1,6 @@
 // A run of another process passes only if its results.json, its record and its exit status all say so.
 //
-// Tested by tests/gate/maelstrom_test.cpp and tests/maelstrom/command_test.cpp.
+// Tested by tests/testing/gate/maelstrom_test.cpp and tests/testing/maelstrom/command_test.cpp.
 #include "src/testing/subjects/maelstrom_nodes.hpp"
 
 #include <algorithm>

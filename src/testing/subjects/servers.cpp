@@ -1,7 +1,7 @@
 // A simulated run is first made without a trace, because most runs pass. Whoever needs the trace makes the run again, which also shows
 // whether it can be repeated.
 //
-// Tested by tests/gate/servers_test.cpp and objects_test.cpp.
+// Tested by tests/testing/gate/servers_test.cpp and objects_test.cpp.
 #include "src/testing/subjects/servers.hpp"
 
 #include "adapters/input/temporary.hpp"

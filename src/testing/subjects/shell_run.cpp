@@ -1,6 +1,6 @@
 // The command runs below a guard (src/simulator/runtime/client_process.hpp) that ends it and all that it has started.
 //
-// Tested by tests/gate/gate_test.cpp, servers_test.cpp and limits_test.cpp.
+// Tested by tests/testing/gate/gate_test.cpp, servers_test.cpp and limits_test.cpp.
 #include "src/testing/subjects/shell_run.hpp"
 
 #include <poll.h>

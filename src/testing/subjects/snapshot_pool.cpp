@@ -1,4 +1,4 @@
-// Tested by tests/servers/snapshots_test.cpp.
+// Tested by tests/simulator/servers/snapshots_test.cpp.
 #include "src/testing/subjects/snapshot_pool.hpp"
 
 #include <fcntl.h>

@@ -13,7 +13,7 @@
 // Asynchronous replication is to blame only for what it may cost: a protocol that promises the violated model although it replicates
 // asynchronously has broken its promise in another way, so it is not even a suspect then.
 //
-// Tested by tests/gate/cause_test.cpp.
+// Tested by tests/testing/gate/cause_test.cpp.
 
 #include "src/testing/subjects/store_cause.hpp"
 

@@ -1,4 +1,4 @@
-// Tested by tests/search/subject_test.cpp.
+// Tested by tests/testing/search/subject_test.cpp.
 #include "src/testing/subjects/subject_of.hpp"
 
 #include "src/testing/search/coverage_text.hpp"

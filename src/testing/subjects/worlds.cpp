@@ -1,4 +1,4 @@
-// Tested by tests/search/swarm_test.cpp.
+// Tested by tests/testing/search/swarm_test.cpp.
 #include "src/testing/subjects/worlds.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // A trace shows when a message reached a node, but not when the node read it or what it did about it. So this file states only the order of
 // events. Messages that arrive at the same time, as after a partition, all precede the node's next action.
 //
-// Tested by tests/report/story_test.cpp.
+// Tested by tests/analysis/report/story_test.cpp.
 #include "src/analysis/report/html/arrivals.hpp"
 
 #include <algorithm>

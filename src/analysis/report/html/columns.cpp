@@ -6,7 +6,7 @@
 // `source` says whose value a read returned: how many operations earlier it stands (negative: later), null for the value that the key had at first, true where several may have been it, 0 where there is none to
 // name. Sources are those of the relations (checker/relations) for registers; what is taken from a queue or stack has the operation that put it there, a list the appender of its last element.
 //
-// Tested by tests/report/page_document_test.cpp.
+// Tested by tests/analysis/report/page_document_test.cpp.
 
 #include "src/analysis/report/html/columns.hpp"
 

@@ -1,6 +1,6 @@
 // One history as the page's data.
 //
-// Tested by tests/report/page_document_test.cpp.
+// Tested by tests/analysis/report/page_document_test.cpp.
 
 #include "src/analysis/report/html/document.hpp"
 

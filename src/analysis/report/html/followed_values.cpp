@@ -1,7 +1,7 @@
 // Values are small numbers, as terms and slots are. So a number counts as the value only after its key or a word such as "value", or as
 // all that a message says. A value in a binary encoding is not found.
 //
-// Tested by tests/report/story_test.cpp.
+// Tested by tests/analysis/report/story_test.cpp.
 #include "src/analysis/report/html/followed_values.hpp"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 // before, or keeps the pace and differs only in what has changed every time, such as a counter. A sender may also name its message a
 // heartbeat.
 //
-// Tested by tests/report/story_test.cpp.
+// Tested by tests/analysis/report/story_test.cpp.
 #include "src/analysis/report/html/heartbeats.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // The file around the data: what CMake has put together of assets/ comes before and after it.
 //
-// Tested by tests/report/page_test.cpp, and in a browser by tests/browser.
+// Tested by tests/analysis/report/page_test.cpp, and in a browser by tests/browser.
 
 #include "src/analysis/report/html/page.hpp"
 

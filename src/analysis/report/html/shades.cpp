@@ -1,6 +1,6 @@
 // What was wrong during a run, as bands behind the lines of its plots.
 //
-// Tested by tests/report/trace_test.cpp.
+// Tested by tests/analysis/report/trace_test.cpp.
 
 #include "src/analysis/report/html/shades.hpp"
 

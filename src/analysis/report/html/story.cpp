@@ -1,4 +1,4 @@
-// Tested by tests/report/story_test.cpp, and in a browser by tests/browser/story_test.py.
+// Tested by tests/analysis/report/story_test.cpp, and in a browser by tests/browser/story_test.py.
 #include "src/analysis/report/html/story.hpp"
 
 #include <algorithm>

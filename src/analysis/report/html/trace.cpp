@@ -8,7 +8,7 @@
 // What a read missed follows the gate's argument (src/testing/subjects/store_cause.cpp): a write was acknowledged, a later read of its key was answered by a node that had not applied it. The message that matters is the one
 // that had reached the node last when it did apply the write; or, where it never did, the last one from the node that acknowledged the write that was lost on the way.
 //
-// Tested by tests/report/trace_test.cpp.
+// Tested by tests/analysis/report/trace_test.cpp.
 
 #include "src/analysis/report/html/trace.hpp"
 

@@ -1,4 +1,4 @@
-// Tested by tests/report/trace_test.cpp.
+// Tested by tests/analysis/report/trace_test.cpp.
 #include "src/analysis/report/html/trace_event.hpp"
 
 #include <charconv>

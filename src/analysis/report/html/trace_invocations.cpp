@@ -1,7 +1,7 @@
 // Operations that share a line of the file come from one invocation. If the history has as many of these as the trace, they are paired in
 // order. Otherwise each takes the free invocation that is nearest in time, and of several the one of its worker.
 //
-// Tested by tests/report/long_trace_test.cpp.
+// Tested by tests/analysis/report/long_trace_test.cpp.
 #include "src/analysis/report/html/trace_invocations.hpp"
 
 #include <algorithm>

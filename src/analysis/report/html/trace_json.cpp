@@ -1,6 +1,6 @@
 // The long tables are written as text: a tree of them would take ten times the memory and the time.
 //
-// Tested by tests/report/long_trace_test.cpp, and in a browser by tests/browser.
+// Tested by tests/analysis/report/long_trace_test.cpp, and in a browser by tests/browser.
 #include "src/analysis/report/html/trace_json.hpp"
 
 #include <algorithm>

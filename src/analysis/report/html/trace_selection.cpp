@@ -2,7 +2,7 @@
 // not time, so a quiet stretch gets a long window and a busy one a short window. The n-th moment's distance counts n times: the first gets
 // the widest window, and each gets some. Events, bodies and log lines each take blocks in that order until their budget is spent.
 //
-// Tested by tests/report/long_trace_test.cpp.
+// Tested by tests/analysis/report/long_trace_test.cpp.
 #include "src/analysis/report/html/trace_selection.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // System V shared memory. Each host has its own keys and ids. Behind a segment stands a real one without a key. That one is marked for
 // removal at once, so it goes with the tracer even if the tracer is killed. Linux lets programs attach it until then.
 //
-// Tested by tests/tracer/shared_memory_test.cpp.
+// Tested by tests/simulator/tracer/shared_memory_test.cpp.
 #include "src/simulator/tracer/calls/shared_memory.hpp"
 
 #include <sys/mman.h>

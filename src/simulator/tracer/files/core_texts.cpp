@@ -1,7 +1,7 @@
 // What programs read about their processor: one package, whose cores have one thread each. The formats are those of proc_cpuinfo(5), and
 // of Linux's Documentation/ABI/stable/sysfs-devices-system-cpu.
 //
-// Tested by tests/tracer/files_test.cpp.
+// Tested by tests/simulator/tracer/files_test.cpp.
 #include <sstream>
 
 #include "src/simulator/tracer/files/file_system.hpp"

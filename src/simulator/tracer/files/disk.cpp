@@ -1,5 +1,5 @@
 // An undo log belongs to the inode, so it survives renames and closes. A power failure first takes back names, and then walks the folder
-// to find the files again. Tested by tests/tracer/disk_test.cpp.
+// to find the files again. Tested by tests/simulator/tracer/disk_test.cpp.
 #include "src/simulator/tracer/files/disk.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// The fault corrupt: it damages a file, and remembers enough to mend it. Tested by tests/tracer/disk_test.cpp.
+// The fault corrupt: it damages a file, and remembers enough to mend it. Tested by tests/simulator/tracer/disk_test.cpp.
 #include <algorithm>
 
 #include "src/simulator/tracer/files/disk.hpp"

@@ -1,7 +1,7 @@
 // inotify(7). The kernel's own events would include what the tracer and the rest of the machine do, and so differ between runs. These come
 // only from the calls of simulated programs that change a file or a name. Opening, reading and changes of attributes are not reported.
 //
-// Tested by tests/tracer/programs/files.cpp.
+// Tested by tests/simulator/tracer/programs/files.cpp.
 #include "src/simulator/tracer/files/file_watches.hpp"
 
 #include <poll.h>

@@ -1,6 +1,6 @@
 // Python lists the folders on its path. One more name moves its objects in memory, and with them the order of its sets.
 //
-// Tested by tests/gate/replay_inputs_test.cpp.
+// Tested by tests/testing/gate/replay_inputs_test.cpp.
 #include "src/simulator/tracer/files/input_watch.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Changes are taken back in reverse order, so each finds its paths as it left them. Tested by tests/tracer/disk_test.cpp.
+// Changes are taken back in reverse order, so each finds its paths as it left them. Tested by tests/simulator/tracer/disk_test.cpp.
 #include "src/simulator/tracer/files/name_journal.hpp"
 
 #include <fcntl.h>

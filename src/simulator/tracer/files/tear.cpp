@@ -1,6 +1,6 @@
 // The kernel may have written back any block at any time, and the device may have kept any sector of it. The journal limits that:
 // a new block or a larger size shows only if the journal was committed after its write. docs/disks.md has the rules and their sources.
-// Tested by tests/tracer/disk_test.cpp, and held to real file systems by tests/tracer/real_disks_test.cpp.
+// Tested by tests/simulator/tracer/disk_test.cpp, and held to real file systems by tests/simulator/tracer/real_disks_test.cpp.
 #include "src/simulator/tracer/files/tear.hpp"
 
 namespace clio::tracer {

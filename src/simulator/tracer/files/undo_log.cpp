@@ -1,4 +1,4 @@
-// The model and its sources are in docs/disks.md. Tested by tests/tracer/disk_test.cpp.
+// The model and its sources are in docs/disks.md. Tested by tests/simulator/tracer/disk_test.cpp.
 #include "src/simulator/tracer/files/undo_log.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 // A lost packet stays at the head of its queue and holds back the rest, so a cut link costs one retransmission for each direction, and
 // bytes arrive once and in order. A reset is sent again like any other packet; in real TCP the peer's retransmissions would provoke it
 // again. Within one host a packet arrives inside the call that sends it, as it does on Linux's loopback interface.
-// Tested by tests/tracer/network_test.cpp.
+// Tested by tests/simulator/tracer/network_test.cpp.
 #include "src/simulator/tracer/network/connection.hpp"
 
 #include <poll.h>

@@ -1,4 +1,4 @@
-// Tested by tests/tracer/network_test.cpp.
+// Tested by tests/simulator/tracer/network_test.cpp.
 #include "src/simulator/tracer/network/kept_packets.hpp"
 
 #include <utility>

@@ -1,6 +1,6 @@
 // RFC 1035, section 4.1, has the format of messages.
 //
-// Tested by tests/servers/start_test.py.
+// Tested by tests/simulator/servers/start_test.py.
 #include "src/simulator/tracer/network/name_server.hpp"
 
 #include "src/simulator/tracer/kernel.hpp"

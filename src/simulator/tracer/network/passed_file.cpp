@@ -1,7 +1,7 @@
 // A real file that is sent over a socket stays one open file, with one position. The tracer holds it meanwhile (pidfd_getfd(2)), and hands
 // it to the receiver through a pair of real sockets that only the two of them have.
 //
-// Tested by tests/tracer/conformance_test.cpp.
+// Tested by tests/simulator/tracer/conformance_test.cpp.
 #include "src/simulator/tracer/network/passed_file.hpp"
 
 #include <sys/socket.h>

@@ -1,6 +1,6 @@
 // The members of Kernel that make up Snapshots.
 //
-// Tested by tests/tracer/snapshot_test.cpp.
+// Tested by tests/simulator/tracer/snapshot_test.cpp.
 #include <algorithm>
 
 #include "src/simulator/tracer/kernel.hpp"

@@ -1,4 +1,4 @@
-// Tested by tests/tracer/snapshot_test.cpp.
+// Tested by tests/simulator/tracer/snapshot_test.cpp.
 #include "src/simulator/tracer/snapshot/open_files.hpp"
 
 #include <sys/file.h>

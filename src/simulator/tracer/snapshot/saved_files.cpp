@@ -1,7 +1,7 @@
 // A file is compared by its content, because writes through a mapping need not change its time. Its holes are put back as
 // well, because lseek(2) shows them.
 //
-// Tested by tests/tracer/snapshot_test.cpp.
+// Tested by tests/simulator/tracer/snapshot_test.cpp.
 #include "src/simulator/tracer/snapshot/saved_files.hpp"
 
 #include <fcntl.h>

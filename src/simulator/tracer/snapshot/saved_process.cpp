@@ -1,7 +1,7 @@
 // fork(2) copies a process's memory, descriptors, signal handlers and filter, but only one thread. The others are made again. Of a thread,
 // the real kernel knows only its registers, signal mask, signal stack and name; the simulator keeps the rest.
 //
-// Tested by tests/tracer/snapshot_test.cpp.
+// Tested by tests/simulator/tracer/snapshot_test.cpp.
 #include "src/simulator/tracer/snapshot/saved_process.hpp"
 
 #include <sched.h>

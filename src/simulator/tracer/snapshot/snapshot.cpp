@@ -5,7 +5,7 @@
 // Only the task that traces a thread may give it orders. So the snapshot's tracer makes the copies and lets go of them, and the branch
 // attaches to them.
 //
-// Tested by tests/tracer/snapshot_test.cpp.
+// Tested by tests/simulator/tracer/snapshot_test.cpp.
 #include "src/simulator/tracer/snapshot/snapshot.hpp"
 
 #include <sys/prctl.h>

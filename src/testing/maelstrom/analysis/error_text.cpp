@@ -1,4 +1,4 @@
-// Reads the :error of a completion, which the shared log does not keep. Tested by tests/maelstrom/analysis_results_test.cpp.
+// Reads the :error of a completion, which the shared log does not keep. Tested by tests/testing/maelstrom/analysis_results_test.cpp.
 #include "src/testing/maelstrom/analysis/error_text.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 //
 // The model is `eventual`. The usual failures are looked for first, because they have kinds of their own and can name the node. Two of
 // them go beyond the model, which lets an add that timed out take effect at any time: an element that was read must stay, and final reads
-// must agree. Tested by tests/maelstrom/analysis_test.cpp.
+// must agree. Tested by tests/testing/maelstrom/analysis_test.cpp.
 #include <algorithm>
 #include <map>
 #include <set>

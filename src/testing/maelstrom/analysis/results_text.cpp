@@ -1,4 +1,4 @@
-// Tested by tests/maelstrom/analysis_results_test.cpp.
+// Tested by tests/testing/maelstrom/analysis_results_test.cpp.
 #include "src/testing/maelstrom/analysis/results_text.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// The verdicts on echo, unique-ids and lin-kv. Tested by tests/maelstrom/analysis_test.cpp.
+// The verdicts on echo, unique-ids and lin-kv. Tested by tests/testing/maelstrom/analysis_test.cpp.
 #include <algorithm>
 #include <map>
 #include <set>

@@ -1,6 +1,6 @@
 // The verdicts on txn-list-append and txn-rw-register. The names of --consistency-models mean what they mean to Elle
 // (src/analysis/jepsen/elle_models.hpp). At every level, a reply must repeat its request, and a read must return something that was
-// written. Tested by tests/maelstrom/analysis_transactions_test.cpp.
+// written. Tested by tests/testing/maelstrom/analysis_transactions_test.cpp.
 #include <algorithm>
 #include <array>
 #include <map>

@@ -9,7 +9,7 @@
 //    message is repeated, and no read need show that. So with several nodes, one transaction must read the mixed state. A store that
 //    applies whole transactions never has that state, and with last-writer-wins by transaction both keys have the same order.
 //
-// Tested by tests/maelstrom/analysis_transactions_test.cpp, also against models of correct stores.
+// Tested by tests/testing/maelstrom/analysis_transactions_test.cpp, also against models of correct stores.
 #include "src/testing/maelstrom/analysis/write_cycles.hpp"
 
 #include <algorithm>

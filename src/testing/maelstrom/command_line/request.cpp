@@ -1,4 +1,4 @@
-// Tested by tests/cli/transcripts/maelstrom.txt and tests/maelstrom/command_test.cpp.
+// Tested by tests/apps/cli/transcripts/maelstrom.txt and tests/testing/maelstrom/command_test.cpp.
 #include "src/testing/maelstrom/command_line/request.hpp"
 
 #include <algorithm>

@@ -1,0 +1,167 @@
+// Files that are parts of one run: the warning when they are judged one by one, and --join.
+
+#include <gtest/gtest.h>
+
+#include <string>
+#include <vector>
+
+#include "src/analysis/judgement/joined_files.hpp"
+#include "tests/apps/cli/run_clio.hpp"
+#include "tests/support/temporary_folder.hpp"
+
+namespace clio {
+namespace {
+
+class JoinedLogs : public testing::Test {
+ protected:
+  std::string table(const std::string& name, const std::string& rows) const {
+    return folder_.write(name, "process,op,key,value,call,return\n" + rows);
+  }
+  int check(std::vector<std::string> arguments) {
+    arguments.insert(arguments.begin(), {"check", "--json"});
+    const test::Said said = test::run_clio(arguments);
+    said_ = said.text;
+    return said.status;
+  }
+  int join(const std::string& model, const std::string& a, const std::string& b, std::vector<std::string> more = {}) {
+    more.insert(more.end(), {"--join", "-m", model, a, b});
+    return check(more);
+  }
+  [[nodiscard]] bool said(const std::string& phrase) const { return said_.find(phrase) != std::string::npos; }
+
+  test::TemporaryFolder folder_;
+  std::string said_;
+};
+
+TEST_F(JoinedLogs, KeepTheirMarksAndTheirUnit) {
+  const std::string names = "process,op,key,value,call_ms,return_ms,final\n";
+  const std::string ann = folder_.write("ann.csv", names + "ann,write,k,7,1010,1020,\n");
+  const std::string bob = folder_.write("bob.csv", names + "bob,read,k,,1030.5,1040,\nbob,read,k,7,1100,1110,true\n");
+  EXPECT_EQ(join("eventual", ann, bob), 0) << said_;
+  const ReadOptions reading{.staleness = duration_of("10.5").value(), .settled_after = duration_of("11ms").value()};
+  const Judgement judgement = judge_joined({ann, bob}, nullptr, reading, {}, {});
+  ASSERT_TRUE(judgement.judged());
+  EXPECT_EQ(judgement.history().header().staleness, 105);
+  EXPECT_FALSE(judgement.history().marked_final(OpId{1})) << "it was called 10.5 ms after the write in the other file";
+}
+
+TEST_F(JoinedLogs, WeighUnknownWordsTogether) {
+  const std::string bob = folder_.write("bob.csv", "process,op,key,value,call,return,err\nbob,read,k,,30,40,ErrAbsent\n");
+  EXPECT_EQ(join("linearizable", table("late.csv", "ann,write,k,7,35,45\n"), bob), 0) << said_;
+  const std::string ann = table("ann.csv", "ann,write,k,7,10,20\nann,write,j,7,35,45\n");
+  EXPECT_EQ(join("linearizable", ann, bob), 2) << said_;
+  EXPECT_TRUE(said("ok=ErrAbsent")) << said_;
+  EXPECT_EQ(join("linearizable", ann, bob, {"--columns", "ok=ErrAbsent"}), 1) << said_;
+}
+
+TEST_F(JoinedLogs, KeepTheirAnnotations) {
+  const std::string ann = folder_.write("ann.jsonl", R"({"annotation":"crash of n0","begin":15,"end":35}
+{"process":"ann","op":"write","key":"k","value":7,"call":10,"return":20}
+{"process":"ann","op":"write","key":"j","value":7,"call":35,"return":45})");
+  const std::string bob = folder_.write("bob.jsonl", R"({"process":"bob","op":"read","key":"k","value":null,"call":30,"return":40})");
+  EXPECT_EQ(join("linearizable", ann, bob), 1) << said_;
+  EXPECT_TRUE(said("crash of n0, during the ")) << said_;
+}
+
+TEST_F(JoinedLogs, AreRefusedIfTheyStateDifferentUnits) {
+  const std::string ann = folder_.write("ann.csv", "process,op,key,value,call_ms,return_ms\nann,write,k,7,100000,100001\n");
+  const std::string bob = folder_.write("bob.csv", "process,op,key,value,call_s,return_s\nbob,read,k,,2000,2001\n");
+  EXPECT_EQ(join("linearizable", ann, bob), 2) << said_;
+  EXPECT_NE(said_.find("state different units"), std::string::npos) << said_;
+}
+
+TEST_F(JoinedLogs, AreNamedWhenJudgedAloneAndViolateTogether) {
+  const std::string ann = table("ann.csv", "ann,write,k,7,10,20\n"), bob = table("bob.csv", "bob,write,j,1,25,26\nbob,read,k,,30,40\n");
+  for (const auto& paths : {std::vector{folder_.path().string()}, std::vector{ann, bob}}) {
+    EXPECT_EQ(check(paths), 0);
+    EXPECT_TRUE(said("look like parts of one run")) << said_;
+  }
+  EXPECT_EQ(check({"--join", "-m", "linearizable", folder_.path().string()}), 1) << said_;
+  EXPECT_TRUE(said("Operation 0 is in " + ann + ":2, 2 is in " + bob + ":3.")) << said_;
+  EXPECT_EQ(join("sequential", ann, bob), 0) << said_;
+}
+
+TEST_F(JoinedLogs, AreNotSuspectedOfSeparateRuns) {
+  const std::string run = "ann,write,k,7,10,20\nbob,read,k,7,30,40\n";
+  EXPECT_EQ(check({table("1.csv", run), table("2.csv", run), table("3.csv", "eve,write,other,1,1,2\n")}), 0);
+  EXPECT_FALSE(said("parts of one run")) << said_;
+}
+
+TEST_F(JoinedLogs, GetOneScaleForTheirFractions) {
+  const std::string write = table("a.csv", "ann,write,k,7,10.125,10.375\n");
+  EXPECT_EQ(join("linearizable", write, table("b.csv", "bob,read,k,,10.5,11\n")), 1) << said_;
+  EXPECT_EQ(join("linearizable", write, table("b.csv", "bob,read,k,,10.3,11\n")), 0) << said_;
+  EXPECT_EQ(join("linearizable", table("a.csv", "ann,write,k,7,2024-05-31T12:00:00.125Z,2024-05-31T12:00:00.375Z\n"),
+                 table("b.csv", "bob,read,k,,2024-05-31T12:00:01Z,2024-05-31T12:00:02Z\n")),
+            1)
+      << said_;
+}
+
+TEST_F(JoinedLogs, DoNotTakeAValueForATime) {
+  const std::string read = table("a.csv", "ann,read,k,,0.2,0.45\nann,read,k,,0.5,0.7\n");
+  EXPECT_EQ(join("linearizable", read, table("b.csv", "bob,write,k,1,0.1,0.25\n"), {"--join-times", "shared"}), 2) << said_;
+  EXPECT_EQ(join("linearizable", read, table("b.csv", "bob,write,k,7,0.1,0.25\n"), {"--join-times", "shared"}), 1) << said_;
+}
+
+TEST_F(JoinedLogs, NeedAWordOnLocalTimes) {
+  const std::string write = table("a.csv", "ann,write,k,7,2024-05-31T12:00:00.5+02:00,2024-05-31T12:00:01+02:00\n"),
+                    local = table("b.csv", "bob,read,k,,2024-05-31 09:00:03,2024-05-31 09:00:04\n");
+  EXPECT_EQ(join("linearizable", write, local), 2);
+  EXPECT_TRUE(said("dates without a zone")) << said_;
+  EXPECT_EQ(join("linearizable", write, local, {"--join-times", "shared"}), 0) << said_;
+  EXPECT_EQ(join("linearizable", write, table("c.csv", "bob,read,k,,2024-05-31T10:00:03Z,2024-05-31T10:00:04Z\n")), 1) << said_;
+  EXPECT_EQ(join("linearizable", table("d.csv", "ann,write,k,7,2024-05-31 09:00:00,2024-05-31 09:00:01\n"), local), 1) << said_;
+}
+
+TEST_F(JoinedLogs, TakeAClientThatOnlyReadsANamedObject) {
+  const std::string add = table("a.csv", "ann,add,k,2,10,20\n");
+  EXPECT_EQ(join("linearizable", add, table("b.csv", "bob,read,k,2,30,40\n"), {"--object", "counter"}), 0) << said_;
+  EXPECT_EQ(join("linearizable", add, table("b.csv", "bob,read,k,0,30,40\n"), {"--object", "counter"}), 1) << said_;
+}
+
+TEST_F(JoinedLogs, NeedAWordOnClocksThatMayDiffer) {
+  const std::string write = table("a.csv", "ann,write,k,7,0,20\n"), read = table("b.csv", "bob,write,j,1,0,1\nbob,read,k,,30,40\n");
+  EXPECT_EQ(join("linearizable", write, read), 2);
+  EXPECT_TRUE(said("count from their own start")) << said_;
+  EXPECT_EQ(join("linearizable", write, read, {"--join-times", "shared"}), 1);
+  EXPECT_EQ(join("sequential", write, read, {"--join-times", "none"}), 0);
+  EXPECT_EQ(join("linearizable", table("s.csv", "ann,write,k,7,1700000000,1700000002\n"),
+                 table("ms.csv", "bob,read,k,,1700000001000,1700000001500\n")),
+            2);
+  EXPECT_TRUE(said("units may differ")) << said_;
+}
+
+TEST_F(JoinedLogs, HaveNoRealTimeIfOneHasNone) {
+  const std::string timed = table("a.csv", "ann,read,k,,30,40\nann,write,k,7,10,20\n"),
+                    untimed = folder_.write("b.history", "bob: R(k)7\n");
+  EXPECT_EQ(join("linearizable", timed, untimed), 2);
+  EXPECT_TRUE(said("joined without real time")) << said_;
+  EXPECT_EQ(join("read-your-writes", timed, untimed), 1) << "a client's order is that of its calls: " << said_;
+}
+
+TEST_F(JoinedLogs, NeedAWordOnNamesThatCollide) {
+  const std::string write = table("a.csv", "0,write,k,7,10,20\n"), read = table("b.csv", "0,read,k,,30,40\n");
+  EXPECT_EQ(join("sequential", write, read), 2);
+  EXPECT_TRUE(said("process 0 is in")) << said_;
+  EXPECT_EQ(join("sequential", write, read, {"--join-processes", "shared"}), 1);
+  EXPECT_EQ(join("sequential", write, read, {"--join-processes", "per-file"}), 0);
+  EXPECT_EQ(join("linearizable", write, table("c.csv", "0,read,k,,15,25\n")), 0) << "it does not depend on the clients: " << said_;
+}
+
+TEST_F(JoinedLogs, AreRefusedWhereTheyDisagree) {
+  const std::string first = folder_.write("a.jsonl", R"({"process":0,"op":"write","key":1,"value":1})");
+  const auto refuses = [&](const std::string& second, const std::string& why) {
+    EXPECT_EQ(join("sequential", first, folder_.write("b.jsonl", second)), 2);
+    EXPECT_TRUE(said(why)) << said_;
+  };
+  refuses("{\"clio\":1,\"object\":\"queue\"}\n{\"process\":1,\"op\":\"enqueue\",\"key\":1,\"value\":1}", "different objects");
+  refuses("{\"clio\":1,\"initial\":5}\n{\"process\":1,\"op\":\"read\",\"key\":1,\"value\":1}", "different initial values");
+  refuses(R"({"process":1,"op":"read","value":1})", "names keys");
+  refuses(R"({"process":1,"op":"read","key":"1","value":null})", "the key 1 is a string in");
+  refuses("{\"process\":1,\"op\":\"read\",\"key\":1,\"value\":1}\n{broken\n", "b.jsonl\",\"error\":{\"line\":2");
+  EXPECT_EQ(join("sequential", first, first), 2);
+  EXPECT_TRUE(said("given twice")) << said_;
+}
+
+}  // namespace
+}  // namespace clio

@@ -1,0 +1,10 @@
+add_subdirectory(stores)
+target_sources(clio_servers_tests PRIVATE ${PROJECT_SOURCE_DIR}/tests/analysis/report/json_schema.cpp)
+
+find_package(Python3 COMPONENTS Interpreter)
+if(Python3_FOUND)
+  foreach(class IN ITEMS Starting Blame Calibration)
+    add_test(NAME FirstUse.${class} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/start_test.py ${class})
+    set_tests_properties(FirstUse.${class} PROPERTIES LABELS servers TIMEOUT 1200 ENVIRONMENT "CLIO=$<TARGET_FILE:clio>")
+  endforeach()
+endif()

@@ -1,0 +1,121 @@
+// What fails a maelstrom subject against its base, and what is only listed.
+#include <gtest/gtest.h>
+
+#include "tests/testing/gate/made_result.hpp"
+
+namespace clio::gate {
+namespace {
+
+class MaelstromAgainstBase : public testing::Test {
+ protected:
+  using Texts = std::vector<std::string>;
+
+  /// Four runs that differ much from each other, as runs with partitions do.
+  static CaseResult gossip() {
+    CaseResult one = test::made_case();
+    one.name = "s";
+    one.source = Source::maelstrom;
+    one.simulated_servers = true;
+    one.options = "-w broadcast --bin n";
+    one.expect.keeps.clear();
+    one.runs = 4;
+    one.grades = {{Grade::passed, 4}};
+    one.strongest = {{"linearizable", 4}};
+    for (std::uint64_t seed = 1; seed <= 4; ++seed)
+      one.figures.push_back({seed, 100, 100, 400, {500, 700, 800}, {.runs = 1, .median_ms = 0, .greatest_ms = 100 * seed * seed}});
+    return one;
+  }
+
+  const Texts& weakenings() {
+    GateResult base;
+    base.seeds = result_.seeds = {.from = 1, .count = 4};
+    base.cases = {before_};
+    result_.cases = {now_};
+    compare_to_base(result_, base);
+    return result_.weakenings;
+  }
+  bool asks_less(const std::string& before, const std::string& now) {
+    before_.options = "-w txn-list-append " + before;
+    now_.options = "-w txn-list-append " + now;
+    return !weakenings().empty();
+  }
+
+  CaseResult before_ = gossip(), now_ = gossip();
+  GateResult result_;
+};
+
+TEST_F(MaelstromAgainstBase, FailsOnALostModelOnlyIfItIsKept) {
+  now_.strongest = {{"linearizable", 3}, {"sequential", 1}};
+  now_.weaker = {{3, "sequential"}};
+  now_.violated["linearizable"] = 1;
+  now_.first_violated["linearizable"] = 3;
+  EXPECT_EQ(weakenings(), Texts());
+  EXPECT_EQ(result_.changes, Texts{"s: linearizable before, sequential now (seed 3)"});
+  before_.expect.keeps = now_.expect.keeps = {&kLinearizable};
+  ASSERT_EQ(weakenings().size(), 1U);
+  EXPECT_TRUE(weakenings()[0].starts_with("s: \"keeps linearizable\" was met before, is not met now"));
+}
+
+TEST_F(MaelstromAgainstBase, OnlyListsAStalenessBound) {
+  before_.expect.keeps = now_.expect.keeps = {&kBoundedStaleness};
+  before_.expect.staleness = now_.expect.staleness = "1s";
+  before_.staleness.emplace().bound = "100ms";
+  now_.staleness.emplace().bound = "200ms";
+  now_.staleness->seed = 1;
+  EXPECT_EQ(weakenings(), Texts());
+  EXPECT_TRUE(result_.changes.at(0).starts_with("s: the least staleness bound has grown"));
+}
+
+TEST_F(MaelstromAgainstBase, NeedsBothMargins) {
+  for (RunFigures& run : now_.figures) {
+    run.stable.median_ms = 8;
+    run.stable.greatest_ms += 300;
+    run.latency_us[2] = 1600;
+    run.messages = 480;
+  }
+  EXPECT_EQ(weakenings(), Texts());
+  EXPECT_EQ(result_.changes,
+            (Texts{"s: greatest stable latency 750 ms before, 1050 ms now (+40%)", "s: messages an operation 4.0 before, 4.8 now (+20%)"}));
+}
+
+TEST_F(MaelstromAgainstBase, DoesNotFailOnOneUnluckyRun) {
+  now_.figures[2].stable.median_ms = 400;
+  now_.figures[2].answered = 60;
+  EXPECT_EQ(weakenings(), Texts());
+  EXPECT_EQ(result_.changes.at(1), "s: median stable latency 0 ms before, 100 ms now; this may be luck, and more seeds would tell");
+}
+
+TEST_F(MaelstromAgainstBase, FailsOnWhatEveryRunShowsThoughSeedsDifferMore) {
+  for (RunFigures& run : now_.figures) {
+    run.answered = 90;
+    run.latency_us[2] = 4000;
+    run.stable.greatest_ms += 450;
+    run.messages = 800;
+  }
+  EXPECT_EQ(weakenings(), (Texts{"s: availability 100.0% before, 90.0% now", "s: latency p99 800 us before, 4.00 ms now (+400%)",
+                                 "s: greatest stable latency 750 ms before, 1200 ms now (+60%)",
+                                 "s: messages an operation 4.0 before, 8.0 now (+100%)"}));
+  now_.simulated_servers = false;
+  EXPECT_EQ(weakenings().size(), 2U);
+}
+
+TEST_F(MaelstromAgainstBase, ComparesTotalsIfTheBaseHasNoFiguresOfRuns) {
+  before_.figures.clear();
+  EXPECT_EQ(weakenings(), Texts());
+  now_.messages *= 2;
+  EXPECT_EQ(weakenings().size(), 1U);
+}
+
+TEST_F(MaelstromAgainstBase, FailsIfTheOptionsAskLess) {
+  EXPECT_TRUE(asks_less("", "--consistency-models serializable"));
+  EXPECT_EQ(weakenings(), Texts{"s: --consistency-models asks less: strict-serializable before, serializable now"});
+  EXPECT_TRUE(asks_less("--consistency-models=read-committed", "--consistency-models 'read-uncommitted'"));
+  EXPECT_TRUE(asks_less("--availability total", "--availability 0.9"));
+  EXPECT_TRUE(asks_less("--availability 0.5", "-- --availability 0.5"));
+  EXPECT_FALSE(asks_less("--consistency-models read-committed,snapshot-isolation", "--consistency-models serializable"));
+  EXPECT_FALSE(asks_less("--consistency-models read-uncommitted --availability 0.5", "--availability 1"));
+  EXPECT_FALSE(asks_less("--availability 1", "--availability $SHARE --consistency-models $MODELS"));
+}
+
+}  // namespace
+}  // namespace clio::gate

@@ -1,0 +1,23 @@
+#pragma once
+
+#include "tests/testing/gate/gate_of_servers.hpp"
+
+namespace clio::gate {
+
+/// Two nodes of tests/testing/gate/telling_store.py.
+class GateOfTellingStore : public GateOfServers {
+ protected:
+  static std::string server(const std::string& flaw = "") {
+    return "exec /usr/bin/python3 -S " + shell_quoted(clio::test::source_dir() + "/tests/testing/gate/telling_store.py") +
+           " {id} {ports} " + flaw;
+  }
+  static constexpr const char* kClient = "exec /usr/bin/python3 -S tiny_store.py client {port}";
+
+  /// Records ten writes of one client into run.jsonl.
+  [[nodiscard]] int record(const std::string& options, const std::string& flaw = "") const {
+    return shell("\"$clio\" record -o run.jsonl --clients 1 --ops 10 --read-ratio 0 --cas-ratio 0 --think 200ms --nodes 2 --server " +
+                 shell_quoted(server(flaw)) + " --client " + shell_quoted(kClient) + " " + options);
+  }
+};
+
+}  // namespace clio::gate
