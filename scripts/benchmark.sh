@@ -28,7 +28,7 @@ clean_clones() {
   scripts/install-dependencies.sh --browser >&2
   printf '\n| command | until | minutes on %d cores |\n| --- | --- | --- |\n' "$(nproc)"
   from_clean_clone scripts/demo.sh "the first verdict"
-  from_clean_clone scripts/test.sh "all tests have run"
+  from_clean_clone scripts/test.sh "the smoke test has run"
 }
 if [[ "${1:-}" == --clean ]]; then
   clean_clones

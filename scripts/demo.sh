@@ -2,7 +2,7 @@
 # Installs what is missing, builds Clio, and checks a short example. Arguments replace the example.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-scripts/install-dependencies.sh
+scripts/install-dependencies.sh --only-program
 cmake --preset release -DCLIO_BUILD_TESTS=OFF >/dev/null
 cores=$(getconf _NPROCESSORS_ONLN)
 minutes=$(((23 + cores - 1) / cores))  # docs/speed.md has the measurement

@@ -3,14 +3,17 @@
 # --browser the browser that the tests of reports drive (as Debian packages it; where there is none, those tests are skipped), with --systems the real stores that `clio record --system` starts,
 # their client libraries, and Go and Node for the small stores of the tests, with --playground the compiler for browsers, with --recipes what the recipes need from Debian beside --systems,
 # with --site what builds the manual's site, with --npm what fetches the packages of tests/applications.
+# With --only-program it installs just what building the program needs, and nothing for tests or packages.
 # Needs root or sudo only if something is missing. Without apt it only says what to install.
 set -euo pipefail
 
-packages=(g++ cmake ninja-build ccache libboost-dev libcadical-dev libcli11-dev nlohmann-json3-dev libsimdjson-dev libsqlite3-dev libseccomp-dev libdw-dev zlib1g-dev libzstd-dev libxxhash-dev liblua5.4-dev libgtest-dev libbenchmark-dev python3 python3-venv python3-pip pkgconf strace dpkg-dev file universal-ctags jq)
+packages=(g++ cmake ninja-build ccache libboost-dev libcadical-dev libcli11-dev nlohmann-json3-dev libsimdjson-dev libsqlite3-dev libseccomp-dev libdw-dev zlib1g-dev libzstd-dev libxxhash-dev liblua5.4-dev)
+[[ $* == *--only-program* ]] || packages+=(libgtest-dev libbenchmark-dev python3 python3-venv python3-pip pkgconf strace dpkg-dev file universal-ctags jq)
 clients=(libhiredis-dev libpq-dev libzookeeper-mt-dev libssl-dev)
 browser=()
 for wanted in "$@"; do
   case $wanted in
+    --only-program) ;;
     --lint) packages+=(clang-format flake8 mypy eslint shellcheck golang-go) ;;
     --tidy) packages+=(clang clang-tidy-22) ;;
     --fuzz) packages+=(clang llvm libclang-rt-dev) ;;
@@ -27,7 +30,7 @@ for wanted in "$@"; do
     --site) packages+=(mkdocs mkdocs-material) ;;
     --playground) packages+=(emscripten) ;;
     --browser) browser=(chromium chromium-driver) ;;
-    *) echo "clio: $0 knows --lint, --tidy, --fuzz, --valgrind, --browser, --templates, --clients, --systems, --recipes, --npm, --disks, --cross, --emulator, --debootstrap, --site and --playground, not $wanted" >&2; exit 2 ;;
+    *) echo "clio: $0 knows --only-program, --lint, --tidy, --fuzz, --valgrind, --browser, --templates, --clients, --systems, --recipes, --npm, --disks, --cross, --emulator, --debootstrap, --site and --playground, not $wanted" >&2; exit 2 ;;
   esac
 done
 

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Installs what is missing, builds the tests, and runs them.
-# usage: scripts/test.sh [CTEST OPTION...]                 all but tests/long-tests.txt and what needs a browser, a real store or a package
-#        scripts/test.sh --all [CTEST OPTION...]           all tests
-#        scripts/test.sh --quick FOLDER [CTEST OPTION...]  the tests of tests/FOLDER, in build-dev, where each edited file is compiled alone
+# usage: scripts/test.sh [CTEST OPTION...]               the smoke test: tests/smoke and the Python module
+#        scripts/test.sh --all [CTEST OPTION...]         all tests
+#        scripts/test.sh --quick NAME [CTEST OPTION...]  the tests of one directory, in build-dev, where each edited file is compiled alone
 set -euo pipefail
 cd "$(dirname "$0")/.."
 cores=$(nproc)
@@ -10,7 +10,7 @@ cores=$(nproc)
 # announce CPU_MINUTES: says how long that takes here. docs/speed.md has the measurements.
 announce() {
   local minutes=$((($1 + cores - 1) / cores))
-  echo "With $cores processors, the first run after scripts/demo.sh takes about $((minutes < 5 ? 5 : minutes)) minutes."
+  echo "With $cores processors, the first run after scripts/demo.sh takes about $((minutes < 3 ? 3 : minutes)) minutes."
 }
 
 run_tests() { exec ctest --output-on-failure --no-tests=error --parallel "$cores" "$@"; }
@@ -49,10 +49,11 @@ case ${1:-} in
     run_tests --test-dir build "${@:2}"
     ;;
   *)
-    announce 45
+    announce 8
+    echo "This smoke test leaves out the unit tests, browsers, real stores and packages. scripts/test.sh --all runs them too."
     scripts/install-dependencies.sh
     cmake --preset release -DCLIO_BUILD_TESTS=ON >/dev/null
-    cmake --build build --target clio_short_tests
-    run_tests --test-dir build --build-config short --label-regex '^(short|c_api|python)$' "$@"
+    cmake --build build --target clio_smoke_tests
+    run_tests --test-dir build --label-regex '^(smoke|python)$' "$@"
     ;;
 esac

@@ -22,7 +22,7 @@ set_source_files_properties(oracle/enumerate_transactions.cpp PROPERTIES SKIP_UN
 target_link_libraries(clio_oracle PUBLIC clio_test_support PRIVATE clio_build_options)
 target_compile_options(clio_oracle PRIVATE $<$<CONFIG:Debug>:-O1>)
 
-# scripts/test.sh builds this target, and runs each program as one test of the configuration `short`, without the long tests.
+# .ci/nightly builds this target with the sanitizers, and runs each program as one test of the configuration `short`, without the long tests.
 # A process for each of thousands of tests costs more than most tests do. With --all, each test is one of its own.
 add_custom_target(clio_short_tests)
 add_dependencies(clio_short_tests clio clio_c clio_documents)

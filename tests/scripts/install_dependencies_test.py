@@ -8,7 +8,7 @@ import unittest
 SCRIPT = pathlib.Path(__file__).resolve().parents[2] / "scripts" / "install-dependencies.sh"
 
 
-def run_on(programs):
+def run_on(programs, *options):
     """No package is installed, and apt-get prints its arguments."""
     with tempfile.TemporaryDirectory() as folder:
         for name in ("bash", "env", "grep", "head", "sed", "sort"):
@@ -16,7 +16,7 @@ def run_on(programs):
         for name, text in {"id": "echo 0", "dpkg-query": "exit 1", "apt-get": 'echo "apt-get $1" >&2', "apt-cache": ":", **programs}.items():
             pathlib.Path(folder, name).write_text(f"#!/bin/sh\n{text}\n")
             pathlib.Path(folder, name).chmod(0o755)
-        return subprocess.run([SCRIPT], env={"PATH": folder}, capture_output=True, text=True)
+        return subprocess.run([SCRIPT, *options], env={"PATH": folder}, capture_output=True, text=True)
 
 
 class OldSystems(unittest.TestCase):
@@ -37,6 +37,13 @@ class OldSystems(unittest.TestCase):
         run = run_on({"cmake": "echo cmake version 3.25.1", "apt-cache": "echo '  Candidate: 4:12.2.0-3'"})
         self.assertEqual(run.returncode, 0, run.stderr)
         self.assertIn("apt-get install", run.stderr)
+
+
+class Choices(unittest.TestCase):
+    def test_the_program_alone_needs_no_test_tools(self):
+        everything, program = (run_on({}, *options).stderr.split() for options in ([], ["--only-program"]))
+        self.assertLessEqual({"g++", "libgtest-dev", "strace"}, set(everything))
+        self.assertEqual({"g++", "libgtest-dev", "strace"} & set(program), {"g++"})
 
 
 unittest.main()
