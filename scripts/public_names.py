@@ -1,5 +1,7 @@
 #!/usr/bin/env python3
-"""Fails if a public name of a release has disappeared. The names are listed in tests/package/released_names.txt.
+"""Fails if a public name of a release has disappeared, or if an adapter header is newly installed.
+
+The names and their files are listed in tests/package/released_names.txt.
 
 usage: scripts/public_names.py               checks the sources; needs no git history
        scripts/public_names.py --add COMMIT  adds the names of a release to the list
@@ -110,7 +112,10 @@ def broken_promises() -> List[str]:
                 if header not in files and not header.startswith("checker/")]
     source_of = {path.removeprefix(DEPRECATED): path for path in files}
     go_files = {path for path in files if path.endswith(".go")}  # they are one package
-    for path, names in read_released().items():
+    released = read_released()
+    problems += [f"{path} is installed, but the list of adapter headers is frozen" for path in files
+                 if path.startswith("adapters/") and path not in released]
+    for path, names in released.items():
         if path not in source_of and not path.endswith(".go"):
             problems.append(f"{path} is no longer installed")
             continue
