@@ -5,7 +5,7 @@ cd "$(dirname "$0")/.."
 scripts/install-dependencies.sh --only-program
 cmake --preset release -DCLIO_BUILD_TESTS=OFF >/dev/null
 cores=$(getconf _NPROCESSORS_ONLN)
-minutes=$(((23 + cores - 1) / cores))  # docs/speed.md has the measurement
+minutes=$(((25 + cores - 1) / cores))  # docs/speed.md has the measurement
 [[ -x build/bin/clio ]] || echo "Building Clio. With $cores processors that takes about $((minutes < 2 ? 2 : minutes)) minutes."
 cmake --build build
 example=docs/examples/stale_read.jsonl

@@ -49,7 +49,7 @@ case ${1:-} in
     run_tests --test-dir build "${@:2}"
     ;;
   *)
-    announce 8
+    announce 7
     echo "This smoke test leaves out the unit tests, browsers, real stores and packages. scripts/test.sh --all runs them too."
     scripts/install-dependencies.sh
     cmake --preset release -DCLIO_BUILD_TESTS=ON >/dev/null
