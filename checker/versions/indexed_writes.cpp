@@ -30,7 +30,7 @@ std::span<const IndexedWrites::Versioned> IndexedWrites::latest(KeyId key, std::
   const auto last = std::partition_point(begin, end, [&](const Versioned& write) { return write.version <= version; });
   auto first = last;
   while (first != begin && (first - 1)->version == (last - 1)->version) --first;
-  return {first, last};
+  return {versioned_.data() + (first - versioned_.begin()), static_cast<std::size_t>(last - first)};
 }
 
 std::pair<OpId, OpId> IndexedWrites::first_conflict() const {
@@ -45,7 +45,8 @@ std::span<const IndexedWrites::Unversioned> IndexedWrites::unversioned_near(OpId
   const KeyId key = relations_->history().key(read);
   const bool any = relations_->reads_other(read);
   const auto from = [&](std::size_t cell) {
-    return std::partition_point(unversioned_.begin(), unversioned_.end(), [&](const Unversioned& it) { return index(it.cell) < cell; });
+    return std::partition_point(unversioned_.data(), unversioned_.data() + unversioned_.size(),
+                                [&](const Unversioned& it) { return index(it.cell) < cell; });
   };
   const std::size_t cell = index(relations_->read_cell(read));
   return {from(any ? index(relations_->first_cell(key)) : cell), from(any ? index(relations_->end_cell(key)) : cell + 1)};

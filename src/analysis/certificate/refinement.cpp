@@ -132,9 +132,9 @@ void Refinement::ask_for_source(Index r) {
   unless_effective(reading.unit, clause);
   if (reading.wrong.empty()) {
     Index latest = kNone;  // the last source that the order to try allows
-    if (facts_.may_read(r, kNone)) clause.push_back(read_from(r, kNone));
+    if (facts_.may_be_source(r, kNone)) clause.push_back(read_from(r, kNone));
     for (const Index w : facts_.cells[reading.cell].writers) {
-      if (!facts_.may_read(r, w) || facts_.own_future(r, w)) continue;
+      if (!facts_.may_be_source(r, w) || facts_.own_future(r, w)) continue;
       take_in(w);
       clause.push_back(read_from(r, w));
       if (rank_[w] < rank_[reading.unit] && (latest == kNone || rank_[latest] < rank_[w])) latest = w;

@@ -190,7 +190,7 @@ void require_satisfied(const Facts& f, const Execution& execution, Steps& steps)
     const auto named = execution.source.find(r);
     const bool has_source = named != execution.source.end();
     if (has_source) source[r] = named->second;
-    const bool possible = f.may_read(r, source[r]) && (source[r] == kNone || effective[source[r]]);
+    const bool possible = f.may_be_source(r, source[r]) && (source[r] == kNone || effective[source[r]]);
     std::string wrong = !reading.wrong.empty() ? reading.wrong : !has_source ? "it has no source" : possible ? "" : "it cannot have read from there";
     if (wrong.empty() && f.own_future(r, source[r])) wrong = "its source is a later write of its own process";
     require(wrong.empty(), "operation " + std::to_string(index(reading.op)) + " cannot be explained: " + wrong);

@@ -82,9 +82,9 @@ struct Facts : Footprints {
   /// Whether an order explains the history by what the objects answer along it, not by sources.
   [[nodiscard]] bool replayed() const { return !sourceless.empty(); }
 
-  // With the version order (versions.cpp). The first two add it to those of Footprints.
-  [[nodiscard]] bool may_read(Index reading, Index source) const;
-  [[nodiscard]] bool shown_before(Index a, Index b) const;
+  // With the version order (versions.cpp). The first two add it to may_read() and shown_before().
+  [[nodiscard]] bool may_be_source(Index reading, Index source) const;
+  [[nodiscard]] bool must_precede(Index a, Index b) const;
   [[nodiscard]] bool follows_versions() const { return !by_version.empty() && row.judges != Row::register_operations; }
   [[nodiscard]] Version version_of(Index unit, Index cell) const;
   [[nodiscard]] Version version_seen(Index reading) const;

@@ -229,10 +229,10 @@ class Reader {
   void read(Index r) {
     unless_effective(f_.readings[r].unit);
     if (!f_.readings[r].wrong.empty()) return;
-    if (f_.may_read(r, kNone)) clause_.push_back(read_from(r, kNone));
+    if (f_.may_be_source(r, kNone)) clause_.push_back(read_from(r, kNone));
     for (const Index w : f_.cells[f_.readings[r].cell].writers) {
       steps_.take();
-      if (f_.may_read(r, w) && !f_.own_future(r, w)) clause_.push_back(read_from(r, w));
+      if (f_.may_be_source(r, w) && !f_.own_future(r, w)) clause_.push_back(read_from(r, w));
     }
   }
   /// A source took effect, and so did what a list shows.
@@ -299,7 +299,7 @@ class Reader {
       if (step == 'w' || step == 'v') unless_effective(next);
       require(step != 's' || f_.session_ordered(u, next), "session order does not say this");
       require(step != 't' || f_.real_time_ordered(u, next), "real time does not say this");
-      require(step != 'v' || f_.shown_before(u, next), "the versions of a list do not say this");
+      require(step != 'v' || f_.must_precede(u, next), "the versions of a list do not say this");
       require(step != 'w' || f_.write_together(u, next), "these two write no key together");
       const bool earlier = own != kNone && next == f_.readings[own].unit && step == 'e' && f_.readings[last_read_].op < f_.readings[own].op;
       require(step != 'e' || earlier, "this is no earlier read of the same transaction");

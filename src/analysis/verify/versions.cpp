@@ -44,8 +44,8 @@ Version Facts::version_seen(Index r) const {
   return history.shares_version(op) || (*version == 0 && may_be_missing) ? Version() : version;
 }
 
-bool Facts::may_read(Index r, Index source) const {
-  if (!Footprints::may_read(r, source)) return false;
+bool Facts::may_be_source(Index r, Index source) const {
+  if (!may_read(r, source)) return false;
   const Version seen = version_seen(r), own = version_of(source, readings[r].cell);
   if (!seen) return true;
   const std::map<std::int64_t, ValueId>& known = by_version[readings[r].cell];
@@ -53,11 +53,11 @@ bool Facts::may_read(Index r, Index source) const {
   return source == kNone ? !latest : own ? own == latest : latest != seen;
 }
 
-bool Facts::shown_before(Index a, Index b) const {
+bool Facts::must_precede(Index a, Index b) const {
   const auto is_lower = [&](const auto& write) {
     return version_of(a, write.first) && version_of(a, write.first) < version_of(b, write.first);
   };
-  return Footprints::shown_before(a, b) || (follows_versions() && std::any_of(units[b].writes.begin(), units[b].writes.end(), is_lower));
+  return shown_before(a, b) || (follows_versions() && std::any_of(units[b].writes.begin(), units[b].writes.end(), is_lower));
 }
 
 std::vector<Mark> Facts::marks(const std::vector<Index>& source) const {
