@@ -15,7 +15,7 @@ smoke_test(IncludedStore clio gate --self-test --seeds 64 --out ${CMAKE_CURRENT_
 
 find_package(Python3 3.9 COMPONENTS Interpreter)
 if(Python3_Interpreter_FOUND)
-  foreach(class IN ITEMS CorrectServer FaultyServer Try)
+  foreach(class IN ITEMS CorrectServer FaultyServer NoFalsePass Try)
     smoke_test(${class} Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/servers_test.py ${class})
     set_tests_properties(Smoke.${class} PROPERTIES ENVIRONMENT "CLIO=$<TARGET_FILE:clio>" SKIP_REGULAR_EXPRESSION "may not be traced")
   endforeach()

@@ -1,4 +1,5 @@
-"""Tests the manual's example servers in the simulator. The variable CLIO names the program."""
+"""Tests small servers in the simulator. The variable CLIO names the program."""
+import json
 import os
 import pathlib
 import shutil
@@ -6,7 +7,8 @@ import subprocess
 import tempfile
 import unittest
 
-EXAMPLES = pathlib.Path(__file__).resolve().parents[2] / "docs/examples"
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+EXAMPLES = ROOT / "docs/examples"
 CLIO = pathlib.Path(os.environ["CLIO"]).resolve()
 
 
@@ -14,7 +16,7 @@ class ServerTest(unittest.TestCase):
     def setUp(self):
         self.folder = pathlib.Path(tempfile.mkdtemp())
         self.addCleanup(shutil.rmtree, self.folder)
-        for file in (*EXAMPLES.glob("store/*.*"), EXAMPLES / "http_store.py"):
+        for file in (*EXAMPLES.glob("store/*.*"), EXAMPLES / "http_store.py", ROOT / "tests/testing/gate/tiny_store.py"):
             shutil.copy(file, self.folder)
 
     def output_of(self, status, *command):
@@ -37,6 +39,27 @@ class FaultyServer(ServerTest):
         self.assertIn("linearizable is violated", self.output_of(1, CLIO, "gate", gate.name))
         smallest = next(self.folder.glob("clio-gate/latest/runs/*/*/smallest.json"))
         self.assertIn("same bytes", self.output_of(1, smallest.with_name("repro.sh")))
+
+
+class NoFalsePass(ServerTest):
+    """These runs violate no model, and must still fail the gate."""
+
+    def findings(self, status, flaw="", faults="none", **settings):
+        subject = {"name": "tiny", "nodes": 1, "keeps": ["linearizable"], "settings": {"ops": 100, "think": "50ms", **settings},
+                   "server": "python3 -S tiny_store.py server {port} {folder} " + flaw, "client": "python3 -S tiny_store.py client {ports}"}
+        gate = {"clio_gate": 1, "seeds": {"count": 2}, "faults": {"faults": faults}, "subjects": [subject]}
+        (self.folder / "tiny.json").write_text(json.dumps(gate))
+        self.output_of(status, CLIO, "gate", "tiny.json")
+        return {json.loads(line).get("finding") for line in (self.folder / "clio-gate/latest/runs.jsonl").read_text().splitlines()}
+
+    def test_a_server_that_exits(self):
+        self.assertIn("server-exited", self.findings(1, "exits"))
+
+    def test_a_server_that_hangs_after_a_restart(self):
+        self.assertIn("not-available", self.findings(1, "hangs", faults="crash"))
+
+    def test_a_workload_without_reads(self):
+        self.assertIn("passed", self.findings(3, **{"read-ratio": 0, "final-reads": "no"}))
 
 
 class Try(ServerTest):
