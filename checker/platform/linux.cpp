@@ -127,7 +127,6 @@ void enlarge_pipe(int pipe) { (void)::fcntl(pipe, F_SETPIPE_SZ, 1 << 20); }  // 
 
 int open_pipe(int (&ends)[2]) { return ::pipe2(ends, O_CLOEXEC); }
 int open_socket(int family, int type) { return ::socket(family, type | SOCK_CLOEXEC, 0); }
-int open_socket_pair(int (&ends)[2]) { return ::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends); }
 
 void close_other_descriptors() {
 #ifdef SYS_close_range

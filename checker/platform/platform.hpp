@@ -72,10 +72,9 @@ void enlarge_pipe(int pipe);
 
 // Child processes. These are safe between fork() and exec().
 
-/// As pipe(), socket() and socketpair() for local streams, but exec() closes the descriptors. POSIX needs a second call for that.
+/// As pipe() and socket(), but exec() closes the descriptors. POSIX needs a second call for that.
 [[nodiscard]] int open_pipe(int (&ends)[2]);
 [[nodiscard]] int open_socket(int family, int type);
-[[nodiscard]] int open_socket_pair(int (&ends)[2]);
 /// Closes all descriptors but the three standard ones.
 void close_other_descriptors();
 

@@ -20,12 +20,6 @@ std::filesystem::path& program_file() {
   return file;
 }
 
-int close_both_on_exec(int result, const int (&ends)[2]) {
-  if (result != 0) return result;
-  for (const int end : ends) (void)::fcntl(end, F_SETFD, FD_CLOEXEC);
-  return 0;
-}
-
 }  // namespace
 
 bool is_linux() { return false; }
@@ -76,15 +70,17 @@ const char* descriptor_folder() { return "/dev/fd"; }
 
 void enlarge_pipe(int /*pipe*/) {}
 
-int open_pipe(int (&ends)[2]) { return close_both_on_exec(::pipe(ends), ends); }
+int open_pipe(int (&ends)[2]) {
+  if (::pipe(ends) != 0) return -1;
+  for (const int end : ends) (void)::fcntl(end, F_SETFD, FD_CLOEXEC);
+  return 0;
+}
 
 int open_socket(int family, int type) {
   const int socket = ::socket(family, type, 0);
   if (socket >= 0) (void)::fcntl(socket, F_SETFD, FD_CLOEXEC);
   return socket;
 }
-
-int open_socket_pair(int (&ends)[2]) { return close_both_on_exec(::socketpair(AF_UNIX, SOCK_STREAM, 0, ends), ends); }
 
 void close_other_descriptors() { close_other_descriptors_one_by_one(); }
 
