@@ -115,18 +115,19 @@ void TableReader::look_for_nothing_found(Operation& row) {
 std::optional<Facts> TableReader::facts_of_other(const OtherColumn& other) const {
   const Column& column = columns_[other.column];
   const std::string_view word = cells_[other.column].text;
-  const std::optional<bool> flag = is_number(word) ? std::nullopt : truth_of(cells_[other.column]);
+  const bool is_flag = !is_number(word) && truth_of(cells_[other.column]).has_value();
+  const bool is_true = is_flag && truth_of(cells_[other.column]) == true;
   const bool tells_of_success = other.counts_effects || (other.holds_outcomes && !names::hints_at_error(column.name));
   const auto is_success = [&](std::string_view text) {
     return columns_.status(other.column, text) == Outcome::ok ||
            (other.holds_outcomes && !other.counts_effects && names::says_no_error(text));
   };
-  if (flag && tells_of_success) return *flag ? std::nullopt : std::optional<Facts>(fact::no_effect);
+  if (is_flag && tells_of_success) return is_true ? std::nullopt : std::optional<Facts>(fact::no_effect);
   if (other.counts_effects && word.front() >= '1' && word.front() <= '9') return std::nullopt;
   if (is_success(word) || (column.levels && names::level_of(word))) return std::nullopt;
   if (other.counts_effects && word == "0") return fact::no_effect;
   const bool is_exception = column.filled < columns_.rows() || std::any_of(column.words.begin(), column.words.end(), is_success);
-  const bool is_code = is_exception && (other.holds_codes || (flag == true && names::hints_at_error(column.name)));
+  const bool is_code = is_exception && (other.holds_codes || (is_true && names::hints_at_error(column.name)));
   return facts_of_text(word, is_exception || other.holds_codes) | (is_code ? Facts{fact::is_error_code} : 0);
 }
 
