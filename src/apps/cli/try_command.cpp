@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <ostream>
-#include <regex>
 #include <set>
 
 #include "adapters/text/shell_word.hpp"
@@ -17,6 +16,7 @@
 #include "src/simulator/api/pattern.hpp"
 #include "src/simulator/run/finding.hpp"
 #include "src/simulator/servers/system_run.hpp"
+#include "src/support/text/regex.hpp"
 #include "src/support/text/words.hpp"
 #include "src/testing/gate/evidence.hpp"
 #include "src/testing/search/unmatched_responses.hpp"
@@ -171,8 +171,8 @@ class TryCommand final : public Command {
     if (servers.server.empty() == servers.server_file.empty())
       throw UsageError("expected either --server or --server-file; see 'clio try --help'");
     const std::string commands = servers.server + " " + servers.first_server;
-    if (std::smatch sum; std::regex_search(commands, sum, std::regex(R"(\{id *\+ *([0-9]+)\})")))
-      throw UsageError(sum.str() + " is not a placeholder; write {id}, and pass --first-id " + sum.str(1));
+    if (const auto sums = Regex(R"(\{id *\+ *([0-9]+)\})").matches_in(commands); !sums.empty())
+      throw UsageError(sums[0][0] + " is not a placeholder; write {id}, and pass --first-id " + sums[0][1]);
     if (!servers.server.empty() && commands.find("{folder}") == std::string::npos && commands.find("../") == std::string::npos)
       servers.start.own_directory = true;
     if (!gate_.liveness.empty() && std::isdigit(static_cast<unsigned char>(gate_.liveness.back())) != 0)
@@ -190,8 +190,8 @@ class TryCommand final : public Command {
   /// An error names the option from which a member of the gate comes.
   gate::Config config_of(const std::string& text) {
     Result<gate::Config, std::string> config = gate::read_config(text);
-    const std::regex member(R"(^(?:subjects\[0\]\.(?:api\.|settings\.)?(?:(header)s)?|(faults)\.[a-z-]+|(seeds)\.count))");
-    if (!config) throw UsageError(std::regex_replace(config.error(), member, "--$1$2$3"));
+    const Regex member(R"(^(?:subjects\[0\]\.(?:api\.|settings\.)?(?:(header)s)?|(faults)\.[a-z-]+|(seeds)\.count))");
+    if (!config) throw UsageError(member.replaced_in(config.error(), "--$1$2$3"));
     apply_limits(limits_.limits(), shrink_seconds_, out_of_time_, *config);
     if (const std::optional<std::string> refusal = gate::refusal(*config, platform::own_program())) throw UsageError(*refusal);
     return std::move(config).value();

@@ -10,13 +10,13 @@
 #include "src/simulator/api/learning.hpp"
 
 #include <algorithm>
-#include <regex>
 #include <set>
 
 #include "adapters/text/shell_word.hpp"
 #include "adapters/text/utf8.hpp"
 #include "src/simulator/api/rules.hpp"
 #include "src/simulator/api/shapes.hpp"
+#include "src/support/text/regex.hpp"
 
 namespace clio::api {
 namespace {
@@ -63,8 +63,8 @@ std::string options(Meaning meaning, const Shapes& shapes) {
 
 /// A member such as "forwarded_by":{word} only names a node, so its presence does not change what a response promises.
 std::string without_node_names(const Shape& shape) {
-  static const std::regex kMember(R"re("\w{0,32}([Bb]y|[Ff]rom|[Ll]eader|[Nn]ode|[Tt]o)":"?\{word\}"?|,)re");
-  return std::regex_replace(shape.text(), kMember, "");
+  static const Regex kMember(R"re("\w{0,32}([Bb]y|[Ff]rom|[Ll]eader|[Nn]ode|[Tt]o)":"?\{word\}"?|,)re");
+  return kMember.replaced_in(shape.text(), "");
 }
 
 /// The last response of each node to this kind of request.

@@ -9,10 +9,11 @@
 
 #include <cerrno>
 #include <fstream>
-#include <regex>
 #include <set>
 #include <stdexcept>
 #include <vector>
+
+#include "src/support/text/regex.hpp"
 
 namespace clio {
 namespace {
@@ -20,8 +21,8 @@ namespace {
 constexpr const char* kMadeByClio = ".made-by-clio";
 
 bool names_data_or_logs(const std::string& name) {
-  static const std::regex kOfNode("(n|[a-z][a-z0-9-]{0,60}-)[0-9]{1,3}");
-  return name == "logs" || name == RunFolder::kAssertions || std::regex_match(name, kOfNode);
+  static const Regex kOfNode("^(n|[a-z][a-z0-9-]{0,60}-)[0-9]{1,3}$");
+  return name == "logs" || name == RunFolder::kAssertions || !kOfNode.matches_in(name).empty();
 }
 
 }  // namespace

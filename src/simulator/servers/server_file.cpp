@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <regex>
 
 #include "adapters/json/configuration_text.hpp"
 #include "checker/support/number_text.hpp"
@@ -11,6 +10,7 @@
 #include "src/simulator/servers/changes_in_file.hpp"
 #include "src/simulator/servers/placeholders.hpp"
 #include "src/simulator/servers/server_faults.hpp"
+#include "src/support/text/regex.hpp"
 
 namespace clio {
 namespace {
@@ -228,7 +228,7 @@ std::uint16_t port_in(const LaunchJson& json, const std::string& where, const st
 /// Whether a text of the file has the role's {port}, alone or in an address or a list.
 bool uses_port_of(const std::string& name, Members& role, Members& file) {
   const auto has_it = [](const std::string& text, const std::string& prefix) {
-    return std::regex_search(text, std::regex(R"([^${]\{)" + prefix + R"((advertised_)?(ports?|address(es)?)[}[])"));
+    return !Regex(R"([^${]\{)" + prefix + R"((advertised_)?(ports?|address(es)?)[}[])").matches_in(text).empty();
   };
   const std::string own = role.json().dump() + named_entries(file, "environment").dump() + " " + file.text("setup");
   return has_it(own, "") || has_it(file.json().dump(), name + R"(\.)");

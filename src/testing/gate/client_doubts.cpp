@@ -2,13 +2,13 @@
 #include "src/testing/gate/client_doubts.hpp"
 
 #include <algorithm>
-#include <regex>
 #include <set>
 
 #include "adapters/text/utf8.hpp"
 #include "checker/support/listed.hpp"
 #include "src/simulator/api/api.hpp"
 #include "src/simulator/api/pattern.hpp"
+#include "src/support/text/regex.hpp"
 
 namespace clio::gate {
 
@@ -45,11 +45,11 @@ std::string remark_on_wrapped_values(const History& history) {
     if (value.as_int() != nullptr) return "";
     if (!value.is_null()) texts.emplace_back(history.key(op), shortened(value.to_json(), kLengthMax));
   }
-  const auto wraps_value = [&, number = std::regex("[0-9]+")](const std::pair<KeyId, std::string>& read) {
-    return std::any_of(std::sregex_iterator(read.second.begin(), read.second.end(), number), std::sregex_iterator(),
-                       [&](const std::smatch& found) {
-                         return written.contains({read.first, found.str()});
-                       });
+  const Regex number("[0-9]+");
+  const auto wraps_value = [&](const std::pair<KeyId, std::string>& read) {
+    return std::ranges::any_of(number.matches_in(read.second), [&](const Regex::Match& found) {
+      return written.contains({read.first, found[0]});
+    });
   };
   if (texts.size() < kReadsMin || !std::ranges::all_of(texts, wraps_value)) return "";
   return "Every read returned the written number inside a text or a list, such as " + shortened(texts.front().second, 60) +

@@ -3,11 +3,11 @@
 
 #include <algorithm>
 #include <array>
-#include <regex>
 #include <set>
 
 #include "checker/explain/words.hpp"
 #include "src/support/text/joined.hpp"
+#include "src/support/text/regex.hpp"
 #include "src/support/text/words.hpp"
 
 namespace clio::gate {
@@ -21,14 +21,14 @@ struct TimelineRow {
 };
 
 /// Values with blanks are always in quotes, so this changes only the checker's own words.
-std::string replaced_outside_quotes(std::string_view text, const std::regex& pattern, const std::string& replacement) {
+std::string replaced_outside_quotes(std::string_view text, const Regex& pattern, const std::string& replacement) {
   std::string result;
   while (!text.empty()) {
     const std::size_t open = std::min(text.find('"'), text.size());
     std::size_t close = open + 1;
     while (close < text.size() && text[close] != '"') close += text[close] == '\\' ? 2 : 1;
     close = std::min(close + 1, text.size());
-    result += std::regex_replace(std::string(text.substr(0, open)), pattern, replacement);
+    result += pattern.replaced_in(std::string(text.substr(0, open)), replacement);
     result += text.substr(open, close - open);
     text.remove_prefix(close);
   }
@@ -113,12 +113,12 @@ std::vector<std::string> timeline_of(const History& history, std::span<const OpI
 }
 
 std::string with_clients(std::string_view explanation) {
-  static const std::regex kLower(R"(\bprocess (?=-?\d))"), kUpper(R"(\bProcess (?=-?\d))");
+  static const Regex kLower(R"(\bprocess (?=-?\d))"), kUpper(R"(\bProcess (?=-?\d))");
   return replaced_outside_quotes(replaced_outside_quotes(explanation, kLower, "client "), kUpper, "Client ");
 }
 
 std::string with_file(std::string_view explanation, const std::string& file) {
-  static const std::regex kLine(R"( \(line (\d+)\))");
+  static const Regex kLine(R"( \(line (\d+)\))");
   return replaced_outside_quotes(explanation, kLine, file.empty() ? "" : " (" + file + ":$1)");
 }
 
