@@ -24,20 +24,15 @@ if(EMSCRIPTEN)
   return()
 endif()
 
-# The verifier of certificates. It takes the history from clio_checker and nothing else; clio_certificate makes what it checks.
+# The verifier of certificates. It takes the history from clio_checker and nothing else.
 file(GLOB clio_verify_sources CONFIGURE_DEPENDS verify/*.cpp)
 add_library(clio_verify STATIC ${clio_verify_sources})
 target_link_libraries(clio_verify PUBLIC clio_checker PRIVATE clio_build_options)
-file(GLOB clio_certificate_sources CONFIGURE_DEPENDS certificate/*.cpp)
-add_library(clio_certificate STATIC ${clio_certificate_sources})
-target_link_libraries(clio_certificate PUBLIC clio_verify clio_checker PRIVATE ${CLIO_CADICAL} clio_build_options)
-clio_optimise_little(clio_certificate ONCE)
 
-# Jepsen's checkers, and Elle's names and view of histories.
-file(GLOB clio_jepsen_sources CONFIGURE_DEPENDS jepsen/*.cpp)
-add_library(clio_jepsen STATIC ${clio_jepsen_sources})
-target_link_libraries(clio_jepsen PUBLIC clio_report PRIVATE clio_build_options)
-clio_optimise_little(clio_jepsen ONCE)
+# The playground needs neither certificates nor Jepsen's checkers.
+file(GLOB clio_native_report_sources CONFIGURE_DEPENDS certificate/*.cpp jepsen/*.cpp)
+target_sources(clio_report PRIVATE ${clio_native_report_sources})
+target_link_libraries(clio_report PUBLIC clio_verify PRIVATE ${CLIO_CADICAL})
 
 # Judges a recording while it is written.
 file(GLOB clio_watch_sources CONFIGURE_DEPENDS watch/*.cpp)

@@ -8,7 +8,7 @@ find_package(CLI11 REQUIRED)
 file(GLOB clio_program_sources CONFIGURE_DEPENDS cli/*.cpp)
 list(FILTER clio_program_sources EXCLUDE REGEX "/cli/(main|large_allocations)\\.cpp$")
 add_library(clio_program STATIC ${clio_program_sources})
-target_link_libraries(clio_program PUBLIC clio_report clio_record clio_gate clio_jepsen clio_maelstrom clio_watch clio_certificate CLI11::CLI11 PRIVATE clio_build_options)
+target_link_libraries(clio_program PUBLIC clio_testing clio_watch CLI11::CLI11 PRIVATE clio_build_options)
 clio_optimise_little(clio_program ONCE)
 set_source_files_properties(cli/shard_identity.cpp PROPERTIES COMPILE_OPTIONS -O1)  # it hashes whole files, and xxHash refuses -Og
 

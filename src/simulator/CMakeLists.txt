@@ -15,17 +15,15 @@ endif()
 
 add_subdirectory(tracer)
 
-# The built-in client, and the probe of `clio try`.
+# The runtimes handle every event of a run, so they are optimised together with clio_run.
 find_package(Boost 1.74 REQUIRED)
-file(GLOB clio_api_sources CONFIGURE_DEPENDS api/*.cpp)
-add_library(clio_api STATIC ${clio_api_sources} ${PROJECT_SOURCE_DIR}/adapters/systems/timed_socket.cpp)
-target_include_directories(clio_api SYSTEM PRIVATE ${Boost_INCLUDE_DIRS})
-target_link_libraries(clio_api PUBLIC clio_run PRIVATE clio_build_options)
-clio_optimise_little(clio_api ONCE)
+file(GLOB clio_runtime_sources CONFIGURE_DEPENDS runtime/*.cpp)
+target_sources(clio_run PRIVATE ${clio_runtime_sources})
+target_include_directories(clio_run SYSTEM PUBLIC ${Boost_INCLUDE_DIRS})
+target_link_libraries(clio_run PUBLIC clio_tracer Threads::Threads)
 
-# Starts the user's servers and clients, for real or in the tracer, and injects faults.
-file(GLOB clio_servers_sources CONFIGURE_DEPENDS runtime/*.cpp clients/*.cpp servers/*.cpp)
-add_library(clio_servers STATIC ${clio_servers_sources})
-target_include_directories(clio_servers SYSTEM PUBLIC ${Boost_INCLUDE_DIRS})
-target_link_libraries(clio_servers PUBLIC clio_api clio_run clio_tracer Threads::Threads PRIVATE clio_build_options)
-clio_optimise_little(clio_servers)
+# Starts the user's servers and clients, or the built-in client, and injects faults.
+file(GLOB clio_servers_sources CONFIGURE_DEPENDS api/*.cpp servers/*.cpp clients/*.cpp)
+add_library(clio_servers STATIC ${clio_servers_sources} ${PROJECT_SOURCE_DIR}/adapters/systems/timed_socket.cpp)
+target_link_libraries(clio_servers PUBLIC clio_run PRIVATE clio_build_options)
+clio_optimise_little(clio_servers ONCE)

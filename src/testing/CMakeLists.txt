@@ -1,32 +1,18 @@
-# The description of a test, scenario files, and the included store as processes. A browser gets the files that need no process or socket.
+# A browser gets only the files that need no process or socket.
 if(EMSCRIPTEN)
-  set(clio_record_sources record/by_hand.cpp record/expectations.cpp record/history_of_run.cpp record/scenario_file.cpp record/settings.cpp)
+  set(clio_testing_sources record/by_hand.cpp record/expectations.cpp record/history_of_run.cpp record/scenario_file.cpp record/settings.cpp)
 else()
-  file(GLOB clio_record_sources CONFIGURE_DEPENDS record/*.cpp)
+  file(GLOB_RECURSE clio_testing_sources CONFIGURE_DEPENDS *.cpp)
 endif()
-add_library(clio_record STATIC ${clio_record_sources})
-target_link_libraries(clio_record PUBLIC clio_servers clio_store PRIVATE clio_build_options)
-clio_optimise_little(clio_record)
-if(EMSCRIPTEN)
-  return()
+add_library(clio_testing STATIC ${clio_testing_sources})
+target_link_libraries(clio_testing PUBLIC clio_report clio_servers clio_store $<TARGET_NAME_IF_EXISTS:clio_store_net> PRIVATE clio_build_options)
+clio_optimise_little(clio_testing ONCE)
+
+# One batch makes the first build short. In a debug build, one batch for each directory makes the build after an edit short.
+if(CMAKE_BUILD_TYPE STREQUAL "Debug")
+  set_target_properties(clio_testing PROPERTIES UNITY_BUILD_MODE GROUP)
+  foreach(source IN LISTS clio_testing_sources)
+    string(REGEX REPLACE ".*/testing/([a-z]+)/.*" "\\1" directory ${source})
+    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${directory})
+  endforeach()
 endif()
-
-target_link_libraries(clio_record PUBLIC clio_store_net)
-
-# Tests of programs that speak Maelstrom's protocol.
-file(GLOB_RECURSE clio_maelstrom_sources CONFIGURE_DEPENDS maelstrom/*.cpp)
-add_library(clio_maelstrom STATIC ${clio_maelstrom_sources})
-target_link_libraries(clio_maelstrom PUBLIC clio_jepsen clio_record clio_report PRIVATE nlohmann_json::nlohmann_json clio_build_options)
-clio_optimise_little(clio_maelstrom ONCE)
-
-# Subjects, and what is written once against them: seeds, second runs, shrinking, replay scripts and tables of measured runs.
-file(GLOB clio_search_sources CONFIGURE_DEPENDS search/*.cpp subjects/*.cpp compare/*.cpp)
-add_library(clio_search STATIC ${clio_search_sources})
-target_link_libraries(clio_search PUBLIC clio_maelstrom clio_record clio_report PRIVATE clio_build_options)
-clio_optimise_little(clio_search ONCE)
-
-# The gate for protocol changes: runs, judgements, evidence, reports.
-file(GLOB clio_gate_sources CONFIGURE_DEPENDS gate/*.cpp)
-add_library(clio_gate STATIC ${clio_gate_sources})
-target_link_libraries(clio_gate PUBLIC clio_search PRIVATE nlohmann_json::nlohmann_json clio_build_options)
-clio_optimise_little(clio_gate ONCE)

@@ -24,4 +24,4 @@ add_executable(clio-linear-benchmarks linear_benchmarks.cpp)
 target_link_libraries(clio-linear-benchmarks PRIVATE clio_simulation clio_checker clio_build_options benchmark::benchmark)
 
 add_executable(clio-store-benchmarks store_benchmarks.cpp)
-target_link_libraries(clio-store-benchmarks PRIVATE clio_gate clio_build_options benchmark::benchmark)
+target_link_libraries(clio-store-benchmarks PRIVATE clio_testing clio_build_options benchmark::benchmark)

@@ -1,2 +1,2 @@
 find_package(nlohmann_json REQUIRED)
-target_link_libraries(clio_store_tests PRIVATE clio_search clio_record clio_store nlohmann_json::nlohmann_json)
+target_link_libraries(clio_store_tests PRIVATE clio_testing clio_store nlohmann_json::nlohmann_json)

@@ -1,6 +1,6 @@
 # The checker and the store for a page in the browser. What a browser runs is built with the preset "playground" (scripts/playground.sh).
 add_library(clio_playground STATIC EXCLUDE_FROM_ALL goals.cpp open_reads.cpp playground.cpp scene.cpp store.cpp story.cpp timeline.cpp)
-target_link_libraries(clio_playground PUBLIC clio_report clio_record PRIVATE clio_build_options)
+target_link_libraries(clio_playground PUBLIC clio_report clio_testing PRIVATE clio_build_options)
 target_compile_options(clio_playground PRIVATE ${clio_cold_code})
 if(NOT EMSCRIPTEN)
   return()

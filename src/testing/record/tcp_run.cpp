@@ -30,11 +30,11 @@
 #include "src/simulator/run/fault_runner.hpp"
 
 namespace clio {
+namespace store {
 namespace {
 
 namespace asio = boost::asio;
 using asio::ip::tcp;
-using namespace store;
 using run::Endpoint, run::FaultRunner, run::kNetwork, run::Network;
 
 constexpr auto kStartingMax = std::chrono::seconds(20);
@@ -296,7 +296,8 @@ class TcpRun final : private Driver::World, private FaultRunner::Nodes {
 };
 
 }  // namespace
+}  // namespace store
 
-Result<RunResult, std::string> run_tcp(const RunConfig& config, const TcpOptions& options) { return TcpRun(config, options).run(); }
+Result<store::RunResult, std::string> run_tcp(const store::RunConfig& config, const TcpOptions& options) { return store::TcpRun(config, options).run(); }
 
 }  // namespace clio

@@ -1,6 +1,6 @@
 # What is shared with the tests of reports: the checking of documents against JSON Schemas, and a judgement.
 target_sources(clio_gate_tests PRIVATE ${PROJECT_SOURCE_DIR}/tests/analysis/report/json_schema.cpp ${PROJECT_SOURCE_DIR}/tests/analysis/report/made_judgement.cpp)
-target_link_libraries(clio_gate_tests PRIVATE clio_gate)
+target_link_libraries(clio_gate_tests PRIVATE clio_testing)
 
 # A team changes a protocol: the same program, but with a primary that answers once half of the backups hold a write. The patched source is
 # linked before the archive that holds the original.
