@@ -7,7 +7,7 @@ function(smoke_test name)
   set_tests_properties(Smoke.${name} PROPERTIES LABELS smoke TIMEOUT 1200)
 endfunction()
 
-set(tests_of_the_reference "*Lattice.*:*Reference*:*Enumeration.*")
+set(tests_of_the_reference "*Lattice.*:*Reference*.*:*Enumeration.*")
 smoke_test(CheckerAgreesWithBruteForce ${CMAKE_COMMAND} -E env CLIO_SHARE=0/31 CLIO_RANDOM=800
   $<TARGET_FILE:clio_oracle_tests> --gtest_brief=1 --gtest_filter=-${clio_long_tests}:${tests_of_the_reference})
 smoke_test(SampleHistories clio litmus ${PROJECT_SOURCE_DIR}/histories)

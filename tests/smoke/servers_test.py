@@ -58,6 +58,9 @@ class NoFalsePass(ServerTest):
     def test_a_server_that_hangs_after_a_restart(self):
         self.assertIn("not-available", self.findings(1, "hangs", faults="crash"))
 
+    def test_a_server_that_accepts_no_write(self):
+        self.assertIn("nothing-done", self.findings(3, "read-only"))
+
     def test_a_workload_without_reads(self):
         self.assertIn("passed", self.findings(3, **{"read-ratio": 0, "final-reads": "no"}))
 

@@ -6,7 +6,7 @@
 Flaws: `forgets` keeps nothing on disk, `no-fsync` does not sync it, `counts` logs a counter that it keeps outside its folder,
 `exits` ends when it is asked to write k1, `sigio` asks for a signal that the simulator never sends,
 `hangs` listens after a restart but serves nobody, `slow` does so for 20 s, `damaged` cannot read the keys after k0 once it has restarted,
-`ignores` forgets each write as soon as it has answered.
+`ignores` forgets each write as soon as it has answered, and `read-only` closes the connection instead of writing.
 """
 import _socket
 import fcntl
@@ -46,6 +46,8 @@ def serve():
             words = connection.recv(100).decode().split()
             if words and words[0] in damaged:
                 print("error: bad checksum in", words[0], flush=True)
+                words = []
+            if len(words) == 2 and "read-only" in flaws:
                 words = []
             if len(words) == 2:
                 if "exits" in flaws and words[0] == "k1":
