@@ -10,7 +10,7 @@ cores=$(nproc)
 # announce CPU_MINUTES: says how long that takes here. docs/speed.md has the measurements.
 announce() {
   local minutes=$((($1 + cores - 1) / cores))
-  echo "With $cores processors, the first run after scripts/demo.sh takes about $((minutes < 3 ? 3 : minutes)) minutes."
+  echo "With $cores processors, the first run after scripts/demo.sh takes up to about $((minutes < 3 ? 3 : minutes)) minutes."
 }
 
 run_tests() { exec ctest --output-on-failure --no-tests=error --parallel "$cores" "$@"; }
@@ -20,7 +20,7 @@ case ${1:-} in
     folder=$(basename -- "${2:-.}")
     path=""
     for known in tests/{,adapters/,analysis/,apps/,checker/,simulator/,testing/}*/; do
-      compgen -G "$known*_test.c*" >/dev/null || [[ -f ${known}CMakeLists.txt ]] || continue
+      compgen -G "$known*_test.c*" >/dev/null || grep -qs LABELS "${known}CMakeLists.txt" || continue
       choices+=("$(basename "$known")")
       [[ $known != */"$folder"/ ]] || path=$known
     done
@@ -28,7 +28,7 @@ case ${1:-} in
       echo "clio: --quick needs one of these directories: ${choices[*]}" >&2
       exit 2
     fi
-    targets=(clio clio_c)  # for a folder whose tests are scripts
+    targets=(clio clio_c "${path}all")  # for a folder whose tests are scripts
     ! compgen -G "$path*_test.c*" >/dev/null || targets=("clio_${folder}_tests")
     if [[ ! -f build-dev/build.ninja ]]; then
       echo "With $cores processors, the first build takes about $(((21 + cores - 1) / cores)) minutes."
@@ -50,7 +50,8 @@ case ${1:-} in
     ;;
   *)
     announce 7
-    echo "This smoke test leaves out the unit tests, browsers, real stores and packages. scripts/test.sh --all runs them too."
+    echo "This smoke test leaves out the unit tests, the full brute-force comparison, browsers, real stores and packages."
+    echo "scripts/test.sh --all runs them too. For the real stores, first run scripts/install-dependencies.sh --systems."
     scripts/install-dependencies.sh
     cmake --preset release -DCLIO_BUILD_TESTS=ON >/dev/null
     cmake --build build --target clio_smoke_tests

@@ -6,4 +6,4 @@ endif()
 add_test(NAME LectureServers.SwarmFindsTheirBugs
          COMMAND Python3::Interpreter -B ${PROJECT_SOURCE_DIR}/tests/testing/search/find_bugs.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
                  multi-paxos-2 quorum-register-1 quorum-register-2)
-set_tests_properties(LectureServers.SwarmFindsTheirBugs PROPERTIES LABELS raft COST 200 TIMEOUT 3600 SKIP_REGULAR_EXPRESSION "may not be traced")
+set_tests_properties(LectureServers.SwarmFindsTheirBugs PROPERTIES LABELS lecture_servers COST 200 TIMEOUT 3600 SKIP_REGULAR_EXPRESSION "may not be traced")

@@ -1,5 +1,5 @@
 # What scripts/test.sh runs, together with the tests of the Python module. Only the oracle's tests are compiled for it, to keep it short.
-add_custom_target(clio_smoke_tests)
+add_custom_target(clio_smoke_tests ALL)
 add_dependencies(clio_smoke_tests clio clio_c clio_oracle_tests)
 
 function(smoke_test name)
