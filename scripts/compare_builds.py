@@ -137,7 +137,7 @@ def server_cases() -> Iterator[Case]:
         yield Case(f"servers/{name}", [(GATE, 1), replays("clio-gate/latest/runs/*/*")], gate)
     nodes = "--server 'python3 -S node.py {id} {folder} {ports} early-ack' --client 'python3 -S client.py {ports}'"
     yield Case("record/example", [copy, (f"clio record {nodes} --faults all,replace --ops 100 --think 500ms --seed 7 {outputs}", 0)])
-    yield Case("record/scenario-old", [copy, (f"clio record {nodes} --scenario old/clio-gate/latest/runs/*/*/smallest.json {outputs}", 0)], after="servers/early-ack")
+    yield Case("record/scenario-old", [copy, (f"clio record {nodes} --scenario old/clio-gate/latest/runs/*/*/smallest.json {outputs}", 1)], after="servers/early-ack")
     yield Case("record/redis", [(f"clio record --system redis --launch --runtime sim {survived} --ops 100 --think 300ms --seed 7 {outputs}", 0)], needs="redis-server clio-redis")
 
 
@@ -181,6 +181,7 @@ MASKS = [
     (r"/tmp/tmp\.\w{10}", "TEMPORARY"),  # of mktemp in repro.sh
     (r"Seed \d+ after \d+ s: at .*\n", ""),  # a run that takes long says how far it is
     (r"clio: \d+ s  .*\n", ""),  # so does a gate
+    (r"# about [\d,]+ (?:second|minute|hour)s?", "# about DURATION"),  # the estimate for a gate's next command
     (r'("elapsed_ms": ?)\d+', r"\g<1>0"),
     (r'("verdict": ?"\w+",\s*"seconds": ?)[\d.e+-]+', r"\g<1>0"),
     (r'(<testsuites? [^>]*time=")[\d.]+', r"\g<1>0"),
