@@ -4,8 +4,9 @@
 
 namespace clio {
 
-/// Applies ReadOptions::version_order, and rejects a history that declares the version order but cannot have one: it is not a history of
-/// registers, or its versions restart after a delete. load() and read_text() call this. Cost: O(n log n) with the declaration.
+/// Applies ReadOptions::version_order. A version order declares that the recorded versions order the updates of each key. If the options or
+/// the history's header declare such an order, the history must consist of registers whose version numbers do not restart after a delete;
+/// otherwise an error is returned. load() and read_text() call this. Cost: O(n log n) if a version order is declared.
 [[nodiscard]] HistoryOrErrors with_declared_versions(History history, const ReadOptions& options);
 
 }  // namespace clio

@@ -14,12 +14,12 @@
 
 namespace clio {
 
-/// Counts what a rule of lint finds.
+/// Counts the operations that a lint rule finds, and remembers the earliest.
 struct Tally {
   std::optional<OpId> first;
   std::size_t count = 0;
 
-  /// Whether this is the first one.
+  /// Counts `op`. Returns true if it is the earliest operation so far.
   bool add(OpId op) {
     ++count;
     if (first && index(*first) <= index(op)) return false;
@@ -32,18 +32,18 @@ struct Tally {
   return std::to_string(count) + ' ' + std::string(count == 1 ? one : many);
 }
 
-/// Whether somebody typed the history as a diagram or a schedule. Then no clock, recorder or store is behind it.
+/// True if the history is a hand-written diagram or schedule rather than a recording of a real store.
 [[nodiscard]] inline bool is_typed(const History& history) { return history.header().typed.as != Typed::As::nothing; }
 
 [[nodiscard]] inline bool recorded_by_clio(const History& history) { return history.header().about.starts_with("clio record "); }
 
-/// The text in small letters, as far as it is ASCII.
+/// Converts the ASCII letters in `text` to lower case.
 [[nodiscard]] inline std::string in_small_letters(std::string text) {
   for (char& c : text) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
   return text;
 }
 
-/// The warning about two texts with the same look (adapters/text/look_alike.hpp). `what` is "key", "process" or "value".
+/// Returns the warning about two strings that look alike (adapters/text/look_alike.hpp). `what` is "key", "process" or "value".
 [[nodiscard]] inline std::string about_look_alikes(const std::string& a, const std::string& b, std::string_view what) {
   const std::string how = in_small_letters(a) == in_small_letters(b) ? "only in capitals" : "in an invisible character";
   return describe(Value(a)) + " and " + describe(Value(b)) + " differ " + how + ", and are judged as two; spell the " + std::string(what) +
@@ -56,16 +56,16 @@ struct KeyValue {
   friend bool operator==(const KeyValue&, const KeyValue&) = default;
 };
 
-/// By key and value an operation: the first that was added.
+/// Maps each pair of a key and a value to the first operation that was added for it.
 class OpsByValue {
  public:
-  /// The one that was there, or kNoOp where this is the first.
+  /// Adds `op` if the pair is new, and returns kNoOp. Otherwise returns the operation that was added earlier.
   OpId add(KeyValue what, OpId op) {
     const std::size_t size = table_.size();
     const std::uint32_t at = table_.find_or_add({what, op});
     return table_.size() == size ? table_[at].op : kNoOp;
   }
-  /// kNoOp where there is none.
+  /// Returns kNoOp if the pair is not present.
   [[nodiscard]] OpId find(KeyValue what) const {
     const Entry* entry = table_.find({what, kNoOp});
     return entry == nullptr ? kNoOp : entry->op;
@@ -85,13 +85,13 @@ class OpsByValue {
   InternTable<Entry> table_;
 };
 
-/// Whether an operation of this kind puts its value into its key.
+/// True if an operation of this kind stores its value under its key.
 [[nodiscard]] inline bool puts_in(Kind kind) {
   return kind == Kind::write || kind == Kind::cas || kind == Kind::add || kind == Kind::enqueue || kind == Kind::push ||
          kind == Kind::append;
 }
 
-/// The failed operations that put a value in: of each key and value the one that was called first.
+/// An index of the failed operations that tried to store a value. For each key and value, it keeps the one that was called first.
 class FailedPuts {
  public:
   explicit FailedPuts(const History& history) : history_(history) {
@@ -103,7 +103,8 @@ class FailedPuts {
     for (const OpId op : failed) first_.add({history.key(op), history.value(op)}, op);
   }
   [[nodiscard]] bool empty() const { return first_.empty(); }
-  /// The one whose value the read may have seen, or kNoOp. A read cannot have seen what was called after it had returned.
+  /// Returns the failed operation that may have stored the `value` that `read` returned, or kNoOp if there is none. Ignores an operation
+  /// that was called after `read` had returned.
   [[nodiscard]] OpId seen_by(OpId read, ValueId value) const {
     const OpId put = first_.find({history_.key(read), value});
     return put == kNoOp || in_real_time_order(history_, read, put) || in_session_order(history_, read, put) ? kNoOp : put;
@@ -114,7 +115,7 @@ class FailedPuts {
   OpsByValue first_;
 };
 
-/// Calls visit(op, value) for every value that an ok operation took out of an object that is not a register, or found in it.
+/// Calls visit(op, value) for every value that an ok operation removed from a collection or found in it. Registers are not covered.
 template <class Visit>
 void for_each_taken(const History& history, Visit visit) {
   for (std::size_t i = 0; i < history.size(); ++i) {

@@ -6,7 +6,8 @@
 
 namespace clio {
 
-/// The rule `missing-answers` of lint: ok operations on a user's object that seem to have lost their answers, so that any answer is right.
+/// The lint rule `missing-answers`: finds ok operations on a user-defined object whose results seem to be missing from the recording. The
+/// checker would accept any result for them.
 [[nodiscard]] std::optional<LintFinding> look_for_missing_answers(const History& history);
 
 }  // namespace clio

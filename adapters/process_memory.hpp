@@ -8,11 +8,13 @@
 
 namespace clio {
 
-/// The gauge for set_memory_gauge(). The process uses its resident memory that no file backs. Its ceiling is three quarters of the least
-/// of the machine's memory, the limits of its cgroups, RLIMIT_AS and RLIMIT_DATA. Without /proc the use is 0, and no decision is stopped.
+/// Measures this process's memory; pass this function to set_memory_gauge(). MemoryUse::used is the resident memory that is not backed by a
+/// file. MemoryUse::ceiling is 75% of the smallest of these: physical memory, the cgroup limits, RLIMIT_AS and RLIMIT_DATA. If /proc is not
+/// available, the usage is 0, so the memory limit never stops a check.
 [[nodiscard]] MemoryUse process_memory();
 
-/// The lowest memory limit of the process's cgroups and their parents, in bytes, under version 1 or 2. `root` holds `proc` and `sys`.
+/// Returns the lowest memory limit of the process's cgroups (v1 or v2) and their parents, in bytes. `root` is the directory that contains
+/// `proc` and `sys`, normally "/".
 [[nodiscard]] std::optional<std::size_t> cgroup_memory_limit(const std::filesystem::path& root);
 
 }  // namespace clio

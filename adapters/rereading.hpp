@@ -14,25 +14,27 @@
 
 namespace clio {
 
-/// Reads a file again with other options, so that a message suggests only options that work. Several threads may use it.
+/// Rereads a file with different options, so that error messages suggest only options that work. Thread-safe.
 class Rereading {
  public:
-  /// Returns the first error, if the file has one with these options.
+  /// Reads the file with the given options and returns the first error, if any.
   using Read = std::function<std::optional<InputError>(const ReadOptions&)>;
 
   struct Outcome {
-    bool works = false;               ///< the file was read without an error, at once or with answers to the questions that followed
-    std::optional<InputError> error;  ///< otherwise; nothing if the file was not read
+    /// True if the file was read without errors, either directly or after adding options that later errors suggested.
+    bool works = false;
+    std::optional<InputError> error;  ///< the first error if `works` is false; nullopt if the file was not reread
   };
 
-  /// `format` is the id of the format that the user has asked for, if any.
+  /// `format` is the id of the format that the user specified, if any.
   explicit Rereading(Read read, std::string_view format = {}) : read_(std::move(read)), format_(format) {}
 
-  /// Tries each of these options, which differ only in their columns or their object. A file is read again at most 16 times in all.
+  /// Rereads the file once with each of the `alternatives`, which may differ only in `columns` or `object`. Across all calls, the file is
+  /// reread at most 16 times.
   [[nodiscard]] std::vector<Outcome> attempt(std::vector<ReadOptions> alternatives);
-  /// Whether the caller is inside an attempt, whose messages nobody will see.
+  /// True if the caller is running inside attempt(). Error messages built during an attempt are never shown to the user.
   [[nodiscard]] bool is_attempting();
-  /// Whether some attempt has worked.
+  /// True if any attempt has succeeded.
   [[nodiscard]] bool has_found_a_way() const { return successes_ != 0; }
   [[nodiscard]] std::string_view format() const { return format_; }
 

@@ -7,15 +7,17 @@
 
 namespace clio {
 
-/// A member of requests that the script of the history's object never names.
+/// A request field that the object's script never refers to.
 struct UnreadMember {
-  std::string text;  ///< says so
+  std::string text;  ///< the warning text
   OpId first{};
-  /// Some kinds of operations lack it, and no request has one of the script's arguments. So the script may judge another question.
+  /// True if the field may be a misnamed argument, in which case the script does not check what the user intended. Clio suspects this if
+  /// two conditions hold: only some kinds of operations have the field, and the script reads another field that no request has.
   bool may_be_argument = false;
 };
 
-/// One that may be an argument, if there is any. Cost: O(n).
+/// Returns a request field that the script never reads, or nullopt if there is none. Prefers a field that may be a misnamed argument. Cost:
+/// O(n).
 [[nodiscard]] std::optional<UnreadMember> unread_member_of(const History& history);
 
 }  // namespace clio

@@ -7,11 +7,11 @@
 
 namespace clio {
 
-/// What was read although nobody had written it, and what may have led to that: a number that became a string, another key, an initial
-/// value that was not given, data of an earlier run.
+/// Lint findings about reads that returned a value that was never written. The findings name likely causes: a number that became a string,
+/// the wrong key, an undeclared initial value, or data from an earlier run.
 struct UnwrittenReads {
-  std::vector<LintFinding> findings;  ///< none where every read has a source
-  std::vector<OpId> too_early;        ///< reads of a register's value that was only written later; ascending
+  std::vector<LintFinding> findings;  ///< empty if every value read was written or is an initial value
+  std::vector<OpId> too_early;        ///< register reads that returned a value before it was written, in ascending order
 };
 /// Cost: O(n) expected.
 [[nodiscard]] UnwrittenReads look_at_unwritten_reads(const BaseRelations& relations);

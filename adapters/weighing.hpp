@@ -9,9 +9,10 @@ namespace clio {
 
 using LoadedOrErrors = Result<Loaded, std::vector<InputError>>;
 
-/// Calls `read`. If that meets words that Clio does not understand, it also reads and judges the input with their other meanings. Where
-/// verdicts differ, the result is a question if there is evidence for the other meaning, and otherwise has a note.
-/// Cost: nothing without such words; otherwise at most 40 further readings and checks, and usually two or three.
+/// Reads a history with `read`, and tests whether unrecognised values in the input, such as unknown status codes, affect the verdicts. To
+/// do so, it rereads and checks the input with each other possible meaning of those values. If the verdicts differ and the file gives
+/// evidence for the other meaning, returns an error. If the verdicts differ but there is no such evidence, adds a note to the history.
+/// Cost: usually two or three extra reads and checks, at most 40, and none if all values are recognised.
 [[nodiscard]] LoadedOrErrors read_and_weigh(const ReadOptions& options, const std::function<LoadedOrErrors(const ReadOptions&)>& read);
 
 }  // namespace clio

@@ -8,17 +8,17 @@
 
 namespace clio {
 
-/// Finds out whether a model holds only because a read returns a write that was called after the read had returned (docs/semantics.md,
+/// Determines whether a model holds only because a read returns a write that was called after the read had returned (docs/semantics.md,
 /// "Reads from the future"). Lifetime: borrows its arguments.
 class FutureReadCheck {
  public:
   FutureReadCheck(const BaseRelations& relations, const CheckOptions& options) : relations_(relations), options_(options) {}
 
-  /// Does what CheckOptions::future_reads says to a verdict of decide_models(). No model is decided twice.
+  /// Applies CheckOptions::future_reads to a verdict from decide_models(). Results are cached, so each model is rechecked at most once.
   void settle(Verdict& verdict);
 
  private:
-  /// The verdict if no read may return such a write.
+  /// Returns the verdict that results when reads from the future are forbidden.
   [[nodiscard]] Verdict without_future_reads(const Verdict& verdict);
   [[nodiscard]] Verdict decide(const Model& model, const Limits& limits);
 
@@ -27,7 +27,7 @@ class FutureReadCheck {
   std::optional<History> in_time_;  // the history with Header::reads_in_time
   std::optional<BaseRelations> relations_in_time_;
   std::vector<Verdict> known_;
-  std::chrono::nanoseconds spare_time_ = std::chrono::seconds(1);  // for FutureReads::told
+  std::chrono::nanoseconds spare_time_ = std::chrono::seconds(1);  // the time left for rechecks under FutureReads::told
 };
 
 }  // namespace clio

@@ -4,11 +4,12 @@
 
 namespace clio {
 
-/// What the answer for one model says about another on a given history: the lattice of the catalogue, and four facts beyond it.
-/// - On one key, cache and sequential are the same model, so linearizable implies both.
-/// - Without transactions, a sequential history is serializable.
-/// - Without transactions, no row over transactions implies causal-convergent if some compare-and-set has an unknown outcome.
-/// - On lists without transactions, causal-convergent implies no row over transactions.
+/// Derives the verdict on one model from the verdict on another, for a given history. It uses the general implications between models
+/// (implies()), with four adjustments:
+/// - In a history with one key, cache consistency and sequential consistency are the same, so linearizability implies both.
+/// - Without transactions, a sequentially consistent history is serializable.
+/// - If a history without transactions has a compare-and-set with an unknown outcome, no transactional model implies causal-convergent.
+/// - On lists without transactions, causal-convergent does not imply any transactional model.
 ///
 /// Lifetime: borrows `relations`.
 class Inference {
@@ -18,15 +19,16 @@ class Inference {
   [[nodiscard]] bool one_key() const { return one_key_; }
   /// True if `model` holds whenever `by` does.
   [[nodiscard]] bool proves(const Model& by, const Model& model) const;
-  /// True if every core of `by` is a core of `model`.
+  /// True if every core that violates `by` also violates `model`.
   [[nodiscard]] bool refutes(const Model& by, const Model& model) const;
-  /// True if this finding about `by` answers `model` too.
+  /// True if this finding about `by` also decides `model`.
   [[nodiscard]] bool settles(const Model& by, const Finding& finding, const Model& model) const;
 
-  /// The finding that follows, with the core but without a witness. Precondition: the finding settles some model.
+  /// Returns the finding that follows for another model. It keeps the core of `finding`, but not its witness. Precondition: settles() is
+  /// true for some model.
   [[nodiscard]] static Finding consequence(const Model& by, const Finding& finding);
-  /// Gives `to` the witness of `model` that the witness of `by` contains, if there is one. Cost: O(n log n).
-  /// Precondition: proves(by, model), and `model` is agreed by everyone.
+  /// If the witness for `by` contains a witness for `model`, extracts that witness and stores it in `to`. Cost: O(n log n).
+  /// Precondition: proves(by, model), and `model` has Agreement::everyone.
   void derive_witness(const Model& by, const Finding& finding, const Model& model, Finding& to) const;
 
  private:

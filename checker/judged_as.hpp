@@ -6,8 +6,8 @@
 
 namespace clio {
 
-/// True if the row is judged over transactions in this history. On sets and lists, causal-convergent and the session guarantees always
-/// are: a plain operation is a transaction of its own.
+/// True if the check of this model on this history orders whole transactions instead of single operations. On sets and lists, this is
+/// always true for causal-convergent and the session guarantees: each plain operation then counts as a transaction.
 [[nodiscard]] inline bool judged_over_transactions(const Model& model, const History& history) {
   return judged_over_transactions(model, history.transactional() || history.object() == Object::set || history.object() == Object::list);
 }
@@ -16,25 +16,28 @@ namespace clio {
   return model.unit == Unit::either && model.extends == Base::session_order;
 }
 
-/// True if the row lets each replica of a list show its own choice of the appends (docs/semantics.md, "Lists without transactions").
+/// True if the model lets each replica of a list show a different subset of the appends (docs/semantics.md, "Lists without transactions").
 [[nodiscard]] inline bool judged_as_plain_lists(const Model& model, const History& history) {
   return model.unit == Unit::either && history.object() == Object::list && !history.transactional();
 }
 
-/// implies(), but for this history: rows over transactions also ask of plain lists that each read begins the longest one.
-/// With Header::version_order, a session guarantee needs one order of the writes of all keys that follows the versions.
+/// Like implies(), but drops the implications that do not hold for this history:
+/// - On lists without transactions, causal-convergent and the session guarantees do not imply a transactional model. The transactional
+///   models also require each read to be a prefix of the longest read.
+/// - With Header::version_order, most models of single operations do not imply a session guarantee. The session guarantees then require a
+///   single order of the writes to all keys that agrees with the versions.
 [[nodiscard]] inline bool implies_on(const History& history, const Model& stronger, const Model& weaker, bool gaps) {
   if (history.header().version_order && is_session_guarantee(weaker) && stronger.unit == Unit::operation)
     return implies(stronger, kSequential, gaps) || (stronger == kRegular && weaker == kReadYourWrites && gaps);
   return implies(stronger, weaker, gaps) && !(judged_as_plain_lists(stronger, history) && weaker.unit == Unit::transaction);
 }
 
-/// True if the row's order extends session order. Linearizable does so within each key.
+/// True if the model requires its order to respect session order. For linearizability, session order applies only within each key.
 [[nodiscard]] inline bool keeps_sessions(const Model& model, const History& history) {
   return model.extends == Base::real_time ? !history.header().only_real_time : model.extends != Base::reads_from;
 }
 
-/// The same for two operations of one process.
+/// True if the model's order keeps `a` and `b`, two operations of one process, in session order.
 [[nodiscard]] inline bool keeps_sessions(const Model& model, const History& history, OpId a, OpId b) {
   return model.extends == Base::real_time ? keeps_its_place(history, a) && keeps_its_place(history, b) : keeps_sessions(model, history);
 }
@@ -42,7 +45,7 @@ namespace clio {
 /// True for the two session guarantees that are defined for counters.
 [[nodiscard]] inline bool is_counter_guarantee(const Model& model) { return model == kReadYourWrites || model == kMonotonicReads; }
 
-/// True if the row is judged by bounds on the reads of a counter (docs/semantics.md, "Session guarantees of counters").
+/// True if the model is checked by computing bounds on the reads of a counter (docs/semantics.md, "Session guarantees of counters").
 [[nodiscard]] inline bool judged_by_bounds(const Model& model, const History& history) {
   return history.object() == Object::counter && !history.transactional() && is_counter_guarantee(model);
 }

@@ -5,11 +5,11 @@
 
 namespace clio {
 
-/// Makes a violation unknown if it may depend on a compare-and-set in a transaction that timed out.
+/// Changes a verdict from violated to unknown if the violation may depend on a compare-and-set in a transaction that timed out.
 ///
-/// The models let such a compare-and-set write whenever its transaction takes effect. But a store may also have committed the other
-/// writes while the comparison failed. Cost: a pass over the history, and one over the counterexample for each such
-/// compare-and-set and each write that it may hide.
+/// The models assume that such a compare-and-set writes whenever its transaction takes effect. But a store may also have committed the
+/// other writes while the comparison failed. Cost: one pass over the history. Each such compare-and-set, and each earlier write of its key
+/// in the same transaction, adds one pass over the counterexample.
 void doubt_unsure_cas(const History& history, Verdict& verdict);
 
 }  // namespace clio

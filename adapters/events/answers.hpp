@@ -8,38 +8,41 @@
 
 #include "adapters/format.hpp"
 
-/// How the two events of an operation on a user's object become its request and its answer (README.md).
+/// Converts an invocation and its completion to a request and a result, for operations on a user-defined object (README.md).
 namespace clio::events {
 
-/// What a member of a completion is to its operation.
+/// How a field of a completion is used: as the operation's result, as an argument, or not at all.
 enum class Part : std::uint8_t {
   answer,
-  argument,  ///< the invocation left it open, like the id that ids.lua takes its key from
-  nothing,   ///< the invocation has said it
+  argument,  ///< the invocation did not have this argument; for example, ids.lua takes its key from the completion's id
+  nothing,   ///< the field is ignored, because the invocation already had it
 };
 
-/// `asked` is the invocation's member of that name, or null. `has_result` says whether the completion has a member "result".
+/// Returns the role of the completion's field `name`, whose value is `told`. `asked` points to the same field of the invocation, and is
+/// null if the invocation does not have that field. `has_result` is true if the completion has a field "result".
 [[nodiscard]] Part part_of(std::string_view operation, std::string_view name, const Value* asked, const Value& told, bool has_result);
 
-/// The events of one operation, without who asked, when, and how it ended.
+/// The events of one operation, without its process, times and status.
 struct Call {
   std::string operation;
-  Value::Members asked;  ///< the invocation's members
-  Value::Members told;   ///< the completion's, if it is ok
-  bool invoked = true;   ///< false if the file has the completion alone
+  Value::Members asked;  ///< the fields of the invocation
+  Value::Members told;   ///< the fields of the completion, if the status is ok
+  bool invoked = true;   ///< false if the file contains only the completion
 };
 
-/// The member of that name, or null.
+/// Returns the field with this name, or null.
 [[nodiscard]] Value* member_of(Value::Members& members, std::string_view name);
 
-/// What a file says about the `value` of its completions, which may be an answer, a late argument or a copy of the invocation's.
+/// Describes the `value` field of a file's completions. That field may contain a result, an argument that the invocation did not have, or a
+/// copy of the invocation's value.
 struct ValueField {
-  std::string name = "value";  ///< in the file
-  bool has_results = false;    ///< the file has a field `result` for answers
+  std::string name = "value";  ///< the name of the field in the file
+  bool has_results = false;    ///< the file has a separate field `result`
 };
 
-/// Fills in the request, the key and the answer of each row from the call at its position, and spends the calls. The rows come with their
-/// process, status and line. Returns the errors; notes go to the builder's header. Precondition: options.object is set.
+/// Fills in the request, key and result of each operation `rows[i]` from its events `calls[i]`, moving the data out of `calls`. Returns the
+/// errors, and adds notes to the builder's header. Preconditions: the rows already have their process, status and line, and options.object
+/// is set.
 [[nodiscard]] std::vector<InputError> fill_rows(std::span<Operation> rows, std::span<Call> calls, const ValueField& field,
                                                 const ReadOptions& options, HistoryBuilder& builder);
 

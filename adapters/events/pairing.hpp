@@ -10,25 +10,26 @@
 #include "adapters/formats/recording/rising_ids.hpp"
 #include "checker/history/history.hpp"
 
-/// Which completion belongs to which invocation, for every format that writes the two as separate events (README.md).
+/// Matches completions with invocations, for every format that writes the two as separate events (README.md).
 ///
-/// A reader numbers its operations, keeps them itself and words the faults. An operation that is never completed is unknown.
-/// Cost: constant for each event. Readers call this for every line, so the common cases are inline and allocate nothing.
+/// The caller (the reader of a file format) numbers and stores the operations, and writes the error messages. An operation that never
+/// completes has an unknown outcome. Cost: O(1) per event. Readers call these classes for every line, so the common cases are inline and
+/// allocate nothing.
 namespace clio::events {
 
 inline constexpr std::uint32_t kNoOperation = std::numeric_limits<std::uint32_t>::max();
 
-/// What a format says about events that do not alternate.
+/// How a format treats a process whose invocations and completions do not alternate.
 struct Rules {
-  /// A process invokes an operation while its last one runs.
+  /// What happens if a process invokes an operation while its previous operation is still running.
   enum class Busy : std::uint8_t {
     refused,
-    abandons,  ///< the running operation stays unknown
+    abandons,  ///< the outcome of the running operation stays unknown
   };
-  /// A process completes an operation while none of its own runs.
+  /// What happens if a completion arrives for a process that has no running operation.
   enum class Orphan : std::uint8_t {
     refused,
-    allowed_at_first,  ///< until its first invocation, since the file may begin within a run
+    allowed_at_first,  ///< allowed until the process's first invocation, because the file may begin in the middle of a run
   };
   Busy busy = Busy::refused;
   Orphan orphan = Orphan::refused;
@@ -36,24 +37,26 @@ struct Rules {
 
 enum class Fault : std::uint8_t {
   none,
-  busy,       ///< an invocation came while another operation ran
+  busy,       ///< an invocation arrived while another operation was running
   orphan,     ///< a completion has no invocation
-  repeated,   ///< an id was invoked or completed before
-  ambiguous,  ///< a completion fits several invocations
+  repeated,   ///< the id was already invoked or completed
+  ambiguous,  ///< a completion matches several invocations
 };
 
-/// The operation that an event belongs to, or that stands in its way. An allowed orphan has neither a fault nor an operation.
+/// The result of matching an event. `operation` is the operation that the event belongs to or, if there is a Fault, the operation that the
+/// event conflicts with. If a completion has no invocation and Rules::orphan allows that, the result is Fault::none and kNoOperation.
 struct Match {
   Fault fault = Fault::none;
   std::uint32_t operation = kNoOperation;
 };
 
-/// A completion belongs to the operation that its process runs.
+/// Matches a completion with the operation that its process is running.
 class ByProcess {
  public:
   explicit ByProcess(Rules rules = {}) : rules_(rules) {}
 
-  /// The operation runs from now on, also after a fault, so that its completion causes no second one.
+  /// Marks the operation as running. It does so even if it returns a Fault, so that the operation's completion does not cause a second
+  /// Fault.
   Match invoke(std::int64_t process, std::uint32_t operation) {
     const std::uint32_t before = std::exchange(state_of(process), operation);
     return before < kIdle && rules_.busy == Rules::Busy::refused ? Match{Fault::busy, before} : Match{Fault::none, operation};
@@ -65,13 +68,13 @@ class ByProcess {
     return {state == kUnseen && rules_.orphan == Rules::Orphan::allowed_at_first ? Fault::none : Fault::orphan, kNoOperation};
   }
 
-  /// kNoOperation if the process runs none.
+  /// Returns the operation that the process is running, or kNoOperation.
   [[nodiscard]] std::uint32_t running(std::int64_t process) {
     const std::uint32_t state = state_of(process);
     return state < kIdle ? state : kNoOperation;
   }
 
-  /// Leaves all running operations unknown, as a crash does. Returns whether there were any.
+  /// Abandons all running operations, as a crash does, so their outcomes stay unknown. Returns true if there were any.
   bool abandon_all();
 
  private:
@@ -88,26 +91,26 @@ class ByProcess {
   std::unordered_map<std::int64_t, std::uint32_t> others_;
 };
 
-/// A completion belongs to the invocation with its id. An id is used once.
+/// Matches a completion with the invocation that has the same id. Each id may be used only once.
 class ById {
  public:
-  /// What is known of an id.
+  /// The state of one id.
   struct Entry {
     std::uint32_t operation = kNoOperation;
-    std::uint32_t completed_in = 0;  ///< the line; 0 while the operation runs
+    std::uint32_t completed_in = 0;  ///< the line of the completion; 0 while the operation is running
   };
 
-  /// Changes nothing on a fault.
+  /// Registers the operation under this id. Changes nothing if it returns a Fault.
   Match invoke(std::int64_t id, std::uint32_t operation) {
     return rising_.add(id, {.operation = operation}) != nullptr ? Match{Fault::none, operation} : invoke(Value(id), operation);
   }
   Match invoke(const Value& id, std::uint32_t operation);
 
-  /// What complete() would return, for a reader that looks at the operation before it accepts the completion.
+  /// Returns what complete() would return, so that a reader can inspect the operation before it accepts the completion.
   [[nodiscard]] Match running(std::int64_t id) const { return match_of(find(id)); }
   [[nodiscard]] Match running(const Value& id) const { return match_of(find(id)); }
 
-  /// Changes nothing on a fault. Precondition: `line` is not 0.
+  /// Marks the operation with this id as completed at `line`. Changes nothing if it returns a Fault. Precondition: `line` is not 0.
   template <class Id>
   Match complete(const Id& id, std::uint32_t line) {
     auto* const entry = const_cast<Entry*>(find(id));
@@ -116,7 +119,7 @@ class ById {
     return match;
   }
 
-  /// Null if the id was not invoked.
+  /// Returns null if the id was not invoked.
   [[nodiscard]] const Entry* find(std::int64_t id) const {
     const Entry* const entry = rising_.find(id);
     return entry != nullptr || others_.empty() ? entry : find(Value(id));
@@ -133,24 +136,24 @@ class ById {
   };
 
   recording::RisingIds<Entry> rising_;
-  std::unordered_map<Value, Entry, Hash> others_;  ///< ids that are no integers or did not rise
+  std::unordered_map<Value, Entry, Hash> others_;  ///< ids that are not integers, or not above all earlier ids
 };
 
-/// Events name neither a process nor an id, so a completion belongs to the only running operation that it fits.
+/// Matches a completion with the one running operation whose contents agree with it. Used for events without a process or an id.
 class ByContent {
  public:
   static constexpr std::size_t kRunningMax = 64;
 
   explicit ByContent(Rules rules = {}) : rules_(rules) {}
 
-  /// Fault::busy if kRunningMax operations run already.
+  /// Returns Fault::busy if kRunningMax operations are already running.
   Match invoke(std::uint32_t operation) {
     if (running_.size() == kRunningMax) return {Fault::busy, running_.front()};
     running_.push_back(operation);
     return {Fault::none, operation};
   }
 
-  /// `fits(operation)` says whether the completion may be that of the operation.
+  /// `fits(operation)` must return true if the completion may belong to that operation.
   template <class Fits>
   Match complete(const Fits& fits) {
     if (running_.empty() && rules_.orphan == Rules::Orphan::allowed_at_first) return {};
@@ -171,10 +174,11 @@ class ByContent {
   std::vector<std::uint32_t> running_;
 };
 
-/// Gives events times that keep their order. Intervals are closed, so a call that follows an answer at the same time moves one unit on.
+/// Assigns times that preserve the order of events. In a History, equal times count as concurrent, so an invocation that follows a response
+/// with the same time is moved one time unit later.
 class OrderedTimes {
  public:
-  /// The time of the next event, in the order of the file's times and then of positions.
+  /// Returns the time to use for the next event. Pass the events sorted by their time in the file, and then by position.
   Time next(Time time, bool answer) {
     if (time > now_) {
       now_ = time;
@@ -189,12 +193,12 @@ class OrderedTimes {
     return now_;
   }
 
-  /// Whether a call could not move on, because no greater time is left.
+  /// True if an invocation could not be moved because the time had reached its maximum.
   [[nodiscard]] bool exhausted() const { return exhausted_; }
 
  private:
   Time now_ = std::numeric_limits<Time>::min();
-  bool answered_ = false;  ///< at this time
+  bool answered_ = false;  ///< a response already has the time `now_`
   bool exhausted_ = false;
 };
 

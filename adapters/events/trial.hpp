@@ -11,36 +11,37 @@
 
 namespace clio::events {
 
-/// What a user's object does if a request is the first that it gets. Readers ask this where a file does not say what a value is.
+/// The result of a trial run of one request on a user-defined object, usually in its initial state. Readers use trial runs to decide
+/// whether an ambiguous value in a file is an argument or a result.
 struct Trial {
-  bool runs = false;  ///< the script raised no error; otherwise the rest means nothing
+  bool runs = false;  ///< the script raised no error; if false, the other fields are meaningless
   Value key;
-  std::vector<Value> answers;       ///< empty if the operation waits
-  std::vector<std::string> states;  ///< after it
+  std::vector<Value> answers;       ///< the possible results; empty if the operation blocks
+  std::vector<std::string> states;  ///< the possible states after the request
 
   friend bool operator==(const Trial&, const Trial&) = default;
 };
 
-/// What nil or an empty cell says in the place of an operation's answer.
+/// The meaning of a blank (nil, or an empty table cell) as the result of an operation.
 enum class Blank : std::uint8_t {
   nothing,     ///< the operation returns no value
-  unrecorded,  ///< it has answers, but files often leave them out: it says "ok", or is called like a change (add, acquire)
-  unclear,     ///< it has answers, which the file may lack or which were null
-  null,        ///< it reads, or null is one of its answers, as for taking from an empty queue
+  unrecorded,  ///< the result was probably not recorded; for operations that return "ok" or are named like an update (add, acquire)
+  unclear,     ///< the operation has a result, and the blank may mean either null or "not recorded"
+  null,        ///< the result is null; for reads, and for operations that can return null, such as a dequeue from an empty queue
 };
 
 class Trials {
  public:
-  /// The object is borrowed. `initial` is that of the history's header.
+  /// Borrows the object. `initial` is the initial value from the history's header.
   Trials(const UserObject& object, Value initial) : object_(object), server_(object.serve()), initial_(std::move(initial)) {}
 
   [[nodiscard]] Trial of(const std::string& operation, Value::Members arguments, const Value& process);
 
-  using States = std::map<Value, std::string>;  ///< by key
-  /// Runs the request after those that led to `states`, and updates them. If the script has a choice, it takes the first.
+  using States = std::map<Value, std::string>;  ///< the object's state for each key
+  /// Runs the request on `states` and updates them. If the script allows several outcomes, the first one is used.
   Trial next(States& states, const std::string& operation, Value::Members arguments, const Value& process);
 
-  /// The first request of a name decides.
+  /// Returns what a blank result means for this operation. The Blank is cached by operation name, so only the first call runs a trial.
   [[nodiscard]] Blank blank_of(const std::string& operation, const Value::Members& arguments, const Value& process);
 
  private:

@@ -12,10 +12,10 @@
 
 namespace clio {
 
-/// A file from when it was opened: others may write to it, replace it or delete it meanwhile.
+/// An open file, with the metadata that it had when it was opened. Other processes may modify, replace or delete the file afterwards.
 class OpenedFile {
  public:
-  /// The error says what the path is instead of a file that can be read.
+  /// Opens `path` for reading. If that fails or `path` is a directory, returns an error with the reason.
   [[nodiscard]] static Result<OpenedFile, InputError> open(const std::string& path);
 
   OpenedFile(OpenedFile&& other) noexcept;
@@ -23,16 +23,16 @@ class OpenedFile {
   ~OpenedFile();
 
   [[nodiscard]] int descriptor() const { return descriptor_; }
-  /// Whether it has a size and can be read anywhere; pipes, devices and files of /proc cannot.
+  /// True if the file has a known size and supports random access. False for pipes, devices and files in /proc.
   [[nodiscard]] bool has_size() const { return S_ISREG(as_opened_.st_mode) && as_opened_.st_size > 0; }
-  /// In bytes, when it was opened.
+  /// The size in bytes when the file was opened.
   [[nodiscard]] std::size_t size() const { return static_cast<std::size_t>(as_opened_.st_size); }
 
   enum class Meanwhile : std::uint8_t { same, grown };
-  /// Fills the memory with the file's first bytes as they were when it was opened. The error says that they are gone, or others now.
-  /// Precondition: has_size(), and the file was at least as large as the memory.
+  /// Fills `memory` with the file's first bytes as they were when it was opened. Returns an error if the file has since been truncated or
+  /// those bytes have changed. Precondition: has_size(), and `memory` is no larger than size().
   [[nodiscard]] Result<Meanwhile, InputError> read(std::span<char> memory) const;
-  /// Whether the file begins with these bytes now.
+  /// True if the file currently begins with `bytes`.
   [[nodiscard]] bool begins_with(std::span<const char> bytes) const;
 
  private:

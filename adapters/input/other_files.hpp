@@ -6,11 +6,11 @@
 
 namespace clio {
 
-/// The events of a run in Jepsen's store (jepsen.store): the same in three texts, the best one first.
+/// The three files in which Jepsen (jepsen.store) saves the events of a run, in order of preference.
 inline constexpr std::array<std::string_view, 3> kEventsOfRun{"history.edn", "history.txt", "jepsen.log"};
 
-/// What a file is that holds no history as it is, by what only such files begin with, and the command for it: an archive, or Jepsen's
-/// binary file of a whole test. Empty where nothing is known of it, and for every text.
+/// Detects archives and Jepsen's binary test files by their magic bytes. Returns an error message that says what kind of file this is and
+/// how to get the history from it. Returns an empty string for text files and for unknown binary files.
 [[nodiscard]] std::string about_other_file(std::string_view text, const std::string& path);
 
 }  // namespace clio

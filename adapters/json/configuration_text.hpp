@@ -8,10 +8,10 @@
 
 namespace clio {
 
-/// What a file holds that people write by hand, in UTF-8 however it was saved. The error names the file.
+/// Reads a configuration file and returns its text as UTF-8, even if it was saved as UTF-16 or UTF-32. An error message includes the path.
 [[nodiscard]] Result<std::string, std::string> configuration_text(const std::string& path);
 
-/// Where a text is not JSON and why, in words: "line 3: the text is not JSON: column 5: found ...". Nothing where it is.
+/// Returns a message such as "line 3: the text is not valid JSON: column 5: found ...", or nullopt if the text is valid JSON.
 [[nodiscard]] std::optional<std::string> json_fault(std::string_view text);
 
 }  // namespace clio

@@ -6,12 +6,12 @@
 
 namespace clio {
 
-/// Reads a JSON text into `tree` at simdjson's speed; parse_json() tries this first.
-/// False for every text that parse_json() refuses, and for a few rare ones that it takes; then `tree` holds rubbish.
-/// Checks UTF-8 itself, and needs no padding behind the text.
+/// The fast path of parse_json(): parses the text into `tree` with simdjson. Validates UTF-8, and needs no padding after the text. Returns
+/// false for every text that parse_json() rejects, and also for a few rare valid texts, which need the slow path. `tree` is then
+/// unspecified.
 [[nodiscard]] bool parse_json_fast(std::string_view text, Json& tree);
 
-/// The other half of parse_json(): it takes all JSON, and words the faults.
+/// The slow path of parse_json(). It accepts all valid JSON and produces the error messages.
 [[nodiscard]] Result<Json, JsonFault> parse_json_carefully(std::string_view text);
 
 }  // namespace clio

@@ -7,13 +7,13 @@
 
 namespace clio {
 
-// The one door to nlohmann's parser for text from outside. That parser takes any depth, but copying, comparing and printing a tree recurse,
-// so a deep tree overflows the stack. Tested by tests/adapters/shallow_json_test.cpp.
+// Always use this file to parse external text with nlohmann's JSON library. The library parses any depth, but it copies, compares and
+// prints trees recursively, so a deep tree overflows the stack. Tested by tests/adapters/shallow_json_test.cpp.
 
-/// Far more than any file of Clio's needs.
+/// The maximum nesting depth, far more than any of Clio's files needs.
 inline constexpr std::size_t kJsonTreeDepthMax = 128;
 
-/// The position of the first bracket that opens more than kJsonTreeDepthMax levels, if there is one.
+/// Returns the position of the first bracket that is nested deeper than kJsonTreeDepthMax, if there is one.
 [[nodiscard]] inline std::optional<std::size_t> first_too_deep(std::string_view text) {
   std::size_t depth = 0;
   bool in_string = false;
@@ -28,8 +28,8 @@ inline constexpr std::size_t kJsonTreeDepthMax = 128;
   return std::nullopt;
 }
 
-/// Parses as nlohmann's `Tree` does, with the same further arguments. A text that is nested too deeply fails like one that is cut off
-/// there.
+/// Calls nlohmann's `Tree::parse`, forwarding `arguments`. If the text is nested too deeply, parsing fails as if the text ended at the
+/// first bracket that exceeds the limit.
 template <class Tree, class... Arguments>
 [[nodiscard]] Tree parse_shallow(std::string_view text, Arguments&&... arguments) {
   return Tree::parse(text.substr(0, first_too_deep(text).value_or(text.size())), std::forward<Arguments>(arguments)...);

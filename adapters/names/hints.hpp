@@ -8,47 +8,48 @@
 
 namespace clio::names {
 
-// Words with several meanings. They support a suggestion, or decide whether Clio asks.
+// Heuristics for ambiguous column names and values. Clio uses them only to suggest a column mapping (--columns), or to decide whether the
+// user must provide one.
 
-/// Whether a column of this name often holds the field.
+/// True if a column with this name often has the meaning `field`.
 [[nodiscard]] bool hints_at(std::string_view column, Field field);
 
-/// Whether a column of this name may hold the condition of a write, such as if_match or expectedVersion.
+/// True if a column with this name may contain the condition of a write, such as if_match or expectedVersion.
 [[nodiscard]] bool hints_at_condition(std::string_view column);
 
-/// Whether a column of this name may say that a write had an effect, such as applied or rows_affected.
+/// True if a column with this name may indicate that a write took effect, such as applied or rows_affected.
 [[nodiscard]] bool hints_at_effect(std::string_view column);
 
-/// Whether a column of this name may say how operations ended, such as mysql_errno or commit_status.
+/// True if a column with this name may contain the outcomes of operations, such as mysql_errno or commit_status.
 [[nodiscard]] bool hints_at_outcomes(std::string_view column);
 
-/// Whether the name ends like that of an error code, such as mysql_errno or pgcode, but not error_count.
+/// True if the column name ends like the name of an error code. For example, mysql_errno and pgcode match, but error_count does not.
 [[nodiscard]] bool hints_at_error_code(std::string_view column);
 
-/// Whether a text has several words in small letters, as a message has and a tag such as "INSERT 0 1" has not.
+/// True if `text` looks like a message, because it has several lower-case words. False for a command tag such as "INSERT 0 1".
 [[nodiscard]] bool is_message(std::string_view text);
 
-/// Whether an error is about something else than a key, as in "no such host".
+/// True if an error message is about the infrastructure rather than about a key, such as "no such host".
 [[nodiscard]] bool is_about_the_system(std::string_view text);
 
 struct EventInName {
   std::optional<Outcome> event;
   std::string rest;
 };
-/// Splits a name such as put_done or RequestSent into the event that its parts name, and its other parts.
+/// Splits a name into an event type and the remaining text. For example, put_done gives Outcome::ok and "put".
 [[nodiscard]] EventInName event_in(std::string_view name);
 
-/// Whether a text sounds like an error, such as "deadlock detected" or ErrWrongLeader.
+/// True if `text` looks like an error, such as "deadlock detected" or ErrWrongLeader.
 [[nodiscard]] bool hints_at_error(std::string_view text);
 
-/// Whether an error says that the client got no answer.
+/// True if an error means that the client received no response.
 [[nodiscard]] bool says_no_answer(std::string_view text);
 
-/// Whether a text in a column of errors says that there was none. JavaScript and Go print a real error as {}.
+/// True if a value in an error column means "no error". False for {}, which is how JavaScript and Go print a real error.
 [[nodiscard]] bool says_no_error(std::string_view text);
 
-/// Clio's word for the operation or statement that a part of this name stands for, such as "read" for getItem. Empty if no part or
-/// several do, or if another part may change its meaning, as in put_if_absent.
+/// Guesses an operation or statement from the words in `name`, such as "read" for getItem. Exactly one of the words must suggest an
+/// operation; otherwise the result is empty. It is also empty if another word may change the meaning, as in put_if_absent.
 [[nodiscard]] std::string_view hinted_operation(std::string_view name);
 
 }  // namespace clio::names

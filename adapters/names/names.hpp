@@ -17,7 +17,7 @@ struct ReadOptions;
 
 namespace clio::names {
 
-/// What a column of a table, a member of a JSON object or a field of an event can hold.
+/// The meaning of a table column, or of a field in a JSON object or an event.
 enum class Field : std::uint8_t {
   process,
   op,
@@ -31,113 +31,120 @@ enum class Field : std::uint8_t {
   txn,
   node,
   version,   // as in the native format
-  result,    ///< the answer, where `value` holds what was given
-  type,      ///< where rows are events: which of an operation's events a row is
-  time,      ///< of an event
-  error,     ///< a text where something went wrong
-  ignore,    ///< nothing that Clio needs
-  duration,  ///< from the call to the return
+  result,    ///< the returned value, in files that use `value` for the argument
+  type,      ///< the type of event (invocation or completion), if rows are events
+  time,      ///< the time of an event
+  error,     ///< an error message or code
+  ignore,    ///< data that Clio does not need
+  duration,  ///< the time between the call and the return
 };
 inline constexpr std::size_t kFields = 18;
 
-/// What an event or a status says.
+/// The meaning of an event type or a status.
 enum class Outcome : std::uint8_t { invoke, ok, fail, unknown };
 
-/// What the mapping says of a column's cells that spell a number or null in an unusual way, such as 1.10 or None.
+/// How to interpret cells that look like a number or null in an unusual spelling, such as 1.10 or None. The user sets this per column, with
+/// --columns.
 enum class Spelling : std::uint8_t {
-  exact,  ///< they are strings
-  loose,  ///< they are that number, or null
+  exact,  ///< keep the cell as a string
+  loose,  ///< convert the cell to the number or to null
 };
 
-/// What the level of a log's line says of its operation.
+/// The severity of a log line. A high severity may mean that the logged operation failed.
 enum class Level : std::uint8_t { harmless, warning, serious };
 
-[[nodiscard]] std::string_view name_of(Field field);  ///< Clio's word: response is "return"
+[[nodiscard]] std::string_view name_of(Field field);  ///< the name used in --columns; Field::response is "return"
 [[nodiscard]] std::string_view name_of(Outcome outcome);
-/// Whether this is Clio's word for a field.
+/// True if `word` is the name of a Field, as returned by name_of().
 [[nodiscard]] bool is_field_name(std::string_view word);
 
-/// The text with ASCII's characters in the place of those in full width, as East Asian keyboards write them; nothing where it has none.
+/// Replaces full-width characters, as typed on East Asian keyboards, with ASCII. Returns nullopt if `text` has none.
 [[nodiscard]] std::optional<std::string> half_width(std::string_view text);
 
-/// A guess at what a word for an operation means that nobody knows: "read" or "write". Only for programs of earlier releases.
+/// Guesses whether an unknown operation name means "read" or "write". Kept only for programs written against earlier releases.
 [[nodiscard]] std::string_view likely_operation(std::string_view word);
 
-/// Whether a column of this name says where somebody ran, or where something was asked: host, pod, region.
+/// True if a column with this name identifies the location of a client or a server, such as host, pod or region.
 [[nodiscard]] bool names_a_place(std::string_view column);
-/// Whether every place counts anew what a column of this name holds: threads, connections.
+/// True if a column with this name contains ids that are unique only within one host, pod or region, such as thread or connection ids.
 [[nodiscard]] bool counts_at_each_place(std::string_view column);
-/// Whether a column of this name holds the levels of a log's lines, and whether a level says that something went wrong.
+/// names_a_level() is true if a column with this name contains log levels. is_serious() is true if a level indicates an error.
 [[nodiscard]] bool names_a_level(std::string_view column);
 [[nodiscard]] bool is_serious(std::string_view level);
-/// Nothing for an unknown word, and for a number on which logs disagree: 40 is a warning for pino and an error for Python.
+/// Parses a log level. Returns nullopt for an unknown level, and for a number whose meaning depends on the logging library: 40 is a warning
+/// in pino and an error in Python.
 [[nodiscard]] std::optional<Level> level_of(std::string_view word);
-/// Whether a message has a word such as "timeout" or "failed", or is an outcome other than ok.
+/// True if `text` reports a problem: it contains a word such as "timeout" or "failed", or it names the outcome fail or unknown.
 [[nodiscard]] bool tells_of_trouble(std::string_view text);
-/// Whether an error may only say that a key or an element is not there.
+/// True if an error may simply mean that a key or an element does not exist.
 [[nodiscard]] bool says_not_found(std::string_view text);
 
-/// A word as it is compared: its letters (lower case), digits and non-ASCII characters. "Start-Time" and "start_time" are one word.
+/// Normalises a name for comparison: converts letters to lower case, and removes all ASCII characters other than letters and digits. For
+/// example, "Start-Time" and "start_time" both become "starttime".
 [[nodiscard]] std::string plain_word(std::string_view word);
 
-/// What the words of people's files mean: first what ReadOptions::columns says, then words with only one meaning, in any letter case.
+/// Translates the column names, operation names and outcomes in a user's file into Clio's terms. The user's mapping (--columns, stored in
+/// ReadOptions::columns) takes precedence. Other names are recognised, in any letter case, if they are well known and unambiguous.
 ///
 ///     Names names({.columns = {{"process", "who"}, {"write", "save"}}});
-///     const auto who = names.field("who");           // process, as the mapping says
-///     const auto client = names.field("Client_ID");  // process, as everybody says
+///     const auto who = names.field("who");           // process, from the mapping
+///     const auto client = names.field("Client_ID");  // process, a well-known name
 ///     const auto save = names.operation("save");     // write
-///     const auto colour = names.field("colour");     // nothing: nobody knows
+///     const auto colour = names.field("colour");     // nullopt: an unknown name
 ///
-/// The file's words in the mapping are compared exactly first, then as plain words. Cost of a look-up: below a microsecond; keep the answer
-/// for words that repeat.
+/// Names in the mapping are matched exactly first, and then by plain_word(). A lookup costs less than a microsecond; cache the result for
+/// names that repeat.
 class Names {
  public:
   explicit Names(const ReadOptions& options);
 
-  /// Why the mapping is none, or an empty string: it maps a word that Clio does not have, or gives an operation or an outcome of the file
-  /// two meanings.
+  /// Returns an error message if the mapping is invalid, and otherwise an empty string. A mapping is invalid if it uses a name that Clio
+  /// does not define, or if it maps the same value in the file to two different operations or outcomes.
   [[nodiscard]] const std::string& wrong() const { return wrong_; }
 
   [[nodiscard]] std::optional<Field> field(std::string_view word) const;
-  /// Where the options name a user's object: Kind::call for what it has.
+  /// Returns the kind of operation that `word` names. All operations of a user-defined object have the kind Kind::call.
   [[nodiscard]] std::optional<Kind> operation(std::string_view word) const;
-  /// The operation of that object which a word means, in any letter case, or by another name that everybody knows. Precondition: there is
-  /// an object.
+  /// Returns the operation of the user-defined object that `word` refers to, ignoring letter case and accepting well-known synonyms.
+  /// Precondition: the options specify an object.
   [[nodiscard]] std::optional<std::string> call(std::string_view word) const;
-  /// Whether that object asks for a member of this name, which then is one, whatever it means elsewhere.
+  /// True if the object's script reads a request field with this name. A column with this name is then passed to the script, even if the
+  /// name usually means something else.
   [[nodiscard]] bool is_member(std::string_view word) const;
-  /// Which part of a scan's request a column holds: "from", "to", "prefix", "limit", "where" or "descending".
+  /// Returns the scan parameter that this column name stands for, if any: "from", "to", "prefix", "limit", "where" or "descending".
   [[nodiscard]] std::optional<std::string> part_of_scan(std::string_view column) const;
-  /// "begin", "commit" or "rollback" if the mapping gives the word that meaning, and otherwise the word.
+  /// Returns "begin", "commit" or "rollback" if `word` is mapped to one of them, and otherwise `word` itself.
   [[nodiscard]] std::string_view statement(std::string_view word) const;
   [[nodiscard]] std::optional<Outcome> outcome(std::string_view word) const;
-  /// The same in a column of outcomes, where a number can be a code of HTTP: 200 went well, and after 503 nobody knows.
+  /// Like outcome(), but for a status column, so it also accepts HTTP status codes: 200 means ok, and 503 means unknown.
   [[nodiscard]] std::optional<Outcome> status(std::string_view word) const;
 
-  /// Whether the mapping names this word itself.
+  /// True if the user's mapping explicitly lists `word` as a field, an operation or an outcome, respectively.
   [[nodiscard]] bool maps_field(std::string_view word) const { return find(fields_, word) != nullptr; }
   [[nodiscard]] bool maps_operation(std::string_view word) const {
     return find(operations_, word) != nullptr || find(calls_, word) != nullptr;
   }
   [[nodiscard]] bool maps_outcome(std::string_view word) const { return find(outcomes_, word) != nullptr; }
-  /// Whether the mapping has entries that only tables take (adapters/table/rules.hpp).
+  /// True if the mapping has rules, which are entries such as cas.value=new that are valid only for tables (adapters/table/rules.hpp).
   [[nodiscard]] bool has_rules() const { return has_rules_; }
-  /// Whether the user's object lists an operation of exactly this name.
+  /// True if the user-defined object has an operation with exactly this name.
   [[nodiscard]] bool has_operation(const std::string& name) const;
-  /// The unit of the times in a column: what the mapping says (call_ms=start), else what its name ends with (see below).
+  /// Returns the time unit of a column. The unit comes from the mapping (call_ms=start) or, failing that, from the suffix of the column's
+  /// name (see the free function unit_of()).
   [[nodiscard]] std::optional<int> unit_of(std::string_view column) const;
-  /// The file's words that the mapping gives a field.
+  /// Returns the column names that are mapped to `field`.
   [[nodiscard]] const std::vector<std::string>& columns_of(Field field) const { return columns_[static_cast<std::size_t>(field)]; }
-  /// Whether the mapping names a member of this member, as input.key does of input.
+  /// True if the mapping refers to a field nested inside `member`. For example, key=input.key refers to a field inside "input".
   [[nodiscard]] bool maps_inside(std::string_view member) const;
-  /// Whether the mapping says that no read's result is an outcome (answer=COLUMN).
+  /// True if the mapping has an entry answer=COLUMN. That entry declares that a read's result in the column is always a stored value, even
+  /// if it looks like an outcome such as "pending".
   [[nodiscard]] bool has_only_answers() const { return only_answers_; }
   [[nodiscard]] std::optional<Spelling> spelling_of(std::string_view column) const;
-  /// The columns that the mapping calls exact or loose.
+  /// Returns the columns that are mapped as `exact` or `loose`.
   [[nodiscard]] std::vector<std::string> spelled_columns() const;
 
  private:
-  /// By the file's word.
+  /// Maps a column name or a value in the file to its meaning.
   template <class Meaning>
   using Mapping = std::map<std::string, Meaning, std::less<>>;
 
@@ -146,7 +153,8 @@ class Names {
   template <class Meaning>
   void add(Mapping<Meaning>& mapping, const std::string& clio, const std::vector<std::string>& words, Meaning meaning);
 
-  Mapping<Field> fields_;  ///< the first field of each word: one column may hold two, such as both times
+  /// The field that each column is mapped to. If a column is mapped to two fields, such as call and return, only the first is stored.
+  Mapping<Field> fields_;
   std::array<std::vector<std::string>, kFields> columns_;
   Mapping<int> units_;
   Mapping<Kind> operations_;
@@ -156,11 +164,11 @@ class Names {
   std::string wrong_;
   Mapping<Spelling> spellings_;
   bool only_answers_ = false, has_rules_ = false;
-  std::vector<std::string> in_rules_;  ///< the columns and words that they name
+  std::vector<std::string> in_rules_;  ///< the columns and values that the rules refer to
 };
 
-/// The unit that a name ends with, as the power of ten of its parts in a second: 3 for "start_ms" and "Start (ms)"; nothing where it names
-/// none.
+/// Returns the time unit in the suffix of `name`, or nullopt if there is none. A result of n means 10^-n seconds, so "start_ms" and "Start
+/// (ms)" give 3.
 [[nodiscard]] std::optional<int> unit_of(std::string_view name);
 
 }  // namespace clio::names

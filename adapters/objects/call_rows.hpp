@@ -10,26 +10,26 @@
 
 namespace clio {
 
-/// Where lines have what an operation was answered, if not in "result": of read, dequeue and pop in "value", of contains and cas in
-/// "success", as with built-in objects.
+/// Returns the name of the field that contains the operation's result in the native format. As with built-in objects, the field is "value"
+/// for read, dequeue and pop, and "success" for contains and cas. For all other operations it is "result".
 [[nodiscard]] std::string_view answer_member(std::string_view operation);
-/// What is wrong with an operation that the object does not have.
+/// Returns the error message for an operation that the object does not have.
 [[nodiscard]] std::string unknown_operation(const UserObject& object, std::string_view name);
 
-/// Why an operation of this name cannot be a final read.
+/// Returns the part of an error message that explains why the operation `name` cannot be a final read.
 [[nodiscard]] std::string not_a_read(const UserObject& object, std::string_view name);
 
-/// Makes a history's rows of what was asked of a user's object, for every reader.
-/// A request's `"final":true` marks a final read. It stays in the request only if the object may read that member.
+/// Turns requests that were sent to a user-defined object into rows (operations) of a history. The readers of all formats use this class.
+/// `"final":true` in a request marks a final read. The field is removed from the request unless the object's script may read it.
 class CallRows {
  public:
   explicit CallRows(std::shared_ptr<const UserObject> object);
 
-  /// Fills in what was asked, of which key, and the answer, if there is one. `request`: all that was asked, without the operation's name.
-  /// Answers what is wrong, or an empty string.
+  /// Sets the row's request, key and result (if any). `request` contains all request fields except the operation's name. Returns an error
+  /// message, or an empty string.
   [[nodiscard]] std::string fill(Operation& row, const std::string& operation, Value::Members request, std::optional<Value> answer,
                                  const Value& process, HistoryBuilder& builder);
-  /// The same for a request that is an object already, with the operation's name as its member `op`.
+  /// Like the overload above, for a request that is already an object, with the operation's name in the field `op`.
   [[nodiscard]] std::string fill(Operation& row, Value request, std::optional<Value> answer, const Value& process, HistoryBuilder& builder);
 
  private:
@@ -37,7 +37,7 @@ class CallRows {
 
   std::shared_ptr<const UserObject> object_;
   std::unique_ptr<UserObject::Server> server_;
-  std::optional<bool> reads_final_;  ///< whether the object may read the member "final"; found out at the first mark
+  std::optional<bool> reads_final_;  ///< whether the object may read the field "final"; computed at the first final read
 };
 
 }  // namespace clio

@@ -11,14 +11,15 @@ struct lua_State;
 
 namespace clio::lua {
 
-/// Finds the tables outside the state whose identity matters to a script: it compares them with `==` or `~=`, as in `state.owner == FREE`,
-/// or uses them as keys. A state holds only copies, so storing such a table would silently change what the script does.
+/// Finds the Lua tables whose identity matters to a script, and that are not part of the object's state. These are tables that the script
+/// compares with `==` or `~=`, as in `state.owner == FREE`, or uses as keys. Such a table must not be stored in the state: the state is
+/// copied between operations, and the copy would no longer equal the original.
 class ComparedTables {
  public:
   explicit ComparedTables(std::string_view script);
 
-  /// Searches the script's globals, which are on top of the stack, and the variables that its functions share. What it finds is never
-  /// collected, so no other table gets the same address. May raise a Lua error.
+  /// Searches the script's globals and the upvalues of its functions. The table of globals must be on top of the stack. The tables found
+  /// are protected from garbage collection, so their addresses stay unique. May raise a Lua error.
   void find(lua_State* state);
   /// The tables' addresses, with their names in the script.
   [[nodiscard]] std::map<const void*, std::string> found() && { return std::move(found_); }
@@ -27,10 +28,10 @@ class ComparedTables {
   void visit(lua_State* state, std::size_t name_begin, int depth);
   void keep(lua_State* state, int index, std::size_t name_begin, const char* prefix);
 
-  std::set<std::string, std::less<>> compared_;  ///< such as FREE and Phase.IDLE
+  std::set<std::string, std::less<>> compared_;  ///< the names that the script compares, such as FREE and Phase.IDLE
   std::set<const void*> visited_;
   std::map<const void*, std::string> found_;
-  std::string names_;  ///< ends with the name of what is being visited
+  std::string names_;  ///< a stack of names; the last is the name of the value being visited
 };
 
 }  // namespace clio::lua

@@ -11,11 +11,11 @@ struct lua_Debug;
 
 namespace clio::lua {
 
-/// A Lua state whose memory is limited to kMemoryMax, and whose steps are limited in instructions and in processor time. A step that
-/// passes a limit raises a Lua error. One thread at a time may use it.
+/// A Lua interpreter with resource limits. Its memory is limited to kMemoryMax. Each step (the work between two calls of begin_step()) has
+/// a limit on instructions and on CPU time, and raises a Lua error if it exceeds either. Only one thread may use the interpreter at a time.
 class Interpreter {
  public:
-  /// The most rounds that a loop inside one library call may take. No table within the memory limit is that long.
+  /// The maximum number of loop iterations within one library call. No table that fits in the memory limit has that many elements.
   static constexpr std::uint64_t kRoundsMax = 40'000'000;
 
   /// Throws std::bad_alloc.
@@ -25,9 +25,9 @@ class Interpreter {
   Interpreter& operator=(const Interpreter&) = delete;
 
   [[nodiscard]] lua_State* state() const { return state_; }
-  /// Starts the limits on time anew.
+  /// Resets the limits on instructions and CPU time for a new step.
   void begin_step() { step_ = {}; }
-  /// A library function calls this before a loop of so many rounds, which Lua cannot interrupt. Raises an error if they are too many.
+  /// Library functions call this before a loop of `rounds` iterations that Lua cannot interrupt. Raises an error if a limit is exceeded.
   static void expect_rounds(lua_State* state, std::uint64_t rounds);
 
  private:
@@ -51,7 +51,7 @@ class Interpreter {
 
   Pool pools_[kPools] = {Pool(16), Pool(32), Pool(64), Pool(128), Pool(256), Pool(512)};
   std::size_t used_ = 0;
-  std::size_t used_at_hook_ = 0;  ///< when the hook's period was chosen
+  std::size_t used_at_hook_ = 0;  ///< the value of used_ when set_hook() last ran
   Step step_;
   lua_State* state_ = nullptr;
 };

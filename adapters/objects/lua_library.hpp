@@ -6,9 +6,9 @@ namespace clio::lua {
 
 class StateText;
 
-/// Opens the part of Lua's library that scripts may use, and adds `null` and `unordered`. Every function gives the same result each time
-/// and keeps the limits of the Interpreter that owns `state`. `writer` is borrowed for tostring(), and must not be in use while a script
-/// runs. May raise a Lua error.
+/// Loads the subset of Lua's standard library that scripts may use, and adds Clio's constant `null` and function `unordered`. Every
+/// function is deterministic and respects the limits of the Interpreter that owns `state`. tostring() uses `writer`, so nothing else may
+/// use `writer` while a script runs. May raise a Lua error.
 void open_library(lua_State* state, StateText& writer);
 
 }  // namespace clio::lua

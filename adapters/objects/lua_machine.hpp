@@ -16,21 +16,21 @@ namespace clio::lua {
 
 class Interpreter;
 
-/// One Lua interpreter that has run an object's text, and answers for it. It keeps nothing from one question to the next.
+/// Loads an object's Lua script and executes its operations. The result of a call never depends on earlier calls.
 class Machine final : public UserObject::Server {
  public:
-  /// Throws UserObjectError where the text is wrong. Both are borrowed.
+  /// Throws UserObjectError if the script is invalid. Both arguments must outlive the machine.
   Machine(const std::string& file, const std::string& text);
   ~Machine() override;
   Machine(const Machine&) = delete;
   Machine& operator=(const Machine&) = delete;
 
   [[nodiscard]] const std::vector<std::string>& operations() const { return operations_; }  ///< sorted
-  [[nodiscard]] const std::vector<std::string>& reads() const { return reads_; }            ///< of these, sorted
-  /// Whether operations are told their process.
+  [[nodiscard]] const std::vector<std::string>& reads() const { return reads_; }            ///< the read-only operations, sorted
+  /// True if operations receive the calling process as `op.process`.
   [[nodiscard]] bool asks_who() const { return asks_who_; }
 
-  /// Whether an operation may have a choice.
+  /// True if an operation may call the Lua function choose(), which makes the operation nondeterministic.
   [[nodiscard]] bool chooses() const { return chooses_; }
 
   std::string initial(const Value& key, const Value& given) override;
@@ -40,8 +40,9 @@ class Machine final : public UserObject::Server {
   std::string text_of(std::string_view state) override;
   [[nodiscard]] std::string describe(const UserObject::Call& call);
   Value key_of(const UserObject::Call& call) override;
-  /// Whether the text says what clients ask for, and what that is; null: nothing now. choose() takes one of so many arguments as `draw`
-  /// says.
+  /// has_workload() is true if the script defines the Lua function `workload`. workload() calls that function and returns the client's next
+  /// request, or null if the client has nothing to send now. `draw` makes the random choices: when the Lua code calls choose() with n
+  /// arguments, choose() returns the argument at index draw(n).
   [[nodiscard]] bool has_workload() const { return has_workload_; }
   [[nodiscard]] Value workload(const Value& client, const std::function<std::size_t(std::size_t)>& draw);
 
@@ -51,21 +52,21 @@ class Machine final : public UserObject::Server {
   };
   struct Word {
     std::string text;
-    int at = -2;  ///< in the registry; LUA_NOREF: not there yet
+    int at = -2;  ///< a reference into Lua's registry; LUA_NOREF if not stored yet
   };
   struct Function {
-    int at = -1;  ///< in the registry; LUA_REFNIL: there is none
+    int at = -1;  ///< a reference into Lua's registry; LUA_REFNIL if there is no function
     bool takes_request = true, only_reads = false;
-    bool leaves_request = false;  ///< as it is, so that it can be given again
-    bool leaves_state = false;    ///< its source shows that it changes no table
+    bool leaves_request = false;  ///< the function does not modify its request table, so the table can be reused
+    bool leaves_state = false;    ///< the source code shows that the function modifies no table
     std::size_t calls = 0;
     NullArguments nulls = {};
     [[nodiscard]] bool to_be_asked_twice();
   };
   struct Asked {
-    const Value* last = nullptr;  ///< which request was asked last
+    const Value* last = nullptr;  ///< the address of the most recent request
     Value request, process;
-    int at = -2;  ///< its table in the registry; LUA_NOREF: not there yet
+    int at = -2;  ///< the registry reference of the request's table; LUA_NOREF if not stored yet
   };
 
   static int choose(lua_State* state);
@@ -74,10 +75,10 @@ class Machine final : public UserObject::Server {
   void note_operations();
   void study_operations();
   void freeze();
-  /// Calls body() so that it may raise Lua errors, which are thrown as UserObjectError.
+  /// Calls body() in protected mode, and converts Lua errors to UserObjectError.
   template <class Body>
   void guarded(std::string_view operation, Body&& body);
-  /// The same within the time limit of the last call.
+  /// Like guarded(), but does not reset the limits: body() gets only the instructions and CPU time that the previous call left.
   template <class Body>
   void guarded_again(std::string_view operation, Body&& body);
   [[noreturn]] void fail(std::string_view operation);
@@ -104,16 +105,18 @@ class Machine final : public UserObject::Server {
   const bool asks_who_, chooses_;
   NullArguments nulls_of_key_, nulls_of_describe_;
   std::vector<std::string> operations_, reads_;
-  std::vector<Function> functions_;  ///< of the operations, and one for all that it lacks
+  std::vector<Function> functions_;  ///< one per operation, plus one for all unknown operations
   std::vector<Choice> choices_;
   std::array<Word, 32> words_;
   std::vector<Asked> asked_;
-  int functions_at_ = 0, left_at_ = 0;  ///< in the registry
+  int functions_at_ = 0, left_at_ = 0;  ///< registry references
   std::size_t chosen_ = 0;
   bool choosing_ = false, tells_keys_ = false, describes_ = false, has_workload_ = false;
-  bool taken_ = false;                                             ///< the state pushed last was that table
-  bool left_ = false;                                              ///< the table of `written_` is still there
-  const std::function<std::size_t(std::size_t)>* draw_ = nullptr;  ///< while the workload is asked
+  /// True if push_state() reused the state table of the previous call, which is cached in Lua's registry at `left_at_`.
+  bool taken_ = false;
+  /// True if that cached table still matches the serialized state in `written_`.
+  bool left_ = false;
+  const std::function<std::size_t(std::size_t)>* draw_ = nullptr;  ///< set only while workload() runs
   StateText states_;
   std::string written_, told_;
 };

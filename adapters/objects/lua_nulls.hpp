@@ -10,25 +10,26 @@
 
 namespace clio::lua {
 
-/// What a member of an operation means to a script when the history has null there. Many programs write null for an argument that was not
-/// given; but null is also a value that a store can hold, and Lua's `if` takes it for true. The script says which is meant.
+/// Decides whether a null field in a request is passed to the Lua script as Clio's constant `null` or as Lua's nil. Many programs write
+/// null for an omitted argument, but null can also be a stored value. The difference matters because Lua's `if` treats `null` as true. The
+/// meaning is inferred from how the script uses the field.
 class NullArguments {
  public:
   enum class Meaning : std::uint8_t {
-    value,   ///< the script compares it with `null`, or never tests whether it is there
-    absent,  ///< the script tests whether it is there: `if op.ttl then`, `op.ttl or 10`, `op.ttl == nil`
-    unclear  ///< the script tests a field that may be this member, or compares the member with a part of the state that may be nil
+    value,   ///< null is a value: the script compares the field with `null`, or never tests whether it is present
+    absent,  ///< null means omitted: the script tests whether the field is present, as in `if op.ttl then`, `op.ttl or 10`, `op.ttl == nil`
+    unclear  ///< the script tests a table entry that may be a copy of the field, or compares the field with state that may be nil
   };
 
   NullArguments() = default;
-  /// The meanings for the global function `function`. What the other `operations` do with their own arguments does not count.
-  /// `parameters`: the names that the script's functions give to the operation.
+  /// Analyses how the global function named `function` uses its request. The other functions in `operations` are ignored, because they have
+  /// their own requests. `parameters` lists the variable names that the script uses for a request, such as "op".
   NullArguments(std::string_view script, std::string_view function, std::span<const std::string> operations,
                 std::set<std::string_view> parameters);
 
-  /// Of a member of the operation itself.
+  /// Returns the meaning of null in a top-level field of the request.
   [[nodiscard]] Meaning of_member(std::string_view name) const;
-  /// Of a member of an object inside the operation.
+  /// Returns the meaning of null in a field of an object nested in the request.
   [[nodiscard]] Meaning of_inner_member(std::string_view name) const;
 
  private:

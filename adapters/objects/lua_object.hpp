@@ -10,9 +10,10 @@
 
 namespace clio {
 
-/// Makes an object of a Lua text (docs/objects.md): one function for each operation, which does what a single correct server would do.
-/// `file` is the text's name in messages; without its folder and ending it is the object's. Runs the text once, and answers what is wrong
-/// with it. The text reaches no files, clocks or network, and has limits on time and memory.
+/// Creates an object from a Lua script (docs/objects.md). The script has one function per operation, which specifies how a single correct
+/// server executes the operation. `file` identifies the script in messages, and its base name without the extension becomes the object's
+/// name. The script is run once here, and an error is returned if it is invalid. It cannot access files, clocks or the network, and its
+/// time and memory are limited.
 [[nodiscard]] Result<std::shared_ptr<const UserObject>, InputError> lua_object(std::string_view file, std::string text);
 
 }  // namespace clio

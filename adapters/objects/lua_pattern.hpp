@@ -9,14 +9,17 @@ namespace clio::lua {
 /// A call of string.find, match, gmatch or gsub.
 struct PatternSearch {
   std::string_view subject, pattern;
-  std::size_t start = 0;      ///< offset in the subject
-  std::uint64_t matches = 1;  ///< the search ends after so many
-  bool anchors = true;        ///< a ^ in front is an anchor, as in all but gmatch
-  bool plain = false;         ///< the pattern is an ordinary string
-  std::uint64_t escapes = 0;  ///< how many % gsub goes through for each match; they may stand for nothing, so memory does not bound them
+  std::size_t start = 0;      ///< the offset in `subject` at which the search starts
+  std::uint64_t matches = 1;  ///< the search stops after this many matches
+  bool anchors = true;        ///< a leading ^ is an anchor; false only for gmatch
+  bool plain = false;         ///< the pattern is literal text, without special characters
+  /// The number of % escapes in gsub's replacement string. They cost time at every match even if they expand to nothing, so the memory
+  /// limit alone does not bound that time.
+  std::uint64_t escapes = 0;
 };
 
-/// About how many characters Lua compares in this search. Counting stops soon after `limit`, and where Lua would raise an error.
+/// Estimates how many character comparisons Lua needs for this search. Stops counting soon after the count exceeds `limit`, or at the point
+/// where Lua would raise an error.
 [[nodiscard]] std::uint64_t rounds_of(const PatternSearch& search, std::uint64_t limit);
 
 }  // namespace clio::lua

@@ -3,26 +3,27 @@
 #include <cstddef>
 #include <string_view>
 
-/// What an object's text says of its operations before anybody runs it. All of it errs on the safe side.
+/// Static analysis of an object's script. All results are conservative.
 namespace clio::lua {
 
-/// Whether they may call choose().
+/// True if an operation may call the Lua function choose(), which makes the operation nondeterministic.
 [[nodiscard]] bool may_choose(std::string_view text);
-/// Whether they may be told who asks: who does not say the word does not ask.
+/// True if an operation may depend on which process called it. This is assumed if the script contains "process" or "pairs(op)".
 [[nodiscard]] bool may_ask_who(std::string_view text);
-/// Whether nothing changes the table of this name, or keeps it: its members are read, one by one.
+/// True if the script only reads individual fields of the variable `table`, and never modifies or stores the table.
 [[nodiscard]] bool only_reads_members(std::string_view text, std::string_view table);
-/// Whether they may read the member of this name, given as `op.name` or in a string, or go through all members.
+/// True if an operation may read the request field `name`: as `op.name`, through a string literal, or by iterating over all fields.
 [[nodiscard]] bool may_read_member(std::string_view text, std::string_view name);
-/// Whether they certainly do: the text has `op.name` outside its workload and its describe().
+/// True if an operation definitely reads the field: `op.name` appears outside workload() and describe().
 [[nodiscard]] bool reads_member_of_op(std::string_view text, std::string_view name);
-/// False only if the global function of this name has no `return` with a value other than `blocked`.
+/// True if the global function named `function` may return a value other than the constant `blocked`.
 [[nodiscard]] bool may_return_value(std::string_view text, std::string_view function);
-/// Whether the function on these lines changes no table: it calls nothing and assigns only to variables.
+/// True if the function on these lines certainly does not modify a table, because it makes no calls and assigns only to variables.
 [[nodiscard]] bool changes_no_table(std::string_view text, int first_line, int last_line);
-/// Whether it has an integer from 2^63 to 2^64 - 1 in digits, which Lua rounds to a float.
+/// True if the script has an integer literal from 2^63 to 2^64 - 1, which Lua rounds to a float.
 [[nodiscard]] bool has_rounded_integer(std::string_view text);
-/// UserObject::alike_from(), where the text makes that certain.
+/// Implements UserObject::alike_from() for a script. Returns 0 unless the source code proves that the object is a pure container, which is
+/// one that never inspects its values, the key or the process.
 [[nodiscard]] std::size_t alike_from(std::string_view text);
 
 }  // namespace clio::lua

@@ -7,19 +7,19 @@
 
 namespace clio::lua {
 
-/// A word, a name or a symbol of a text, as it is written there.
+/// A token of a Lua script, as written in the source.
 struct Token {
-  enum Type { none, word, name, number, text, symbol } type = none;  ///< word: one of the language's; number: whole, in digits
+  enum Type { none, word, name, number, text, symbol } type = none;  ///< word: a Lua keyword; number: a decimal integer
   std::string_view as_written = {};
   bool operator==(std::string_view written) const { return as_written == written && type != text; }
 };
 
-/// A text without its blanks and comments. It is borrowed.
+/// The tokens of a script, without whitespace and comments. The script must outlive them.
 class Tokens {
  public:
   explicit Tokens(std::string_view text);
 
-  /// Beyond the last one there is none.
+  /// Returns a token of type `none` if `i` is out of range.
   const Token& operator[](std::size_t i) const {
     static const Token none;
     return i < all_.size() ? all_[i] : none;
@@ -28,7 +28,8 @@ class Tokens {
   [[nodiscard]] bool contain(std::string_view name) const {
     return std::any_of(all_.begin(), all_.end(), [&](const Token& token) { return token.type == Token::name && token == name; });
   }
-  /// Drops a global function that is no operation, if nothing else in the text can call it.
+  /// Removes the tokens of the global function named `function`. Use it to exclude a function that is not an operation from an analysis.
+  /// Does nothing if other code in the script may call that function.
   void drop(std::string_view function);
 
  private:

@@ -16,62 +16,64 @@ struct lua_State;
 
 namespace clio::lua {
 
-constexpr std::size_t kMemoryMax = std::size_t{256} << 20;  ///< of an interpreter, and of the bytes of a state
+constexpr std::size_t kMemoryMax = std::size_t{256} << 20;  ///< the limit in bytes for an interpreter and for a serialized state
 
-/// Values on their way into Lua, out of it, and into states. Whatever takes a lua_State may raise a Lua error, which jumps over C++ frames:
-/// so it runs within a protected call, and no frame between owns anything.
+/// Conversions between Values, Lua values and serialized states. Every function that takes a lua_State may raise a Lua error, which jumps
+/// out of C++ stack frames. Call these functions only within a protected call, and make sure that no frame in between owns a resource.
 ///
-/// In Lua an object is a table with text keys and an array one with the keys 1 .. n; JSON's null is the constant `null` (a null pointer)
-/// within tables. Integers above 2^63 - 1 are described in lua_large_integer.hpp.
+/// In Lua, an object is a table with string keys, and an array is a table with the keys 1 .. n. Inside tables, JSON's null is the constant
+/// `null` (a null pointer). Integers above 2^63 - 1 are described in lua_large_integer.hpp.
 
 class NullArguments;
 
 void push(lua_State* state, const Value& value);
-/// Pushes a member of an operation: nil for a null that stands for an absent argument. Raises an error where that is unclear.
+/// Pushes the value of the request field `name`. If the value is null, `nulls` decides what it means. If null means an omitted argument,
+/// nil is pushed. If the meaning is unclear, an error is raised.
 void push_argument(lua_State* state, const std::string& name, const Value& value, const NullArguments& nulls);
 /// Pushes `null`.
 void push_null(lua_State* state);
-/// Pushes the function that marks a table as one whose order does not matter.
+/// Pushes the function unordered(), which marks a table whose order does not matter.
 void push_unordered(lua_State* state);
-/// Lua's pairs() and next(), but in the order of the keys: numbers, then texts.
+/// Like Lua's pairs() and next(), but they iterate in key order, with numbers before strings.
 int sorted_pairs(lua_State* state);
 int next_in_order(lua_State* state);
-/// Whether the value at `index` is `expected`, as JSON: an empty table is both an empty array and an empty object, and nil is null.
+/// True if the value at `index` equals `expected` as JSON. An empty table equals both an empty array and an empty object; nil equals null.
 [[nodiscard]] bool same(lua_State* state, int index, const Value& expected);
 
 struct Plain;
 struct TableEntry;
 struct TableRank;
 
-/// Data of Lua as bytes and back (value_bytes.hpp).
+/// Serializes Lua values to bytes and back (value_bytes.hpp).
 class StateText {
  public:
   StateText();
   ~StateText();
 
-  /// Appends the value at `index` to `out`. A table that stands in several places is written once, and is one table again when it is read.
-  /// Raises an error for functions and for numbers that are not finite.
+  /// Serializes the value at `index` and appends the bytes to `out`. A table that is referenced several times is written once, and read()
+  /// restores the shared references. Raises an error for functions and for numbers that are not finite.
   void write(lua_State* state, int index, std::string& out);
-  /// From now on write() raises an error at these tables, which are given with their names (lua_compared_tables.hpp).
+  /// Makes write() raise an error for these tables. `tables` maps their addresses to their names (lua_compared_tables.hpp).
   void refuse_tables(std::map<const void*, std::string> tables) { refused_ = std::move(tables); }
-  /// Whether a function cannot tell the table written last from the same one read back.
+  /// True if the last table written survives serialization unchanged, so that a script could not distinguish it from the result of read().
   [[nodiscard]] bool as_if_read() const { return as_if_read_; }
-  /// Whether the bytes written last lack something: a mark of unordered(), or that a whole number was a float.
+  /// True if the last serialization lost information: an unordered() mark, or the fact that a whole number was a float.
   [[nodiscard]] bool lost_marks() const { return lost_marks_; }
-  /// The same of an answer, for which any data will do. False where its bytes do not say whether it is the same() as a value. A list in any
-  /// order has the bytes of the one that it is.
+  /// Like write(), but for an operation's result, which may be any value. Returns true if the result can be checked by comparing the bytes;
+  /// otherwise the caller must use same(). For a list marked with unordered(), writes the elements in their current order and sets
+  /// `in_any_order`.
   [[nodiscard]] bool tell(lua_State* state, int index, std::string& out, bool& in_any_order);
-  /// Pushes the value that these bytes are.
+  /// Deserializes `bytes` and pushes the value.
   void read(lua_State* state, std::string_view bytes);
-  /// Whether the value read last has tables in tables.
+  /// True if the last value read contains nested tables.
   [[nodiscard]] bool has_inner_tables() const { return tables_ > 1; }
-  /// Pushes a string that shows what the table at `index` holds.
+  /// Pushes a string that shows the contents of the table at `index`.
   void push_text_of(lua_State* state, int index);
 
  private:
   struct Written {
     const void* table;
-    std::uint32_t offset;  ///< of its bytes in the value's
+    std::uint32_t offset;  ///< the position of the table within the serialized value
     bool operator==(const Written& other) const { return table == other.table; }
     [[nodiscard]] std::uint64_t hash() const { return reinterpret_cast<std::uintptr_t>(table); }
   };
@@ -86,21 +88,23 @@ class StateText {
   void write_plain(lua_State* state, const Plain& plain, std::string& out);
   template <class... Words>
   void refuse(lua_State* state, std::string& out, const char* why, Words... words);
-  // Of the tables that are being written, one behind the other, what is not in their lists.
+  // A stack of the non-list entries of the tables that are being written.
   std::vector<TableEntry> entries_;
   std::vector<TableRank> ranks_;
   static constexpr std::size_t kKnownMax = 8;
-  std::array<const void*, kKnownMax> known_ = {};  // of the tables read last, the first ones; those that were written since are in front
+  /// The addresses of the first kKnownMax tables that read() created. When such a table is serialized again, its address moves to the
+  /// front.
+  std::array<const void*, kKnownMax> known_ = {};
   std::size_t tables_ = 0, written_ = 0;
   InternTable<Written> all_written_;
   std::size_t written_from_ = 0;     // where the value begins in `out`
-  const char* read_from_ = nullptr;  // where the bytes begin that are being read
-  bool read_shared_ = false;         // the registry has the shared tables of these bytes
+  const char* read_from_ = nullptr;  // the start of the bytes that are being read
+  bool read_shared_ = false;         // true once the current read() has put its list of shared tables in Lua's registry
   std::string text_;
   std::map<const void*, std::string> refused_;
   bool telling_ = false, as_if_read_ = false, lost_marks_ = false;
-  bool plain_ = false;    // JSON knows it
-  bool gave_up_ = false;  // a table of an answer probably holds itself
+  bool plain_ = false;    // the value can be represented in JSON
+  bool gave_up_ = false;  // the nesting limit was reached, probably because a table contains itself
 };
 
 }  // namespace clio::lua

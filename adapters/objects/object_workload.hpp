@@ -14,29 +14,29 @@ namespace lua {
 class Machine;
 }
 
-/// What the clients of an object ask for: the function `workload` of its text (docs/objects.md).
+/// Generates clients' requests by calling the function `workload` in an object's script (docs/objects.md).
 class ObjectWorkload {
  public:
-  /// Throws UserObjectError where the text has none.
+  /// Throws UserObjectError if the script has no workload.
   explicit ObjectWorkload(const UserObject& object);
   ~ObjectWorkload();
   ObjectWorkload(const ObjectWorkload&) = delete;
   ObjectWorkload& operator=(const ObjectWorkload&) = delete;
 
-  /// Who asks next.
+  /// The client that will send the next request.
   struct Client {
     std::int64_t process = 0;
     Value key;
-    std::int64_t value = 0;  ///< that no other operation of the run is given
-    bool reads = false;      ///< whether a read is wanted, if the object has one
-    const Value& last;       ///< the client's last operation on this key that succeeded, with its answer; or null
+    std::int64_t value = 0;  ///< a value that is unique within the run
+    bool reads = false;      ///< true if the request should be a read, provided that the object has one
+    const Value& last;       ///< the client's last successful operation on this key, with its result; or null
   };
-  /// An object with the operation's name as "op", its key, and what else it is given; null: nothing. `draw(n)` is a number below n.
-  /// Throws UserObjectError.
+  /// Returns the client's next request, or null if there is none. A request is an object that contains the operation's name (in "op"), its
+  /// key and its arguments. `draw` makes the random choices: `draw(n)` must return a number below n. Throws UserObjectError.
   [[nodiscard]] Value next(const Client& client, const std::function<std::size_t(std::size_t)>& draw);
-  /// Whether the text says so of an operation.
+  /// True if the script lists the operation in `reads`, its table of read-only operations.
   [[nodiscard]] bool only_reads(const Value& operation) const;
-  /// Whether the script mentions a member `last` or `process`, so that its choice may depend on these members of Client.
+  /// True if the script mentions a field `last` or `process`, so that its requests may depend on Client::last or Client::process.
   [[nodiscard]] bool looks_at_session() const;
 
  private:

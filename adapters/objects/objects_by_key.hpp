@@ -10,11 +10,12 @@
 
 namespace clio {
 
-/// One history of several kinds of objects: each key is of the kind whose pattern it fits, in which * stands for any characters; of several
-/// that with the most letters of its own.
+/// Maps key patterns to objects, for a history whose keys have different object types. In a pattern, * matches any characters. If a key
+/// matches several patterns, the pattern with the most literal characters wins.
 using KindsByKey = std::vector<std::pair<std::string, std::shared_ptr<const UserObject>>>;
 
-/// The error says which kind has but one object, whatever the key, so that keys cannot choose it.
+/// Returns an object that forwards each operation to the object for its key. Returns an error if one of the objects keeps a single state
+/// for all keys instead of one state per key.
 [[nodiscard]] Result<std::shared_ptr<const UserObject>, std::string> objects_by_key(KindsByKey kinds);
 
 }  // namespace clio

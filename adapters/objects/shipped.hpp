@@ -8,23 +8,24 @@
 
 namespace clio {
 
-/// An object that ships with Clio, as histories name it in their header.
+/// An object that ships with Clio. Histories refer to it by name in their header.
 struct ShippedObject {
   std::string_view name;
-  std::string_view text;  ///< Lua
+  std::string_view text;  ///< the Lua script
 };
 
-/// All of them, by name.
+/// Returns all shipped objects, sorted by name.
 [[nodiscard]] std::span<const ShippedObject> shipped_objects();
-/// The built-in objects as texts, for histories that have other kinds beside them.
+/// Returns Lua versions of the built-in objects. They are needed for histories that mix built-in objects with other object types.
 [[nodiscard]] std::span<const ShippedObject> built_in_texts();
-/// The object of that name, made once; null where there is none.
+/// Returns the shipped object called `name`, or null if there is none. Each object is created only once.
 [[nodiscard]] std::shared_ptr<const UserObject> shipped_object(std::string_view name);
-/// The same, with the texts of built-in objects.
+/// Like shipped_object(), but also searches built_in_texts().
 [[nodiscard]] std::shared_ptr<const UserObject> object_named_or_built_in(std::string_view name);
-/// The built-in object, if object_at() answered `object` for its name. Readers then make a history of the built-in object where they can.
+/// object_at() may return the Lua version of a built-in object. If `object` is such a version, this function returns the built-in object.
+/// Readers prefer the built-in object, because it supports more models and is faster to check.
 [[nodiscard]] std::optional<Object> built_in_object_of(const UserObject& object);
-/// The object that a user names: a file, one that ships with Clio, or a built-in one.
+/// Returns the object that a user specified: the path of a script, the name of a shipped object, or the name of a built-in object.
 [[nodiscard]] Result<std::shared_ptr<const UserObject>, InputError> object_at(const std::string& file_or_name);
 
 }  // namespace clio

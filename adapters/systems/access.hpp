@@ -8,51 +8,53 @@
 
 namespace clio::systems {
 
-/// How to get into running servers, beside their addresses. It comes from the URLs of --at, from options and from the environment.
-/// The user manual is docs/deployments.md.
+/// The credentials and connection settings for servers that are already running. The addresses are stored separately. The values come from
+/// the URLs in --at, from other options and from the environment. See docs/deployments.md.
 struct Access {
-  std::string user;                               ///< empty: the store's default
-  std::optional<std::string> password;            ///< must appear in no output and on no command line
-  std::string path;                               ///< what follows the servers in --at, decoded, without its first slash
+  std::string user;                               ///< empty for the store's default
+  std::optional<std::string> password;            ///< must never appear in output or on a command line
+  std::string path;                               ///< the part of --at after the servers, decoded, without the leading slash
   std::map<std::string, std::string> parameters;  ///< the URL's query, decoded
 
-  bool tls = false;              ///< the URL's scheme asks for it, or one of these files is given
-  std::string ca_file;           ///< PEM; empty: the system's trusted certificates
-  std::string certificate_file;  ///< the client's own, PEM; may be empty
-  std::string key_file;          ///< empty: the key is in certificate_file
+  bool tls = false;              ///< true if the URL's scheme requires TLS or one of the files below is set
+  std::string ca_file;           ///< PEM; empty for the system's trusted certificates
+  std::string certificate_file;  ///< the client certificate, in PEM; may be empty
+  std::string key_file;          ///< empty if the key is in certificate_file
 };
 
-/// What a store's URLs look like.
+/// The URL syntax that a store accepts.
 struct UrlForm {
   std::vector<std::string> plain_schemes;  ///< "redis"
   std::vector<std::string> tls_schemes;    ///< "rediss"
   int default_port = 0;
-  std::string path_means;              ///< for messages: "database"; empty: a path is refused
-  bool takes_parameters = false;       ///< false: a query is refused
-  std::string password_variable;       ///< the store's own, such as REDISCLI_AUTH; CLIO_PASSWORD comes first
-  bool lone_word_is_password = false;  ///< of scheme://WORD@host; otherwise it is the user
+  std::string path_means;         ///< what the path is called in messages, such as "database"; if empty, a path is rejected
+  bool takes_parameters = false;  ///< if false, a query string is rejected
+  /// The store's usual environment variable for the password, such as REDISCLI_AUTH. CLIO_PASSWORD takes precedence over it.
+  std::string password_variable;
+  bool lone_word_is_password = false;  ///< true if WORD in scheme://WORD@host is the password rather than the user
 };
 
-/// The servers of --at, and what their URLs say.
+/// The servers listed in --at, and the settings from their URLs.
 struct Deployment {
   std::vector<std::string> addresses;  ///< HOST:PORT, with an IPv6 address in brackets
   Access access;
-  std::string scheme;  ///< in small letters; empty: --at holds no URL
+  std::string scheme;  ///< in lower case; empty if --at contains no URL
 };
 
-/// Reads "a:1,b:2", "redis://me:pw@a:1/3,redis://b:2/3", "postgresql://me@a:1,b:2/db?sslmode=require" or "a:1,b:2/chroot".
-/// Throws std::invalid_argument, also if two URLs disagree. The message never repeats a password.
+/// Parses "a:1,b:2", "redis://me:pw@a:1/3,redis://b:2/3", "postgresql://me@a:1,b:2/db?sslmode=require" or "a:1,b:2/chroot".
+/// Throws std::invalid_argument if `at` is malformed or two URLs conflict. The message never contains a password.
 [[nodiscard]] Deployment deployment_of(std::string_view at, const UrlForm& form);
 
-/// The one line of a file, without its line end and byte order mark. Throws std::invalid_argument.
+/// Reads a password file, which must have exactly one line. Removes the line ending and any byte order mark. Throws std::invalid_argument.
 [[nodiscard]] std::string password_in_file(const std::string& path, const std::string& option = "--password-file");
-/// A message with *** in place of the password. A very short password is replaced only where it is a word of its own.
+/// Replaces the password in `text` with ***. A very short password is replaced only where it is a separate word.
 [[nodiscard]] std::string without_password(std::string text, std::string_view password);
 
-/// The server will not let this client in, and asking again cannot help: a wrong password, an untrusted certificate, no such database.
-/// Throw it only if no operation may have taken effect. `why` begins with the address and goes on in the server's own words.
+/// A permanent access failure that retrying cannot fix, such as a wrong password, an untrusted certificate or a missing database. Throw it
+/// only if no operation can have taken effect. `why` is the address followed by the server's own message.
 ///
-/// Before the client's first successful operation, it ends the client with that message, so the run stops at once. Later it is a refusal.
+/// If the client program has not had a successful operation yet, it prints `why` and exits, which stops the run immediately. Otherwise only
+/// the current operation fails.
 struct Denied {
   std::string why;
 };

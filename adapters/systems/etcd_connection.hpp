@@ -7,25 +7,25 @@
 
 namespace clio::systems::etcd {
 
-/// An answer to an HTTP request.
+/// The response to an HTTP request.
 struct Reply {
   unsigned status = 0;
-  bool from_gateway = false;  ///< false: it is not etcd's JSON, but such as the page of a proxy
+  bool from_gateway = false;  ///< false if the body is not etcd's JSON, such as a proxy's error page
   Json json;                  ///< an object
-  std::string error;          ///< the server's words; empty: etcd has carried out the request
+  std::string error;          ///< the server's error message; empty if etcd executed the request
 
   [[nodiscard]] bool says(std::string_view words) const { return error.find(words) != std::string::npos; }
 };
 
-/// An HTTP connection to etcd's JSON gateway. It stays open.
+/// A persistent HTTP connection to etcd's JSON gateway.
 class Connection {
  public:
-  /// Throws like Stream.
+  /// Throws the same exceptions as Stream's constructor.
   Connection(const std::string& address, const Access& access, int timeout_ms) : address_(address), stream_(address, access, timeout_ms) {}
 
-  /// `token` may be empty. Throws Lost or Denied.
+  /// Sends a POST request and returns the response. `token` is the authentication token, if any. Throws Lost or Denied.
   [[nodiscard]] Reply post(const std::string& target, const Json& body, const std::string& token = "");
-  /// False once the server has announced that it closes the connection.
+  /// False once the server has announced that it will close the connection.
   [[nodiscard]] bool open() const { return open_; }
 
  private:

@@ -13,7 +13,7 @@
 
 namespace clio::systems::postgres {
 
-/// The server has rolled back.
+/// Thrown if the server has rolled back the statement.
 struct Refused {
   std::string why;
 };
@@ -23,20 +23,21 @@ struct Clear {
 };
 using Rows = std::unique_ptr<PGresult, Clear>;
 
-/// A column of the first row. Without a row, or for NULL, it is empty or 0.
+/// Return the value of a column in the first row. If there is no row or the value is NULL, they return an empty string and 0, respectively.
 [[nodiscard]] std::string text_at(const Rows& rows, int column);
 [[nodiscard]] std::int64_t number_at(const Rows& rows, int column);
 
-/// What libpq is told beside the address, by its keywords.
+/// libpq's connection parameters other than the address, by keyword.
 using Keywords = std::map<std::string, std::string>;
 
-/// Combines --connection, which is a list of keywords or a URI, with the settings' access. The access wins. Throws std::invalid_argument.
+/// Merges --connection (a list of keywords or a URI) with settings.access, which takes precedence. Throws std::invalid_argument.
 [[nodiscard]] Keywords keywords_of(const std::string& connection, const Settings& settings);
 
 /// A connection to one server.
 class Connection {
  public:
-  /// The timeout holds for each answer of the server, since TLS and a login take several. Throws Lost with `sent` false, or Denied.
+  /// Connects and logs in. The TLS handshake and the login need several round trips, and the timeout applies to each one separately. Throws
+  /// Denied, or Lost with `sent` false.
   Connection(const std::string& address, Keywords keywords, int timeout_ms);
   Connection(const Connection&) = delete;
   Connection& operator=(const Connection&) = delete;
@@ -45,13 +46,14 @@ class Connection {
   /// The user's name, quoted for SQL.
   [[nodiscard]] std::string role() const;
 
-  /// Throws Lost or Refused.
+  /// Executes a statement with `values` as its parameters. Throws Lost or Refused.
   Rows ask(const std::string& statement, const std::vector<std::string>& values = {});
-  /// Asks the server. Servers before version 14 do not report in_hot_standby, and a pooler may report an old value. Throws like ask().
+  /// Queries whether the server is the primary. PostgreSQL's connection parameter in_hot_standby is not used for this, because servers
+  /// before version 14 do not report it and a pooler may report a stale value. Throws like ask().
   [[nodiscard]] bool primary();
-  /// What the server added to its last answer; empty: nothing.
+  /// The warning or notice that came with the last response, or an empty string.
   [[nodiscard]] const std::string& warning() const { return warning_; }
-  /// The code of the error in the server's last answer; empty: none.
+  /// The error code in the last response, or an empty string.
   [[nodiscard]] const std::string& sqlstate() const { return sqlstate_; }
 
  private:
@@ -67,7 +69,8 @@ class Connection {
   std::unique_ptr<PGconn, Finish> connection_;
 };
 
-/// Tries the servers in turn. Throws Denied if none is the primary and one of them denied access, and otherwise Lost with `sent` false.
+/// Connects to each server in turn and returns the connection to the primary. If no primary is found, throws Denied if any server denied
+/// access, and otherwise Lost with `sent` false.
 [[nodiscard]] std::unique_ptr<Connection> connect_to_primary(const Settings& settings, const Keywords& keywords);
 
 }  // namespace clio::systems::postgres

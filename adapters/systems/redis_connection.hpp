@@ -16,52 +16,53 @@ namespace clio::systems::redis {
 
 using Command = std::vector<std::string>;
 
-/// A reply in the protocol RESP2.
+/// A reply in the RESP2 protocol.
 struct Reply {
   enum class Type : std::uint8_t { nil, text, integer, array, error };
   Type type = Type::nil;
-  std::string text;  ///< also of an error; an integer's digits
+  std::string text;  ///< the string, the error message, or the digits of an integer
   std::int64_t integer = 0;
   std::vector<Reply> elements;
 
   [[nodiscard]] bool failed() const { return type == Type::error; }
   [[nodiscard]] bool failed_with(std::string_view beginning) const { return failed() && text.starts_with(beginning); }
-  /// True if the user may not run the command, or the server does not have it.
+  /// True if the server rejected the command because the user lacks permission or the command does not exist.
   [[nodiscard]] bool forbidden() const { return failed_with("NOPERM") || failed_with("ERR unknown command"); }
-  /// Looks a name up in an array of names and values. Empty if it is missing.
+  /// Looks up `name` in an array of alternating names and values. Returns an empty string if it is missing.
   [[nodiscard]] std::string member(std::string_view name) const;
 };
 
-/// What a server says of itself in reply to ROLE or HELLO.
+/// The role that a server reports in reply to ROLE or HELLO.
 struct Role {
   enum class Kind : std::uint8_t { unknown, primary, replica, sentinel };
   Kind kind = Kind::unknown;
-  std::int64_t offset = 0;   ///< in the replication stream; 0 or less if it has none to tell
-  std::size_t replicas = 0;  ///< that follow a primary
+  std::int64_t offset = 0;   ///< the replication offset; 0 or less if the server does not report one
+  std::size_t replicas = 0;  ///< the number of replicas, for a primary
 };
 [[nodiscard]] Role role_in(const Reply& reply);
 
 /// "HOST:PORT", with an IPv6 address in brackets.
 [[nodiscard]] std::string address_of(const std::string& host, const std::string& port);
 
-/// A connection to a server or a Sentinel that has let this client in.
+/// An authenticated connection to a server or a Sentinel.
 class Connection {
  public:
-  /// Logs in and asks who answers. Throws Denied, and Lost with `sent` false.
+  /// Logs in and queries the server's role. Throws Denied, or Lost with `sent` false.
   Connection(std::string address, const Access& access, int timeout_ms);
 
   [[nodiscard]] const std::string& address() const { return address_; }
   [[nodiscard]] bool in_cluster() const { return in_cluster_; }
-  /// The role when the connection was made.
+  /// The role that the server reported when the connection was opened.
   [[nodiscard]] const Role& first_role() const { return first_role_; }
-  /// ROLE, or HELLO where that is forbidden. Empty if both are.
+  /// The command that queries the role: ROLE, or HELLO if ROLE is forbidden. Empty if both are forbidden.
   [[nodiscard]] const Command& role_command() const { return role_command_; }
 
-  /// Sends the commands at once and returns their replies. Other clients' commands may run between them. Throws Lost with `sent` true.
+  /// Sends the commands in one batch and returns their replies. The batch is not atomic: other clients' commands may run in between. Throws
+  /// Lost with `sent` true.
   [[nodiscard]] std::vector<Reply> pipeline(const std::vector<Command>& commands);
-  /// For a command that changes no data. Throws Lost with `sent` false.
+  /// Sends a command that changes no data, and returns its reply. Throws Lost with `sent` false.
   [[nodiscard]] Reply ask(const Command& command);
-  /// Like ask(), but an error is thrown too: Denied if it will last, otherwise Lost. `advice` ends the message of Denied.
+  /// Like ask(), but throws on an error reply: Denied if the error is permanent, otherwise Lost. `advice` is appended to Denied's message.
   Reply require(const Command& command, const std::string& advice = "");
 
  private:
@@ -81,7 +82,8 @@ class Connection {
   bool in_cluster_ = false;
 };
 
-/// Redis stays silent if a TLS handshake arrives at its plain port, like a server that hangs. This tells them apart. It sends no password.
+/// True if the server responds to a PING without TLS. Redis ignores a TLS handshake on a non-TLS port, so the server appears to hang; this
+/// function distinguishes that case from a real hang. It does not send a password.
 [[nodiscard]] bool answers_without_tls(const std::string& address, int timeout_ms);
 
 /// The options of clio-redis.
@@ -93,20 +95,21 @@ struct Options {
   std::string sentinel_password_file;
 };
 
-/// One session's connections to the servers that hold data.
+/// One session's connections to the data servers (not to Sentinels).
 class Connections {
  public:
-  /// Throws std::invalid_argument if the URL's path is no database number.
+  /// Throws std::invalid_argument if the URL's path is not a database number.
   Connections(const Settings& settings, const Options& options);
 
-  /// Connects if there is no connection yet. Throws Denied, and Lost with `sent` false.
+  /// Returns the connection to `address`, and opens it first if necessary. Throws Denied, or Lost with `sent` false.
   [[nodiscard]] Connection& to(const std::string& address);
-  /// Connects anew, so that first_role() is up to date. Throws like to().
+  /// Reconnects, so that first_role() is up to date. Throws like to().
   [[nodiscard]] Connection& renew(const std::string& address);
   void close(const std::string& address) { open_.erase(address); }
 
-  /// The entry of --at that means the same server as an address which Redis announced; otherwise that address. So a server has one name
-  /// in the history, and its certificate is checked against the name that the user gave.
+  /// Takes an address that Redis announced, and returns the entry of --at that refers to the same server. Returns `announced` if no entry
+  /// matches. This gives each server a single name in the history, and ensures that its certificate is checked against the name that the
+  /// user specified.
   [[nodiscard]] std::string known_as(const std::string& announced);
 
  private:

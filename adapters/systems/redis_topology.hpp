@@ -10,38 +10,40 @@
 
 namespace clio::systems::redis {
 
-/// A cluster's answer that another server has the key. The command has not run.
+/// A MOVED or ASK reply from Redis Cluster, which means that another server has the key. The command was not executed.
 struct Redirection {
   std::string address;
-  bool once = false;  ///< ASK: the slot is migrating, so only this command goes there, after ASKING
+  /// True for ASK: the slot is migrating, so only this command is redirected, and it must be preceded by ASKING.
+  bool once = false;
 };
 
-/// Which server holds a key. Functions that find out throw Denied, and Lost with `sent` false.
+/// Finds the servers that store a given key. Methods that contact a server throw Denied, or Lost with `sent` false.
 class Topology {
  public:
   virtual ~Topology() = default;
-  /// Where writes of the key go.
+  /// Returns the server that accepts writes to the key.
   [[nodiscard]] virtual std::string primary(const std::string& key) = 0;
-  /// The primary and its replicas, in an order that all sessions share. Never empty.
+  /// Returns the primary and its replicas, in the same order for all sessions. Never empty.
   [[nodiscard]] virtual std::vector<std::string> copies(const std::string& key) = 0;
-  /// The server failed or has changed its role.
+  /// Discards what is known about a server. Call this when the server has failed or changed its role.
   virtual void forget(const std::string& address) = 0;
-  /// Reads an error that the server at `from` answered, and learns from it.
+  /// If `error`, returned by the server at `from`, is a redirection, updates the topology and returns the target.
   [[nodiscard]] virtual std::optional<Redirection> redirection(const Reply& /*error*/, const std::string& /*from*/) { return std::nullopt; }
 };
 
-/// Asks the servers of --at what they are: a primary with replicas, Sentinels, or nodes of a cluster. The arguments must outlive the
-/// result. Throws like Topology.
+/// Detects whether the servers in --at are a primary with replicas, Sentinels, or cluster nodes. The arguments must outlive the result.
+/// Throws like Topology's methods.
 [[nodiscard]] std::unique_ptr<Topology> discover(const Settings& settings, const Options& options, Connections& connections);
 
-/// `seed` is a node that has answered.
+/// Creates the topology of a Redis Cluster. `seed` is the address of a cluster node that has responded.
 [[nodiscard]] std::unique_ptr<Topology> cluster_at(const std::string& seed, const Settings& settings, Connections& connections);
 
-/// How to get into Sentinels: like into their servers, unless they have a user or a password of their own. Throws std::invalid_argument.
+/// Returns the credentials for Sentinels. They are the same as for the data servers, unless a Sentinel user or password is set. Throws
+/// std::invalid_argument.
 [[nodiscard]] Access sentinel_access(const Settings& settings, const Options& options);
 
-/// Calls `attempt` for one address after the other until it does not throw, and moves that address to the front. If all fail, it throws
-/// the first Denied or else the last Lost.
+/// Calls `attempt` for each address in turn until a call succeeds, and then moves that address to the front. If all calls throw, rethrows
+/// the first Denied or, if there was none, the last Lost.
 void try_each(std::vector<std::string>& addresses, const std::function<void(const std::string&)>& attempt);
 
 }  // namespace clio::systems::redis

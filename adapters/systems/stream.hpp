@@ -11,21 +11,21 @@
 
 namespace clio::systems {
 
-/// A blocking TCP connection to a server, with TLS if `access` asks for it. It is for stores whose library brings no TLS.
+/// A blocking TCP connection to a server, with TLS if `access` requires it. Use it for stores whose client library does not support TLS.
 ///
-/// With TLS, the server's certificate must be trusted and must name the host or its IP address.
+/// With TLS, the server's certificate must be trusted and must match the host name or IP address.
 class Stream {
  public:
-  /// `address` is HOST:PORT. Throws Lost with `sent` false, Denied if a certificate is rejected, and std::invalid_argument if a file of
-  /// `access` cannot be used.
+  /// Connects to `address`, which is HOST:PORT. Throws Denied if a certificate is rejected, std::invalid_argument if a certificate or key
+  /// file in `access` cannot be used, and Lost with `sent` false if the connection fails.
   Stream(const std::string& address, const Access& access, int timeout_ms);
   ~Stream();
   Stream(const Stream&) = delete;
   Stream& operator=(const Stream&) = delete;
 
-  /// Sends all bytes, and starts the timeout for their answer. Throws Lost with `sent` true.
+  /// Sends all bytes and starts the response timeout. Throws Lost with `sent` true.
   void write(std::string_view bytes);
-  /// Waits for at least one byte and returns their number. Throws Lost with `sent` true at the end of the stream or of the timeout.
+  /// Waits for at least one byte and returns the number read. At the end of the stream or on a timeout, throws Lost with `sent` true.
   /// Under TLS 1.3 a server rejects the client's certificate only after the handshake, so the first read or write may throw Denied.
   [[nodiscard]] std::size_t read(std::span<char> into);
 
@@ -34,7 +34,7 @@ class Stream {
   std::unique_ptr<State> state_;
 };
 
-/// Whether the server takes part in a TLS handshake, whatever its certificate.
+/// True if the server responds to a TLS handshake. Its certificate is not verified.
 [[nodiscard]] bool speaks_tls(const std::string& address, int timeout_ms);
 
 }  // namespace clio::systems

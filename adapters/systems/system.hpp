@@ -13,74 +13,78 @@
 
 namespace clio::systems {
 
-// What the programs clio-redis, clio-etcd, ... have in common. `clio record --system NAME` runs clio-NAME three times, each time with the
-// same settings:
+// Code shared by the programs clio-redis, clio-etcd and so on. `clio record --system NAME` runs three subcommands of clio-NAME, each with
+// the same settings:
 //
-//     clio-redis servers --nodes 3 --reads any        which processes make such a store? Prints a Launch as a server file and ends
-//     clio-redis ready   --nodes 3 --reads any --at ...   ends with status 0 once they all take part
-//     clio-redis client  --nodes 3 --reads any --at ...   a client of docs/clients.md, one for each session
+//     clio-redis servers --nodes 3 --reads any            prints the store's processes (a Launch) as a server file, and exits
+//     clio-redis ready   --nodes 3 --reads any --at ...   exits with status 0 once all servers have joined
+//     clio-redis client  --nodes 3 --reads any --at ...   runs a client (docs/clients.md); Clio starts one per session
 //
-// So Clio starts servers, stands between them, breaks them and ends them, and knows nothing of any store; and a store's program knows its
-// client library and its configuration, and nothing of faults.
+// Clio itself knows nothing about a particular store: it starts the servers, proxies their traffic, injects faults and stops the servers.
+// The store's program knows the client library and the configuration, but nothing about faults.
 
 using Json = nlohmann::ordered_json;
 
-/// What all systems can be asked for. `reads` and `object` are among those that the system has.
+/// The settings that all stores support. `reads` is a read policy from System::reads(), and `object` is an object type from
+/// System::objects().
 struct Settings {
   std::size_t nodes = 3;
   std::string reads;
   std::string object;
   std::vector<std::string> at;  ///< HOST:PORT of each server, in the order of nodes
   Access access;
-  int timeout_ms = 1000;  ///< for an answer; below the time after which Clio gives up on a client
+  int timeout_ms = 1000;  ///< the response timeout; shorter than Clio's own timeout for a client
 
-  /// "n1" for the second server; another address is its own name.
+  /// Returns the node name for an address, such as "n1" for the second server. An address that is not in `at` is returned unchanged.
   [[nodiscard]] std::string node_at(std::string_view address) const;
 };
 
-/// A process of a store, as in a server file (docs/formats/server-file.md). Its command and its files may hold placeholders.
+/// One process of a store, as in a server file (docs/formats/server-file.md). Its command and its files may contain placeholders.
 struct Process {
-  std::size_t node = 0;  ///< crashes, pauses and is cut off with it; Settings::nodes: with none
+  /// The node that the process belongs to. Crashes, pauses and partitions of that node affect the process. A value equal to Settings::nodes
+  /// means that the process belongs to no node.
+  std::size_t node = 0;
   std::string name;
   std::string command;
-  std::vector<std::pair<std::string, std::string>> files;  ///< by name; written into {folder} while that is new
-  bool fenced = false;                                     ///< `watch` may end it with SIGKILL
+  /// Pairs of a file name and its contents. The files are written when Clio creates the node's directory (the placeholder {folder}).
+  std::vector<std::pair<std::string, std::string>> files;
+  bool fenced = false;  ///< true if System::watch() may kill the process with SIGKILL, which then does not fail the run
 };
 
-/// A store of its own: its processes, and what `ready` and `client` are told about them beside the settings.
+/// Describes how Clio starts a store. `arguments` is passed to the subcommands `ready` and `client`, in addition to the settings.
 struct Launch {
   std::vector<Process> processes;
   std::string arguments = "--at {addresses}";
-  std::vector<std::string> ports = {};  ///< the names of further ports
+  std::vector<std::string> ports = {};  ///< the names of additional ports
   std::vector<std::string> translated_ports = {};
-  std::string leader = {};  ///< as in a server file
+  std::string leader = {};  ///< the log text that shows that a node has become the leader
 };
 
-/// What a client was asked: {"op":"write","key":"k0","value":5}.
+/// A request for the client to execute, such as {"op":"write","key":"k0","value":5}.
 class Request {
  public:
   explicit Request(Json members) : members_(std::move(members)) {}
   [[nodiscard]] std::string op() const { return members_.at("op").get<std::string>(); }
   [[nodiscard]] std::string key() const { return members_.at("key").get<std::string>(); }
   [[nodiscard]] const Json& operator[](const char* name) const { return members_.at(name); }
-  /// A value as stores keep it: its JSON text.
+  /// Returns a field as JSON text. Clients write values to the store in this form.
   [[nodiscard]] std::string text(const char* name) const { return members_.at(name).dump(); }
 
  private:
   Json members_;
 };
 
-/// What became of it. The three outcomes are those of docs/clients.md.
+/// The outcome of a request. docs/clients.md describes the three outcomes.
 class Answer {
  public:
   static Answer done() { return Answer("ok"); }
   static Answer done(const char* member, Json answer) { return Answer("ok").with(member, std::move(answer)); }
-  /// It did not happen and never will.
+  /// The operation did not take effect and never will.
   static Answer refused(std::string why) { return Answer("fail").with("why", std::move(why)); }
-  /// It may have happened, or may yet.
+  /// The operation may have taken effect, or may do so later.
   static Answer unknown(std::string why) { return Answer("unknown").with("why", std::move(why)); }
 
-  /// Who answered, and how much of the store's history it had.
+  /// Adds the node that responded, and the version of the data that the node had when it responded.
   Answer by(std::string node, std::int64_t version) && { return std::move(*this).with("node", std::move(node)).with("version", version); }
   Answer by(std::string node) && { return std::move(*this).with("node", std::move(node)); }
   [[nodiscard]] const Json& json() const { return members_; }
@@ -105,27 +109,28 @@ class System {
  public:
   virtual ~System() = default;
   [[nodiscard]] virtual std::string name() const = 0;
-  [[nodiscard]] virtual std::vector<std::string> reads() const = 0;    ///< who may answer reads, the usual first
-  [[nodiscard]] virtual std::vector<std::string> objects() const = 0;  ///< what keys may hold, the usual first
+  [[nodiscard]] virtual std::vector<std::string> reads() const = 0;    ///< the supported read policies, default first
+  [[nodiscard]] virtual std::vector<std::string> objects() const = 0;  ///< the supported object types, default first
   [[nodiscard]] virtual UrlForm url_form() const { return {}; }
-  /// Settings of its own, which all three actions take.
+  /// Adds the command-line options that are specific to this system. All subcommands accept them.
   virtual void add_options(CLI::App&) {}
   [[nodiscard]] virtual Launch servers(const Settings& settings) const = 0;
-  /// What is not yet as it was asked for, in words; empty: nothing.
+  /// Returns a description of why the servers are not ready yet, or an empty string once they are.
   [[nodiscard]] virtual std::string missing(const Settings& settings) const = 0;
   [[nodiscard]] virtual std::unique_ptr<Client> client(const Settings& settings) const = 0;
-  /// Replaces a primary that fails, for ever, where a store leaves that to others: a process of the Launch.
+  /// Monitors the primary and replaces it whenever it fails; never returns. Only stores without built-in failover implement this function,
+  /// which runs in one of the Launch::processes.
   virtual void watch(const Settings& settings) const;
 };
 
 /// The main() of a system's program.
 [[nodiscard]] int run(System& system, int argc, char** argv);
 
-/// What a store kept of a value, or, if that is no JSON, the text itself.
+/// Parses a stored value as JSON. If it is not valid JSON, returns it as a string.
 [[nodiscard]] Json value_of(std::string_view text);
-/// The number of the session that this client is (docs/clients.md): sessions begin with different servers.
+/// Returns this client's session number (docs/clients.md). Clients use the number to spread their first connections across the servers.
 [[nodiscard]] std::size_t session();
-/// What a session leaves to chance, which the run's seed repeats.
+/// Returns a random number generator for this session, seeded from the run's seed.
 [[nodiscard]] std::mt19937_64 random_of_session();
 
 }  // namespace clio::systems

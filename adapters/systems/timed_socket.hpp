@@ -14,20 +14,21 @@ namespace clio::systems {
 
 class Answer;
 
-/// No answer came. `sent`: whether anything may have reached the server.
+/// Thrown if no response arrived. `sent` is true if the request may have reached the server.
 struct Lost {
   std::string why;
   bool sent;
   [[nodiscard]] Answer outcome() const;
 };
 
-/// Follows the address in a Lost if a server ends a connection before its first answer, as it does if it expects TLS.
+/// If a server closes the connection before sending anything, Lost::why consists of the address and this text. A server that expects TLS
+/// does this to a client that does not use TLS.
 inline constexpr std::string_view kClosedWithoutAnswer = "the server closed the connection without an answer";
 
-/// "127.0.0.1:6379" in two parts. Throws std::invalid_argument.
+/// Splits an address such as "127.0.0.1:6379" into host and port. Throws std::invalid_argument.
 [[nodiscard]] std::pair<std::string, int> host_and_port(std::string_view address);
 
-/// A TCP connection with a timeout. Its calls throw Lost.
+/// A TCP connection with a timeout. Its methods throw Lost.
 class TimedSocket {
  public:
   TimedSocket(std::string address, int timeout_ms) : address_(std::move(address)), timeout_(timeout_ms) {}
@@ -35,17 +36,17 @@ class TimedSocket {
   TimedSocket(const TimedSocket&) = delete;
   TimedSocket& operator=(const TimedSocket&) = delete;
 
-  /// Tries each address of the host.
+  /// Resolves the host name and tries each of its IP addresses until one accepts the connection.
   void connect();
   void start_timeout() { start_timeout(timeout_); }
   void start_timeout(std::chrono::milliseconds timeout) { end_ = std::chrono::steady_clock::now() + timeout; }
-  /// From now on the server may have got a request.
+  /// Records that the server may receive requests from now on, so that later failures have Lost::sent set.
   void begin_requests() { sent_ = true; }
 
   void send(std::string_view bytes);
-  /// Returns the number of bytes, which is 0 at the end of the stream. Returns nothing at the end of the timeout.
+  /// Returns the number of bytes received, which is 0 at the end of the stream. Returns nullopt on a timeout.
   [[nodiscard]] std::optional<std::size_t> try_receive(std::span<char> into);
-  /// Like try_receive(), but throws unless it gets at least one byte.
+  /// Like try_receive(), but throws Lost on a timeout or at the end of the stream.
   [[nodiscard]] std::size_t receive(std::span<char> into);
 
   [[nodiscard]] bool heard() const { return heard_; }
@@ -53,11 +54,11 @@ class TimedSocket {
   [[noreturn]] void lose(std::string_view why) const { throw Lost{address_ + ": " + std::string(why), sent_}; }
 
  private:
-  /// `error` is 0 at the end of the stream.
+  /// Throws Lost for the errno value `error`. Pass 0 for the end of the stream.
   [[noreturn]] void fail(int error) const;
-  /// Returns an errno, or 0.
+  /// Returns 0 on success, and otherwise an errno value.
   int connect_to(const addrinfo& place);
-  /// False at the end of the timeout.
+  /// Returns false on a timeout.
   [[nodiscard]] bool wait_for(short events) const;
   void close();
 

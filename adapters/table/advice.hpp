@@ -8,41 +8,45 @@
 
 namespace clio::table {
 
-/// Pairs of Clio's word and the file's. The file's word is empty if neither its name nor a known word supports the pair.
+/// The entries of a --columns option. Each pairs a name that Clio defines with a column name or value from the file, as in {"key", "item"}.
+/// The second string is empty if Clio has no candidate to suggest.
 using Mapping = std::vector<std::pair<std::string, std::string>>;
 
-/// One way to read what a file leaves open.
+/// One possible interpretation of an ambiguous file.
 struct Reading {
-  std::string condition;  ///< such as "it holds the keys"
+  std::string condition;  ///< the text after "If" in the suggestion, such as "it contains the keys"
   Mapping mapping;
 };
 
 class Columns;
 
-/// One option of a rejection, on a line of its own.
+/// Formats one alternative in an error message, on its own line.
 [[nodiscard]] inline std::string choice(const std::string& text) { return std::string(kChoiceBegin) + text; }
 
-/// The reading in which these columns do not matter.
+/// Returns the interpretation that ignores the columns in `which`.
 [[nodiscard]] Reading ignoring(const Columns& columns, const std::vector<std::size_t>& which);
 
-/// A choice() for each reading; pass the most likely one first. It has a command if the file was read with it (Rereading), and otherwise
-/// only the form of the option, such as key=COLUMN.
+/// Returns the suggestions for an error message, one choice() for each interpretation in `readings`. Pass the most likely interpretation
+/// first. If the file can be parsed with an interpretation's mapping (see Rereading), the suggestion is a complete command. Otherwise the
+/// suggestion shows only the --columns option with placeholders, such as key=COLUMN.
 [[nodiscard]] std::string offer(const ReadOptions& options, const std::vector<Reading>& readings);
 
-/// The option with this mapping if the file was read with it, and otherwise only its form.
+/// Formats `mapping` as a --columns option. If the file cannot be read with that mapping, uses placeholders such as key=COLUMN instead of
+/// the actual names.
 [[nodiscard]] std::string tried_option(const ReadOptions& options, const Mapping& mapping);
 
-/// Whether the file can be read with the shipped object of this name.
+/// True if the file can be read as a history of the Lua object `name`, which ships with Clio.
 [[nodiscard]] bool is_read_with_object(const ReadOptions& options, const std::string& name);
 
-/// What the user has mapped already, and `more`.
+/// Returns the user's existing mapping combined with `more`.
 [[nodiscard]] Mapping with_earlier_answers(const ReadOptions& options, const Mapping& more);
 [[nodiscard]] ReadOptions with_mapping(const ReadOptions& options, const Mapping& more);
 
-/// What to type if a file only reads, and finds `initial`, with which a counter or a collection begins.
+/// Returns the error message for a file that contains only reads, so that its object type is ambiguous. `initial` is a value that a read
+/// returned and that may be the initial value of a counter or a collection, such as "0" or "[]".
 [[nodiscard]] std::string only_reads_message(const std::string& initial);
 
-/// What to type if the word is an operation that Clio does not know.
+/// Returns the suggested mapping for an operation name that Clio does not recognise.
 [[nodiscard]] std::string offer_for_operation(const ReadOptions& options, const std::string& word);
 
 }  // namespace clio::table

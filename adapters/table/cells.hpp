@@ -8,23 +8,24 @@
 
 namespace clio::table {
 
-// What cells hold. Functions that answer a string say with it why a cell cannot be taken; it is empty where it can.
+// Parsing of table cells. The read_ functions return an error message, or an empty string on success.
 
-/// A value of the client's data. `objects`: whether it may hold JSON objects.
+/// Parses a cell that contains a value that a client wrote or read. JSON objects are allowed only if `objects` is true.
 [[nodiscard]] std::string read_value(const Cell& cell, bool objects, Value& out);
-/// The same without objects. `array`: whether it is an array.
+/// Reads a value that must not contain JSON objects, and interns it. Sets `array` if the value is an array.
 [[nodiscard]] std::string read_value(const Cell& cell, HistoryBuilder& builder, ValueId& out, bool& array);
-/// The name of a process, a key or a node: an integer or a string. Precondition: the cell is not empty.
+/// Reads the name of a process, a key or a node, which is an integer or a string. Precondition: the cell is not empty.
 [[nodiscard]] std::string read_name(const Cell& cell, Value& out);
-/// Whether a spreadsheet wrote this where it had nothing to show: #DIV/0!, #NAME?, #####.
+/// True if `text` is a spreadsheet's error value, such as #DIV/0!, #NAME? or #####.
 [[nodiscard]] bool is_spreadsheet_error(std::string_view text);
-/// Whether a spreadsheet has rounded a long number: 1.23457E+16.
+/// True if `text` is a long number that a spreadsheet has rounded, such as 1.23457E+16.
 [[nodiscard]] bool is_rounded_number(std::string_view text);
-/// Whether the text is digits around one letter e, such as 0e12. JSON takes it for a number, but in a bare cell it is a string.
+/// True if `text` consists of digits around a single e, such as 0e12. JSON would parse that as a number, but in a CSV cell it is more
+/// likely a hexadecimal id, so Clio treats it as a string.
 [[nodiscard]] bool looks_hexadecimal(std::string_view text);
-/// The digits of a whole number whose thousands stand apart, as in 1,200; nothing where none do.
+/// Removes the thousands separators from an integer such as 1,200. Returns nullopt if it has none.
 [[nodiscard]] std::optional<std::string> without_groups(std::string_view text);
-/// True or false, in any spelling of spreadsheets and languages.
+/// Parses a boolean in any of the spellings that spreadsheets and programming languages use.
 [[nodiscard]] std::optional<bool> truth_of(const Cell& cell);
 
 }  // namespace clio::table

@@ -12,36 +12,40 @@
 
 namespace clio::table {
 
-/// A word of a table that Clio does not understand, and that may say how its operations ended.
+/// An unrecognised value in a table that may be an outcome, such as an unknown status code. Clio's verdict may depend on what it means.
 struct Doubt {
   enum class Place : std::uint8_t { status, error, result, answer, other };
-  /// What the word may mean. `no` is a negative answer: a read found nothing, or a cas did not swap.
+  /// What the value may mean. `no` is a negative result: a read found nothing, or a cas did not swap.
   enum class Meaning : std::uint8_t { unknown, ok, no, fail };
 
   Place place = Place::other;
   std::string column, word;
-  bool is_rest = false;           ///< it stands for the column's further words, and `word` is one of them
-  bool suggests_outcome = false;  ///< `indicated` is not empty
+  /// True if this Doubt stands for all values in the column that do not have their own Doubt. `word` is then one example.
+  bool is_rest = false;
+  bool suggests_outcome = false;  ///< true if `indicated` is not empty
   std::size_t line = 0, rows = 0;
-  std::set<std::string, std::less<>> operations = {};  ///< beside which it stands, as rules name them
+  /// The operations whose rows contain the value, as name_in_rules() names them.
+  std::set<std::string, std::less<>> operations = {};
   std::set<Meaning> meanings = {};
   bool only_empty_reads = true;
-  /// The meanings for which there is evidence. A file is rejected only if one of these changes a verdict.
+  /// The meanings that the file gives evidence for. Clio rejects the file only if one of these meanings would change a verdict.
   std::set<Meaning> indicated = {};
 
-  /// What the reader took it for.
+  /// The meaning that the reader assumed.
   [[nodiscard]] Meaning assumed() const { return place == Place::status || place == Place::error ? Meaning::unknown : Meaning::ok; }
-  /// Whether only judging every reading can spare the user a question.
+  /// True if Clio must verify that every interpretation of the value gives the same verdicts, before it accepts the file.
   [[nodiscard]] bool needs_proof() const { return suggests_outcome && place != Place::error; }
   void indicate(Meaning meaning) { indicated.insert(meaning), meanings.insert(meaning), suggests_outcome = true; }
-  /// The entries of a mapping that give it this meaning.
+  /// Returns the --columns entries that give the value this meaning.
   [[nodiscard]] std::vector<std::pair<std::string, std::string>> mapping(Meaning meaning) const;
 };
 
-/// Asks what the first of the doubts means, with a command for each reading, and names the others.
+/// Returns an error that asks the user what the first doubt's value means, with one command for each possible meaning. The error also lists
+/// the values of the other doubts.
 [[nodiscard]] InputError question_about(std::span<const Doubt> doubts, const ReadOptions& options);
 
-/// Says that the verdict rests on how the doubts were read, or that it may.
+/// Returns a warning that the verdict depends on how Clio interpreted the values. If `is_certain` is false, the warning says only that the
+/// verdict may depend on it.
 [[nodiscard]] Warning warning_about(std::span<const Doubt> doubts, bool is_certain, const ReadOptions& options);
 
 }  // namespace clio::table

@@ -8,25 +8,25 @@
 
 #include "adapters/format.hpp"
 
-// The entries of a mapping that concern one kind of operation or one column (adapters/table/README.md).
+// Rules are the entries of the --columns mapping that apply to one kind of operation or to one column (adapters/table/README.md).
 namespace clio::table {
 
-/// OPERATION.FIELD=COLUMN, such as cas.value=new.
+/// A rule that says which column contains a field for one operation. The syntax is OPERATION.FIELD=COLUMN, as in cas.value=new.
 struct FieldRule {
   std::string operation, field;
   std::size_t column = 0;
 };
 
-/// [OPERATION.]OUTCOME=[COLUMN:]WORD, such as no=412 or write.fail=rows:0.
+/// A rule that says which outcome a value means. The syntax is [OPERATION.]OUTCOME=[COLUMN:]WORD, as in no=412 or write.fail=rows:0.
 struct WordRule {
-  static constexpr std::string_view kAnyWord = "*";  ///< every word that Clio would otherwise doubt
+  static constexpr std::string_view kAnyWord = "*";  ///< matches every value that would otherwise be unrecognised (doubts.hpp)
 
-  std::string operation;  ///< empty: any
+  std::string operation;  ///< empty for any operation
   std::optional<std::size_t> column = {};
   std::string word;
   Status status = Status::ok;
   bool says_no = false;
-  std::optional<Value> answer = {};  ///< of a user's object
+  std::optional<Value> answer = {};  ///< the result of an operation on a user-defined object
 };
 
 struct Rules {
@@ -36,10 +36,10 @@ struct Rules {
   [[nodiscard]] bool empty() const { return fields.empty() && words.empty(); }
 };
 
-/// The rules of the mapping for a table with these columns, or what is wrong with one.
+/// Parses the mapping's rules for a table with these columns. Returns an error message if a rule is invalid.
 [[nodiscard]] Result<Rules, std::string> rules_of(const ReadOptions& options, const std::vector<std::string>& columns);
 
-/// What rules call this kind of operation. A scan counts as a read, and a remove as a delete.
+/// Returns the name that rules use for this kind of operation. A scan counts as a read, and a remove as a delete.
 [[nodiscard]] std::string_view name_in_rules(Kind kind);
 
 }  // namespace clio::table

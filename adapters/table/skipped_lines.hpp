@@ -12,20 +12,20 @@
 
 namespace clio::table {
 
-/// The runs of letters, digits and "_-./" in a line, without a final period.
+/// Splits a line into words, which consist of letters, digits and the characters "_-./". A period at the end of a word is removed.
 [[nodiscard]] std::vector<std::string_view> words_in_line(std::string_view line);
 
-/// Finds operations among the lines of a log that were not read. The one that is left out may be the one that shows a violation.
+/// Detects operations among the log lines that the reader skipped, because a skipped operation could hide a violation.
 ///
-/// A line may be an operation if a word for one stands beside a key of the history (`get x`, `x.read()`, `get key=x`), or beside a process
-/// if there are no keys. It also may if it has a field for the process, and such a word in a field for the operation.
-/// `--columns ignore=WORD` exempts the lines with that word.
+/// A line is suspect if an operation name appears next to one of the history's keys (`get x`, `x.read()`, `get key=x`). If the history has
+/// no keys, a line is suspect if an operation name appears next to a process name. A line is also suspect if it has both a process field
+/// and an operation field with a known operation name. `--columns ignore=WORD` exempts the lines that contain WORD.
 class SkippedLines {
  public:
   explicit SkippedLines(const ReadOptions& options) : options_(options), names_(options) {}
 
   void add(std::size_t line, std::string_view text);
-  /// The refusal for the first line that may be an operation of the history.
+  /// Returns an error for the first line that may be an operation of the history.
   [[nodiscard]] std::optional<InputError> refusal(const History& history) const;
 
  private:
@@ -42,7 +42,9 @@ class SkippedLines {
   const ReadOptions& options_;
   names::Names names_;
   std::map<std::string, Meaning, std::less<>> meanings_;
-  std::map<std::string, Suspect, std::less<>> by_neighbour_;  ///< the first for each word; "" for a line with fields
+  /// Maps each word that appears next to an operation name to the first line in which it does so. The entry for "" is the first line that
+  /// has both a process field and an operation field.
+  std::map<std::string, Suspect, std::less<>> by_neighbour_;
 };
 
 }  // namespace clio::table

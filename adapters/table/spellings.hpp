@@ -12,14 +12,14 @@
 
 namespace clio::table {
 
-/// Finds bare cells whose meaning would be a guess: two spellings of one number or of null (1.10 and 1.1, None and null), a word for null
-/// that was stored, and a number that has lost digits. The mapping decides them for a column: with `exact` such a cell is the string that
-/// it is, and with `loose` it is the number or null.
+/// Detects CSV cells whose type is ambiguous. There are three cases: the same number or null is spelled in two ways (1.10 and 1.1, None and
+/// null), a written value looks like null, or a number has lost digits. The user resolves the ambiguity with --columns: exact=COLUMN treats
+/// such cells as strings, and loose=COLUMN treats them as numbers or null.
 ///
-/// Cost: constant for a cell. Memory: the distinct cells of a group, but only if one of its columns has an unusual spelling.
+/// Cost: O(1) time per cell. If a column has an unusual spelling, all distinct cells of the column's Group are kept in memory.
 class Spellings {
  public:
-  /// Cells are compared with the others of their group.
+  /// A cell is compared only with other cells in the same group.
   enum class Group : std::uint8_t { processes, keys, values };
   enum class Use : std::uint8_t { stored, answered };
 
@@ -27,14 +27,15 @@ class Spellings {
 
   /// Adds a column to a group. Call it before the first row.
   void add(Group group, std::size_t column);
-  /// Rewrites the cells of a row as the mapping says. The new texts stay valid until the next call.
+  /// Rewrites the cells of a row as the exact= and loose= entries of --columns require. The new texts remain valid until the next call.
   void apply(std::vector<Cell>& cells);
-  /// Records a cell of a column that was added. Returns the question that it raises, or an empty string.
+  /// Records a cell of a column that was passed to add(). Returns an error message if the cell is ambiguous, or an empty string.
   [[nodiscard]] std::string see(Group group, std::size_t column, const Cell& cell, std::size_t line, Use use = Use::answered) {
     const bool plain = !groups_[static_cast<std::size_t>(group)].compared && !is_blank(cell);
     return plain || cell.type != Cell::Type::bare ? std::string() : compare(group, column, cell, line, use);
   }
-  /// Refuses two keys or two processes that spell one integer, such as 1, "1" and 01. A violation between them would go unnoticed.
+  /// Returns an error if two keys or two processes are different spellings of the same integer, such as 1, "1" and 01. Clio would treat
+  /// them as unrelated, and could miss a violation.
   [[nodiscard]] std::optional<InputError> similar_names(const History& history) const;
 
  private:
@@ -45,13 +46,13 @@ class Spellings {
   struct Cells {
     std::vector<std::size_t> columns;
     bool compared = false;                        ///< some column has an unusual spelling
-    std::unordered_map<std::string, Seen> first;  ///< by the usual spelling
+    std::unordered_map<std::string, Seen> first;  ///< keyed by the canonical spelling
   };
   struct Decided {
     Group group;
     std::size_t column;
     bool exact;
-    std::string text;  ///< of the current row
+    std::string text;  ///< the rewritten cell in the current row
   };
 
   [[nodiscard]] std::string compare(Group group, std::size_t column, const Cell& cell, std::size_t line, Use use);

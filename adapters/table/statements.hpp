@@ -14,28 +14,31 @@
 
 namespace clio::table {
 
-/// Puts the statements of several sessions together into transactions. Either begin, commit and rollback enclose them, or they have the
-/// name of their transaction. A transaction lasts from its first call to its last return.
+/// Groups the statements of several sessions into transactions. Statements belong to the same transaction if they appear between a begin
+/// and its commit or rollback, or if they have the same transaction name. A transaction lasts from its first call to its last return.
 ///
-/// Members that return a text say what is wrong with the statement, or nothing.
+/// Methods that return a string return an error message about the statement, or an empty string on success.
 class Statements {
  public:
   enum class Boundary : std::uint8_t { begin, commit, rollback };
-  /// Nothing for any other word.
+  /// Returns nullopt if `word` is not a transaction boundary.
   [[nodiscard]] static std::optional<Boundary> boundary_named(std::string_view word);
 
-  /// Whether it has taken anything. From then on it must get every operation, so that they keep their order.
+  /// True once a statement has been added. From then on, the table reader must add every operation through this class, so that the
+  /// operations stay in order.
   [[nodiscard]] bool in_use() const { return !transactions_.empty(); }
-  /// `name` is that of its transaction, or empty.
+  /// Adds a statement. `name` is the name of its transaction, or empty.
   [[nodiscard]] std::string add(const Operation& statement, std::string_view name);
-  /// Of `statement` it takes the process, the times, the status, the line and a commit's version.
+  /// Adds a begin, commit or rollback. Only the process, times, status and line of `statement` are used, plus the version for a commit.
   [[nodiscard]] std::string add(Boundary boundary, const Operation& statement, std::string_view name);
-  /// Whether the process is between a begin and its end.
+  /// True if the process is between a begin and the matching commit or rollback.
   [[nodiscard]] bool is_enclosed(ProcessId process) const;
-  /// The line of the first read without a name that may belong to the next transaction of its process; 0 if there is none. That is so if
-  /// names may come only with the first write, because every transaction that lacks a begin starts with one.
+  /// Detects reads that may belong to a transaction but lack its id, because some databases assign the id only at the first write. Only
+  /// transactions without a begin row are considered. Returns the line of the first read that has no id and directly precedes such a
+  /// transaction in its process, or 0 if there is no such read. Also returns 0 if one of these transactions starts with a read, which shows
+  /// that reads do get ids.
   [[nodiscard]] std::size_t read_before_late_name() const;
-  /// Adds all transactions in the order of their beginnings, and notes what it had to assume.
+  /// Adds all transactions to `builder` in the order in which they began, and records any assumptions as notes in the header.
   void finish(HistoryBuilder& builder);
 
  private:
@@ -44,21 +47,21 @@ class Statements {
     bool is_plain = false;  ///< a single operation outside of any transaction
     bool has_begin = false, tried_to_commit = false;
     Time call = 0, last_call = 0, response = 0;
-    std::optional<Status> end = {};  ///< what its commit or rollback says
+    std::optional<Status> end = {};  ///< the outcome of its commit or rollback
     std::vector<Operation> rows = {};
   };
 
   [[nodiscard]] std::string open(const Operation& first, std::string_view name);
   [[nodiscard]] static std::string extend(Transaction& transaction, const Operation& statement);
   [[nodiscard]] std::string end(Boundary boundary, const Operation& statement, std::string_view name);
-  /// Null if the process has none.
+  /// Returns the process's open transaction, or null.
   [[nodiscard]] Transaction* open_one(ProcessId process);
 
   std::vector<Transaction> transactions_;
-  std::map<ProcessId, std::size_t> last_;  ///< the place of each process's last one
+  std::map<ProcessId, std::size_t> last_;  ///< the index of each process's last transaction
   std::set<std::pair<ProcessId, std::string>> names_;
   bool has_commits_ = false;
-  std::string repeated_commit_;  ///< where the first one stands
+  std::string repeated_commit_;  ///< the location of the first repeated commit
 };
 
 }  // namespace clio::table

@@ -10,29 +10,30 @@
 
 namespace clio::table {
 
-/// What stands in one column of a row.
+/// The contents of one column in one row.
 struct Cell {
   enum class Type : std::uint8_t {
-    missing,  ///< nothing: a row of JSON without that member
-    bare,     ///< text that is a JSON value where it can be one, else a string: a cell of CSV
-    string,   ///< a string
-    json,     ///< the text of a number, boolean, null or array in JSON
+    missing,  ///< absent, as when a JSON row does not have the field
+    bare,     ///< a CSV cell: parsed as JSON if possible, and otherwise a string
+    string,
+    json,  ///< the text of a number, boolean, null or array in JSON
   };
   Type type = Type::missing;
   std::string_view text;
-  /// A bare cell with the spaces around it, or `""` for an empty one in quotes, where these may belong to the value. Otherwise empty.
+  /// Usually empty. If the spaces around a CSV cell may be part of its value, this is the cell's untrimmed text. For a quoted empty cell,
+  /// it is the two quote characters.
   std::string_view verbatim = {};
 };
 
 [[nodiscard]] bool says_blank(const Cell& cell);
 
-/// Whether nothing stands there: also where it says null, None, NaN, N/A or \N.
+/// True if the cell is empty or contains a spelling of null, such as null, None, NaN, N/A or \N.
 [[nodiscard]] inline bool is_blank(const Cell& cell) {
   return cell.text.empty() ||
          (cell.text.size() <= 9 && std::string_view("nN#<(\\[u").find(cell.text.front()) != std::string_view::npos && says_blank(cell));
 }
 
-/// The rows of a file, whatever its notation. A reader goes over them more than once.
+/// The rows of a table file, independent of the file's syntax. read_table() makes several passes over them.
 class Source {
  public:
   Source() = default;
@@ -40,47 +41,51 @@ class Source {
   Source& operator=(const Source&) = delete;
   virtual ~Source() = default;
 
-  /// The next row, its cells in the order of names(), of which rows may have fewer; false at the end or at a fault. Texts stay in place
-  /// until the next call.
+  /// Reads the next row into `cells`, in the order of names(). A row may have fewer cells than there are names. Returns false at the end or
+  /// at a fatal error. The texts remain valid until the next call.
   virtual bool next(std::vector<Cell>& cells) = 0;
-  /// Goes back before the first row.
+  /// Rewinds to the first row.
   virtual void restart() = 0;
-  /// The columns, as the file calls them: at least those of the rows so far.
+  /// The column names as they appear in the file. The list includes at least the columns of all rows read so far.
   [[nodiscard]] virtual const std::vector<std::string>& names() const = 0;
-  /// 1-based, of the row read last.
+  /// The 1-based line number of the last row read.
   [[nodiscard]] virtual std::size_t line() const = 0;
-  /// 1-based, of the names; 0 where they stand in every row.
+  /// The 1-based line number of the column names, or 0 if every row contains its own names.
   [[nodiscard]] virtual std::size_t names_line() const { return 0; }
-  /// What is wrong with the row read last, or an empty string. Behind a fault that is final, next() answers false.
+  /// The error message for the last row read, or an empty string if the row is valid. After a fatal error, next() returns false.
   [[nodiscard]] virtual const std::string& fault() const = 0;
 
-  /// The lines of the file that are no rows, with their numbers. The reader refuses one that may be an operation.
+  /// The lines that are not rows, with their line numbers. The reader rejects the file if one of them may be an operation.
   std::vector<std::pair<std::size_t, std::string_view>> skipped;
 };
 
-/// Reads a history from rows: each an operation, or an event of one (its call, its answer). What the columns mean follows from the mapping,
-/// from their names and, where a name leaves it open, from what they hold (adapters/table/README.md). What is left out or taken for
-/// something else stands in the header's notes. `header` is what the file says besides its rows; `object_known`: also which object it is
-/// of. Cost: two passes over the rows, and one more each where times are no whole numbers and where results are words. Memory: the
-/// history's columns; for events, also each operation's row.
+/// Reads a history from rows. Each row is an operation or an event (an invocation or a completion). The meaning of a column comes from the
+/// user's mapping (--columns), from the column's name and, if the name is ambiguous, from its contents (adapters/table/README.md). Anything
+/// that is skipped or reinterpreted is recorded in the header's notes. `header` is the file's metadata, and `object_known` is true if the
+/// metadata specifies the object type.
+///
+/// Cost: two passes over the rows, plus one if the times are not integers and one if the result column contains words. Only the history is
+/// kept in memory, except that a table of events also needs one temporary Operation struct for each operation.
 [[nodiscard]] HistoryOrErrors read_table(Source& source, const ReadOptions& options, Header header = {}, bool object_known = false);
 
-/// The only object that has all of these operations (a counter, where the set or the counter could be meant and no result is an array);
-/// nothing where there is none.
+/// Infers the object type from `kinds`, which has one bit for each Kind of operation in the file. Returns nullopt if no built-in object
+/// supports all of them. If both a set and a counter fit, returns the set if `arrays` is true (some result is an array), and otherwise the
+/// counter.
 [[nodiscard]] std::optional<Object> object_shown_by(std::uint32_t kinds, bool arrays);
 
-/// `clio check --columns ... FILE`, with what the user has mapped already and with `more` (Clio's word, the file's word).
+/// Returns a command to suggest to the user: `clio check --columns ... FILE`. Its mapping is the user's existing mapping plus the entries
+/// in `more`, such as {"key", "item"}.
 [[nodiscard]] std::string command(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more);
-/// Only the options of that command.
+/// Like command(), but returns only the --columns option, and --object if the user specified an object.
 [[nodiscard]] std::string columns_option(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more);
 
-/// The same mapping alone, as a value of --columns.
+/// Like command(), but returns only the argument of --columns.
 [[nodiscard]] std::string mapping_text(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more);
 
-/// "ignore=colour": a part of what --columns takes, for messages of one line.
+/// Returns one entry of --columns, such as "ignore=colour", for single-line messages.
 [[nodiscard]] std::string typed(const std::string& clio, std::string_view word);
 
-/// A word of the file in a message: in quotes, shortened, without control characters.
+/// Formats text from the file for a message: quoted, shortened, and without control characters.
 [[nodiscard]] std::string shown(std::string_view text);
 
 }  // namespace clio::table

@@ -27,7 +27,7 @@ namespace clio::table {
 
 using names::Outcome;
 
-/// Whether the operation is answered with a value.
+/// True if the operation returns a value.
 [[nodiscard]] inline bool reads(Kind kind) {
   return kind == Kind::read || kind == Kind::dequeue || kind == Kind::pop || kind == Kind::scan;
 }
@@ -36,7 +36,7 @@ using names::Outcome;
   return !text.empty() && text.find_first_not_of("-.0123456789") == std::string_view::npos;
 }
 
-/// Remembers what a few words mean that stand in many rows.
+/// Caches the meanings of a few cell values, so that a value that appears in many rows is looked up only once.
 template <class Meaning>
 class Memo {
  public:
@@ -57,7 +57,8 @@ class Memo {
   std::size_t last_ = 0;
 };
 
-/// Reads one table: read_table.cpp has what comes before and after the rows, read_row.cpp the rows, read_outcome.cpp how operations ended.
+/// Reads one table into a history. read_table.cpp has the steps that run before and after the rows are read, read_row.cpp reads a single
+/// row, and read_outcome.cpp determines an operation's outcome.
 class TableReader {
  public:
   TableReader(Source& source, const ReadOptions& options, Header header, bool object_known)
@@ -82,12 +83,14 @@ class TableReader {
   struct Beside {
     std::size_t value = 0, nothing = 0;
   };
-  /// A column that Clio does not know, or levels that it does not need.
+  /// A column that Clio does not recognise, or a log-level column that it does not otherwise use.
   struct OtherColumn {
     std::size_t column = 0;
-    bool counts_effects = false, holds_outcomes = false, holds_codes = false;  ///< by its name
-    bool is_data = false;                                                      ///< by its words, which are many or one
-    Memo<std::uint32_t> facts = {};                                            ///< of each word; nothing if it means success
+    bool counts_effects = false, holds_outcomes = false, holds_codes = false;  ///< guessed from the column's name
+    /// Probably contains data rather than outcomes, because it has many distinct values or the same value in every row.
+    bool is_data = false;
+    /// Caches the Facts (doubt_rules.hpp) of each value in the column. The entry is nullopt if the value means success.
+    Memo<std::uint32_t> facts = {};
   };
 
   // Before the rows.
@@ -175,7 +178,7 @@ class TableReader {
   std::string read_process(Operation& row);
   std::string read_key(Value& name) const;
 
-  // After them.
+  // After the rows.
   void add_events();
   void settle_object();
   void look_at_answers();
@@ -204,7 +207,7 @@ class TableReader {
       return !kind && !calls_ && names::plain_word(w) == "scan" ? Kind::scan : kind;
     });
   }
-  /// Reads the value in a field, unless its spelling leaves it open.
+  /// Reads the value of a field. Returns an error message if it is invalid or its spelling is ambiguous.
   std::string value(Field field, Spellings::Use use, ValueId& out) { return value_in(columns_.of(field), use, out); }
   bool note_unknown(Kind kind, bool value_given);
   [[nodiscard]] std::string ask_what_words_mean(Field field) const;
@@ -230,89 +233,101 @@ class TableReader {
   Memo<Outcome> outcomes_, statuses_;
   Memo<names::Level> levels_;
 
-  /// What all rows show about the words for outcomes in the column of results.
+  /// Helps to decide whether an outcome word, such as "ok" or "pending", in the result column really is an outcome, or is ordinary data.
+  /// Set by survey_results().
   struct Results {
-    std::set<std::string, std::less<>> stored;  ///< those that some operation gives as a value
-    bool mixed = false;                         ///< one stands beside an operation that reads nothing
-    bool of_reads = false, of_updates = false;  ///< some have a result; that of a read is no outcome
-    bool has_update_data = false;               ///< that of an update is no outcome, but a revision, say
-    bool beside_values = false;                 ///< such a read has a value too
-    bool beside_answers = false;                ///< one that is never stored stands beside the value of a read
+    std::set<std::string, std::less<>> stored;  ///< the outcome words that some operation stores as a value
+    bool mixed = false;                         ///< some operation other than a read has an outcome word as its result
+    /// `of_reads`: some read has data as its result. `of_updates`: some update has a result of any kind.
+    bool of_reads = false, of_updates = false;
+    bool has_update_data = false;  ///< some update has data as its result, such as a revision
+    bool beside_values = false;    ///< some read has data as its result, and also a value in the value column
+    /// True if some read has a value in the value column, and its result is an outcome word that no operation stores.
+    bool beside_answers = false;
   } results_;
-  std::vector<std::pair<std::string, std::string>> meanings_;  ///< the outcomes among the results: Clio's word and the file's
-  std::set<std::string> in_errors_;                            ///< the plain words for outcomes in columns of errors
+  /// The outcome words found in the result column, each preceded by its meaning, as in {"unknown", "timeout"}.
+  std::vector<std::pair<std::string, std::string>> meanings_;
+  std::set<std::string> in_errors_;  ///< the outcome words in error columns, as plain_word() returns them
 
-  /// Two columns that hold one thing: the text of `front` comes before that of `back`.
+  /// Two columns that together form one value, such as a date and a time of day. The text of `front` is prepended to the text of `back`.
   struct Join {
     std::size_t front, back;
     char between;
   };
   std::vector<Join> joins_;
-  std::vector<std::string> joined_;  ///< the texts of the row read last
+  std::vector<std::string> joined_;  ///< the joined texts of the last row read
 
   std::size_t marks_ = Columns::kNone;  ///< the column that marks final reads
   bool timed_ = false;
-  bool spans_ = false;                      ///< one time of each operation is given, and how long it took
-  int duration_unit_ = 0, times_unit_ = 0;  ///< where spans_
-  std::optional<Field> point_;              ///< the only time that an operation has
-  std::vector<Time> last_point_;            ///< by process
+  bool spans_ = false;                      ///< each operation has one time and a duration
+  int duration_unit_ = 0, times_unit_ = 0;  ///< set only if spans_ is true
+  std::optional<Field> point_;              ///< if each row has only one time, the field that contains it
+  std::vector<Time> last_point_;            ///< the latest time of each process
   bool remove_is_delete_ = false;
-  std::uint32_t kinds_ = 0;   ///< a bit for each that occurs
-  bool array_ = false;        ///< the value read last is one
-  bool arrays_ = false;       ///< some read returned one
-  bool scalar_read_ = false;  ///< some read returned something else
-  std::string fresh_;         ///< 0 or [], if a read returned it: what a counter or a collection begins with
+  std::uint32_t kinds_ = 0;   ///< a bit for each Kind that occurs
+  bool array_ = false;        ///< the last value read is an array
+  bool arrays_ = false;       ///< some read returned an array
+  bool scalar_read_ = false;  ///< some read returned a value that is neither an array nor null
+  std::string fresh_;         ///< "0" or "[]" if some read returned it; such a value suggests a counter or a collection
 
-  Value absent_;                             ///< what a read finds where nothing is
-  std::size_t new_values_ = Columns::kNone;  ///< a column such as `new` beside `value`
+  Value absent_;                             ///< the value that a read of a missing key returns
+  std::size_t new_values_ = Columns::kNone;  ///< a second column with written values, such as `new` for a cas
 
-  std::string operation_;                               ///< of the row, if the mapping has rules
-  std::map<std::string, std::string> last_operations_;  ///< by process, for events that do not repeat theirs
-  std::vector<const WordRule*> said_;                   ///< the rules that match the row
-  std::optional<Value> ruled_answer_;                   ///< of the row
+  std::string operation_;  ///< the current row's operation; set only if --columns has rules (rules.hpp)
+  /// Each process's last operation, for completion events that do not repeat its name.
+  std::map<std::string, std::string> last_operations_;
+  std::vector<const WordRule*> said_;  ///< the rules that match the current row
+  std::optional<Value> ruled_answer_;  ///< the result that a rule assigns to the current row
   std::vector<OtherColumn> other_columns_;
-  std::map<std::tuple<std::size_t, Doubt::Place, bool>, std::vector<Doubt>> doubts_;  ///< by column, place and suggests_outcome
+  std::map<std::tuple<std::size_t, Doubt::Place, bool>, std::vector<Doubt>> doubts_;  ///< keyed by column, place and suggests_outcome
 
-  // Of a user's object.
-  bool acknowledges_ = false;  ///< it is a built-in object but for the answers of updates, so OK is none
+  // For user-defined objects.
+  /// True if a result such as "OK" only acknowledges an update. That is the case for user-defined objects that resemble a built-in object.
+  bool acknowledges_ = false;
   std::optional<CallRows> calls_;
   std::optional<events::Trials> trials_;
-  std::set<std::string> answered_;                            ///< the operations that have a result in some row
-  bool spells_null_ = false;                                  ///< some result is null in so many letters
-  std::vector<std::pair<std::string, std::size_t>> members_;  ///< what its operations are asked with, and in which columns
-  std::vector<events::Call> event_calls_;                     ///< by operation, where rows are events
+  std::set<std::string> answered_;                            ///< the names of the operations that have a result in some row
+  bool spells_null_ = false;                                  ///< some result is an explicit null rather than an empty cell
+  std::vector<std::pair<std::string, std::size_t>> members_;  ///< the request fields and their columns
+  std::vector<events::Call> event_calls_;                     ///< one entry per operation, if the rows are events
 
   Statements statements_;
-  std::vector<std::size_t> parts_of_scans_;  ///< the columns from, to, prefix, limit and where
-  bool keys_are_strings_ = false;            ///< the mapping calls the keys exact, and the table has ranges
-  std::optional<InputError> stray_range_;    ///< the first row that fills one of them and is no scan
+  std::vector<std::size_t> parts_of_scans_;  ///< the columns with the scan parameters from, to, prefix, limit and where
+  bool keys_are_strings_ = false;            ///< the key column is mapped as `exact`, and the table has scan parameters
+  std::optional<InputError> stray_range_;    ///< the error for the first row that has a scan parameter but is not a scan
 
   struct Event {
     std::uint32_t called_at = 0, returned_at = 0;  ///< 1-based positions among the events
   };
-  std::vector<Operation> operations_;  ///< of events
+  std::vector<Operation> operations_;  ///< the operations assembled from events
   std::vector<Event> events_;
   events::ByProcess pairing_{{.busy = events::Rules::Busy::abandons}};
   std::uint32_t position_ = 0;
 
-  std::vector<std::size_t> unknown_;            ///< columns
-  std::map<Kind, std::vector<Beside>> beside_;  ///< by unknown column: rows where it holds something beside a value, or beside none
-  std::size_t errors_said_ = 0;                 ///< rows that are unknown because of a text in `error`
-  std::size_t column_of_error_ = 0;             ///< where an_error_ stands
+  std::vector<std::size_t> unknown_;  ///< the unrecognised columns
+  /// For each kind of operation and each unrecognised column, counts the rows in which that column is not blank. Rows in which the
+  /// operation has a value are counted separately from rows in which it has none.
+  std::map<Kind, std::vector<Beside>> beside_;
+  std::size_t errors_said_ = 0;      ///< the number of rows whose outcome is unknown because of an error
+  std::size_t column_of_error_ = 0;  ///< the column that contains an_error_
   std::string an_error_, a_result_;
   std::size_t results_left_out_ = 0;
   WriteResults write_results_;
   std::set<std::string, std::less<>> messages_written_;  // values that look like error messages
-  std::string judge_of_results_;                         ///< a shipped object whose updates answer as this file's seem to
-  std::uint32_t kinds_with_values_ = 0;                  ///< a bit for each kind of update that has a value in some row
-  std::map<Kind, std::size_t> only_results_;             ///< the first line in which an update has a result but no value
-  std::vector<bool> stored_;                             ///< by value: an update has had it so far
-  std::size_t rows_left_out_ = 0, first_left_out_ = 0;   ///< those that says_nothing(), and the line of the first
-  std::size_t null_results_ = 0;                         ///< the first line in which a null result overrides a read's value
-  std::map<std::string, std::size_t> ignored_;           ///< the number of skipped rows, by operation
-  std::map<std::string, std::string> last_ignored_;      ///< by process, if its last call was skipped
+  /// The name of a Lua object that ships with Clio and could check the results of this file's updates. A warning suggests that object.
+  std::string judge_of_results_;
+  std::uint32_t kinds_with_values_ = 0;       ///< a bit for each kind of update that has a value in some row
+  std::map<Kind, std::size_t> only_results_;  ///< the first line in which each kind of update has a result but no value
+  std::vector<bool> stored_;                  ///< indexed by ValueId; true once an update has stored the value
+  /// The number of rows that were skipped because they contain no operation, and the line of the first such row.
+  std::size_t rows_left_out_ = 0, first_left_out_ = 0;
+  /// The first line in which a read has data in the value column but null in the result column. Such a read is treated as finding nothing.
+  std::size_t null_results_ = 0;
+  std::map<std::string, std::size_t> ignored_;       ///< the number of skipped rows, by operation
+  std::map<std::string, std::string> last_ignored_;  ///< each process's last operation, if that operation was skipped
   bool separates_ties_ = false;
-  std::map<std::pair<ProcessId, Time>, std::size_t> ties_;  ///< how many operations began and ended then
+  /// For each process and time, the number of operations that both began and ended at that time.
+  std::map<std::pair<ProcessId, Time>, std::size_t> ties_;
 };
 
 }  // namespace clio::table

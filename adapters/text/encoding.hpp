@@ -13,41 +13,40 @@ namespace clio {
 
 inline constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 
-/// A way to write text in units of two or four bytes, as Windows and spreadsheets do.
+/// An encoding with code units of two or four bytes, as written by Windows and spreadsheets.
 struct WideEncoding {
   std::uint8_t unit_bytes = 2;  ///< 2: UTF-16; 4: UTF-32
   bool big_endian = false;
 };
 
-/// The wide encoding of a text that begins like this: by its byte-order mark or, without one, by the zeros beside its first character,
-/// which in every format is ASCII. Nothing where it is UTF-8, another encoding of single bytes, or no text: a text has no zeros between its
-/// characters.
+/// Detects UTF-16 or UTF-32 from the byte-order mark. Without a mark, looks for zero bytes next to the first character; every history
+/// format begins with an ASCII character. Returns nullopt for UTF-8, for single-byte encodings, and for binary data (text that would
+/// contain NUL characters).
 [[nodiscard]] std::optional<WideEncoding> wide_encoding(std::string_view beginning);
 
-/// The text in UTF-8, without a byte-order mark. The error names line and column of what the encoding does not allow.
+/// Converts the text to UTF-8 without a byte-order mark. The error gives the line and column of the first invalid character.
 [[nodiscard]] Result<std::string, InputError> utf8_from(std::string_view bytes, WideEncoding encoding);
 
-/// Whether a file that begins like this holds text in UTF-8: no zero and nothing else that UTF-8 does not allow, but for a character that
-/// is cut off at the end.
+/// True if `beginning` contains no NUL and is valid UTF-8. Its last character may be truncated.
 [[nodiscard]] bool begins_as_utf8(std::string_view beginning);
 
 /// Appends a character in UTF-8. Precondition: it is at most U+10FFFF.
 void append_utf8(std::string& text, std::uint32_t character);
 
-/// What people see of a text in UTF-8 is what readers get. Takes a byte-order mark, and at the end the NUL or Ctrl-Z with which some
-/// programs end a file, out of `text`, and makes line breaks of the carriage returns with which old Macs ended lines, if it has no other
-/// line breaks; the ``` of Markdown around a text become blanks. `text` is writable, and cleared where it becomes shorter. Cost: the first
-/// line and the last character, unless the beginning has carriage returns alone.
+/// Cleans up UTF-8 text in place, so that parsers get only the text that a person sees. Removes a byte-order mark, and a trailing NUL or
+/// Ctrl-Z (by zeroing it). If the text has no line feeds, as on old Macs, converts carriage returns to line feeds. Replaces a Markdown ```
+/// fence around the text with spaces.
+/// Cost: reads only the first line and the last character, unless the text begins with lines that end in carriage returns only.
 [[nodiscard]] std::string_view tidied(char* text, std::size_t size);
 
-/// The command that converts a file from Windows-1252 to UTF-8. `path` is the file's ("-": standard input).
+/// Returns the command that converts the file at `path` from Windows-1252 to UTF-8. "-" means standard input.
 [[nodiscard]] std::string conversion_command(const std::string& path);
 
-/// What to type where a file is not UTF-8, for the end of a message. `path` is the file's ("-": standard input).
+/// Returns a hint to append to an error message, which says how to convert the file at `path` to UTF-8. "-" means standard input.
 [[nodiscard]] std::string conversion_advice(const std::string& path);
 
-/// Why a text is refused that is not UTF-8, with the place of its first such byte and the command that converts it; nothing where it is
-/// UTF-8 or no text at all.
+/// Returns the error for a text that is not UTF-8, with the position of the first invalid byte and the command that converts the file.
+/// Returns nullopt for valid UTF-8 and for binary data.
 [[nodiscard]] std::optional<InputError> legacy_encoding(std::string_view text, const std::string& path);
 
 }  // namespace clio

@@ -5,7 +5,8 @@
 
 namespace clio {
 
-/// The text without ASCII capitals, invisible characters and outer spaces. People take texts with the same look for one.
+/// Returns a normal form for finding texts that people easily confuse. Lower-cases ASCII letters, and removes invisible characters and
+/// leading and trailing spaces.
 [[nodiscard]] std::string look_of(std::string_view text);
 
 }  // namespace clio

@@ -16,7 +16,7 @@ namespace clio {
   return !text.empty() && begins_identifier(text.front()) && std::all_of(text.begin(), text.end(), continues_identifier);
 }
 
-/// Without the spaces, tabs and carriage returns at both ends.
+/// Removes spaces, tabs and carriage returns from both ends.
 [[nodiscard]] inline std::string_view trimmed(std::string_view text) {
   text.remove_prefix(std::min(text.find_first_not_of(" \t\r"), text.size()));
   return text.substr(0, text.find_last_not_of(" \t\r") + 1);

@@ -9,7 +9,7 @@
 
 namespace clio {
 
-/// What a reader answers that found errors: the first of them, as many as were asked for (0: all).
+/// Builds the error result that a history reader returns. Keeps only the first `errors_max` errors (0 means all).
 [[nodiscard]] inline Unexpected<std::vector<InputError>> refused(std::vector<InputError> errors, std::size_t errors_max) {
   if (errors_max != 0 && errors.size() > errors_max) errors.resize(errors_max);
   return Unexpected(std::move(errors));

@@ -5,7 +5,7 @@
 
 namespace clio {
 
-/// A word as a shell takes it whole: for commands that people copy.
+/// Quotes a word so that a shell treats it as one argument. Use it for commands that users copy.
 [[nodiscard]] std::string shell_quoted(std::string_view word);
 
 }  // namespace clio

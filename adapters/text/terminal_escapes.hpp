@@ -9,8 +9,8 @@ namespace clio {
 
 inline constexpr char kEscape = '\x1b';
 
-/// Where the escape sequence at `at` ends: a control sequence (ESC [ ... letter), a command (ESC ] ... BEL or ESC \), or ESC, signs and one
-/// more character.
+/// Returns the position just after the escape sequence that starts at `at`. The sequence may be a control sequence (ESC [ ... letter), an
+/// operating system command (ESC ] ... BEL or ESC \), or ESC followed by optional punctuation and one more character.
 [[nodiscard]] inline std::size_t end_of_escape(std::string_view text, std::size_t at) {
   std::size_t end = at + 1;
   const char kind = end < text.size() ? text[end] : '\0';
@@ -29,7 +29,7 @@ inline constexpr char kEscape = '\x1b';
   return end < text.size() && text[end] > ' ' ? end + 1 : end;
 }
 
-/// Without colours and other commands to a terminal.
+/// Removes colours and other terminal escape sequences.
 [[nodiscard]] inline std::string without_escapes(std::string_view text) {
   std::string plain;
   plain.reserve(text.size());

@@ -4,25 +4,27 @@
 
 #include "checker/history/history.hpp"
 
-// The changed histories by which the rows are defined (docs/semantics.md). Each is a changed_view(): it borrows its history, and
-// operations keep their ids. What is left out has the status `fail`.
+// The transformed histories that define the models `regular`, `bounded-staleness` and `eventual` (docs/semantics.md). Each is a
+// changed_view(): it borrows the original history, and operations keep their ids. An excluded operation gets the status `fail`.
 namespace clio::asynchronous {
 
-/// For bounded-staleness: the call of every read is `bound` earlier, which also frees it from its process unless `bound` is 0.
-/// A process's updates keep their order. Precondition: the history is timed.
+/// For bounded-staleness: moves the call of every read earlier by `bound`. If `bound` is not 0, reads are also exempt from session order.
+/// The updates of a process keep their order. Precondition: the history is timed.
 [[nodiscard]] History with_earlier_reads(const History& history, Time bound);
 
-/// For convergence: the final reads, and before them the ok updates in any order. Times only keep their order.
-/// Updates that cannot matter are left out, and a counter's additions get an order, because every order gives the same sum.
+/// For convergence(): returns a history in which the ok updates may take effect in any order, and all of them precede the final reads.
+/// Times are replaced by their ranks. Updates that cannot affect the result are excluded. A counter's additions get a fixed order, because
+/// every order gives the same sum.
 [[nodiscard]] History settled_history(const History& history, std::span<const OpId> final_reads);
 
-/// For "nothing from nowhere": all updates have an unknown outcome, and the reads in `left_out` are left out.
+/// For nothing_from_nowhere(): gives all updates an unknown outcome, and excludes the reads in `left_out`.
 [[nodiscard]] History with_unknown_updates(const History& history, std::span<const OpId> left_out);
 
-/// The same for what an ok compare-and-set has found: it stays as it is, and all reads are left out.
+/// Returns a history in which the only result to explain is the value that the ok compare-and-set `cas` found. All reads are excluded, and
+/// all other updates get an unknown outcome.
 [[nodiscard]] History with_cas_alone(const History& history, OpId cas);
 
-/// For explaining: the ok reads outside `core` (sorted) are left out.
+/// For explanations: excludes the ok reads that are not in `core`, which must be sorted.
 [[nodiscard]] History with_reads_of(const History& history, std::span<const OpId> core);
 
 }  // namespace clio::asynchronous

@@ -4,7 +4,7 @@
 
 namespace clio::asynchronous {
 
-/// Shrinks, validates and explains a violation that was found in `view`, one of the row's changed histories of `history`.
+/// Shrinks, validates and explains a violation. The violation was found in `view`, which is a transformed form of `history`.
 [[nodiscard]] Counterexample counterexample_of(const History& history, const Model& model, const History& view, const Finding& finding,
                                                const Limits& limits);
 

@@ -8,11 +8,12 @@
 
 namespace clio::asynchronous {
 
-/// Guesses which updates the reads of a user's object have seen. Each order holds the ok updates, then some reads with the unknown updates
-/// that they need. A read is in at most one order, and in none if the guess fails for it.
+/// Guesses which updates the reads of a user-defined object have seen. Each returned order contains the ok updates, followed by some reads
+/// and the updates of unknown outcome that explain the results of those reads. A read appears in at most one order. A read whose result the
+/// guess does not explain appears in none.
 ///
-/// `view` is one of eventual's changed histories. `updates` are all that take part on one key, in the order in which they are tried.
-/// Throws LimitReached once the budget is spent.
+/// `view` is one of the transformed histories that define the model `eventual`. `updates` lists all updates of one key that may have taken
+/// effect, in the order in which to try them. Throws LimitReached if the budget runs out.
 [[nodiscard]] std::vector<std::vector<OpId>> greedy_orders(const History& view, std::span<const OpId> updates, std::span<const OpId> reads,
                                                            Budget& budget);
 

@@ -4,24 +4,26 @@
 
 #include "checker/engines/engine.hpp"
 
-// The three questions that the rows ask of a changed history. `view` is the history of `relations`, or a changed view of it.
-// A satisfied finding has passed the validator. The core of a violated one holds reads and updates of one key that are not linearizable.
+// The checks that decide the models `regular`, `bounded-staleness` and `eventual` on a transformed history. `view` is the history of
+// `relations`, or a changed_view() of that history. A satisfied finding has already been validated. The core of a violated finding is a
+// non-linearizable set of reads and updates on one key.
 namespace clio::asynchronous {
 
-/// Is the whole view linearizable?
+/// Decides whether the whole view is linearizable.
 [[nodiscard]] Finding linearization_of(const History& view, Budget& budget, Path path = Path::automatic);
 
-/// Is each ok read linearizable when it is alone with all updates, and are the updates without any read?
+/// Decides whether the updates are linearizable by themselves, and remain linearizable when any single ok read is added.
 [[nodiscard]] Finding each_read_alone(const BaseRelations& relations, const History& view, Budget& budget, Path path);
 
-/// Is a settled_history() linearizable?
+/// Decides whether the final reads have converged, by checking that `view`, a result of settled_history(), is linearizable.
 [[nodiscard]] Finding convergence(const BaseRelations& relations, const History& view, std::span<const OpId> final_reads, Budget& budget,
                                   Path path);
 
-/// Linearizability of one set or list, without a long search: it may be unknown. For blamed_elements(), which is why it takes a model.
+/// Decides linearizability of one set or list without a long search, so the result may be unknown. The model parameter is unused; it only
+/// gives the function the signature that blamed_elements() expects.
 [[nodiscard]] Finding decide_briefly(const History& history, const Model& linearizable, Budget& budget);
 
-/// The finding for two parts, neither of which is violated.
+/// Combines the findings for two parts of a history. Precondition: neither is violated.
 [[nodiscard]] Finding both(Finding one, const Finding& other);
 
 }  // namespace clio::asynchronous

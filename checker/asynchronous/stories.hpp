@@ -7,24 +7,25 @@
 #include "checker/history/history.hpp"
 #include "checker/measures/least_staleness.hpp"
 
-// The stories of the three rows. `history` is the history as it was recorded, and `operations` are those of the counterexample.
+// Explains violations of the models `regular`, `bounded-staleness` and `eventual`. `history` is the recorded history, and `operations` is
+// the counterexample.
 namespace clio::asynchronous {
 
-/// A violation of eventual. `elements`: those of a set or list that show it, sorted; otherwise empty. Of a queue, the operations are the
-/// lost enqueues or the wrong dequeue.
+/// Explains a violation of `eventual`. For a set or list, `elements` contains the elements that show the violation, sorted. For other
+/// objects, `elements` is empty. For a queue, `operations` are the lost enqueues or the wrong dequeue.
 [[nodiscard]] Story story_of_eventual(const History& history, std::span<const OpId> operations, std::span<const Value> elements);
 
-/// A read of a counter that no additions explain in `view`.
+/// Explains a counter read that returned an impossible sum: no combination of the additions that `view` allows adds up to its result.
 [[nodiscard]] Story story_of_impossible_sum(const History& history, const History& view, OpId read);
 
-/// The read that needs the bound `needed`, and the operation that it missed. Nothing if they are not known.
+/// Describes the stalest read (`needed.read`) and the operation that it missed. Returns nullopt if either operation cannot be identified.
 [[nodiscard]] std::optional<Story> story_of_late_read(const History& history, std::span<const OpId> operations,
                                                       const LeastStaleness& needed);
 
-/// Adds to a story what the bound of bounded-staleness is, and how far it falls short.
+/// Extends a story with the staleness bound, and with how stale the read actually was.
 [[nodiscard]] Story with_bound(const History& history, const LeastStaleness& needed, Story story);
 
-/// How long `earlier` had certainly returned when `later` was called; 0 if it had not.
+/// Returns the minimum time between the return of `earlier` and the call of `later`, or 0 if `earlier` does not precede `later`.
 [[nodiscard]] Time age_of(const History& history, OpId earlier, OpId later);
 
 }  // namespace clio::asynchronous

@@ -10,14 +10,15 @@
 
 namespace clio::asynchronous {
 
-// `view` is the history of `relations`, or a changed view of it in which no more operations take part.
+// `view` is the history of `relations`, or a changed_view() of that history. A changed view may exclude operations, but must not add any.
 
-/// Whether sweep() takes the key: a register without compare-and-sets, a counter, a set, or a list to which no value is appended twice.
+/// True if sweep() supports the key: a register without compare-and-sets, a counter, a set, or a list to which no value is appended twice.
 [[nodiscard]] bool sweep_applies(const BaseRelations& relations, const History& view, KeyId key);
 
-/// Decides whether each read of these keys, alone with all updates, is linearizable, and hands each proof to `proved`.
-/// Returns a closed core around one read that is not, or nothing. Throws LimitReached once the budget is spent.
-/// Cost: O(n log n) and the size of the reads; for a counter, a subset sum for each read.
+/// Checks each read of `keys` separately: the read must be linearizable together with all updates. Calls `proved` with the proof for each
+/// read that passes. If a read fails, returns the operations that prove the violation, including all possible sources of that read.
+/// Otherwise returns an empty vector. Throws LimitReached if the budget runs out.
+/// Cost: O(n log n) plus the size of the reads. A counter also needs a subset sum for each read.
 [[nodiscard]] std::vector<OpId> sweep(const BaseRelations& relations, const History& view, std::span<const KeyId> keys, Budget& budget,
                                       const std::function<void(const validate::ReadProof&)>& proved);
 

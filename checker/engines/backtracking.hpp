@@ -8,33 +8,33 @@
 
 namespace clio {
 
-/// What a search that can be interrupted says when it stops.
+/// The reason why an interruptible search stopped.
 enum class Search : std::uint8_t {
-  found,      ///< there is an order
-  exhausted,  ///< there is none
-  paused,     ///< the steps allowed are used up; it can go on
-  spent,      ///< a limit of the budget is reached
+  found,      ///< an order exists
+  exhausted,  ///< no order exists
+  paused,     ///< the allowed steps are used up; the search can be resumed
+  spent,      ///< a limit of the budget was reached
 };
 
-/// Depth-first search for an order that is made step by step. It keeps its own stack, since an order may have millions of steps.
+/// Depth-first search for an order that is built step by step. It keeps its own stack, because an order may have millions of steps.
 ///
-/// An `Order` in the making offers:
-///   void settle()                        takes the steps that may come at once without losing the last solution;
-///   bool complete()                      whether it is one;
-///   bool known()                         whether this state has been tried before;
-///   void failed()                        (optional) this state leads nowhere;
-///   void list_moves(std::vector<Move>&)  appends what may come next, the likeliest first;
-///   bool take(const Move&)               takes a step; false, and nothing is changed, where it is not possible after all;
-///   std::size_t length(), void undo_to(std::size_t)  how many steps were taken, and takes back all but the first so many.
+/// `Order`, the order under construction, must provide:
+///   void settle()                        takes the steps that need no choice, because they cannot rule out a solution;
+///   bool complete()                      true if the order is a solution;
+///   bool known()                         true if this state has been visited before;
+///   void failed()                        (optional) called when this state is a dead end;
+///   void list_moves(std::vector<Move>&)  appends the possible next moves, the likeliest first;
+///   bool take(const Move&)               takes a step; returns false and changes nothing if the step is impossible;
+///   std::size_t length(), void undo_to(std::size_t)  return the number of steps taken, and undo all steps after the first n.
 template <class Move>
 class Backtracking {
  public:
-  /// Visits up to about `steps` more states.
+  /// Continues the search for up to about `steps` more states.
   template <class Order>
   [[nodiscard]] Search run(Order& order, Budget& budget, std::uint64_t steps) {
     budget.begin_search();
     std::uint64_t visited = 0;
-    // Goes to the state that the last step has led to; true if it is the end.
+    // Enters the state that the last step led to. Returns true if the order is complete.
     const auto enter = [&](std::size_t base) {
       order.settle();
       if (order.complete()) return true;
@@ -68,13 +68,13 @@ class Backtracking {
     return Search::exhausted;
   }
 
-  /// What the stack takes.
+  /// The memory used by the stack.
   [[nodiscard]] std::size_t bytes() const { return moves_.capacity() * sizeof(Move) + visits_.capacity() * sizeof(Visit); }
 
  private:
   struct Visit {
     std::size_t base;              // length of the order before the step that led here
-    std::size_t moves, next_move;  // its moves are moves_[moves ..]; next_move is the next to try
+    std::size_t moves, next_move;  // this state's moves begin at moves_[moves]; next_move is the next one to try
   };
   std::vector<Move> moves_;
   std::vector<Visit> visits_;

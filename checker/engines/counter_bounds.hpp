@@ -11,24 +11,27 @@ namespace clio {
 /// A read of a counter that violates read-your-writes or monotonic-reads.
 struct WrongCount {
   enum class Why : std::uint8_t {
-    before_initial,  ///< it lies on the side of the initial value to which no add leads
-    beyond_adds,     ///< all adds that it may have seen do not reach it
-    own_adds,        ///< it falls short of the adds of its own session
-    went_back,       ///< it falls short of an earlier read of its session
+    before_initial,  ///< the result is below the initial value although all adds are positive, or above it although all are negative
+    beyond_adds,     ///< all the adds that the read may have seen are not enough to reach the result
+    own_adds,        ///< the result is too small in magnitude to include the earlier adds of the read's own session
+    went_back,       ///< the result is closer to the initial value than the result of an earlier read in the same session
   };
   Why why;
   OpId read;
   bool falls;                ///< the key's adds are negative
-  std::vector<OpId> others;  ///< the adds or the earlier read that set the bound, sorted; none can be left out
+  std::vector<OpId> others;  ///< the adds or the earlier read that the result contradicts; sorted, and minimal
 };
 
-/// By key: 0 if the counter has a positive and a negative add that did not fail, else -1 if it has a negative one, else 1. O(n).
+/// Returns the sign of each key's adds, ignoring failed adds: 0 if both signs occur, -1 if only negative adds occur, and 1 otherwise.
+/// Cost: O(n).
 [[nodiscard]] std::vector<int> signs_of_deltas(const History& history);
 
-/// The first wrong read of the first session that has one. Precondition: judged_by_bounds(), and no key has both signs. O(n log n).
+/// Returns the first read that violates the model, searching session by session. Cost: O(n log n).
+/// Precondition: judged_by_bounds(), and no key has adds of both signs.
 [[nodiscard]] std::optional<WrongCount> wrong_count(const BaseRelations& relations, const Model& model);
 
-/// The same as a finding. Its core holds all adds of the key, so it is closed for the stronger models too.
+/// Returns the result of wrong_count() as a Finding. Its core contains all adds on the key, so that it is also a valid core for stronger
+/// models.
 [[nodiscard]] Finding decide_by_bounds(const BaseRelations& relations, const Model& model);
 
 }  // namespace clio

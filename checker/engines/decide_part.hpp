@@ -8,8 +8,8 @@
 
 namespace clio {
 
-/// What `decide(relations)` answers of some operations as if the others had not been, in the names of the whole history. `operations` are
-/// sorted. Cost: a copy of them.
+/// Runs `decide(relations)` on the sub-history that consists of `operations` (sorted), and translates the ids in its finding back to those
+/// of the whole history. Cost: one copy of the operations.
 template <class Decide>
 [[nodiscard]] Finding decide_part(const History& history, std::span<const OpId> operations, Decide decide) {
   const SubHistory part = sub_history(history, operations);

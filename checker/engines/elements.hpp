@@ -9,8 +9,8 @@
 
 namespace clio {
 
-/// Numbers the values that the updates of one set or list name, from 0. Reads of a whole set look up millions of them, so small integers
-/// have a direct table. Borrows the history.
+/// Assigns an index, starting at 0, to each distinct value in the updates of one set or list. Small integers are looked up in an array
+/// instead of a hash map, because reads of a whole set look up millions of values. Borrows the history.
 class Elements {
  public:
   static constexpr std::uint32_t kNone = 0xffffffffU;
@@ -26,7 +26,7 @@ class Elements {
 
   [[nodiscard]] std::uint32_t size() const { return count_; }
   [[nodiscard]] std::uint32_t of(OpId op) const { return find(history_->value(op)); }
-  /// kNone if no update names the value.
+  /// Returns the value's number, or kNone if the value appears in no update.
   [[nodiscard]] std::uint32_t find(const Value& value) const {
     const std::int64_t* number = value.as_int();
     if (number != nullptr && static_cast<std::uint64_t>(*number) < direct_.size()) return direct_[static_cast<std::size_t>(*number)];
@@ -47,7 +47,7 @@ class Elements {
   std::uint32_t count_ = 0;
 };
 
-/// What an ok read of a whole set or list returned.
+/// The elements that an ok read of a whole set or list returned.
 [[nodiscard]] inline const Value::Array& shown_by(const History& history, OpId read) {
   return *history.values().entry(history.value(read)).as_array();
 }

@@ -8,14 +8,14 @@
 
 namespace clio {
 
-/// True if the read had returned before the write was called. `write` may also be one of the marks that stand for no operation.
+/// True if the read returned before the write was called. `write` may also be a sentinel such as kNoOp; the result is then false.
 [[nodiscard]] inline bool is_in_the_future(const BaseRelations& relations, OpId write, OpId read) {
   return index(write) < relations.history().size() && relations.history().timed() && relations.before_in_real_time(read, write);
 }
 
-/// The writes that come too late to be a read's source, where the model's base does not exclude them already. Under a session guarantee
-/// these are the later writes of the reader's own process. With Header::reads_in_time they are also those in the read's future.
-/// Lifetime: borrows `relations`.
+/// Identifies the writes that come too late to be a read's source. It covers only the writes that the model's own ordering rules do not
+/// already exclude. Under a session guarantee, a write is late if it follows the read in the same process. With Header::reads_in_time, a
+/// write is also late if it was called after the read returned. Lifetime: borrows `relations`.
 class LateSources {
  public:
   LateSources(const BaseRelations& relations, const Model& model)
@@ -24,7 +24,7 @@ class LateSources {
   [[nodiscard]] const BaseRelations& relations() const { return *relations_; }
   /// False if no write can be late.
   [[nodiscard]] bool possible() const { return own_ || future_; }
-  /// Precondition: both are participants.
+  /// Precondition: BaseRelations::participates() is true for both operations.
   [[nodiscard]] bool is_late(OpId write, OpId read) const {
     return (own_ && relations_->session_ordered(read, write)) || (future_ && relations_->before_in_real_time(read, write));
   }
@@ -34,22 +34,23 @@ class LateSources {
   bool own_, future_;
 };
 
-/// An answer that shows a value, although every update that gives this value is in its future.
+/// An operation that returned a value before any update that adds this value was called.
 struct EarlyRead {
-  OpId read = kNoOp;   ///< kNoOp: there is none
-  OpId write = kNoOp;  ///< the first such update
+  OpId read = kNoOp;   ///< kNoOp if there is no early read
+  OpId write = kNoOp;  ///< the earliest update that adds the value
 };
-/// Of sets, lists, queues and stacks. Precondition: the history is timed. Cost: O(n + elements read).
+/// Finds the first early read of a set, list, queue or stack. Precondition: the history is timed. Cost: O(n + elements read).
 [[nodiscard]] EarlyRead first_early_read(const BaseRelations& relations);
 
-/// Whether some read has a source in its future if the transactions of `order` run one after the other. Of a list, each append that it
-/// shows is a source. Precondition: reads_have_sources().
+/// Runs the transactions of `order` serially, and returns true if some read then observes a write from the future, that is, a write that
+/// was called after the read had returned. For a list, this applies to every append that the read returned. Precondition:
+/// reads_have_sources().
 [[nodiscard]] bool order_reads_the_future(const BaseRelations& relations, std::span<const OpId> order);
 
-/// The same for sources in the form of Finding::sources.
+/// Like order_reads_the_future(), for sources in the form of Finding::sources.
 [[nodiscard]] bool sources_read_the_future(const BaseRelations& relations, std::span<const OpId> sources);
 
-/// False if the finding, which is satisfied, shows that the model holds without a source in the future.
+/// True if the satisfied verdict in `finding` may rely on a read from the future. False means that the model holds without such reads.
 [[nodiscard]] bool may_read_the_future(const BaseRelations& relations, const Model& model, const Finding& finding);
 
 }  // namespace clio

@@ -13,29 +13,32 @@
 
 namespace clio {
 
-/// What a read may have read from, beside operations.
+/// Sentinel values for the source of a read.
 inline constexpr OpId kInitialValue{0xfffffffeu};  ///< the key's initial value
-inline constexpr OpId kOpen{0xfffffffdu};          ///< one of several, nobody has chosen yet
+inline constexpr OpId kOpen{0xfffffffdu};          ///< one of several candidates, not chosen yet
 
-/// Whether a history has no times and its file lists one session after the other.
+/// True if the history has no times and its file lists the operations session by session, instead of interleaving the sessions.
 [[nodiscard]] bool sessions_listed_apart(const History& history);
 
-/// Which candidate a read most likely read from. Only a guess: it decides how long a search takes, never what it answers.
+/// Guesses which of several candidate writes a read returned. The guess affects how long a search takes, but never its result.
 ///
-/// The likeliest is the write that the read's version names. Then come the writes that were called before the read ended, latest first,
-/// then the initial value, then the rest, earliest first. A write with a higher version than the read's belongs to the rest.
-/// Without times, the file's order or a guess stands for them. In a guessed order a write shortly after the read goes before one that was
-/// overwritten long ago. Serves one thread. Lifetime: borrows `relations`.
+/// The likeliest candidate is the write that the read's version identifies. Next come the writes that were called before the read ended
+/// (latest first), then the initial value, and then all other writes (earliest first). A write with a higher version than the read always
+/// belongs to the last group.
+/// If the history has no times, the file's order or a guessed order is used instead. In a guessed order, a write shortly after the read is
+/// likelier than a write that was overwritten long ago. Not thread-safe. Lifetime: borrows `relations`.
 class Likelihood {
  public:
-  /// `order`: transactions, each by its first operation, in an order that stands for time. Empty: the history's own times count.
+  /// `order` lists transactions by their first operations, and is used in place of time. If it is empty, the history's times are used.
   explicit Likelihood(const BaseRelations& relations, std::span<const OpId> order = {});
 
-  /// The guessed time of each operation. Empty where the recorded times or the file's order count.
+  /// The guessed time of each operation. Empty if this object uses the recorded times or the file's order instead of a guess.
   [[nodiscard]] std::span<const Time> guessed_times() const { return guessed_; }
 
-  /// The likeliest of the operations that fit and of the initial value; kNoOp if there is none. Precondition: `operations` are in the
-  /// order of the file, in a table that outlives this object. Cost: O(log operations) and those nearer in time than the likeliest.
+  /// Returns the likeliest source of `read`, or kNoOp if there is none. The candidates are the `operations` for which the predicate `fits`
+  /// is true and, if `may_be_initial`, the initial value. Precondition: `operations` are in file order, and their storage outlives this
+  /// object.
+  /// Cost: O(log operations), plus one step for each operation that is nearer to the read in time than the result.
   template <class Fits>
   [[nodiscard]] OpId best(OpId read, std::span<const OpId> operations, bool may_be_initial, Fits fits) const {
     if (const OpId named = named_by_version(read); named != kNoOp) {
@@ -66,16 +69,17 @@ class Likelihood {
   void guess_from_sessions();
   void list_versions();
 
-  /// The last write of the key at or below the read's version, kInitialValue if all are above it, kNoOp if versions say nothing.
+  /// Returns the last write of the read's key whose version is at most the read's version. Returns kInitialValue if all writes have higher
+  /// versions, and kNoOp if the versions do not identify a source.
   [[nodiscard]] OpId named_by_version(OpId read) const { return by_version_.empty() ? kNoOp : last_at_version_of(read); }
   [[nodiscard]] OpId last_at_version_of(OpId read) const;
-  /// Whether both have versions, and the write's is higher.
+  /// True if both operations have versions and the write's version is higher.
   [[nodiscard]] bool newer(OpId writer, OpId read) const {
     if (by_version_.empty()) return false;
     const auto written = relations_->history().version(writer), seen = relations_->history().version(read);
     return written && seen && *written > *seen;
   }
-  /// Whether the write may have been under way when the read ended.
+  /// True if the write may have started before the read ended.
   [[nodiscard]] bool in_time(OpId writer, OpId read) const {
     return guessed_.empty() && relations_->history().timed() ? !relations_->before_in_real_time(read, writer) : earlier(writer, read);
   }
@@ -84,17 +88,19 @@ class Likelihood {
     return relations_->history().timed() ? relations_->history().call(op) : 0;
   }
   [[nodiscard]] bool earlier(OpId a, OpId b) const { return start(a) == start(b) ? a < b : start(a) < start(b); }
-  /// Whether the guessed order has to change less for the read to see the later write `future` than to see the earlier `past`.
+  /// True if the later write `future` is a likelier source than the earlier write `past`, because it needs a smaller change to the guessed
+  /// order.
   [[nodiscard]] bool nearer(OpId future, OpId past, OpId read) const;
-  /// The same operations, earliest first. Valid until the next call.
+  /// Returns `operations` sorted by time, earliest first. The result is valid until the next call.
   [[nodiscard]] std::span<const OpId> by_time(std::span<const OpId> operations) const;
 
   const BaseRelations* relations_;
   std::vector<Time> guessed_;                       // by operation
   bool nearest_first_ = false;                      // a write after the read may be likelier than one before it
   bool in_file_order_ = true;                       // the file lists earlier operations first
-  std::vector<std::vector<Versioned>> by_version_;  // by key: its writes that have a version, sorted; empty where the history has none
-  mutable std::unordered_map<const OpId*, std::vector<OpId>> sorted_;  // what by_time() made of each long table; null: of a short one
+  std::vector<std::vector<Versioned>> by_version_;  // by key: its versioned writes, sorted; empty if the history has no versions
+  // The results of by_time(), keyed by the address of its input. Short inputs are not cached, and share the entry for null.
+  mutable std::unordered_map<const OpId*, std::vector<OpId>> sorted_;
 };
 
 }  // namespace clio

@@ -8,36 +8,36 @@
 
 namespace clio {
 
-/// What a search for one order has to place: the transactions on some keys, session by session. A plain operation is a transaction of
-/// one. Unknown transactions whose effect no answer can show are left out. Cost: O(n log n).
+/// The input of a search for a serial order: the transactions on some keys, grouped by session. A plain operation counts as a transaction.
+/// A transaction of unknown outcome is omitted if it cannot affect any result. Cost: O(n log n).
 struct OrderUnits {
-  /// What a transaction does to the keys: operations[begin .. end].
+  /// A transaction's operations on the keys: operations[begin .. end].
   struct Unit {
     std::uint32_t begin, end;
-    bool observes;  ///< and nothing else
+    bool observes;  ///< true if the transaction is read-only
   };
   struct Session {
-    std::uint32_t next, end;  ///< of `units`
+    std::uint32_t next, end;  ///< a range of `units`
   };
-  /// An unknown transaction. It may come once its session has come to `after`.
+  /// A transaction of unknown outcome. The search may place it once the Session::next of its session has reached `after`.
   struct Optional {
     Unit unit;
     std::uint32_t session, after;
   };
 
-  /// `keys` is sorted. Without `session_order` each transaction is a session of its own.
+  /// `keys` is sorted. If `session_order` is false, each transaction is treated as a separate session.
   OrderUnits(const BaseRelations& relations, std::span<const KeyId> keys, bool session_order);
 
   [[nodiscard]] OpId first(const Unit& unit) const { return operations[unit.begin]; }
 
   std::vector<OpId> operations;
-  std::vector<std::uint32_t> key_of;  ///< by place in `operations`: a place in `keys`
-  std::vector<Unit> units;            ///< those that certainly took effect
+  std::vector<std::uint32_t> key_of;  ///< by index in `operations`: the index of its key in `keys`
+  std::vector<Unit> units;            ///< the transactions that certainly took effect
   std::vector<Session> sessions;
   std::vector<Optional> optionals;
 };
 
-/// The participants on the keys, sorted.
+/// Returns the operations on `keys` that can affect a verdict (BaseRelations::participates()), sorted.
 [[nodiscard]] std::vector<OpId> participants_on(const BaseRelations& relations, std::span<const KeyId> keys);
 
 }  // namespace clio

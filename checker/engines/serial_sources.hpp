@@ -8,7 +8,8 @@
 
 namespace clio {
 
-/// What each read saw if the transactions of `order` run one after the other, in the form of Finding::sources. Precondition: registers.
+/// Returns the source of each read when the transactions of `order` run serially, in the form of Finding::sources.
+/// Precondition: the objects are registers.
 [[nodiscard]] std::vector<OpId> sources_in_serial_order(const BaseRelations& relations, std::span<const OpId> order,
                                                         UnknownCas unknown_cas);
 

@@ -18,33 +18,34 @@
 
 namespace clio {
 
-/// What an order has to keep, beside giving the recorded results.
+/// The constraints that an order must respect, in addition to producing the recorded results.
 struct OrderRules {
-  bool sessions = true;  ///< each process's own order
+  bool sessions = true;  ///< the order in which each process issued its operations
   bool real_time = false;
-  std::span<const std::uint32_t> deadlines = {};  ///< borrowed, by operation: a hint to try the lower ones first; may be empty
+  std::span<const std::uint32_t> deadlines = {};  ///< optional and borrowed; operations with a lower entry are tried first
 };
 
-/// Complete search for one order of whole transactions in which the objects' sequential specification gives the recorded results. A plain
-/// operation is a transaction of one.
+/// Searches for a serial order of the transactions in which the objects' sequential specification produces the recorded results. A plain
+/// operation counts as a transaction.
 ///
-/// Sound and complete. Cost: one visit for each combination of session positions and object states that can be reached, in the worst case;
-/// without session order each transaction is a session of its own. The order of the calls (of appearance, where there are no times) is
-/// tried first. Lifetime: borrows the relations and the budget.
+/// The search is sound and complete. It first tries the transactions in the order of their call times, or in file order if there are no
+/// times.
+/// Cost: in the worst case, one visit for each reachable combination of session positions and object states. If OrderRules::sessions is
+/// false, each transaction counts as a separate session. Lifetime: borrows the relations and the budget.
 class SpecificationSearch {
  public:
-  /// Of what is done to `keys`, which are sorted.
+  /// Prepares a search over the operations on `keys`, which must be sorted.
   SpecificationSearch(const BaseRelations& relations, std::span<const KeyId> keys, OrderRules rules, Budget& budget);
   SpecificationSearch(const SpecificationSearch&) = delete;
   SpecificationSearch& operator=(const SpecificationSearch&) = delete;
 
-  /// Visits up to about `steps` more states.
+  /// Continues the search for up to about `steps` more states.
   [[nodiscard]] Search run(std::uint64_t steps) try { return backtracking_.run(*this, *budget_, steps); } catch (const SpaceBudgetSpent&) {
     return Search::spent;
   }
-  /// Precondition: run() answered found. The transactions that took effect, each by its first operation.
+  /// Returns the transactions that took effect, each identified by its first operation. Precondition: run() returned Search::found.
   [[nodiscard]] std::vector<OpId> order() const;
-  /// What was to be ordered: all participants on the keys, sorted.
+  /// Returns the operations to be ordered, which are the result of participants_on() for the keys.
   [[nodiscard]] std::vector<OpId> operations() const { return participants_on(*relations_, keys_); }
 
  private:
@@ -53,12 +54,12 @@ class SpecificationSearch {
   using Unit = OrderUnits::Unit;
   using Session = OrderUnits::Session;
   struct Optional : OrderUnits::Optional {
-    std::uint32_t alike = kNone;  // the one before it that is the same
+    std::uint32_t alike = kNone;  // the previous optional transaction that is equivalent to this one
     bool used = false;
   };
   struct Step {
-    std::uint32_t who;  // a session, or the number of sessions plus the place of an optional one
-    std::size_t undo;   // undo_[undo ..] are the states before
+    std::uint32_t who;  // a session, or the number of sessions plus the index of an optional transaction
+    std::size_t undo;   // undo_[undo ..] are the states before this step
   };
 
   void find_alike();
@@ -91,27 +92,29 @@ class SpecificationSearch {
   std::vector<std::unique_ptr<ObjectSpace>> spaces_;  // by key
   std::vector<StateId> states_;                       // by key
   std::vector<OpId> operations_;
-  std::vector<std::uint32_t> key_of_;  // by operation: a place in keys_
-  std::vector<Unit> units_;            // that certainly took effect, session by session
+  std::vector<std::uint32_t> key_of_;  // by operation: an index into keys_
+  std::vector<Unit> units_;            // the transactions that certainly took effect, session by session
   std::vector<Session> sessions_;
   std::vector<Optional> optionals_;
-  std::vector<OpId> taker_;  // queues and stacks under real time, by OpId: who took the value, if it was put and taken once
+  // By the OpId of an enqueue or push: the operation that removed its value, if that value was added and removed exactly once. Used only
+  // with OrderRules::real_time.
+  std::vector<OpId> taker_;
   std::size_t left_ = 0;
 
   std::vector<Step> path_;
   std::vector<OpId> order_;
-  std::vector<std::pair<std::uint32_t, StateId>> undo_;  // keys, and what they held
+  std::vector<std::pair<std::uint32_t, StateId>> undo_;  // keys and their previous states
   Backtracking<std::uint32_t> backtracking_;
   StateSet seen_;
   std::vector<std::uint8_t> state_;
-  Reservation reservation_;  // for the object spaces and what was taken
+  Reservation reservation_;  // memory for the object spaces and the steps taken
   std::uint32_t until_account_ = 0;
 };
 
 inline constexpr std::uint64_t kNoStatesMax = std::numeric_limits<std::uint64_t>::max();
 
-/// The search to its end, through `states_max` states (then it is unknown, without a reason), or to the budget's. Where there is no order,
-/// a single key that has none is a smaller core: each is tried alone, for a while. Precondition: `keys` is sorted.
+/// Runs a SpecificationSearch until it ends or reaches a limit of the budget. After `states_max` states, it returns unknown with an empty
+/// reason. If no order exists, it also searches each key briefly on its own, to find a smaller core. Precondition: `keys` is sorted.
 [[nodiscard]] Finding decide_by_specification(const BaseRelations& relations, std::span<const KeyId> keys, OrderRules rules, Budget& budget,
                                               std::uint64_t states_max = kNoStatesMax);
 

@@ -9,23 +9,25 @@
 
 namespace clio {
 
-/// True if `op` is a read or compare-and-set of a register that may have seen any of several writes. The initial value counts as a
-/// write. Always true for a compare-and-set that found another value.
+/// True if `op` is a read or compare-and-set of a register that may have seen any of several writes. The initial value counts as a write.
+/// Always true for a compare-and-set whose comparison failed.
 [[nodiscard]] bool has_several_sources(const BaseRelations& relations, OpId op);
 
-// A closed core holds all possible sources of each compare-and-set in it. Where values repeat, these include other compare-and-sets, so
-// one of them brings in most writes of its key. These functions find a violation that is small enough to tell and to validate.
+// A core, the set of operations that proves a violation, must be *closed*: it contains every write that its reads and compare-and-sets may
+// have observed (their *sources*). If values repeat, these sources include other compare-and-sets, so a single compare-and-set pulls in
+// most writes of its key. The following functions find a violation that is small enough to explain and validate.
 
-/// True if the core has such a compare-and-set and is too large for the validator once it is closed. False under real time, which
-/// excludes most sources, and for histories with transactions.
+/// True if the closed core is too large for the validator and contains a compare-and-set with several sources. Always false for histories
+/// with transactions, and for models that use real time, because real time rules out most sources.
 [[nodiscard]] bool inflated_by_cas(const History& history, const Model& model, std::span<const OpId> core);
 
-/// A closed core in which every read has one possible source, from anywhere in the history. Nothing if `decide` finds none.
+/// Searches the whole history for a closed core in which every read has one possible source. Returns nullopt if `decide` finds none.
 [[nodiscard]] std::optional<std::vector<OpId>> unambiguous_core(const History& history, const Model& model, const Decide& decide,
                                                                 const Budget& budget);
 
-/// The same history with a plain write in place of each compare-and-set that wrote, or may have, and has several possible sources.
-/// It asks less of every model, so what it violates the history violates too. Nothing unless `core` still violates the model there.
+/// Returns a copy of the history in which ambiguous compare-and-sets are plain writes. A compare-and-set is ambiguous if it may have
+/// written and has several possible sources. The copy has fewer constraints, so the original violates every model that the copy violates.
+/// Returns nullopt if `core` no longer violates the model in the copy.
 [[nodiscard]] std::optional<History> violated_with_cas_as_writes(const History& history, const Model& model, std::span<const OpId> core,
                                                                  const Decide& decide, const Budget& budget);
 

@@ -4,8 +4,9 @@
 
 namespace clio {
 
-/// A story shows only the operations that its sentence is about. If the model allows these on their own, this adds the rest of the
-/// counterexample. If that is too much for a picture, a remark says that the picture is incomplete.
+/// Ensures that the operations in the counterexample's picture are enough to violate the model. Initially, the picture contains only the
+/// operations that the explanation mentions. If these operations alone satisfy the model, the rest of the counterexample is added to the
+/// picture. If the picture would then be too large, a note is added instead, which says that the picture is incomplete.
 void complete_picture(const History& history, const Model& model, const Decide& decide, const Limits& limits,
                       Counterexample& counterexample);
 

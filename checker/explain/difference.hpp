@@ -10,17 +10,17 @@
 
 namespace clio {
 
-/// One place where an answer differs from another, as words that follow "got" and "expected": "revision 3" and "4".
+/// One difference between an actual and an expected result. In "got revision 3; expected 4", `got` is "revision 3" and `expected` is "4".
 struct Difference {
   std::string got;
-  std::string expected;  ///< empty if `got` says it all: "no 7", "an extra 7"
+  std::string expected;  ///< empty if `got` describes the whole difference: "no 7", "an extra 7"
 };
 
-/// Where two values differ, however long or nested they are. As in scripts, an empty list equals an empty object, and a null member equals
-/// a missing one.
+/// Lists the differences between two values of any length or depth. As in Lua scripts, an empty list equals an empty object, and a null
+/// field equals a missing field.
 [[nodiscard]] std::vector<Difference> differences(const Value& got, const Value& expected);
 
-/// The sum of a list or object of at least two integers; nothing for other values.
+/// If `value` is a list or object of two or more integers, returns their sum. Otherwise returns nullopt.
 [[nodiscard]] std::optional<WideSum> total_of(const Value& value);
 
 }  // namespace clio

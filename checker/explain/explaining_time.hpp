@@ -9,28 +9,31 @@
 
 namespace clio {
 
-/// How long the steps of explaining one violation may take. Nothing means no limit.
+/// The time limits for the steps of explaining one violation. nullopt means no limit.
 ///
-/// A cycle is found in the shrunk core, so there shrinking gets all of `Limits::explain_time`. Other stories come from the whole history,
-/// and a smaller core only improves their proof. With `Limits::explain_briefly` these get a second in all, or as long as the verdict took,
-/// unless the history has at most 64 operations.
+/// The *story* is the description of the violation. If it is based on a cycle, it needs the shrunk core, so shrinking may use all of
+/// `Limits::explain_time`. Other stories are derived from the whole history, and a smaller core only improves their proof. If
+/// `Limits::explain_briefly` is set, these other stories are limited to one second in total, or to the time that the verdict took if that
+/// is longer. This shorter limit does not apply to histories of at most 64 operations.
 class ExplainingTime {
  public:
   using Duration = std::chrono::nanoseconds;
 
-  /// A story and a validation get so long even if earlier steps have used up the time.
+  /// The minimum time for the story and for the validation, even if earlier steps have used up the limit.
   static constexpr Duration kStepMin = std::chrono::milliseconds(100);
 
   ExplainingTime(const History& history, const Model& model, const Limits& limits, Duration verdict_time = {});
 
-  /// True if explaining gets less than `Limits::explain_time`.
+  /// True if the limit for the whole explanation is shorter than `Limits::explain_time`.
   [[nodiscard]] bool brief() const { return brief_; }
   [[nodiscard]] std::optional<Duration> whole() const { return whole_; }
-  /// For finding the first wrong answer.
+  /// The limit for finding the first wrong result.
   [[nodiscard]] Duration telling() const { return telling_; }
-  /// For the teller of an object, which sweeps over the history. It may overrun on a busy machine, because no later step tells as well.
+  /// The limit for a KeyTeller's scan of the history. The limit is generous, so that the scan also finishes on a busy machine. If the scan
+  /// does not finish, Clio falls back to a worse explanation.
   [[nodiscard]] Duration sweeping() const { return sweeping_; }
-  /// When shrinking ends, counted from the start. If time is brief, the second half is reserved for the story and the validator.
+  /// The deadline for shrinking, measured from the start of explaining. If brief(), half of the time is reserved for the story and the
+  /// validator.
   [[nodiscard]] std::optional<Duration> shrinking() const { return brief_ ? *whole_ / 2 : whole_; }
 
  private:

@@ -7,32 +7,34 @@
 
 #include "checker/explain/explain.hpp"
 
-// Cuts a violation on sets or lists down to the few elements that show it. Only projected() and blamed_elements() take transactions.
+// Reduces a violation on sets or lists to the few elements that show it. Only projected() and blamed_elements() support transactions.
 namespace clio {
 
-/// Some operations, as if the object had only some elements: other elements have no operations, and reads do not show them.
+/// Restricts a history to some operations and some elements. Operations on all other elements are dropped, and those elements are removed
+/// from the results of reads.
 struct Projection {
-  std::vector<OpId> operations;  ///< sorted; its reads are ok
+  std::vector<OpId> operations;  ///< sorted; all reads among them are ok
   std::vector<Value> elements;   ///< sorted
 };
 
-/// The history of a projection. It satisfies every row that `history` satisfies.
+/// Applies the projection to `history`. The result satisfies every model that `history` satisfies.
 [[nodiscard]] SubHistory projected(const History& history, const Projection& projection);
 
-/// The same under the ids of `history`: all other operations have failed. Precondition: no operation names another element.
+/// Like projected(), but keeps the ids of `history` and marks all other operations as failed.
+/// Precondition: the projection's operations refer only to the projection's elements.
 [[nodiscard]] History projected_in_place(const History& history, const Projection& projection);
 
-/// A projection that still violates the model: reads of the violating `core`, and all updates of few elements.
-/// If the budget runs out, more elements remain.
+/// Returns a projection that still violates the model. It consists of reads from the violating `core`, and all updates of a few elements.
+/// If the budget runs out, the result may keep more elements than necessary.
 [[nodiscard]] Projection blamed_elements(const History& history, const Model& model, std::span<const OpId> core, const Decide& decide,
                                          Budget& budget);
 
-/// Makes `core` small if the history is long and its reads show many elements. If those of the new `core` still do, this returns the
-/// projected_in_place() history to explain it in.
+/// Shrinks `core` in place if the history is long and the core's reads contain many elements. If the reads of the shrunk core still contain
+/// many elements, returns a projected_in_place() history that the explanation should use instead. Otherwise returns nullopt.
 [[nodiscard]] std::optional<History> with_few_elements(const History& history, const Model& model, std::vector<OpId>& core,
                                                        const Decide& decide, Budget& budget);
 
-/// Adds a line to the proof if a read among the operations is shorter in `projected`.
+/// If `projected` omits elements from any read in `operations`, adds a line to `proof` that says so.
 void note_few_elements(const History& history, const History& projected, std::span<const OpId> operations, std::string& proof);
 
 }  // namespace clio

@@ -9,21 +9,22 @@
 
 namespace clio {
 
-/// True if the operation returned something that an order has to explain. That a lock or a user's operation completed is an answer too.
+/// True if the operation has a result that an order must explain. For a lock or a user-defined operation, completion counts as a result.
 [[nodiscard]] bool has_answer(const History& history, OpId op);
 /// True if the operation never changes its object.
 [[nodiscard]] bool only_looks(const History& history, OpId op);
-/// True if every order of the model has `a` before `b`, by real time or by session order.
+/// True if the model requires `a` to come before `b`, because of real time or session order.
 [[nodiscard]] bool must_precede(const History& history, const Model& model, OpId a, OpId b);
 
-/// Some operations of a history, and the weaker histories in which only their first answers count. Answers are in the order of their
-/// responses, or in that of the file if it has no times. Borrows the history and the model.
+/// Builds *prefixes* of a set of operations, in order to find the first wrong result ("answer"). A prefix is a weaker history in which only
+/// the first n results are checked. Results are ordered by response time, or by file order if the history has no times. Borrows the history
+/// and the model.
 class AnswerPrefixes {
  public:
-  /// Changes an operation whose values are already those of the builder.
+  /// A callback that modifies an operation while prefix() copies it. The value ids in `row` already belong to `builder`.
   using Edit = std::function<void(OpId op, Operation& row, HistoryBuilder& builder)>;
 
-  /// Precondition: `operations` is sorted, closed (see Removal), and violates the model.
+  /// Precondition: `operations` is sorted, includes every possible source of its reads (see Removal), and violates the model.
   AnswerPrefixes(const History& history, const Model& model, std::vector<OpId> operations);
 
   [[nodiscard]] const History& history() const { return *history_; }
@@ -31,9 +32,10 @@ class AnswerPrefixes {
   [[nodiscard]] const std::vector<OpId>& operations() const { return operations_; }
   [[nodiscard]] const std::vector<OpId>& answers() const { return answers_; }
 
-  /// The operations that matter to the first `count` answers, sorted. Precondition: 0 < count <= answers().size().
+  /// Returns the sorted operations that can affect the first `count` results. Precondition: 0 < count <= answers().size().
   [[nodiscard]] std::vector<OpId> members(std::size_t count) const;
-  /// Their history. Later reads are left out, and other operations with a later answer have an unknown outcome.
+  /// Returns the history of members(count). Only the first `count` results are checked: later reads are omitted, and later updates that
+  /// have a result get an unknown outcome.
   [[nodiscard]] SubHistory prefix(std::size_t count, Header header, const Edit& edit = {}) const;
 
  private:
@@ -45,19 +47,19 @@ class AnswerPrefixes {
   std::vector<OpId> operations_, answers_;
 };
 
-/// Where the first answer is that no order explains along with the earlier ones.
+/// Bounds on the position of the first wrong result. A result is wrong if no order explains both it and all earlier results.
 struct FirstWrong {
-  std::size_t fitting = 0;   ///< so many answers are known to fit an order
-  std::size_t violated = 0;  ///< so many are known to fit none; 0 if there are no answers
+  std::size_t fitting = 0;   ///< the length of the longest prefix that is known to have a valid order
+  std::size_t violated = 0;  ///< the length of the shortest prefix that is known to have no valid order; 0 if there are no results
 
   [[nodiscard]] bool found() const { return fitting + 1 == violated; }
 };
 
-/// Bisects until the answer is found, the budget is spent, or `decide` gives up. `hint` is Finding::first_wrong, or kNoOp. Under
-/// linearizability it narrows the range; under other models it only says where to begin.
+/// Bisects until the first wrong result is found, the budget runs out, or `decide` gives up. `hint` is Finding::first_wrong, or kNoOp. For
+/// linearizability, the hint narrows the search range. For other models, the hint is only the first position that is tried.
 [[nodiscard]] FirstWrong find_first_wrong(const AnswerPrefixes& prefixes, OpId hint, const Decide& decide, Budget& budget);
 
-/// Decides a history within the time that `budget` has left, divided by `share`.
+/// Decides a history, using at most 1 / `share` of the time that is left in `budget`.
 [[nodiscard]] Finding decide_within(const History& history, const Model& model, const Decide& decide, Budget& budget, int share = 1);
 
 }  // namespace clio

@@ -8,15 +8,16 @@
 
 namespace clio {
 
-/// What went wrong, as one says it to a colleague: "P2 read 6 (line 3), 2 ms after n0 had acknowledged the newer 7 (line 2)".
+/// A short summary of a violation: "P2 read 6 (line 3), 2 ms after n0 had acknowledged the newer 7 (line 2)".
 struct Headline {
-  std::string text;              ///< one or two sentences that name operations, without the last full stop; never empty
+  std::string text;              ///< one or two sentences, without the final full stop; never empty
   OpId blamed = kNoOp;           ///< one of the reads that the text names
-  std::vector<OpId> operations;  ///< the at most kShownOperationsMax that the text is about, with `blamed`
+  std::vector<OpId> operations;  ///< the operations that the text is about, including `blamed`; at most kShownOperationsMax
 };
 
-/// The text tells what the history shows: who read what, and what had been written or seen by then. Only "newer" and "by way of" rely on
-/// the sources that the case gives to the reads. Where there is a choice, `suspect` is named and blamed; it may be kNoOp.
+/// Returns a headline that states facts from the history: who read what, and what had been written or seen by then. The phrases "newer" and
+/// "by way of" are the exception: they depend on which write each read is assumed to have observed in `at`. If several reads could be
+/// blamed, the headline prefers `suspect`, which may be kNoOp.
 [[nodiscard]] Headline headline_of(const Case& at, const Contradiction& contradiction, const Words& words, OpId suspect);
 
 }  // namespace clio

@@ -8,7 +8,7 @@
 
 namespace clio {
 
-/// Of a core in which a read is wrong by itself (Accesses::inconsistencies), whatever the order.
+/// Explains a core with a read that is wrong in every order (Accesses::inconsistencies). Returns nullopt if the core has no such read.
 [[nodiscard]] std::optional<Story> story_of_impossible_read(const Core& core, const Words& words);
 
 }  // namespace clio

@@ -9,14 +9,15 @@
 
 namespace clio {
 
-/// Whose readings count.
+/// Selects which reads to consider: the reads of one process, or a single read. The default is all reads.
 struct View {
   std::optional<ProcessId> process = {};
-  std::optional<std::size_t> read = {};  ///< its number
+  std::optional<std::size_t> read = {};  ///< the read's Case::Read::number
 };
 
-/// A short contradiction in one case, from one point of view; its sources and numbers of cases are left to the caller. Nothing where there
-/// is none, the case is too large, or the budget is spent.
+/// Finds a short contradiction in `at`, using only the reads that `view` selects. A Case is a violating set of transactions, with one
+/// possible source assigned to each read. The caller must fill in the contradiction's sources and its number of cases. Returns nullopt if
+/// there is no contradiction, the case is too large, or the budget runs out.
 [[nodiscard]] std::optional<Contradiction> contradiction_in(const Case& at, const View& view, Budget& budget);
 
 }  // namespace clio

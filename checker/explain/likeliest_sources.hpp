@@ -13,8 +13,8 @@
 
 namespace clio {
 
-/// Which write the store most probably answered a reading from. These are guesses: they choose the story, and prove nothing.
-/// A reading is an ok read or compare-and-set. Borrows the history. Precondition: its object is a register.
+/// Guesses which write each reading observed, where a *reading* is an ok read or compare-and-set. The guesses only determine which story is
+/// told; they prove nothing. Borrows the history. Precondition: the history's object is a register.
 class LikeliestSources {
  public:
   explicit LikeliestSources(const History& history) : relations_(history), likelihood_(relations_) {}
@@ -26,16 +26,17 @@ class LikeliestSources {
   [[nodiscard]] const BaseRelations& relations() const { return relations_; }
   [[nodiscard]] const History& history() const { return relations_.history(); }
 
-  /// The write that the reading's version names, or else the latest that was called before it returned; kInitialValue; a later write if
-  /// nothing earlier wrote the value. kNoOp if nothing did.
+  /// Returns the write that the reading most likely observed, which may be kInitialValue. The candidates are, in order of preference: the
+  /// write that the reading's version identifies, the latest write of the value that was called before the reading returned, and a later
+  /// write of the value. Returns kNoOp if the value was never written.
   [[nodiscard]] OpId source(OpId reading, Among among = Among::all) const;
-  /// How many writes have a value that fits the reading. The initial value counts as one.
+  /// The number of writes whose value matches the reading. The initial value counts as a write.
   [[nodiscard]] std::size_t count(OpId reading) const;
-  /// The first acknowledged write of another value that came after `source` and before the reading in real time, or kNoOp. A source that
-  /// timed out is taken to have happened at once.
+  /// Returns the first acknowledged write of another value that lies between `source` and the reading in real time, or kNoOp. A source that
+  /// timed out is assumed to have taken effect immediately.
   [[nodiscard]] OpId overwriter(OpId source, OpId reading) const;
-  /// A failed write of the value that is later than source(), if no other value was written or read between it and the reading. Otherwise
-  /// kNoOp.
+  /// Returns a failed write that is a likelier source of the reading than source(), or kNoOp. The failed write must have the reading's
+  /// value and be later than source(). No other value may have been written or read between the failed write and the reading.
   [[nodiscard]] OpId failed_source(OpId reading) const;
 
  private:
@@ -43,20 +44,22 @@ class LikeliestSources {
   Likelihood likelihood_;
 };
 
-/// The few operations that violate a model if their readings have the likeliest sources.
+/// A small set of operations that violates a model if each reading has its likeliest source.
 struct LikeliestViolation {
   std::vector<OpId> operations;  ///< sorted
-  std::vector<OpId> as_writes;   ///< the compare-and-sets among them of which only the write matters
+  std::vector<OpId> as_writes;   ///< the compare-and-sets in `operations` that are treated as plain writes
 };
 
-/// Looks first at `suspect` alone, then at more of the core's readings. Nothing if the guesses show no violation within the budget.
-/// Precondition: the history has no transactions, and `suspect` is a reading of the core.
+/// Searches for a violation in which each reading has its likeliest source. Starts with `suspect` alone, and then adds more of the core's
+/// readings. Returns nullopt if the guessed sources reveal no violation within the budget. Precondition: the history has no transactions,
+/// and `suspect` is a reading of the core.
 [[nodiscard]] std::optional<LikeliestViolation> likeliest_violation(const LikeliestSources& sources, const Model& model,
                                                                     std::span<const OpId> core, OpId suspect, const Decide& decide,
                                                                     Budget& budget);
 
-/// Shrinking may show a stale read with any write that overwrote its value, or even with a later write of that value. This returns a
-/// counterexample with the likeliest source and its first overwriter, if there is a small one. Otherwise it returns `shrunk`.
+/// Makes a counterexample with a stale read easier to understand. Shrinking keeps an arbitrary write that overwrote the read's value, or
+/// even a later write of the same value. This function replaces that write with two others: the read's likeliest source, and the first
+/// write that overwrote that source. Returns `shrunk` unchanged if the replacement does not produce a small counterexample.
 [[nodiscard]] Shrunk with_likeliest_writes(const History& history, const Model& model, Shrunk shrunk, const Decide& decide, Budget& budget);
 
 }  // namespace clio

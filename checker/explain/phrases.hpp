@@ -7,7 +7,7 @@
 
 namespace clio {
 
-/// Names like "process 7" may start a sentence.
+/// Capitalises a leading "process ", so that a name like "process 7" can start a sentence.
 [[nodiscard]] inline std::string with_capital(std::string text) {
   if (text.starts_with("process ")) text.front() = 'P';
   return text;
@@ -19,10 +19,11 @@ namespace clio {
 /// "1 write", "3 writes". The noun has a regular plural.
 [[nodiscard]] std::string how_many(std::size_t count, const std::string& noun);
 
-/// The time from `begin` to a later `end`, rounded for people: "1.7 ms", "340 us", "12 s". One step of time is 10^exponent seconds.
+/// Formats the time from `begin` to a later `end`, rounded for display: "1.7 ms", "340 us", "12 s". `begin` and `end` are in units of
+/// 10^exponent seconds.
 [[nodiscard]] std::string rounded_duration(Time begin, Time end, int exponent);
 
-__extension__ using WideSum = __int128;  ///< of a counter's additions
+__extension__ using WideSum = __int128;  ///< wide enough for the sum of a counter's additions
 
 [[nodiscard]] inline std::string sum_text(WideSum sum) {
   std::string digits;

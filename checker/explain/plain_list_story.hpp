@@ -8,7 +8,8 @@
 
 namespace clio {
 
-/// Tells a violation of causal-convergent or a session guarantee on lists without transactions by its cycle. Nothing if it has none.
+/// Explains a violation of causal-convergent or a session guarantee on lists without transactions. Returns nullopt if the violation is not
+/// based on a cycle.
 [[nodiscard]] std::optional<Story> story_of_plain_lists(const History& history, const Model& model, std::span<const OpId> operations,
                                                         Budget& budget);
 

@@ -9,26 +9,27 @@
 
 namespace clio {
 
-/// A value as people can take it in: of a long string or array the beginning and the end, and how much is left out between them ("aaaa…9936
-/// more…aaaa"). Short values stay as they are.
+/// Shortens a value for display. A long string or array is reduced to its beginning, its end, and a count of what was omitted ("aaaa…9936
+/// more…aaaa"). Short values are unchanged.
 [[nodiscard]] Value shortened(const Value& value);
 
-/// The values that stand beside each other in an explanation or a picture, shortened so that different ones look different: where two would
-/// look alike, each shows the place where they differ.
+/// Shortens the values that appear together in an explanation or a picture, keeping them distinguishable: if two values would look the
+/// same, each also shows the position where they differ.
 class ShortValues {
  public:
   ShortValues() = default;
-  /// Values, initial values, keys and processes of the operations. Cost: O(operations log operations), and the length of what is long.
+  /// Prepares short forms of the values, initial values, keys and processes of the operations. Cost: O(n log n) plus the length of the long
+  /// values.
   ShortValues(const History& history, std::span<const OpId> operations);
 
   [[nodiscard]] Value operator()(const Value& value) const;
 
  private:
-  std::map<Value, Value> shown_;  // of those that are long
+  std::map<Value, Value> shown_;  // only the long values
 };
 
-/// The same operations with short values, keys and processes, for pictures; nothing where all are short already. Operations keep their ids,
-/// not those in their file.
+/// Returns a copy of the history with shortened values, keys and processes, for pictures, or nullopt if all are already short. Operations
+/// keep their OpIds, but not History::id_in_file().
 [[nodiscard]] std::optional<History> with_short_values(const History& history);
 
 }  // namespace clio

@@ -10,10 +10,10 @@
 
 namespace clio {
 
-/// A picture of more operations does not fit on a screen.
+/// The maximum number of operations in a picture. More would not fit on a screen.
 inline constexpr std::size_t kShownOperationsMax = 8;
 
-/// What went wrong, in words. The members become those of the same name in Counterexample.
+/// A description of a violation. Each member is copied to the member of the same name in Counterexample.
 struct Story {
   Anomaly anomaly{};
   std::string explanation;  ///< one or two sentences, with their full stops
@@ -21,14 +21,16 @@ struct Story {
   std::vector<Edge> cycle = {};
   std::optional<Phenomenon> phenomenon = {};
   OpId blamed = kNoOp;
-  std::vector<OpId> shown = {};  ///< in any order. If empty: all operations if they are few, else those of the cycle, and `blamed`
+  /// The operations to draw, in any order. If this is empty, tell() draws the whole counterexample if it is small, and otherwise the cycle
+  /// and `blamed`.
+  std::vector<OpId> shown = {};
   std::vector<std::string> remarks = {};
 };
 
-/// A story of one sentence, which gets its full stop here. kNoOp in `shown` is dropped.
+/// Creates a story from one sentence, and appends the full stop. Any kNoOp in `shown` is dropped.
 [[nodiscard]] Story make_story(Anomaly anomaly, const std::string& sentence, OpId blamed, std::vector<OpId> shown);
 
-/// Puts the story into a counterexample that has its operations, in place of any earlier story.
+/// Copies the story into a counterexample, replacing any earlier story. The counterexample's `operations` must already be set.
 void tell(const History& history, Story story, Counterexample& counterexample);
 
 }  // namespace clio

@@ -8,15 +8,15 @@
 
 namespace clio {
 
-/// Which operation of a register's counterexample is most likely at fault.
+/// The operation that is most likely at fault in a counterexample on a register. A *reading* is an ok read or compare-and-set.
 struct Suspect {
-  OpId reading = kNoOp;              ///< the answer that is most likely wrong; kNoOp if the counterexample has none
-  OpId lost = kNoOp;                 ///< an acknowledged write whose loss explains more than one wrong answer would
+  OpId reading = kNoOp;              ///< the read or compare-and-set whose result is most likely wrong; kNoOp if there is none
+  OpId lost = kNoOp;                 ///< an acknowledged write, if its loss is a better explanation than one wrong result
   std::vector<OpId> missed_by = {};  ///< the first one or two readings that missed `lost`
 };
 
-/// Looks at the operations around the counterexample for the one fault that explains them all. Without times it takes the last reading.
-/// Precondition: the history has no transactions.
+/// Searches for a single wrong result or lost write that explains the counterexample and the operations around it. If the history has no
+/// times, the suspect is the last reading. Precondition: the history has no transactions.
 [[nodiscard]] Suspect suspect_in(const LikeliestSources& sources, const Model& model, std::span<const OpId> core, const Decide& decide,
                                  Budget& budget);
 

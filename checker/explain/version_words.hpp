@@ -11,9 +11,11 @@ namespace clio {
 
 /// How a phrase fits into its sentence.
 struct Phrasing {
-  OpId after = kNoOp;  ///< an operation that the sentence has named: its process becomes "it", and its key is not repeated
-  bool past = false;   ///< "had read" for "read"
-  bool newer = false;  ///< "the newer 7" for "7"; registers only
+  /// An operation that the sentence has already named. If the phrase is about the same process, it says "it". If the phrase is about the
+  /// same key, it omits the key.
+  OpId after = kNoOp;
+  bool past = false;   ///< "had read" instead of "read"
+  bool newer = false;  ///< "the newer 7" instead of "7"; registers only
 };
 
 /// Phrases about reads and writes of registers, lists and sets. A phrase about a list or set names one element, never the whole value.
@@ -25,9 +27,10 @@ class VersionWords {
   /// The elements that a read of a list or set returned, or that a `contains` found.
   [[nodiscard]] Value::Array elements(OpId read) const;
   [[nodiscard]] bool shows(OpId read, const Value& element) const;
-  /// Whether the read's answer is what it would be right after the write.
+  /// True if the read's result is what it would be immediately after the write.
   [[nodiscard]] bool agrees(OpId read, OpId write) const;
-  /// The read among `operations` that shows the append `first` before the append `second`, or without it. kNoOp if there is none.
+  /// Returns a read in `operations` that shows the append `first` before the append `second`, or shows `first` but not `second`. Returns
+  /// kNoOp if there is none.
   [[nodiscard]] OpId read_that_orders(std::span<const OpId> operations, OpId first, OpId second) const;
 
   /// "P2 (line 7)".
@@ -36,11 +39,12 @@ class VersionWords {
   [[nodiscard]] std::string where(OpId op) const { return words_.where(op); }
   /// "P2", "it", or "P2's compare-and-set".
   [[nodiscard]] std::string subject(OpId op, Phrasing how = {}) const;
-  /// What a read says about a write: "read 6 from x", "found no value in x", "did not find 7 in l". Registers need no `write`.
+  /// Describes what a read shows about a write: "read 6 from x", "found no value in x", "did not find 7 in l". For a register, `write` may
+  /// be kNoOp.
   [[nodiscard]] std::string answer(OpId read, OpId write, Phrasing how = {}) const;
-  /// The same as a clause: "P2 read 6 from x at n1 (line 7)".
+  /// Like answer(), but as a whole clause: "P2 read 6 from x at n1 (line 7)".
   [[nodiscard]] std::string finding(OpId read, OpId write, Phrasing how = {}) const;
-  /// "P1's scan of m to n (line 1) missed m1, which P2 had inserted (line 2)". Precondition: the read is a miss of a scan.
+  /// "P1's scan of m to n (line 1) missed m1, which P2 had inserted (line 2)". Precondition: is_miss_of_scan(read).
   [[nodiscard]] std::string missed_by_scan(OpId read, OpId write) const;
   /// "P2's read of x (line 7)".
   [[nodiscard]] std::string the_read(OpId read, Phrasing how = {}) const;
@@ -52,10 +56,10 @@ class VersionWords {
   [[nodiscard]] std::string change(OpId write, Phrasing how = {}) const;
   /// "write", "append", "add", "removal" or "delete".
   [[nodiscard]] std::string noun(OpId write) const;
-  /// "P3 found 1 before 2 in l (line 7)" or "P3 found 1 but not 2 in l (line 7)", for a result of read_that_orders().
+  /// "P3 found 1 before 2 in l (line 7)" or "P3 found 1 but not 2 in l (line 7)", where `read` comes from read_that_orders().
   [[nodiscard]] std::string order_in_list(OpId read, OpId first, OpId second, Phrasing how = {}) const;
 
-  /// Whether a phrase has said what this read returned.
+  /// True if an earlier phrase has already stated what this read returned.
   [[nodiscard]] bool has_told(OpId read) const { return told_.contains(read); }
   void note_told(OpId read) const { told_.insert(read); }
 

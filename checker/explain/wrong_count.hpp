@@ -6,7 +6,7 @@
 
 namespace clio {
 
-/// A minimal counterexample of a session guarantee of counters, not yet validated.
+/// Returns a minimal counterexample to a session guarantee on a counter. It is not yet validated.
 /// Precondition: judged_by_bounds(), and the history violates the model. O(n log n).
 [[nodiscard]] Counterexample counterexample_of_count(const History& history, const Model& model);
 

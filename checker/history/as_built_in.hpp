@@ -7,13 +7,15 @@
 
 namespace clio {
 
-/// The same operations on a built-in queue, stack or list, where a user's object certainly does what one of these does; otherwise nothing.
-/// Operations keep their ids. What is known of the built-in object then holds for the user's, too. Cost: O(n); the object is asked about a
-/// few short states only, since it says that it treats all others alike (UserObject::alike_from).
+/// If a user-defined object provably behaves like the built-in queue, stack or list, returns the history translated to that built-in
+/// object.
+/// Otherwise returns nullopt. Operations keep their ids, so findings about the result also apply to the original history. Cost: O(n). The
+/// proof runs the object on only a few short states. That is enough, because the object declares that it behaves the same on all longer
+/// states (UserObject::alike_from).
 [[nodiscard]] std::optional<History> as_built_in(const History& history);
 
-/// Operations of a user's object, told as those of a queue, a stack or a list: what is given a value puts it in, everything else takes one
-/// out or reads them. `empty`: what a server answers that has none to give out.
+/// Translates operations on a user-defined object to those of a queue, stack or list. An operation with a value argument inserts that
+/// value; every other operation removes a value or reads all values. `empty` is the result that the object returns when it is empty.
 [[nodiscard]] History told_as(Object object, const History& history, std::span<const OpId> operations, const Value& empty = {});
 
 }  // namespace clio

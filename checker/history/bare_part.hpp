@@ -4,13 +4,14 @@
 
 #include "checker/history/history.hpp"
 
-// Parts of a history that are only decided. No verdict depends on annotations, and a recording may have as many of them as operations.
+// Builds partial histories that are only passed to an engine. They omit the annotations, because no verdict depends on them, and a
+// recording may have as many annotations as operations.
 namespace clio {
 
 /// The history's header without its annotations.
 [[nodiscard]] Header bare_header(const History& history);
 
-/// A header for registers that has only what the history's says about times.
+/// Returns a new header for a history of registers. Only the time settings are copied from `history`.
 [[nodiscard]] Header timing_of(const History& history);
 
 /// Like sub_history(), but without the annotations.

@@ -6,32 +6,36 @@
 
 namespace clio {
 
-/// Whether the operation is a read by its name: `read`, `contains`, or one that a user's script lists in `reads`. All others are updates.
+/// True for `read`, `contains`, and the operations that a user's script lists in `reads`. All other operations are updates.
 [[nodiscard]] bool is_read(const History& history, OpId op);
 
-/// Whether linearizable keeps the operation's place in its process. That is so unless the history is a view with other calls.
+/// True if linearizability must respect session order for this operation. It can be false only in a changed_view() with modified call
+/// times.
 [[nodiscard]] inline bool keeps_its_place(const History& history, OpId op) {
   return !history.header().only_real_time || (history.header().keeps_update_order && !is_read(history, op));
 }
 
-/// The ok operations that are marked final, sorted by id.
+/// The ok operations that the history marks as final reads, sorted by id and split into those that really are final and those that are not.
 ///
-/// A marked read is final if every ok write of its key precedes it in real time. Without times, no such write may follow it in its process.
-/// Of a queue the marked dequeues stand for the drain, and only enqueues count as writes. A compare-and-set that failed wrote nothing.
+/// A marked read is final if every ok write of its key precedes it in real time. In a history without times, a marked read is final unless
+/// its own process has a later ok write of the key. For a queue, the final reads are the marked dequeues that drain the queue, and only
+/// enqueues count as writes. A failed compare-and-set is not a write.
 struct FinalReads {
   struct Early {
-    OpId read, update;  ///< the update is to blame
+    OpId read, update;  ///< `update` is the reason why `read` is not final
   };
   std::vector<OpId> reads;
   std::vector<Early> early;   ///< marked, but not final
   std::vector<KeyId> unread;  ///< keys with an ok write and no final read; empty if nothing is marked
 };
 
-/// Empty for a history with transactions. Cost: O(n).
+/// The result is empty for a history with transactions. Cost: O(n).
 [[nodiscard]] FinalReads final_reads(const History& history);
 
-/// The ok reads (of a queue: dequeues that found it empty) that were called at least `after` later than the last ok write of their key had
-/// returned, or than the history began if the key has none. Pass them to with_final_marks(). Precondition: the history is timed.
+/// Returns the ok reads that were called after their key had time to settle. A key has settled when the time `after` has passed since its
+/// last ok write returned, or since the history began if the key has no ok write. For a queue, only dequeues that found the queue empty
+/// count as reads. Pass the result to with_final_marks().
+/// Precondition: the history is timed.
 [[nodiscard]] std::vector<OpId> settled_reads(const History& history, Time after);
 
 }  // namespace clio

@@ -7,11 +7,11 @@
 
 namespace clio {
 
-/// The code with which rearranged() marks a header if it has made transactions of single operations. The mark has no text, so it is no
-/// note for people. Parts of the history keep it.
+/// The code of the note that rearranged() adds to a history's header when it has grouped single operations into transactions. The note has
+/// no text, so it is never displayed. Sub-histories inherit it.
 inline constexpr std::string_view kGroupedOperations = "grouped-operations";
 
-/// Whether people know the history as one of transactions. Explanations choose their words by this.
+/// True if the history has transactions that come from its file, and not from rearranged(). Explanations use this to choose their wording.
 [[nodiscard]] inline bool has_transactions_in_file(const History& history) {
   const CodedNotes& notes = history.header().coded_notes;
   return history.transactional() &&

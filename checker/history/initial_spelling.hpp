@@ -9,7 +9,7 @@
 
 namespace clio {
 
-/// Begins the note of a reader that took a spelling such as NIL or 0 for the initial value.
+/// The first words of the note that a file parser adds to the header when it treats a spelling such as NIL or 0 as the initial value.
 inline constexpr std::string_view kInitialSpellingNote = "the initial value is written as ";
 
 /// True for the words that textbooks use for "no value yet".
@@ -18,7 +18,7 @@ inline constexpr std::string_view kInitialSpellingNote = "the initial value is w
   return std::find(kWords.begin(), kWords.end(), word) != kWords.end();
 }
 
-/// True if a read of the initial value is shown with that value, as its author wrote it, instead of "-".
+/// True if a read of the initial value should be displayed with the file's own spelling, such as NIL, instead of "-".
 [[nodiscard]] inline bool spells_initial_value(const Header& header) {
   if (const std::string* word = header.initial.as_string(); word != nullptr && is_nil_word(*word)) return true;
   return find_note(header, "initial-spelling") != nullptr;

@@ -6,7 +6,7 @@
 
 #include "checker/history/history.hpp"
 
-// Helpers around sub_history() and retold().
+// Helpers for copying parts of a history with sub_history() and retold().
 namespace clio {
 
 [[nodiscard]] inline std::vector<OpId> all_operations(const History& history) {
@@ -15,13 +15,13 @@ namespace clio {
   return all;
 }
 
-/// The ids that operations of a part have in the whole.
+/// Maps operation ids in `part` to their ids in the whole history.
 [[nodiscard]] inline std::vector<OpId> in_whole(const SubHistory& part, std::vector<OpId> operations) {
   for (OpId& op : operations) op = part.origin[index(op)];
   return operations;
 }
 
-/// A copy of the operations (sorted) under another header.
+/// Returns a copy of the given operations, which must be sorted, with a different header.
 [[nodiscard]] inline History copy_with_header(const History& history, std::span<const OpId> operations, Header header) {
   const auto copy_values = [&](Operation& row, HistoryBuilder& builder) {
     row.value = builder.value(history.value_at(row.value));

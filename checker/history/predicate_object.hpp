@@ -4,10 +4,10 @@
 
 namespace clio {
 
-/// A user's object that cannot say what it would answer. It only accepts or rejects a recorded answer, as Porcupine's models do.
+/// A user-defined object that cannot compute results. It only accepts or rejects a recorded result, as Porcupine's models do.
 ///
-/// The request of an operation includes its answer, so histories have no results, and describe() shows both. Explanations name the
-/// states that reject an operation, where those of other objects name the right answers.
+/// The recorded result is part of the operation's request, so the history stores no separate results, and describe() shows both.
+/// Explanations cannot list the valid results of such an object, so they list the states in which it rejects the operation.
 class PredicateObject : public UserObject {};
 
 [[nodiscard]] inline bool is_predicate(const Header& header) { return dynamic_cast<const PredicateObject*>(header.user.get()) != nullptr; }

@@ -9,37 +9,37 @@
 
 namespace clio {
 
-/// What a scan of registers asks for.
+/// The request of a scan over registers.
 ///
-/// An operation of Kind::scan has its request in `expected`: an object with any of the members "from", "to", "prefix", "limit",
-/// "where" and "descending". An ok one has its rows in `value`: an array of [key, value]. Keys are integers, ordered by number, or
-/// strings, ordered by their bytes. A key that holds null is no row.
+/// An operation of Kind::scan stores its request in `expected`, as an object with any of the fields "from", "to", "prefix", "limit",
+/// "where" and "descending". An ok scan stores its rows in `value`, as an array of [key, value]. Keys are integers, ordered numerically, or
+/// strings, ordered bytewise. A key whose value is null does not count as a row.
 struct Scan {
-  /// Borrows the history. Precondition: the operation is a scan, or one of its reads.
+  /// Borrows the history. Precondition: the operation is a scan, or one of the reads that a scan was expanded to.
   Scan(const History& history, OpId op);
 
-  const Value* from = nullptr;    ///< the least key; null: no such bound
-  const Value* to = nullptr;      ///< the first key above the range
+  const Value* from = nullptr;    ///< the inclusive lower bound; null if there is none
+  const Value* to = nullptr;      ///< the exclusive upper bound
   const Value* prefix = nullptr;  ///< a string with which the keys begin
-  const Value* where = nullptr;   ///< a predicate on values, as matches() takes it
-  std::size_t limit = 0;          ///< the most rows; 0: no limit
-  bool descending = false;        ///< a limit keeps the highest keys; the range is the same
+  const Value* where = nullptr;   ///< a predicate on values; see matches()
+  std::size_t limit = 0;          ///< the maximum number of rows; 0 for no limit
+  bool descending = false;        ///< if true, the limit keeps the highest keys; the range is unchanged
 
   [[nodiscard]] bool starts_after(const Value& key) const;
   [[nodiscard]] bool ends_before(const Value& key) const;
 };
 
-/// Whether a scan with this predicate returns a key that holds the value. `where` is null for any value but null, or one of
-/// ["=", V], ["!=", V], ["<", N], ["<=", N], [">", N], [">=", N] and ["mod", M, R], where R is from 0 to M - 1.
+/// True if a scan with the predicate `where` returns a key that has this value. A null `where` matches every non-null value. Otherwise
+/// `where` is one of ["=", V], ["!=", V], ["<", N], ["<=", N], [">", N], [">=", N] and ["mod", M, R], where R is from 0 to M - 1.
 [[nodiscard]] bool matches(const Value* where, const Value& value);
 
-/// Whether a request has a member of this name.
+/// True if `name` is a valid field of a scan's request.
 [[nodiscard]] bool is_member_of_scan(std::string_view name);
 
-/// The rows that a scan returned; none unless it is ok.
+/// The rows that a scan returned. Empty unless the scan is ok.
 [[nodiscard]] const Value::Array& rows_of(const History& history, OpId scan);
-/// The key at which a scan ended because it had reached its limit: the highest that it read, or the lowest if it is descending. Null if it
-/// read its whole range.
+/// Returns the key at which a scan stopped because it reached its limit: the highest key that it read, or the lowest if it is descending.
+/// Returns null if the scan read its whole range.
 [[nodiscard]] const Value* cut_at(const History& history, OpId scan);
 
 /// The first scan of a history; kNoOp if it has none.
@@ -50,11 +50,11 @@ inline constexpr std::string_view kScansSpanKeys =
 
 // For HistoryBuilder.
 
-/// What is wrong with the request, or with the form of the rows; empty if nothing.
+/// Returns an error message if the request or the rows are malformed, and otherwise an empty string.
 [[nodiscard]] std::string wrong_scan(const History& history, OpId scan);
-/// Gives the builder of `history` the keys and values of the rows, and the keys that have an initial value.
+/// Registers the keys and values of all rows, and the keys that have an initial value, with the builder of `history`.
 void name_scanned_keys(const History& history, HistoryBuilder& builder);
-/// Why it is not clear which keys the scans should have returned.
+/// Returns an error if it is ambiguous which keys the scans should have returned, for example because every key has an initial value.
 [[nodiscard]] std::optional<InputError> ambiguity_of_scans(const History& history);
 
 }  // namespace clio

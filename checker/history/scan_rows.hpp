@@ -8,13 +8,14 @@
 
 namespace clio {
 
-/// Finds the keys that are written as names of JSON members, in a header or in the rows of a scan. There an integer has its digits.
+/// Converts JSON field names to keys, for maps in a header or in a scan's result. Field names are always strings, so the name "7" may stand
+/// for the integer key 7.
 class KeysByName {
  public:
   /// Cost: O(keys log keys + operations).
   explicit KeysByName(const History& history);
   [[nodiscard]] Value key(const std::string& name) const;
-  /// Whether an operation or the header names this key.
+  /// True if this key appears in an operation or in the header.
   [[nodiscard]] bool is_known(const std::string& name) const { return names_.contains(name); }
 
  private:
@@ -23,9 +24,9 @@ class KeysByName {
   bool has_strings_ = false, has_integers_ = false;
 };
 
-/// The rows of a scan as pairs, if they are written as objects such as [{"key":"b","value":1}] or as a map such as {"b":1}.
-/// A map must have only known keys, because it may also be something else, such as {"error":"timeout"}. `keys` is filled when a map first
-/// needs it.
+/// Converts a scan's rows to [key, value] pairs, if they are written as objects like [{"key":"b","value":1}] or as a map like {"b":1}. A
+/// map is accepted only if all its keys are known, so that a response like {"error":"timeout"} is not mistaken for rows. Returns nullopt
+/// for any other form. `keys` is a cache that is filled when the first map is found.
 [[nodiscard]] std::optional<Value> rows_as_pairs(const History& history, OpId scan, std::optional<KeysByName>& keys);
 
 }  // namespace clio

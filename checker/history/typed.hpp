@@ -6,11 +6,11 @@
 
 namespace clio {
 
-/// What the reader of a notation for people knows beyond the operations. No format holds it, and it never makes two headers differ.
+/// Records which hand-written notation a history was parsed from. No file format stores this, and it is ignored when headers are compared.
 struct Typed {
   enum class As : std::uint8_t { nothing, diagram, schedule };
   As as = As::nothing;
-  /// Of a schedule: the place of each operation among the steps, by the operation's id in the file.
+  /// For a textbook schedule of transactions: the position of each operation in the schedule, indexed by the operation's id in the file.
   std::shared_ptr<const std::vector<std::uint32_t>> steps = nullptr;
 
   friend bool operator==(const Typed& /*a*/, const Typed& /*b*/) { return true; }

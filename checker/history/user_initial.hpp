@@ -9,11 +9,15 @@
 
 namespace clio {
 
-/// Whether a history's `initial`, a JSON object, is one table for all keys. Otherwise each member is the initial value of the key of that
-/// name. The script settles it: the table is for all keys if the script rejects a member as an initial value, or ignores all of them and
-/// strings in general. `key` is a key that no member names. The answer does not depend on the other keys, so parts of a history agree.
+/// Decides how to interpret a history's `initial` when it is a JSON object. Returns true if `initial` is one initial value for all keys,
+/// and false if it maps key names to initial values. The decision depends on the script that defines `object`. `initial` is one value in
+/// either of these cases:
+/// - The script rejects one of the fields of `initial` as an initial value.
+/// - The script accepts `initial` as a whole, but ignores the given initial value if that is one of the fields of `initial` or a string.
+///
+/// `key` must not be the name of a field. The result does not depend on the other keys, so it is the same for all parts of a history.
 [[nodiscard]] inline bool is_initial_of_all_keys(const UserObject& object, const Value& initial, const Value& key) {
-  constexpr std::size_t kMembersMax = 64;  // a longer table is a list of keys
+  constexpr std::size_t kMembersMax = 64;  // a longer table is treated as a map of keys
   const bool has_script = object.source() != object.name();
   if (!has_script || std::get<Value::Array>(initial.data()).size() > 2 * kMembersMax) return false;
   const std::unique_ptr<UserObject::Server> server = object.serve();

@@ -12,104 +12,110 @@
 
 namespace clio {
 
-/// An object that a user describes: what one correct server would do with each operation. Histories of such an object (Object::user) name
-/// it in their header, and are judged like those of a built-in one. Safe to share between threads.
+/// A user-defined object: a specification of what a single correct server does with each operation. A history of such an object
+/// (Object::user) names it in its header, and is checked like a history of a built-in object. It is safe to share between threads.
 ///
-/// States are bytes, and equal states have equal bytes. How unknown outcomes, real time and sessions are dealt with is not the object's
-/// business.
+/// States are byte strings, and equal states must have equal bytes. The checker handles unknown outcomes, real time and sessions.
 class UserObject {
  public:
   /// One operation, as the server sees it.
   struct Call {
-    const Value& request;  ///< an object of what was asked: {"op":"acquire","key":"backup"}
+    const Value& request;  ///< the request as a JSON object: {"op":"acquire","key":"backup"}
     const Value& process;
-    const Value* answer = nullptr;  ///< null: any answer is right
-    bool doubted = false;           ///< what only reads is not taken at its word
+    const Value* answer = nullptr;  ///< the recorded result; null if any result is acceptable
+    bool doubted = false;           ///< if true, the server must not assume that a read-only operation leaves the state unchanged
   };
 
-  /// A server, which one thread at a time may ask. What it throws ends the check: UserObjectError where the object is to blame.
+  /// Runs the specification. Only one thread may use a server at a time. Any exception ends the check; a server throws UserObjectError if
+  /// the object itself is at fault.
   class Server {
    public:
     virtual ~Server() = default;
-    /// Of the objects that have this key, before any operation. `given`: what the history says that the key holds, or null.
+    /// Returns the initial state of the object with this key. `given` is the key's initial value in the history, or null.
     [[nodiscard]] virtual std::string initial(const Value& key, const Value& given) = 0;
-    /// Appends the states in which the call may leave the server, having given its answer: none where a correct server could not answer so
-    /// here, several where it has a choice.
+    /// Appends to `after` each state that can follow `state` if the call returns its recorded result. It appends none if a correct server
+    /// could not return that result, and several if the server has a choice.
     virtual void step(std::string_view state, const Call& call, std::vector<std::string>& after) = 0;
-    /// What a correct server might answer here, for people; empty where it would not answer at all.
+    /// Returns the results that a correct server could return in this state, for explanations. The list is empty if the call would block.
     [[nodiscard]] virtual std::vector<Value> answers(std::string_view state, const Call& call) = 0;
-    /// What tells the objects of a history apart: which of them the call is for.
+    /// Returns the key of the call, which identifies one of the history's independent objects.
     [[nodiscard]] virtual Value key_of(const Call& call);
-    /// The state, for people.
+    /// Formats a state for display.
     [[nodiscard]] virtual std::string text_of(std::string_view state) = 0;
-    /// What the server does here if it has no choice. The texts are there until this thread asks any server again.
+    /// The outcome of a deterministic call. The string views are valid until this thread next calls any server.
     struct Reply {
-      bool waits = false;         ///< it cannot take effect here; then the rest is not there
-      std::string_view answer;    ///< as value_bytes.hpp has it; empty: the state after it, which has the same bytes
-      bool in_any_order = false;  ///< the answer is a list whose order does not matter, here sorted
-      std::string_view state;     ///< after it
+      bool waits = false;         ///< true if the call cannot take effect in this state; the other members are then unset
+      std::string_view answer;    ///< encoded as in value_bytes.hpp; empty if the result has the same bytes as `state`
+      bool in_any_order = false;  ///< true if the result is a list whose order does not matter; `answer` is then sorted
+      std::string_view state;     ///< the state after the call
     };
-    /// Tells what step() compares, so that one call does for all recorded answers. False where there is a choice, or where an answer is no
-    /// plain value: then ask step().
+    /// Computes the call's result without comparing it with the recorded result, so that one reply can be reused for many operations.
+    /// Returns false if the call is nondeterministic or its result is not a plain value; the caller must then use step().
     [[nodiscard]] virtual bool reply(std::string_view /*state*/, const Call& /*call*/, Reply& /*reply*/) { return false; }
   };
 
   virtual ~UserObject() = default;
   [[nodiscard]] virtual const std::string& name() const = 0;
-  /// What a history's header calls it.
+  /// The value that identifies the object in a history's header.
   [[nodiscard]] virtual Value in_header() const { return name(); }
-  /// What tells it from others of that name: its text.
+  /// The object's source text, which distinguishes it from other objects with the same name.
   [[nodiscard]] virtual const std::string& source() const = 0;
-  /// The names of its operations, sorted; empty: it takes any.
+  /// The sorted names of the object's operations. Empty if it accepts any name.
   [[nodiscard]] virtual const std::vector<std::string>& operations() const = 0;
-  /// Whether operations of this name never change a state. A server that notices one that does throws.
+  /// True if operations with this name never change the state. A server throws if such an operation does change the state.
   [[nodiscard]] virtual bool only_reads(std::string_view operation) const = 0;
-  /// The call in the object's own words, for people; empty where it has none.
+  /// Returns the object's own description of the call, for display, or an empty string if it has none.
   [[nodiscard]] virtual std::string describe(const Call&) const { return {}; }
-  /// Whether an answer may depend on who asks.
+  /// True if a result may depend on the calling process.
   [[nodiscard]] virtual bool asks_who() const { return true; }
   [[nodiscard]] virtual std::unique_ptr<Server> serve() const = 0;
 
-  /// Of an object that only keeps values: it never looks at them, nor at the key or the process, and so does the same with any whole
-  /// numbers and texts as `value`. The length from which on it treats all lists in its state alike, but for their elements; 0: it is no
-  /// such object. Operations that cannot work with some values may raise an error instead.
+  /// Lets as_built_in() recognise objects that behave like a built-in queue, stack or list. Such an object must be a *pure container*. A
+  /// pure container never inspects its values, the key or the process, so it behaves the same for any integer or string in `value`. An
+  /// operation may still raise an error for a value that it cannot handle.
+  ///
+  /// Returns 0 if the object is not a pure container. Otherwise returns a length n such that the object's behaviour does not depend on the
+  /// length of a list in its state, once that list has at least n elements.
   [[nodiscard]] virtual std::size_t alike_from() const { return 0; }
-  /// Whether operations of this name only keep and join texts. Clio makes no use of it.
-  /// It is declared so that objects which override it still compile.
+  /// True if operations with this name only store and concatenate strings. Clio does not use it; it is declared only so that objects which
+  /// override it still compile.
   [[nodiscard]] virtual bool only_joins(std::string_view /*operation*/) const { return false; }
-  /// Whether it is the shipped object `kafka` or a copy of it. Only the model `kafka` judges such an object, and never asks its server.
+  /// True for the object definition `kafka` that is bundled with Clio, and for copies of it. Only the model `kafka` applies to such an
+  /// object. That model never calls the object's server.
   [[nodiscard]] virtual bool is_kafka() const { return false; }
 };
 
-/// The object is wrong: it raised an error, ran for too long, or gave two answers for one state.
+/// Reports a bug in the object: it raised an error, ran for too long, or returned two different results for the same state.
 class UserObjectError : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
 };
 
-/// Asks the server what an operation does; its errors then say which operation it was. Appends to `after`.
+/// Calls Server::step() for the operation, and appends the next states to `after`. Adds the operation's id and line to any UserObjectError.
 void step(UserObject::Server& server, std::string_view state, const History& history, OpId op, std::vector<std::string>& after);
-/// The same for Server::reply().
+/// Calls Server::reply() for the operation. Adds the operation's id and line to any UserObjectError.
 [[nodiscard]] bool reply(UserObject::Server& server, std::string_view state, const History& history, OpId op,
                          UserObject::Server::Reply& reply);
-/// The server's view of an operation, which lasts as long as the history and `number`. Precondition: the history's object is a user's.
+/// Returns the operation as a Call. `number` is scratch storage for the result, so the Call is valid only as long as the history and
+/// `number` are. Precondition: the object is user-defined.
 [[nodiscard]] UserObject::Call call_of(const History& history, OpId op, Value& number);
-/// Whether it is a call that never changes a state, by its object's word.
+/// True if the operation is a call that its object declares to be read-only.
 [[nodiscard]] bool only_reads_user_object(const History& history, OpId op);
-/// The name of what was asked: "acquire", or that of the kind.
+/// Returns the name of a user-defined operation, such as "acquire", or the name of a built-in operation's Kind.
 [[nodiscard]] std::string_view operation_name(const History& history, OpId op);
-/// The name of the history's object: "lease", or that of the built-in one.
+/// Returns the name of the history's object, whether it is user-defined, such as "lease", or built in.
 [[nodiscard]] std::string_view object_name(const Header& header);
 
-/// What a key may hold at some point of an order: one state, or several where the server had a choice. Its own plain form of a user's
-/// object, for who checks the engines.
+/// The possible states of a key after a sequence of operations. There are several if the object is nondeterministic. This class is a simple
+/// way to run a user-defined object. It is separate from the engines, so that it can be used to check them.
 class UserStates {
  public:
   UserStates(const History& history, KeyId key);
 
-  /// Lets the operation take effect; false, and nothing happens, where it could not have its answer.
+  /// Applies the operation. Returns false, and leaves the states unchanged, if the operation could not have returned its recorded result.
   [[nodiscard]] bool apply(OpId op);
-  /// The same for a long order: by Server::reply() where that knows, and not again what has left this state as it is.
+  /// Like apply(), but faster for long orders. It uses Server::reply() if possible, and skips calls that are already known to leave the
+  /// current state unchanged.
   [[nodiscard]] bool apply_next(OpId op);
   [[nodiscard]] std::string text() const;
   [[nodiscard]] std::size_t bytes() const;
@@ -122,7 +128,7 @@ class UserStates {
   const History* history_;
   std::shared_ptr<UserObject::Server> server_;
   std::vector<std::string> states_;
-  std::vector<OpId> idle_;  // some that have changed nothing here
+  std::vector<OpId> idle_;  // some operations that are known to leave the current state unchanged
 };
 
 }  // namespace clio

@@ -8,20 +8,21 @@
 
 #include "checker/history/value.hpp"
 
-/// Values as bytes, so that comparing them costs next to nothing: equal values have equal bytes. Languages with tables do not tell an empty
-/// object from an empty list, nor one with the names 1 .. n from a list of n; so these are equal here.
+/// A byte encoding of values that makes comparison cheap: equal values have equal bytes. As in Lua, an empty object equals an empty list,
+/// and an object with the fields 1 .. n equals a list of n elements.
 ///
-/// - 0x80 + n, 'h' and two bytes, or 'i' and eight: a whole number, by its size
-/// - 'u' and eight bytes: a whole number above 2^63 - 1
-/// - 'd' and the number: another one
-/// - 's', its size and a text
+/// - 0x80 + n, or 'h' and two bytes, or 'i' and eight bytes: an integer, in the shortest form that fits
+/// - 'u' and eight bytes: an integer above 2^63 - 1
+/// - 'd' and a double: any other number
+/// - 's', a length and the bytes: a string
 /// - 'n', 't', 'f': null, true, false
-/// - '{', Sizes, and what they count: a list, or members in the order of their names, each followed by its value
-/// - '(' and the same: a list with members behind it, or with keys that are no texts, which JSON does not know
-/// - '&' and the same: a table that stands in several places of a state; at the later places, 'r' and the offset of that '&'
+/// - '{', Sizes and the contents: a list, or an object's fields sorted by name, each name followed by its value
+/// - '(', Sizes and the contents: a Lua table that JSON cannot express, because it has both elements and fields, or keys that are not
+///   strings
+/// - '&', Sizes and the contents: a table that appears several times in a state; later occurrences are 'r' and the offset of the '&'
 namespace clio::value_bytes {
 
-constexpr unsigned char kSmall = 0x80;  ///< marks a byte that is a number below it
+constexpr unsigned char kSmall = 0x80;  ///< a byte with this bit set encodes an integer below 0x80
 
 struct Sizes {
   std::uint32_t list = 0, others = 0;
@@ -32,7 +33,8 @@ void write_integer(std::int64_t integer, std::string& out);
 void write_number(double number, std::string& out);
 void write_text(std::string_view text, std::string& out);
 
-/// The same into room that is there: at most kHeadBytesMax, without what a text or table holds. They answer the end.
+/// The put functions write to an existing buffer and return the new end. They write at most kHeadBytesMax bytes; the contents of a string
+/// or table must be written separately.
 constexpr std::size_t kHeadBytesMax = 9;
 template <class T>
 char* put(char type, const T& plain, char* out) {
@@ -46,10 +48,10 @@ inline char* put_integer(std::int64_t integer, char* out) {
   return size <= 0xffff ? put('h', static_cast<std::uint16_t>(size), out) : put('i', integer, out);
 }
 
-/// The value that these are, for people: all keys are names.
+/// Decodes a value for display. All keys of tables become field names.
 [[nodiscard]] Value value_of(std::string_view bytes);
 
-/// What stands at the beginning, taken off the bytes.
+/// Removes a T from the front of `bytes` and returns it.
 template <class T>
 [[nodiscard]] T take(std::string_view& bytes) {
   T plain;
@@ -57,7 +59,7 @@ template <class T>
   bytes.remove_prefix(sizeof plain);
   return plain;
 }
-/// The same for a whole number, if that is what stands there.
+/// If `bytes` starts with an integer, stores it in `integer`, advances `bytes` and returns true.
 [[nodiscard]] inline bool take_integer(const char*& bytes, std::int64_t& integer) {
   const auto type = static_cast<unsigned char>(*bytes);
   std::uint16_t half = 0;
@@ -66,18 +68,18 @@ template <class T>
   if (type == 'i') return std::memcpy(&integer, bytes + 1, sizeof integer), bytes += 1 + sizeof integer, true;
   return false;
 }
-/// The same for a whole value.
+/// Removes one complete value from the front of `bytes` and returns its encoding.
 [[nodiscard]] std::string_view take_value(std::string_view& bytes);
-/// The number, if it is a whole one.
+/// Returns the encoded value if it is an integer, and otherwise nullopt.
 [[nodiscard]] inline std::optional<std::int64_t> integer_of(std::string_view bytes) {
   const char* first = bytes.data();
   std::int64_t integer = 0;
   return take_integer(first, integer) ? std::optional(integer) : std::nullopt;
 }
 
-/// Some order of values, the same for all lists: whole numbers come first.
+/// An arbitrary but fixed order of encoded values, in which integers come first.
 [[nodiscard]] bool precedes(std::string_view a, std::string_view b);
-/// Puts a list into that order; leaves other values alone.
+/// Sorts an encoded list by precedes(). Other values are left unchanged.
 void sort(std::string& list);
 
 }  // namespace clio::value_bytes

@@ -7,24 +7,25 @@
 
 namespace clio {
 
-/// Something that makes a verdict weaker than it looks, or that a reader left out or assumed.
+/// A reason why a verdict is weaker than it looks, or something that was skipped or assumed when the file was read.
 struct Warning {
-  std::string code;        ///< for programs, and stable: one of docs/lint.md
-  std::string text;        ///< for people
-  std::string brief = {};  ///< the text in one line, with what to type; may be empty
+  std::string code;        ///< a stable identifier for programs, listed in docs/lint.md
+  std::string text;        ///< the full message
+  std::string brief = {};  ///< a one-line version of the message that tells the user what to type to fix the problem; may be empty
 
   friend bool operator==(const Warning&, const Warning&) = default;
 };
 
-/// The code of a reader's note that has none of its own.
+/// The default code for a note that a file parser adds to the header.
 inline constexpr std::string_view kReaderNote = "reader-notes";
 
-/// Those of a header's notes that have a code of their own. They only describe the notes, so they never make two headers differ.
+/// Copies of the notes in Header::notes that have a specific code, together with their codes. The copies add no new text, so they are
+/// ignored when headers are compared.
 struct CodedNotes : std::vector<Warning> {
   friend bool operator==(const CodedNotes&, const CodedNotes&) { return true; }
 };
 
-/// Adds a note with a code to a Header, or to what a reader collects for one.
+/// Adds a note with a code to a Header, or to a struct in which a file parser collects notes for a header.
 template <class WithNotes>
 void add_note(WithNotes& to, Warning note) {
   to.notes.push_back(note.text);

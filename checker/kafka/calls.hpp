@@ -12,13 +12,14 @@ namespace clio::kafka {
 
 using Offset = std::int64_t;
 
-/// What a poll returned of one key.
+/// The messages that a poll returned for one key.
 struct Batch {
   std::string key;
   std::vector<std::pair<Offset, Value>> messages;
 };
 
-/// An operation on the object `kafka`, taken apart. What its function does not use stays empty.
+/// A parsed operation on the object `kafka`. The comment on a member names the Function that uses it. The member is empty in calls of other
+/// functions.
 struct Call {
   enum class Function : std::uint8_t { send, poll, assign, crash };
   using Offsets = std::vector<std::pair<std::string, Offset>>;
@@ -31,14 +32,14 @@ struct Call {
   std::optional<Offset> offset = {};  ///< send, if it was acknowledged
 
   std::optional<Offsets> asked = {};               ///< poll
-  std::optional<std::vector<Batch>> batches = {};  ///< poll; nothing if the history does not show its answer
+  std::optional<std::vector<Batch>> batches = {};  ///< poll; nullopt if the response was not recorded
 
   std::vector<std::string> keys = {};  ///< assign
   bool rewinds = false;                ///< assign
   Offsets committed = {};              ///< assign
 };
 
-/// All operations in the order of their calls, failed ones too. Throws UserObjectError if one is malformed.
+/// Returns all operations in call order, including failed ones. Throws UserObjectError if an operation is malformed.
 [[nodiscard]] std::vector<Call> calls_of(const History& history);
 
 }  // namespace clio::kafka

@@ -11,12 +11,13 @@
 
 namespace clio {
 
-/// What Maelstrom's kafka workload promises (docs/models.md). It is the only model of the shipped object `kafka`.
+/// The guarantees of Maelstrom's kafka workload (docs/models.md). It is the only model that applies to the bundled object definition
+/// `kafka`.
 extern const Model kKafka;
 
 namespace kafka {
 
-/// What can go wrong, causes before their consequences.
+/// The kinds of anomaly, called *faults* in this file. An anomaly that can cause another is listed before it.
 enum class Fault : std::uint8_t {
   inconsistent_offsets,
   duplicate,
@@ -33,7 +34,7 @@ enum class Fault : std::uint8_t {
   unseen,
 };
 
-/// Jepsen's word where it has one: "G1a", "poll-skip".
+/// Returns the fault's name, which is Jepsen's term if Jepsen has one: "G1a", "poll-skip".
 [[nodiscard]] std::string_view name_of(Fault fault);
 
 /// One occurrence of a fault.
@@ -41,33 +42,34 @@ struct Case {
   std::string key;
   std::string sentence;
   OpId blamed = kNoOp;
-  std::vector<OpId> operations;    ///< sorted, with `blamed`; they show the fault without the rest of the history
-  std::string_view stricter = {};  ///< why Maelstrom's checker does not report it; empty: it does
+  std::vector<OpId> operations;    ///< the operations that suffice to show the fault, including `blamed`; sorted
+  std::string_view stricter = {};  ///< why Maelstrom's checker would not report this case; empty if Maelstrom reports it too
 };
 
 /// All occurrences of one fault.
 struct Cases {
   Fault fault{};
   std::size_t count = 0;
-  Case example;  ///< the first that Maelstrom reports too, else the first
+  Case example;  ///< the first case that Maelstrom also reports, or else the first case
 };
 
 struct Report {
   std::vector<Cases> faults;  ///< in the order of Fault
-  std::string doubt;          ///< why the history may hide a fault; empty: it cannot
+  std::string doubt;          ///< why a fault may have gone undetected; empty if the check was conclusive
 };
 
-/// True if the header names the shipped object `kafka`.
+/// True if the header names the bundled object definition `kafka`.
 [[nodiscard]] bool is_kafka(const Header& header);
 
-/// Finds all faults. Throws UserObjectError if an operation is malformed or a key was sent the same message twice.
+/// Finds all faults. Throws UserObjectError if an operation is malformed or the same message was sent to a key twice.
 /// Cost: O(n log n) in the operations and the messages that polls returned. Precondition: is_kafka(), or the history is empty.
 [[nodiscard]] Report examine(const BaseRelations& relations);
 
-/// Why the model cannot be judged for the history; empty if it can. Precondition: the model is kKafka, or is_kafka().
+/// Returns the reason why the model does not apply, or an empty string if it applies. Precondition: the model is kKafka, or is_kafka().
 [[nodiscard]] std::string not_applicable(const History& history, const Model& model);
 
-/// The verdict, whose counterexample is the example of the first fault. It has the same precondition, and throws as examine() does.
+/// Returns the verdict, with the example of the first fault as its counterexample. Throws the same errors as examine(). Precondition: the
+/// model is kKafka, or is_kafka().
 [[nodiscard]] Verdict decide(const BaseRelations& relations, const Model& model);
 
 }  // namespace kafka

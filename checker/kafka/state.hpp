@@ -9,7 +9,7 @@
 
 #include "checker/kafka/calls.hpp"
 
-// What examine.cpp keeps of each key and each client. Its essay says what a blind poll is.
+// The state that examine.cpp keeps for each key and each client. A *blind* poll is a poll whose response is not in the history.
 namespace clio::kafka {
 
 /// A message at an offset, and the first operation that showed it there.
@@ -20,7 +20,7 @@ struct Sighting {
 };
 
 struct Message {
-  OpId send = kNoOp;  ///< a failed one only if there is no other
+  OpId send = kNoOp;  ///< the message's send; a send that did not fail is preferred
   std::optional<Sighting> first;
   bool polled = false, displaces = false, duplicated = false;
 };
@@ -28,41 +28,42 @@ struct Message {
 struct Log {
   std::map<Offset, Sighting> known;
   std::map<Value, Message> messages;
-  std::multimap<Offset, Sighting> unpolled;  ///< acknowledged messages; a lost one leaves when it is reported
+  std::multimap<Offset, Sighting> unpolled;  ///< acknowledged messages that were not polled; removed once reported as lost
   std::optional<Sighting> highest_polled;
-  Offset highest_final = -1;  ///< that a final poll returned
-  /// The polls that raised the highest offset that may be committed, with that offset. A blind poll raises it to kOffsetMax.
+  Offset highest_final = -1;  ///< the highest offset that a final poll returned
+  /// Tracks the highest offset that can have been committed. Each entry is a poll that raised this limit, and the new limit. A blind poll
+  /// raises the limit to kOffsetMax.
   std::vector<std::pair<OpId, Offset>> commits;
   bool blind = false;
 
-  /// A client's last final poll, which returned no message of any key.
+  /// The offset at which a client stopped making progress: the last of its final polls returned no message for any key.
   struct Stall {
     OpId assign = kNoOp, poll = kNoOp;
     Offset asked = 0;
   };
-  std::multimap<Offset, Stall> stalls;  ///< by the offset that it asked for
+  std::multimap<Offset, Stall> stalls;  ///< indexed by the requested offset
 };
 
-/// Where a client stands in one key.
+/// A client's position in one key's log.
 struct Position {
-  std::optional<Offset> next = {};  ///< what it asks for; exact only while the client has `blind_polls`
+  std::optional<Offset> next = {};  ///< the next offset to request; exact only while `blind_polls` equals Client::blind_polls
   std::size_t blind_polls = 0;
-  OpId since = kNoOp;                    ///< the assign or poll that shows `next`
-  std::optional<Sighting> highest = {};  ///< of what it polled since it got the key
-  bool emptied = false;                  ///< a poll returned an empty list after `highest`
+  OpId since = kNoOp;                    ///< the assign or poll from which `next` is known
+  std::optional<Sighting> highest = {};  ///< the message with the highest offset that was polled since the key was assigned
+  bool emptied = false;                  ///< true if a poll returned an empty list after `highest` was polled
 };
 
 struct Client {
   std::map<std::string, Position> positions;
-  std::vector<std::string> new_keys;  ///< keys that it got since its last blind poll
+  std::vector<std::string> new_keys;  ///< the keys assigned since the client's last blind poll
   std::size_t blind_polls = 0;
-  OpId rewind = kNoOp;      ///< the assign that made its polls final
-  OpId empty_poll = kNoOp;  ///< its last poll with an answer, if that has no message
+  OpId rewind = kNoOp;      ///< the assign operation after which the client's polls count as final reads
+  OpId empty_poll = kNoOp;  ///< the last poll with a recorded response, if it returned no message
   std::size_t blind_before_empty_poll = 0;
 
   struct Sent {
     Sighting sighting;
-    std::size_t assigns;  ///< the client's count then, plus the later assigns that had the key
+    std::size_t assigns;  ///< Client::assigns at the time of the send, plus the later assigns that included the key
   };
   std::map<std::string, Sent> sent;  ///< the last acknowledged send by key
   std::size_t assigns = 0;

@@ -9,22 +9,22 @@
 
 namespace clio {
 
-/// The least bound with which a history satisfies bounded-staleness. Times are in the unit of the history; 0 means linearizable.
+/// The smallest bound with which a history satisfies bounded-staleness. Times are in the history's unit; 0 means linearizable.
 struct LeastStaleness {
   enum class Outcome : std::uint8_t {
-    exact,      ///< `at_least` holds, and no smaller bound does
-    none,       ///< no bound holds: something other than the age of reads is wrong
+    exact,      ///< `at_least` is the smallest bound that is satisfied
+    none,       ///< every bound is violated, because the problem is not stale reads
     undecided,  ///< a limit was reached; `reason` says which
   };
   Outcome outcome = Outcome::undecided;
   Time at_least = 0;            ///< every smaller bound is violated
-  std::optional<Time> at_most;  ///< a bound that holds
-  OpId read = kNoOp;            ///< the read that needs `at_least`; for `none`, a read of the violation; may be kNoOp
+  std::optional<Time> at_most;  ///< a bound that is known to be satisfied
+  OpId read = kNoOp;            ///< the stalest read, which determines `at_least`; for `none`, a read in the violation; may be kNoOp
   std::string reason;
 };
 
-/// Nothing where bounded-staleness would not apply even with a bound. `limits.time` is for the whole measurement.
-/// Cost: a few decisions of linearizability for registers, sets and lists; up to two for each bit of the bound otherwise.
+/// Returns nullopt if bounded-staleness does not apply to the history, whatever the bound. `limits.time` limits the whole measurement.
+/// Cost: a few linearizability checks for registers, sets and lists. Other objects need up to two checks for each bit of the bound.
 [[nodiscard]] std::optional<LeastStaleness> least_staleness(const History& history, const Limits& limits = {});
 
 }  // namespace clio

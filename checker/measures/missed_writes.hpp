@@ -7,16 +7,18 @@
 
 namespace clio {
 
-/// Whether the operation is ok and changed its object: no read, no dequeue, and no compare-and-set that found another value.
+/// True if the operation is ok and changed its object. Reads, dequeues and compare-and-sets whose comparison failed do not count.
 [[nodiscard]] bool is_ok_write(const History& history, OpId op);
 
-/// By operation: of an ok write, the last called of `reads` that misses it (write_visibility.hpp), or kNoOp.
-/// Without times, the reads count as called after all writes, which overlap each other.
+/// Returns a vector indexed by operation. For an ok write, the entry is the last-called read in `reads` that misses the write, or kNoOp. A
+/// read *misses* a write if it follows the write but certainly does not reflect it (see write_visibility.hpp). If the history has no times,
+/// all writes are treated as concurrent, and all reads as later than the writes.
 /// Precondition: a register, set, list or counter without transactions; `reads` are ok reads.
 /// Cost: O(n log n), and linear in the size of the reads.
 [[nodiscard]] std::vector<OpId> last_reads_that_miss(const History& history, std::span<const OpId> reads);
 
-/// The ok enqueues that no ok dequeue of their value and key matches, sorted. Dequeues match the first enqueues in the file.
+/// Returns the sorted ok enqueues that have no matching ok dequeue of the same value and key. If a value repeats, dequeues are matched with
+/// enqueues in file order.
 [[nodiscard]] std::vector<OpId> unmatched_enqueues(const History& history);
 
 }  // namespace clio

@@ -7,17 +7,17 @@
 
 namespace clio {
 
-/// Something that a history must contain before "satisfied" says anything about its store. Without it, a broken store would have passed
-/// too. docs/tested.md explains the rows.
+/// Something that a history must contain for the verdict "satisfied" to be meaningful. Without it, a broken store would also pass.
+/// docs/tested.md explains each entry.
 struct Need {
-  std::string_view code;  ///< of the warning that it is missing
-  std::string_view lack;  ///< says that it is missing
+  std::string_view code;  ///< the code of the warning that is printed if the need is not met
+  std::string_view lack;  ///< the text of that warning
   std::string_view advice;
-  bool (*concerns)(const Model&) = nullptr;  ///< null: every model needs it
-  bool of_examples = false;                  ///< even a history with fewer than kExampleOperations needs it
+  bool (*concerns)(const Model&) = nullptr;  ///< selects the models that have this need; null for all models
+  bool of_examples = false;                  ///< true if the need also applies to hand-written examples (see kExampleOperations)
 };
 
-/// A shorter history is taken for an example that somebody wrote by hand, and that means what it says.
+/// A history with fewer operations is treated as a hand-written example, whose omissions are intentional.
 inline constexpr std::size_t kExampleOperations = 10;
 
 namespace needs {
@@ -41,7 +41,8 @@ inline constexpr Need kLateRead{"no-late-read", "no read came later after an upd
                                 "run for longer, or check the bound and its unit",
                                 [](const Model& model) { return model.change == Change::reads_earlier; }};
 
-/// Causes come before their consequences. The final reads that `eventual` needs are part of its definition.
+/// All needs. If one unmet need can cause another, it is listed first. Final reads are not listed as a need, because the model `eventual`
+/// does not apply at all without them.
 inline constexpr std::array kAll{&kOperation,  &kAllAnswers,  &kAnswer,  &kUpdate,     &kSeenUpdate,
                                  &kContention, &kTransaction, &kOwnRead, &kSecondRead, &kLateRead};
 

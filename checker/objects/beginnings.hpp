@@ -14,11 +14,12 @@
 
 namespace clio::objects {
 
-/// What a growing sequence holds, as far as reads can tell: each beginning of something that was read is a state, and everything else is
-/// one, since however it goes on growing, no read returns it.
+/// Assigns state ids to the possible contents of an append-only sequence. Two contents get the same state if the recorded reads cannot
+/// distinguish them. Each prefix ("beginning") of a read's result has its own state. All other contents share the state kUnread, because no
+/// further appends can turn them into the result of a read.
 ///
-/// A beginning is a range of the sorted reads, all those that begin so, and its length; so a state takes 12 bytes whatever it holds.
-/// Cost of a step: O(length of what is appended * log reads).
+/// A prefix is stored as its length and the range of sorted reads that start with it, so a state takes 12 bytes regardless of its contents.
+/// Cost of a step: O(length of the appended piece * log reads).
 template <class Item>
 class Beginnings {
  public:
@@ -36,12 +37,12 @@ class Beginnings {
   [[nodiscard]] StateId append(StateId state, Sequence piece) {
     return state == kUnread ? kUnread : grown(states_[static_cast<std::uint32_t>(state)], piece);
   }
-  /// Whether appending can make `whole`, which was read, out of `state`.
+  /// True if appends can turn `state` into `whole`, which must be the state of a read's result.
   [[nodiscard]] bool begins(StateId state, StateId whole) const {
     const Beginning &part = states_[static_cast<std::uint32_t>(state)], &all = states_[static_cast<std::uint32_t>(whole)];
     return part.first <= all.first && all.first < part.end && part.length <= all.length;
   }
-  /// As ObjectSpace::compact().
+  /// See ObjectSpace::compact().
   [[nodiscard]] StateId compact(StateId keep) {
     const Beginning kept = states_[static_cast<std::uint32_t>(keep)];
     forget();
@@ -56,7 +57,7 @@ class Beginnings {
     [[nodiscard]] std::uint64_t hash() const { return std::uint64_t{first} << 32 | length; }
   };
 
-  /// Any order will do, so that of bytes, which is compared many at once.
+  /// Any total order works. Byte order is used because many bytes can be compared at once.
   static bool before(Sequence a, Sequence b) {
     static_assert(std::has_unique_object_representations_v<Item>);
     const auto bytes = [](Sequence items) { return std::string_view(reinterpret_cast<const char*>(items.data()), items.size_bytes()); };

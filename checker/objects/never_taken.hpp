@@ -8,8 +8,8 @@
 
 namespace clio::objects {
 
-/// The values of a queue or stack that stay in it for ever, as far as answers tell. What is put in behind one of them (into a stack: before
-/// it) never comes out either, so in which order that was done makes no difference. Cost: O(operations on the key).
+/// The values that never leave a queue or stack, according to the recorded results. Such a value blocks the values that are enqueued after
+/// it (or pushed before it), so the order of those values does not matter. Cost: O(operations on the key).
 class NeverTaken {
  public:
   NeverTaken(const BaseRelations& relations, KeyId key) {
@@ -17,7 +17,7 @@ class NeverTaken {
     const auto takes = [&](OpId op) { return history.kind(op) == Kind::dequeue || history.kind(op) == Kind::pop; };
     for (const OpId op : relations.on_key(key)) {
       if (!takes(op)) continue;
-      if (relations.optional(op)) any_ = false;  // it may have taken any value
+      if (relations.optional(op)) any_ = false;  // a timed-out dequeue or pop may have taken any value
       taken_.insert(history.value(op));
     }
   }

@@ -8,19 +8,20 @@
 
 namespace clio {
 
-/// A model that has a search of its own for linearizability, as a model in Go has. Clio checks the order that it finds. A violation is
-/// taken at its word, as its steps are, unless it is small enough for the validator.
+/// A user-defined object (a *model* in Porcupine's sense) that runs its own search for a linearization, as the objects written in Go do.
+/// Clio validates the order that the search finds. A reported violation is validated only if it is small enough. Otherwise Clio trusts it,
+/// just as it trusts the model's step function.
 class SearchingObject : public PredicateObject {
  public:
   struct Found {
     std::vector<OpId> order;             ///< if satisfied: the operations that took effect, sorted by key
-    OpId first_wrong = kNoOp;            ///< if violated: no order of its key gets past this operation's return
+    OpId first_wrong = kNoOp;            ///< if violated: the operations on its key up to its return have no valid order
     std::vector<std::string> rejecting;  ///< some states in which the model rejects `first_wrong`
-    bool rejecting_is_complete = false;  ///< the search tried it in no other state
+    bool rejecting_is_complete = false;  ///< true if `rejecting` lists every state in which the search tried `first_wrong`
   };
 
-  /// What the search has found for this very history. Nothing if it has not ended, or if `history` is a part or a weaker form of the one
-  /// that it searched. Throws UserObjectError if the model fails.
+  /// Returns the result of the search for exactly this history. Returns nullopt if the search has not finished, or if `history` is a part
+  /// or a weaker form of the history that was searched. Throws UserObjectError if the model fails.
   [[nodiscard]] virtual std::optional<Found> found(const History& history) const = 0;
 };
 

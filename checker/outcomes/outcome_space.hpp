@@ -9,19 +9,22 @@
 
 namespace clio {
 
-/// An answer for each open read, as its position among the read's candidates. A pattern leaves some reads at kAnyAnswer.
+/// One result for each *open read*, which is a read whose result is left open, as in the input of `clio outcomes`. Each entry is an index
+/// into Read::candidates. In a *pattern*, some entries are the wildcard kAnyAnswer.
 using ReadAnswers = std::vector<std::uint32_t>;
 inline constexpr std::uint32_t kAnyAnswer = ~std::uint32_t{0};
 
-/// All ways to answer the open reads of a history of registers. A read may return its key's initial value or any value written to the key.
+/// All combinations of results for the open reads in a history of registers. A read may return its key's initial value or any value that is
+/// written to the key.
 ///
-/// Outcomes are numbered like the readings of an odometer, with the last read turning fastest. Lifetime: borrows the history.
+/// Each combination is an *outcome*. Outcomes are numbered in lexicographic order, so the last read's result changes fastest. Lifetime:
+/// borrows the history.
 class OutcomeSpace {
  public:
   struct Read {
     OpId op{};
-    std::vector<ValueId> candidates;  ///< each once: the initial value, then the written ones in the order of the file
-    std::size_t stride = 0;           ///< what the next candidate adds to the number of an outcome
+    std::vector<ValueId> candidates;  ///< without duplicates: the initial value, then the written values in file order
+    std::size_t stride = 0;           ///< how much the outcome's number grows when this read moves to its next candidate
   };
 
   /// Precondition: `open_reads` are ok reads of registers, in ascending order.
@@ -35,7 +38,7 @@ class OutcomeSpace {
   /// The number of outcomes that match the pattern.
   [[nodiscard]] std::size_t matches(const ReadAnswers& pattern) const;
 
-  /// Calls `visit` with each outcome that matches the pattern, until it returns false. Returns whether it never did.
+  /// Calls `visit` for each outcome that matches the pattern. Stops and returns false as soon as `visit` returns false.
   template <class Visit>
   bool all_of(const ReadAnswers& pattern, const Visit& visit, std::size_t read = 0, std::size_t outcome = 0) const {
     for (; read < reads_.size() && pattern[read] != kAnyAnswer; ++read) outcome += pattern[read] * reads_[read].stride;
@@ -46,9 +49,9 @@ class OutcomeSpace {
     return true;
   }
 
-  /// The history with these answers, and without the reads that the pattern leaves open.
+  /// Returns the history with these results filled in. Reads for which the pattern has kAnyAnswer are omitted.
   [[nodiscard]] History completed(const ReadAnswers& pattern) const;
-  /// A history with the same verdicts that is cheaper to make. It may borrow history().
+  /// Returns a history that has the same verdicts as completed() but is cheaper to build. It may borrow history().
   [[nodiscard]] History view(const ReadAnswers& pattern) const;
 
  private:

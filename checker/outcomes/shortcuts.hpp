@@ -9,17 +9,18 @@
 #include "checker/outcomes/outcome_space.hpp"
 #include "checker/relations/base_relations.hpp"
 
-// Two ways to show that a model allows many outcomes without deciding each. `relations` are those of the space's history.
+// Two ways to show that a model allows many outcomes (combinations of read results) without checking each one. `relations` must be built
+// from `space.history()`.
 namespace clio {
 
 /// Some of the open reads, by their positions in OutcomeSpace::reads().
 using ReadGroup = std::vector<std::size_t>;
 
-/// Groups of reads such that the model allows an outcome exactly if it allows the answers of each group alone.
-/// Empty if the model has no such groups in this history, or if they have no fewer answers than the space has outcomes.
+/// Splits the open reads into groups that can be checked independently: the model allows an outcome if and only if it allows the results of
+/// each group. Returns an empty vector if there is no such split, or if the split does not reduce the number of combinations to check.
 [[nodiscard]] std::vector<ReadGroup> independent_groups(const OutcomeSpace& space, const BaseRelations& relations, const Model& model);
 
-/// True if the model's witness is an order of single operations in which each read returns the latest write, as for sequential.
+/// True if the model's witness is an order of single operations in which each read returns the latest write, as for sequential consistency.
 [[nodiscard]] bool has_serial_witness(const History& history, const Model& model);
 
 /// Calls `allow` with each outcome that results from moving the open reads to other legal places in the witness.

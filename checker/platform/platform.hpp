@@ -9,87 +9,91 @@
 #include <filesystem>
 #include <optional>
 
-/// Everything that Clio asks of the system beyond POSIX. linux.cpp and posix.cpp each define all of it, and the CMake option
-/// CLIO_PLATFORM chooses one. The checker itself uses only give_back_memory(). The rest is here because every other part links the checker.
+/// All operating system features that Clio uses beyond POSIX. linux.cpp and posix.cpp each implement the whole interface, and the CMake
+/// option CLIO_PLATFORM selects one. The checker itself uses only give_back_memory(); the rest is here because every other component links
+/// the checker.
 ///
-/// No verdict depends on the choice. Each comment ends with what posix.cpp does instead.
+/// Verdicts do not depend on the platform. In the comments below, "POSIX:" describes how posix.cpp differs.
 namespace clio::platform {
 
-/// False in posix.cpp, on Linux too.
+/// True if Clio was built with linux.cpp. A build with posix.cpp returns false, even when it runs on Linux.
 [[nodiscard]] bool is_linux();
 
 // The program
 
-/// main() passes argv[0] before the working folder changes.
+/// main() calls this with argv[0] before the working directory changes.
 void set_program_name(const char* name);
-/// The absolute path of the running program, or empty if it is unknown. Files that come with the program are found relative to it.
-/// Linux names the file in /proc. If /proc is missing or names the dynamic loader, and on POSIX, argv[0] is used.
+/// Returns the absolute path of the running program, or an empty path if it is unknown. Bundled files are located relative to it. Linux
+/// reads the path from /proc. If /proc is missing or points to the dynamic loader, argv[0] is used instead. POSIX: always uses argv[0].
 [[nodiscard]] std::filesystem::path own_program();
 
 // Memory
 
-/// Returns freed memory that the allocator has kept to the system. A search that ends at its limit leaves a fragmented heap, and the next
-/// one would add its own. Takes up to milliseconds. POSIX: nothing.
+/// Makes the allocator return its free memory to the system. A search that reaches its limit leaves a fragmented heap, and the next search
+/// would allocate more on top of that heap. Takes up to a few milliseconds. POSIX: does nothing.
 void give_back_memory();
-/// From now on the allocator returns every large block to the system when it is freed. Otherwise the tables that a search has outgrown
-/// stay resident, which adds up to half to its memory. It affects the whole process, so only a program may call it. POSIX: nothing.
+/// Makes the allocator return every large block to the system as soon as it is freed. Otherwise the tables that a search has outgrown stay
+/// resident, which increases memory use by as much as 50%. This affects the whole process, so library code must not call it. POSIX: does
+/// nothing.
 void give_back_large_blocks_at_once();
 
-/// A private, writable mapping of zeros, or null with errno. Linux reserves no swap space for it.
+/// Returns a private, writable, zero-filled mapping, or null with errno set. Linux reserves no swap space for it.
 [[nodiscard]] void* map_zeros(std::size_t bytes);
-/// Replaces the beginning of such a mapping with a file's first bytes. Writes do not reach the file.
+/// Maps a file's first bytes over the start of a mapping from map_zeros(). Writes do not reach the file.
 [[nodiscard]] bool map_file_over(void* region, std::size_t bytes, int file);
-/// Asks for large pages. `begin` is the start of a page. POSIX: nothing.
+/// Requests large pages for this range. `begin` must be page-aligned. POSIX: does nothing.
 void prefer_large_pages(void* begin, std::size_t bytes);
-/// Lets the system reclaim the whole pages in this range. Their contents stay readable. POSIX: nothing.
+/// Lets the system reclaim the whole pages in this range. Their contents stay readable. POSIX: does nothing.
 void page_out(const void* begin, std::size_t bytes);
 
 struct Resident {
   std::uint64_t bytes = 0;
-  std::uint64_t bytes_of_files = 0;  ///< the part that files back
+  std::uint64_t bytes_of_files = 0;  ///< the part that is backed by files
 };
 /// The resident memory of this process, or zero if it is unknown. POSIX: unknown.
 [[nodiscard]] Resident resident_memory();
 /// The machine's memory in bytes.
 [[nodiscard]] std::optional<std::uint64_t> machine_memory();
-/// The lowest memory limit of the process's cgroups and their parents, in bytes. `root` holds `proc` and `sys`. POSIX: none.
+/// The lowest memory limit of the process's cgroups and their parents, in bytes. `root` is the directory that contains `proc` and `sys`.
+/// POSIX: nullopt.
 [[nodiscard]] std::optional<std::size_t> cgroup_memory_limit(const std::filesystem::path& root);
 
 // Files
 
-/// When the contents were last written, and when contents or status last changed. macOS has its own names for these members.
+/// These two functions return st_mtim (last write) and st_ctim (last change of contents or status). macOS has different names for these
+/// members.
 [[nodiscard]] timespec modification_time(const struct stat& status);
 [[nodiscard]] timespec change_time(const struct stat& status);
 
-/// Opens a new file without a name in `folder` for reading and writing. -1 if the file system cannot do that. POSIX: always -1.
+/// Creates an unnamed file in `folder`, open for reading and writing. Returns -1 if the file system cannot do that. POSIX: always -1.
 [[nodiscard]] int open_unnamed_file(const std::filesystem::path& folder);
-/// Gives such a file a name. False for any other file whose name is gone.
+/// Gives a name to a file from open_unnamed_file(). Returns false if `file` is instead an ordinary file that has been unlinked.
 [[nodiscard]] bool link_unnamed_file(int file, const std::filesystem::path& name);
-/// The folder whose entries are this process's open descriptors.
+/// The directory that lists this process's open descriptors.
 [[nodiscard]] const char* descriptor_folder();
-/// Lets a pipe hold more, so that its writer waits less often. POSIX: nothing.
+/// Increases a pipe's capacity, so that its writer blocks less often. POSIX: does nothing.
 void enlarge_pipe(int pipe);
 
 // Child processes. These are safe between fork() and exec().
 
-/// As pipe() and socket(), but exec() closes the descriptors. POSIX needs a second call for that.
+/// Like pipe() and socket(), but the descriptors are close-on-exec. POSIX needs a second system call for that.
 [[nodiscard]] int open_pipe(int (&ends)[2]);
 [[nodiscard]] int open_socket(int family, int type);
 /// Closes all descriptors but the three standard ones.
 void close_other_descriptors();
 
-/// This process gets the signal when its parent dies. POSIX: nothing.
+/// Arranges for this process to receive signal `number` when its parent dies. POSIX: does nothing.
 void signal_when_parent_dies(int number);
-/// Descendants become children of this process when their parents die. POSIX: nothing.
+/// Makes this process the parent of any descendant whose own parent dies. POSIX: does nothing.
 void adopt_orphans();
-/// Kills the remaining children of this process, and the orphans that they leave, until there are none. POSIX: nothing.
+/// Kills the remaining children of this process, and the orphans that they leave, until there are none. POSIX: does nothing.
 void kill_children();
-/// Waits for one of the `blocked` signals, and may return earlier. True if it is SIGTERM, or if `parent` has died.
-/// Precondition: signal_when_parent_dies(SIGTERM) was called. POSIX polls.
+/// Waits for one of the `blocked` signals, but may return earlier. Returns true if the signal is SIGTERM, or if `parent` has died.
+/// Precondition: signal_when_parent_dies(SIGTERM) was called. POSIX: polls instead of waiting.
 [[nodiscard]] bool wait_until_told_to_end(const sigset_t& blocked, pid_t parent);
 
-/// Seconds on the monotonic clock, for signal handlers. Linux asks the kernel: its C library reads the time stamp counter, which faults
-/// during a step of the simulator.
+/// Returns the monotonic clock in seconds, for signal handlers. On Linux this makes a real system call. The C library would read the time
+/// stamp counter instead, and that instruction traps while the simulator is running a step.
 [[nodiscard]] std::int64_t monotonic_seconds();
 
 }  // namespace clio::platform

@@ -10,7 +10,7 @@
 
 namespace clio::scans {
 
-/// A key in the range of a scan that the scan has not returned.
+/// A key that a scan did not return, although the key is in the scan's range.
 struct Miss {
   OpId scan{};
   KeyId key{};
@@ -18,43 +18,45 @@ struct Miss {
   friend auto operator<=>(const Miss&, const Miss&) = default;
 };
 
-/// Which misses become reads. Those of a scan that is marked final always do.
+/// Selects which misses are expanded to reads. The misses of a scan that is marked final are always expanded.
 struct Misses {
   bool all = false;
-  std::vector<Miss> some = {};  ///< sorted; it may also have keys that were returned
-  std::vector<OpId> part = {};  ///< sorted; unless it is empty, all other operations are left out
+  std::vector<Miss> some = {};  ///< sorted; may also contain keys that were returned
+  std::vector<OpId> part = {};  ///< if not empty, only these operations are expanded and the rest are omitted; sorted
 };
 
-/// How the reads of a scan hang together.
+/// How the reads that replace a scan are grouped.
 enum class Reading : std::uint8_t {
-  at_once,     ///< they are in one transaction, which is the scan's own if it stands alone
-  key_by_key,  ///< each is an operation with the scan's times
-  twice,       ///< the same, and then all once more
+  at_once,     ///< all reads are in one transaction; a scan outside a transaction gets a new one
+  key_by_key,  ///< each read is a separate operation with the scan's times
+  twice,       ///< like key_by_key, and then all reads are repeated
 };
 
-/// Turns scans into reads: one of each row, and one of null for each miss (docs/semantics.md, "Scans").
+/// Replaces scans with reads: one read for each row, and a read of null for each miss (docs/semantics.md, "Scans").
 ///
-/// Under a predicate, a miss may have found any value that does not match. So it reads null from a *shadow* of the key, which each write of
-/// the key writes too: with its value if that matches, and otherwise with null.
-/// Lifetime: it borrows the history, and so do its expansions. Precondition: the history has scans.
+/// If the scan has a predicate, a missed key may have had any value that does not match. The miss then reads null from a *shadow* key. Each
+/// write of the real key also writes the shadow: the same value if it matches the predicate, and otherwise null.
+/// Lifetime: the expander and its expansions borrow the history. Precondition: the history has scans.
 class Expander {
  public:
   /// Cost: O((keys + operations + rows) log keys).
   explicit Expander(const History& history);
 
   [[nodiscard]] const Ranges& ranges() const { return ranges_; }
-  /// The keys in the ranges of all ok scans together.
+  /// The number of keys in each ok scan's range, summed over all those scans.
   [[nodiscard]] std::uint64_t covered() const { return covered_; }
-  /// A bound on the reads and the writes of shadows that these misses add.
+  /// An upper bound on the number of reads and shadow writes that these misses add.
   [[nodiscard]] std::uint64_t added_at_most(const Misses& misses) const;
-  /// Whether all misses make the history only a few times as long.
+  /// True if expanding all misses makes the history only a few times longer.
   [[nodiscard]] bool has_few_misses() const;
 
-  /// Every operation leaves at least one. Keys and transactions keep their ids. Cost: linear in the result and the keys.
+  /// Returns the history with its scans replaced by reads. Every operation expands to at least one operation. Keys and transactions keep
+  /// their ids. Cost: linear in the result and the keys.
   [[nodiscard]] SubHistory expand(Reading reading, const Misses& misses) const;
 
-  /// Adds the misses that cannot be taken for reads of the initial value under `read-committed`: of keys that exist at first, that the
-  /// scan's transaction writes, or that a possible source of its earlier reads writes. False if they add more than `most`.
+  /// Adds the misses that `read-committed` must check, because they cannot be explained as reads of the initial value. A miss is added if
+  /// its key exists initially, is written by the scan's transaction, or is written by a transaction that the scan's transaction may already
+  /// have read from. Returns false if expanding these misses would add more than `most` operations.
   [[nodiscard]] bool add_misses_of_seen_writes(Misses& misses, std::size_t most) const;
 
  private:
@@ -66,14 +68,16 @@ class Expander {
   const History& history_;
   Ranges ranges_;
   std::uint64_t covered_ = 0;
-  std::uint64_t shadow_writes_ = 0;          // with all misses, at most
-  std::vector<std::uint64_t> writes_below_;  // by rank: the writes of all lower keys
-  std::vector<std::int64_t> versions_;       // by operation, to steer the engines' guesses of sources; empty: the history's stay
+  std::uint64_t shadow_writes_ = 0;          // an upper bound, with all misses
+  std::vector<std::uint64_t> writes_below_;  // by rank: the number of writes to all lower keys
+  // A guessed version for each operation, which helps the engines to guess sources. If this is empty, the recorded versions are used.
+  std::vector<std::int64_t> versions_;
 };
 
-/// The history with reads for its scans, for what only counts or warns. If the misses are many, it has only those of final scans.
+/// Expands the scans to reads, for code that only computes statistics or warnings. If there are many misses, only the misses of scans that
+/// are marked final become reads.
 [[nodiscard]] SubHistory with_reads(const History& history);
-/// Whether some scan is ok, and no key or value of the history fits the request of any. `reads` is with_reads() of the history.
+/// True if at least one scan is ok, but no key or value in the history matches any scan's request. `reads` must be with_reads(history).
 [[nodiscard]] bool can_match_nothing(const History& history, const History& reads);
 
 }  // namespace clio::scans

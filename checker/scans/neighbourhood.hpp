@@ -8,8 +8,9 @@
 
 namespace clio::scans {
 
-/// The operations that were called at most `radius` operations before or after these misses, and every possible source of what they
-/// read, sorted. So what violates a model in them with these misses violates it in the whole history.
+/// Returns the operations near `misses` (keys that scans did not return), sorted. These are the operations that were called within `radius`
+/// operations of the misses, and every possible source of their reads. If this subset violates a model once these misses are expanded to
+/// reads, so does the whole history.
 /// Precondition: the history is timed, and there is a miss. Cost: O(operations + rows nearby).
 [[nodiscard]] std::vector<OpId> neighbourhood(const History& history, const Ranges& ranges, std::span<const Miss> misses,
                                               std::size_t radius);

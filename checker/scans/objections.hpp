@@ -9,15 +9,16 @@
 
 namespace clio::scans {
 
-/// By operation: for an ok write, the reads and scans that may follow it in real time, and whose answer is wrong while its key holds its
-/// value. A list ends where real time shows that the value must have been overwritten.
+/// For each ok write, a list of the reads and scans that contradict its value, indexed by the write's OpId. A read is listed if it may
+/// follow the write in real time, and its result would be wrong if the key still had the written value. Each list ends at the point where
+/// real time proves that the value was overwritten.
 using Objections = std::vector<std::vector<OpId>>;
 
-/// `transactions` has the first operation of each ok transaction, sorted by call. Throws LimitReached.
+/// `transactions` contains the first operation of each ok transaction, sorted by call. Throws LimitReached.
 [[nodiscard]] Objections objections_to_writes(const BaseRelations& relations, const Ranges& ranges, std::span<const OpId> transactions,
                                               Budget& budget);
 
-/// Whether the answer of a scan, read or compare-and-set is right for one of its keys if that key holds this value.
+/// True if the result of a scan, read or compare-and-set is consistent with the key at `rank` having this value.
 [[nodiscard]] inline bool answer_fits(const History& history, const Ranges& ranges, OpId op, Rank rank, ValueId value) {
   if (history.kind(op) == Kind::scan) return ranges.fits(ranges.of(op), rank, value);
   if (history.kind(op) == Kind::read) return value == history.value(op);

@@ -12,12 +12,12 @@
 
 namespace clio::scans {
 
-/// The place of a key in the order of keys.
+/// The position of a key among the sorted keys.
 using Rank = std::uint32_t;
 /// A key that a scan returned, with its value.
 using RankedRow = std::pair<Rank, ValueId>;
 
-/// The keys that a scan has read: none unless it is ok, and none beyond its last row if it reached its limit.
+/// The keys that a scan has read. The range is empty unless the scan is ok, and ends at the last row if the scan reached its limit.
 struct Range {
   OpId scan{};
   Rank begin = 0, end = 0;
@@ -25,7 +25,7 @@ struct Range {
   std::size_t first_row = 0, end_row = 0;
 };
 
-/// The ranges and rows of a history's scans, by the ranks of the keys. Lifetime: borrows the history.
+/// The key range and the returned rows of each scan in a history. Keys are represented by their Rank. Lifetime: borrows the history.
 class Ranges {
  public:
   /// Cost: O((keys + operations + rows) log keys).
@@ -34,16 +34,16 @@ class Ranges {
   [[nodiscard]] KeyId key(Rank rank) const { return keys_[rank]; }
   [[nodiscard]] Rank rank(KeyId key) const { return ranks_[index(key)]; }
 
-  /// In the file's order.
+  /// The ranges of all scans, in file order.
   [[nodiscard]] std::span<const Range> all() const { return ranges_; }
   [[nodiscard]] const Range& of(OpId scan) const { return ranges_[range_of_[index(scan)]]; }
-  /// Sorted by rank.
+  /// The rows that the scan returned, sorted by rank.
   [[nodiscard]] std::span<const RankedRow> rows(const Range& range) const {
     return std::span(rows_).subspan(range.first_row, range.end_row - range.first_row);
   }
   [[nodiscard]] std::size_t row_count() const { return rows_.size(); }
 
-  /// Whether the scan's answer for a key in its range is right if the key holds this value.
+  /// True if the scan could have returned its result while the key at `rank` had this value. Precondition: that key is in `range`.
   [[nodiscard]] bool fits(const Range& range, Rank rank, ValueId value) const {
     const std::span<const RankedRow> returned = rows(range);
     const auto row = std::partition_point(returned.begin(), returned.end(), [&](const RankedRow& other) { return other.first < rank; });
@@ -61,7 +61,7 @@ class Ranges {
   std::vector<RankedRow> rows_;
 };
 
-/// Whether the operation may have written its key.
+/// True if the operation may have written its key.
 [[nodiscard]] inline bool may_write(const History& history, OpId op) {
   const Kind kind = history.kind(op);
   if (kind == Kind::read || kind == Kind::scan || history.status(op) == Status::fail) return false;

@@ -7,29 +7,31 @@
 
 namespace clio {
 
-// What engines and explanations can ask of a history in which reads stand for scans (expansion.hpp). It holds in its parts too.
+// Queries on a history whose scans were expanded to reads (expansion.hpp), for engines and explanations. They also work on sub-histories.
 
-/// Whether the operation is one of the reads of a scan. It has the scan's request, and the scan's id in the file.
+/// True if the operation is one of the reads that replace a scan. Such a read keeps the scan's request and the scan's
+/// History::id_in_file().
 [[nodiscard]] inline bool is_read_of_scan(const History& history, OpId op) {
   if (history.kind(op) != Kind::read || history.expected(op) == kNull) return false;
   Value small;
   return history.values().at(history.expected(op), small).is_object();
 }
 
-/// Whether it stands for a key that its scan did not return.
+/// True if the operation is a read of a key that its scan did not return.
 [[nodiscard]] inline bool is_miss_of_scan(const History& history, OpId op) {
   return is_read_of_scan(history, op) && history.value(op) == kNull;
 }
 
-/// Whether both are reads of one scan, so that neither is earlier.
+/// True if both operations are reads of the same scan, so that neither precedes the other.
 [[nodiscard]] inline bool are_of_one_scan(const History& history, OpId a, OpId b) {
   return is_read_of_scan(history, a) && history.id_in_file(a) == history.id_in_file(b);
 }
 
-/// Whether two writes are one in the file, because one of them goes to a shadow of the other's key.
+/// True if both writes come from the same write in the file. That is the case for a write and the matching write to its shadow key (an
+/// auxiliary key for a scan's predicate; see Expander).
 [[nodiscard]] inline bool are_one_write(const History& history, OpId a, OpId b) { return history.id_in_file(a) == history.id_in_file(b); }
 
-/// A name for one more key that people know as `name`.
+/// Returns a unique name for a shadow key, which is displayed as `name`.
 [[nodiscard]] inline Value shadow_name(const Value& name, std::size_t number) {
   return Value::object({{"shadow of", name}, {"number", static_cast<std::int64_t>(number)}});
 }
@@ -40,7 +42,8 @@ namespace clio {
 }
 const Value& name_in_file(const Value&& name) = delete;  // the result may be the argument
 
-/// The value that the client wrote. The shadow of a key gets null instead of a value that does not match.
+/// Returns the value that the client wrote. For a write to a shadow key, the stored value is null instead if the client's value does not
+/// match the predicate.
 [[nodiscard]] inline ValueId value_in_file(const History& history, OpId op) {
   const bool may_differ = history.kind(op) == Kind::write && history.expected(op) != kNull;
   return may_differ && history.key_name(history.key(op)).member("shadow of") != nullptr ? history.expected(op) : history.value(op);

@@ -9,22 +9,22 @@
 
 namespace clio::scans {
 
-/// How a history is decided. Tests force the last three.
+/// The method for checking a history with scans. Only tests use methods other than `automatic`.
 enum class Method : std::uint8_t {
-  automatic,       ///< by an order along the times if there is one, and otherwise by reads
-  near_obstacles,  ///< likewise, but as if the history were long, and with tiny neighbourhoods
-  by_reads,        ///< with all misses at once if they are few
-  in_rounds,       ///< as if they were many
+  automatic,       ///< try to find an order that respects real time; if that fails, expand the scans to reads
+  near_obstacles,  ///< like automatic, but treat the history as long, and make each neighbourhood() tiny
+  by_reads,        ///< expand the scans to reads; if there are few misses (keys that a scan did not return), add them all at once
+  in_rounds,       ///< add the misses in several rounds, even if there are few
 };
 
-/// What check() does with a history that has scans. The verdicts are in the order of `models`.
+/// Implements check() for a history that has scans. The verdicts are in the order of `models`.
 ///
-/// A counterexample's scans count only for the keys that its explanation is about. Where the ranges cover many keys, models without
-/// snapshots may be unknown, except for `read-committed`, `adya-read-committed` and `eventual`.
+/// In a counterexample, a scan counts only as reads of the keys that the explanation is about. If the ranges cover many keys, the verdict
+/// may be unknown for models that do not use snapshots. `read-committed`, `adya-read-committed` and `eventual` do not have this limitation.
 [[nodiscard]] std::vector<Verdict> decide(const History& history, std::span<const Model* const> models, const CheckOptions& options,
                                           Method method = Method::automatic);
 
-/// Why the scans of a history keep a model from applying; empty if they do not.
+/// Returns the reason why the history's scans prevent the model from applying, or an empty string if they do not.
 [[nodiscard]] std::string not_applicable(const History& history, const Model& model);
 
 }  // namespace clio::scans

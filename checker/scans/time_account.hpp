@@ -12,17 +12,19 @@
 
 namespace clio::scans {
 
-/// The time that is left for a model. A model with many misses takes several attempts, and its limit counts for them together.
+/// Tracks the time that is left for checking a model. If the scans' ranges contain many keys that were not returned, checking a model takes
+/// several attempts, and one time limit covers them all.
 class TimeAccount {
  public:
   using Duration = std::chrono::nanoseconds;
 
   explicit TimeAccount(const Limits& limits) : limits_(limits) {}
 
-  /// Whether nobody has named the models or set a limit on time.
+  /// True if the user has neither selected models nor set a time limit.
   [[nodiscard]] bool is_classifying() const { return limits_.search_time && !limits_.time; }
 
-  /// From now on all models share what is left of two seconds, or a quarter of the time so far if that is more.
+  /// Starts one time limit that all models share. The limit expires two seconds after this object was created, or after another quarter of
+  /// the time used so far, whichever is later.
   void begin_sharing() {
     const Duration so_far = Budget::Clock::now() - start_;
     if (!shared_) shared_ = std::max<Duration>(std::chrono::seconds(2), so_far + so_far / 4);
@@ -30,13 +32,15 @@ class TimeAccount {
 
   [[nodiscard]] bool is_sharing() const { return shared_.has_value(); }
 
-  /// For one of `open` models, which has spent this much. Nothing if there is no limit.
+  /// Returns the time left for a model that has already used `spent`, or nullopt if there is no limit. `open` is the number of undecided
+  /// models, which divide a shared limit equally.
   [[nodiscard]] std::optional<Duration> left(Duration spent, std::size_t open) const {
     if (shared_) return (start_ + *shared_ - Budget::Clock::now()) / static_cast<std::int64_t>(open);
     return limits_.time ? std::optional(*limits_.time - spent) : std::nullopt;
   }
 
-  /// False if the shared time will hardly be enough to expand a history to this size, which cannot be interrupted.
+  /// Returns false if expanding the history to this many operations would probably exceed the shared time limit. This must be checked in
+  /// advance, because an expansion cannot be interrupted.
   [[nodiscard]] bool allows_expansion(std::uint64_t operations) const {
     constexpr std::chrono::microseconds kOfAnOperation{5};
     return !shared_ || left({}, 1) > kOfAnOperation * static_cast<std::int64_t>(operations);

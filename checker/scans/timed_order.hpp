@@ -12,14 +12,15 @@
 namespace clio::scans {
 
 struct TimedOrder {
-  std::optional<std::vector<OpId>> order;  ///< it names transactions by their first operations
-  std::vector<Miss> obstacles;             ///< without an order: a few misses that stopped the search where it got furthest, sorted
-  bool has_few_faults = false;             ///< without an order: there is one if the answers of a few scans are ignored
+  std::optional<std::vector<OpId>> order;  ///< each transaction is represented by its first operation
+  std::vector<Miss> obstacles;             ///< if no order was found: a few misses that blocked the search at its furthest point, sorted
+  bool has_few_faults = false;             ///< if no order was found: true if ignoring the results of a few scans yields an order
 };
 
-/// Looks for one order that keeps real time and session order, and gives every recorded answer on whole states. A timed-out
-/// compare-and-set in it found what it expected. Finding none proves nothing. Precondition: the history is timed.
-/// Where it is stuck, it ignores the scans in its way and goes on, up to `faults_max` times.
+/// Searches for an order of the transactions that respects real time and session order, and that reproduces every recorded result when it
+/// is replayed. A timed-out compare-and-set is included only at a position where its comparison succeeds. Failing to find an order proves
+/// nothing. When the search is stuck, it ignores the scans that block it and continues, up to `faults_max` times. Precondition: the history
+/// is timed.
 [[nodiscard]] TimedOrder find_timed_order(const BaseRelations& relations, const Ranges& ranges, Budget& budget, std::size_t faults_max = 0);
 
 }  // namespace clio::scans

@@ -8,7 +8,7 @@
 
 namespace clio {
 
-/// A hash of bytes, fast for long ones too. Not for files.
+/// A hash that is also fast for long inputs. Do not store it in files.
 [[nodiscard]] inline std::uint64_t hash_bytes(const void* bytes, std::size_t size) { return XXH3_64bits(bytes, size); }
 
 }  // namespace clio

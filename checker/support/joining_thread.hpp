@@ -7,7 +7,7 @@ namespace clio {
 #ifdef __cpp_lib_jthread
 using JoiningThread = std::jthread;
 #else
-/// What Clio needs of std::jthread, for standard libraries that lack it.
+/// The subset of std::jthread that Clio uses, for standard libraries that do not provide it.
 class JoiningThread : public std::thread {
  public:
   using std::thread::thread;

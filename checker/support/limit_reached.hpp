@@ -4,16 +4,16 @@
 
 namespace clio {
 
-/// Unwinds work that has no use for a partial result: validating, telling a story, making a certificate. Whoever started the work catches
-/// it, and asks the budget for the reason. Engines answer unknown instead.
+/// Thrown to abort work for which a partial result is useless: validating, explaining, or creating a certificate. The code that started the
+/// work catches it and gets the reason from the budget. Engines return unknown instead of throwing.
 struct LimitReached {};
 
-/// For steps of up to some microseconds. A null budget has no limits.
+/// Throws LimitReached if the budget has run out. Use it for steps of up to a few microseconds. A null budget has no limits.
 inline void stop_if_spent(Budget* budget) {
   if (budget != nullptr && budget->spent()) throw LimitReached{};
 }
 
-/// For longer steps: looks at the clock every time.
+/// Like stop_if_spent(), but reads the clock on every call. Use it for longer steps.
 inline void stop_if_spent_now(Budget* budget) {
   if (budget != nullptr && budget->spent_now()) throw LimitReached{};
 }

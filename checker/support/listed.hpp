@@ -7,7 +7,7 @@
 
 namespace clio {
 
-/// "a", "a and b", "a, b and c". `text_of`: the member or function that answers an item's text.
+/// Joins items as "a", "a and b" or "a, b and c". `text_of` is the member or function that returns an item's text.
 template <class Items = std::vector<std::string>, class TextOf = std::identity>
 [[nodiscard]] std::string listed(const Items& items, std::string_view last = "and", const TextOf& text_of = {}) {
   std::string text;

@@ -6,7 +6,7 @@
 
 namespace clio {
 
-/// Appends to `list` the names of `more` that it lacks. Both separate names by ", ".
+/// Appends each name in `more` that `list` does not already contain. In both strings, names are separated by ", ".
 inline void add_names(std::string& list, std::string_view more) {
   if (list == more) return;
   while (!more.empty()) {

@@ -7,11 +7,12 @@
 
 namespace clio {
 
-/// The known words that somebody who wrote `word` probably meant, in the order of `known`: those with the fewest typing errors, else those
-/// that it abbreviates or extends. Letter case, hyphens, underscores and blanks do not count. Empty where nothing is near, or too much is.
+/// Suggests corrections for a misspelled `word`, in the order of `known`. Prefers the known words with the fewest typing errors. If none is
+/// close, returns the known words that `word` abbreviates or extends. Case, hyphens, underscores and spaces are ignored. Returns an empty
+/// vector if there is no suggestion, or if there are too many.
 [[nodiscard]] std::vector<std::string_view> nearest(std::string_view word, std::span<const std::string_view> known);
 
-/// "did you mean linearizable?", "did you mean causal or cache?"; empty where nothing is near.
+/// Returns "did you mean linearizable?" or "did you mean causal or cache?", or an empty string if no word is close.
 [[nodiscard]] std::string did_you_mean(std::string_view word, std::span<const std::string_view> known);
 
 }  // namespace clio

@@ -20,7 +20,7 @@ template <class T>
   }
 }
 
-/// Reads a text that is an integer or a finite double, and nothing else. Returns false if it is not.
+/// Parses the whole text as an integer or a finite double. Returns false if parsing fails.
 template <class T>
 [[nodiscard]] bool read_number_text(std::string_view text, T& number) {
   if constexpr (std::is_floating_point_v<T>) {

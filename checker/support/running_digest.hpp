@@ -9,14 +9,14 @@
 
 namespace clio {
 
-/// The digest (XXH3, 64 bits) of bytes that arrive in pieces. It does not depend on where they are cut, and may be stored. It guards
+/// The digest (XXH3, 64 bits) of bytes that arrive in chunks. It does not depend on the chunk boundaries, and may be stored. It protects
 /// against mixed-up files, not against forgery.
 class RunningDigest {
  public:
   RunningDigest() { XXH3_64bits_reset(&state_); }
 
   void add(std::string_view bytes) { XXH3_64bits_update(&state_, bytes.data(), bytes.size()); }
-  /// 16 hexadecimal digits for the bytes so far. More may be added afterwards.
+  /// Returns the digest of the bytes so far, as 16 hexadecimal digits. More bytes may be added afterwards.
   [[nodiscard]] std::string text() const {
     std::array<char, 17> digits{};
     (void)std::snprintf(digits.data(), digits.size(), "%016llx", static_cast<unsigned long long>(XXH3_64bits_digest(&state_)));

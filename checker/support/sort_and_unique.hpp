@@ -5,7 +5,6 @@
 
 namespace clio {
 
-/// Sorts the values and keeps one of each.
 template <class T>
 void sort_and_unique(std::vector<T>& values) {
   std::sort(values.begin(), values.end());

@@ -8,8 +8,9 @@
 
 namespace clio::validate {
 
-/// True if the operations (sorted participants) prove that the history violates a session guarantee of counters.
-/// Precondition: judged_by_bounds(). Cost: O(n) for each read among them. Throws LimitReached once `budget` is spent.
+/// True if `operations` prove that a history of counters violates the session guarantee `model`. Cost: O(n) for each read among them.
+/// Preconditions: judged_by_bounds(); `operations` are sorted, and BaseRelations::participates() is true for each of them. Throws
+/// LimitReached if `budget` reaches a limit.
 [[nodiscard]] bool breaks_a_bound(const History& history, const Model& model, std::span<const OpId> operations, Budget* budget);
 
 }  // namespace clio::validate

@@ -8,25 +8,27 @@
 #include "checker/history/history.hpp"
 #include "checker/validate/validate.hpp"
 
-// Evidence for the rows that judge each read alone: regular and eventual. It is checked on the changed history that defines the row.
+// Validates the evidence for the models `regular` and `eventual`, which check each read separately. Each of these models is defined as
+// linearizability of a modified history, and the evidence is checked against that modified history.
 namespace clio::validate {
 
-/// So many additions of one delta.
+/// `count` additions of the same delta.
 struct Addend {
   std::int64_t delta = 0;
   std::uint32_t count = 0;
 };
 
-/// Why one read, alone with all updates, is linearizable. It takes effect at `instant`: after all updates that have returned by then, and
-/// after some of those that are open. A read of a set or list shows which.
+/// A proof that the history is linearizable if it is reduced to one read and all updates. The read takes effect at `instant`. It sees all
+/// updates that have returned by then, and some that are still in progress. For a set or list, the read's result shows which ones.
 struct ReadProof {
   OpId read{};
   Time instant = 0;
-  OpId source = kNoOp;                   ///< of a register: the write that it returned; kNoOp: the initial value
-  std::span<const Addend> addends = {};  ///< of a counter: the open additions that it includes
+  OpId source = kNoOp;                   ///< for a register: the write that it returned, or kNoOp for the initial value
+  std::span<const Addend> addends = {};  ///< for a counter: the additions in progress that the result includes
 };
 
-/// Checks proofs as they are found. A wrong one is our own bug, so every function answers what is wrong, or nothing. Borrows the history.
+/// Validates proofs one at a time, as the checker finds them. An invalid proof is a bug in Clio. Every function returns a description of
+/// the error, or an empty string on success. Borrows the history.
 class ReadProofs {
  public:
   explicit ReadProofs(const History& history);
@@ -34,12 +36,12 @@ class ReadProofs {
   ReadProofs(const ReadProofs&) = delete;
   ReadProofs& operator=(const ReadProofs&) = delete;
 
-  /// For a register without compare-and-sets, a counter, a set, or a list without repeated values. The proofs of one key come together, in
-  /// the order of their instants. Cost: O(log n), and the size of the read.
+  /// Checks a proof for a register without compare-and-sets, a counter, a set, or a list without repeated values. The proofs of one key
+  /// must be passed consecutively, in the order of their instants. Cost: O(log n), plus the size of the read.
   [[nodiscard]] std::string check(const ReadProof& proof);
-  /// Checks a linearization of some reads with all updates of their keys. `witness` has ids of the part.
+  /// Checks a linearization of some reads together with all updates of their keys. `witness` uses the ids of `part`.
   [[nodiscard]] std::string check(const SubHistory& part, std::span<const OpId> witness);
-  /// Names an ok read that nothing has proved.
+  /// Checks that every ok read has received a proof.
   [[nodiscard]] std::string check_complete() const;
 
  private:
@@ -47,16 +49,18 @@ class ReadProofs {
   std::unique_ptr<State> state_;
 };
 
-/// Whether the ok reads all return the same whole value; of a set, in any order.
+/// True if all ok operations in `reads` returned the same value. Sets are compared regardless of the order of their elements.
 [[nodiscard]] bool reads_agree(const History& history, std::span<const OpId> reads);
 
-/// Confirms that no choice among the additions that overlap a counter's read gives its answer. Any number of additions is fine.
+/// Confirms that a counter's read returned an impossible result, no matter which of the concurrent additions it saw. Works for any number
+/// of additions.
 [[nodiscard]] Confirmation confirm_impossible_sum(const History& history, OpId read);
 
-/// Whether a counter went back from one read to the other, which it precedes, although no addition moves it that way.
+/// True if the read `earlier` precedes the read `later`, and the counter moved in an impossible direction: it decreased although no
+/// addition is negative, or it increased although no addition is positive.
 [[nodiscard]] bool counter_went_back(const History& history, OpId earlier, OpId later);
 
-/// Whether the queues keep what eventual asks of them. `final_reads`: the drains.
+/// True if the queues satisfy the model `eventual`. `final_reads` are the dequeues that drain the queues at the end.
 [[nodiscard]] bool queues_lose_nothing(const History& history, std::span<const OpId> final_reads);
 
 }  // namespace clio::validate

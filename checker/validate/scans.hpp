@@ -13,31 +13,31 @@
 
 namespace clio::validate {
 
-/// Runs a history with scans on whole states, in the order of a witness. It knows nothing of the reads that the engines got for the scans.
-/// Lifetime: borrows the history.
+/// Validates a witness for a history with scans, by replaying it on a complete key-value state. The engines see each scan as a group of
+/// reads, but this class runs the original scans. Lifetime: borrows the history.
 class ScanReplay {
  public:
   struct Outcome {
-    std::string wrong;                           ///< an answer that the order contradicts
-    std::vector<std::pair<OpId, KeyId>> missed;  ///< for each scan a few rows that it should have returned too
+    std::string wrong;                           ///< describes a recorded result that the replay contradicts
+    std::vector<std::pair<OpId, KeyId>> missed;  ///< for each scan, a few keys that it should have returned but did not
   };
 
   explicit ScanReplay(const History& history);
 
-  /// `order` names transactions by their first operations. Each runs on the state after the first `snapshots[i]` of them, or after all
-  /// before it if that is empty. Cost: O((operations + rows) log keys), and under a predicate the keys that exist in each range.
-  /// Throws LimitReached.
+  /// Replays the transactions of `order`, each identified by its first operation. Transaction i runs on the state after the first
+  /// `snapshots[i]` transactions, or after all earlier transactions if `snapshots` is empty. Throws LimitReached.
+  /// Cost: O((operations + rows) log keys), plus, for each scan with a predicate, the number of existing keys in its range.
   [[nodiscard]] Outcome run(std::span<const OpId> order, std::span<const std::uint32_t> snapshots, UnknownCas unknown_cas, Budget& budget);
 
-  /// What keeps the order from being a serial one of all ok transactions that keeps real time and session order, and gives their answers.
-  /// Empty if nothing does. Precondition: the history is timed. Throws LimitReached.
+  /// Checks that `order` is a serial order of all ok transactions that respects real time and session order and produces their results.
+  /// Returns a description of the error, or an empty string. Precondition: the history is timed. Throws LimitReached.
   [[nodiscard]] std::string wrong_timed_order(std::span<const OpId> order, Budget& budget);
 
-  /// Whether the scan says that the key held this value. Null stands for any that it would not have returned.
+  /// True if the scan's result shows that `key` had `value`. For a null `value`, true if the scan covered the key but did not return it.
   [[nodiscard]] bool says(OpId scan, const Value& key, const Value& value) const;
 
  private:
-  using Place = std::uint32_t;  ///< of a key, in the order of keys
+  using Place = std::uint32_t;  ///< the index of a key in key order
 
   [[nodiscard]] std::span<const OpId> operations(OpId first);
   [[nodiscard]] bool takes_effect(OpId op, UnknownCas unknown_cas) const;
@@ -49,7 +49,7 @@ class ScanReplay {
   std::vector<KeyId> keys_;    // by place
   std::vector<Place> places_;  // by key
   std::vector<ValueId> state_;
-  std::set<Place> existing_;  // those that do not hold null
+  std::set<Place> existing_;  // the keys whose value is not null
   std::vector<OpId> operations_;
 };
 

@@ -6,24 +6,25 @@
 #include "checker/history/history.hpp"
 #include "checker/models/catalogue.hpp"
 
-// What Header::version_order declares about single operations (docs/semantics.md, "Version order"). This is part of reading the history,
-// so the engines and the validator share it.
+// Interprets the versions of single operations under Header::version_order (docs/semantics.md, "Version order"). These functions define
+// what the history means, so the engines and the validator share them.
 namespace clio::versions {
 
-/// True for a write, a delete, and a compare-and-set that is not known to have found another value.
+/// True for a write, a delete, and a compare-and-set unless its comparison is known to have failed.
 [[nodiscard]] inline bool is_update(const History& history, OpId op) {
   return history.kind(op) != Kind::read && (history.kind(op) != Kind::cas || history.status(op) != Status::ok || history.success(op));
 }
 
-/// The version that places an update among those of its key. A timed-out update has none, and neither has a delete that reports 0.
+/// Returns the version that orders an update among the updates of its key. Returns nullopt for a timed-out update, and for a delete that
+/// reports version 0.
 [[nodiscard]] inline std::optional<std::int64_t> of_update(const History& history, OpId op) {
   if (history.status(op) != Status::ok || !is_update(history, op)) return std::nullopt;
   const std::optional<std::int64_t> version = history.version(op);
   return version == 0 && history.kind(op) == Kind::erase ? std::nullopt : version;
 }
 
-/// The version up to which a read or a compare-and-set saw the updates of its key. "Not found" with version 0 has none, because it may
-/// follow any delete.
+/// Returns the version up to which a read or a compare-and-set saw the updates of its key. Returns nullopt for a "not found" result with
+/// version 0, because that result may follow any delete.
 [[nodiscard]] inline std::optional<std::int64_t> of_read(const History& history, OpId op) {
   const std::optional<std::int64_t> version = history.version(op);
   if (!version || history.status(op) != Status::ok) return std::nullopt;
@@ -34,11 +35,13 @@ namespace clio::versions {
   return history.shares_version(op) || (*version == 0 && may_be_missing) ? std::nullopt : version;
 }
 
-/// False for causal, weak-causal and pram, which use versions only to identify a read's source.
+/// True if the model takes the order of writes from their versions. False for causal, weak-causal and pram, which use versions only to
+/// identify a read's source.
 [[nodiscard]] inline bool orders_writes(const Model& model) { return model.judged != Judged::registers; }
 
-/// True if a violation of the model remains one whichever writes without a version lie between a read and the update that its version
-/// names. Other models care which process or transaction the read has seen.
+/// True if a violation of the model remains a violation whichever hidden writes exist. A *hidden* write has no version, and lies between a
+/// read and the update that the read's version identifies. For the other models, hidden writes matter, because the verdict depends on which
+/// process or transaction wrote the value that a read saw.
 [[nodiscard]] inline bool ignores_hidden_writes(const Model& model, const History& history) {
   const Visibility sees = model.sees;
   return (sees == Visibility::arbitrated_before && orders_writes(model)) || sees == Visibility::snapshot || sees == Visibility::prefix ||

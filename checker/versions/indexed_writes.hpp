@@ -21,16 +21,16 @@ class IndexedWrites {
     OpId op;
   };
 
-  /// `is_final`: by operation, whether it is its transaction's last write of its key. Other writes are left out.
+  /// `is_final` is indexed by operation, and is true for a transaction's last write of each key. Other writes are not indexed.
   IndexedWrites(const BaseRelations& relations, const std::vector<bool>& is_final);
 
   /// The updates with the highest version that is at most `version`. There are several only if they share that version.
   [[nodiscard]] std::span<const Versioned> latest(KeyId key, std::int64_t version) const;
-  /// The first two updates of a key that have one version and different values, or kNoOp twice.
+  /// Returns the first pair of updates that have the same key and version but different values, or {kNoOp, kNoOp}.
   [[nodiscard]] std::pair<OpId, OpId> first_conflict() const;
 
-  /// Calls `visit(write)` for each update that a read with this version may have observed, until `visit` returns false. The updates with
-  /// a version come first. An update without one is a candidate unless another has exactly the read's version.
+  /// Calls `visit(write)` for each update that a read with this version may have observed, until `visit` returns false. The updates with a
+  /// version come first. Updates without a version are visited only if no update has exactly the read's version.
   template <class Visit>
   void each_candidate(OpId read, std::int64_t version, Visit visit) const {
     const auto fits = [&](CellId cell) { return (cell == relations_->read_cell(read)) != relations_->reads_other(read); };
@@ -45,13 +45,13 @@ class IndexedWrites {
   }
 
  private:
-  /// Those of the read's value, or of its key if it is a failed compare-and-set.
+  /// Returns the unversioned updates that wrote the read's value. For a failed compare-and-set, returns all unversioned updates of its key.
   [[nodiscard]] std::span<const Unversioned> unversioned_near(OpId read) const;
 
   const BaseRelations* relations_;
   std::vector<Versioned> versioned_;      // by key, then by version
   std::vector<std::uint32_t> key_begin_;  // into versioned_
-  std::vector<Unversioned> unversioned_;  // by cell
+  std::vector<Unversioned> unversioned_;  // by (key, value) pair
 };
 
 }  // namespace clio::versions

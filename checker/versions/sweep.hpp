@@ -12,12 +12,12 @@ namespace clio::versions {
 /// never proves a violation. Precondition: the history has no transactions. Lifetime: borrows its arguments.
 class Sweep {
  public:
-  /// What the order has to respect beside each process's own order.
+  /// What the order must respect in addition to session order.
   enum class Respects : std::uint8_t { nothing_else, real_time, real_time_except_between_reads };
 
   Sweep(const BaseRelations& relations, Budget& budget);
 
-  /// Appends the key's effective operations to `order` and returns true, or leaves `order` as it is.
+  /// On success, appends the key's operations that took effect to `order` and returns true. Otherwise leaves `order` unchanged.
   [[nodiscard]] bool append_order(KeyId key, Respects respects, std::vector<OpId>& order);
 
  private:
@@ -25,7 +25,7 @@ class Sweep {
     std::int64_t version;
     OpId op;
   };
-  /// The highest positions among the operations that an operation has to follow.
+  /// A lower bound on an operation's position: the highest position among the operations that it must follow.
   struct Floor {
     std::size_t of_updates = 0, of_all = 0;
     void raise(std::size_t position, bool is_update);
@@ -34,10 +34,10 @@ class Sweep {
   [[nodiscard]] bool chain_writes(KeyId key);
   [[nodiscard]] bool insert_timed_out_writes(KeyId key, std::vector<OpId> spare);
   [[nodiscard]] bool place_operations(Respects respects);
-  /// True if the read or compare-and-set can have observed the state after the first `writes` of the chain.
+  /// True if the read or compare-and-set can have observed the state after the first `writes` entries of chain_.
   [[nodiscard]] bool observes(OpId read, std::size_t writes) const;
   [[nodiscard]] std::size_t writes_up_to(std::int64_t version) const;
-  /// 2i for the chain's i-th write, and 2i + 1 for a read of it. 0 if the operation has no position from `lowest` on.
+  /// Returns 2i for the chain's i-th write, and 2i + 1 for a read of that write. Returns 0 if no position at or above `lowest` is possible.
   [[nodiscard]] std::size_t position_of(const Entry& operation, std::size_t lowest) const;
 
   const BaseRelations& relations_;

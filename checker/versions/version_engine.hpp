@@ -6,16 +6,18 @@
 
 namespace clio::versions {
 
-/// Decides the models of a history with Header::version_order, by the existing engines. Serves one thread. Lifetime: borrows `relations`.
+/// Decides the models of a history with Header::version_order, using the other engines. Not thread-safe. Lifetime: borrows `relations`.
 class Engine {
  public:
   explicit Engine(const BaseRelations& relations);
 
-  /// Path::fast returns unknown instead of searching for sources. Precondition: the model does not change the history (Change::none).
+  /// Decides the model. With Path::fast, returns unknown instead of searching for sources. Precondition: the model is not defined on a
+  /// transformed history (its `change` is Change::none).
   [[nodiscard]] Finding decide(const Model& model, Budget& budget, Path path = Path::automatic);
-  /// Satisfied if a sweep finds a linearization, and otherwise unknown. Precondition: the history is timed, and has no transactions.
+  /// Returns satisfied if a Sweep finds a linearization, and otherwise unknown. Precondition: the history is timed, and has no
+  /// transactions.
   [[nodiscard]] Finding guess_linearization(Budget& budget) const;
-  /// Decides `regular`. Its core is not linearizable, and has at most one read.
+  /// Decides the model `regular`. The core of a violation is not linearizable, and contains at most one read.
   [[nodiscard]] Finding decide_regular(Budget& budget);
   /// Decides whether each read has a possible source that was called before the read returned, as `eventual` requires.
   [[nodiscard]] Finding decide_sources_in_time();
@@ -25,7 +27,7 @@ class Engine {
   [[nodiscard]] Finding decide_by_theory(const Model& model, Budget& budget, Path path);
 
   const BaseRelations& relations_;
-  TransactionalEngine writing_, expecting_;  // for each meaning of a timed-out compare-and-set
+  TransactionalEngine writing_, expecting_;  // one for each interpretation of a timed-out compare-and-set
 };
 
 }  // namespace clio::versions

@@ -10,8 +10,8 @@
 namespace clio::test {
 
 struct TableAnswer {
-  std::string verdict;  ///< or "refused"
-  std::string said;     ///< the refusal, or the explanation and the notes
+  std::string verdict;  ///< the verdict, or "refused" if the table was rejected
+  std::string said;     ///< the error message, or the explanation and the notes
 
   [[nodiscard]] bool says(const std::string& part) const { return said.find(part) != std::string::npos; }
 };
@@ -26,12 +26,13 @@ inline TableAnswer answer_to(const std::string& table, ReadOptions options = {},
   return answer;
 }
 
-/// The options of --columns and --object.
+/// Returns the read options for these values of --columns and --object.
 inline ReadOptions typed_options(const std::string& mapping, const std::string& object = "") {
   return {.columns = typed_mapping(mapping), .object = object.empty() ? nullptr : object_at(object).value()};
 }
 
-/// The verdict, or those of the commands in the refusal, each with a space before it.
+/// Returns the verdict for the table. If the table is rejected, tries each command that the error message suggests, and returns "asks:"
+/// followed by their verdicts, such as "asks: satisfied violated".
 inline std::string verdicts_of_readings(const std::string& table, const Model& model = kLinearizable) {
   const TableAnswer answer = answer_to(table, {}, model);
   if (answer.verdict != "refused") return answer.verdict;

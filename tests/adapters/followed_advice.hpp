@@ -24,7 +24,7 @@ inline TypedMapping typed_mapping(const std::string& text) {
   return mapping;
 }
 
-/// The mappings of the commands in a message, as a shell would hand them over.
+/// Returns the --columns mapping of each command that `message` suggests, with the shell quoting removed.
 inline std::vector<TypedMapping> suggested_mappings(const std::string& message) {
   const std::string begin = "clio check --columns ";
   std::vector<TypedMapping> mappings;

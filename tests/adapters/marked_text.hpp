@@ -11,7 +11,7 @@
 
 namespace clio::test {
 
-/// The history of a text in the format with this id, or its first error.
+/// Parses `text` in the format with this id. Returns the history, or the first error.
 inline Result<History, std::string> read_in(std::string_view format, std::string text, const ReadOptions& options = {}) {
   const std::size_t size = text.size();
   text.append(kPaddingBytes, '"');
@@ -20,7 +20,7 @@ inline Result<History, std::string> read_in(std::string_view format, std::string
   return std::move(history).value();
 }
 
-/// The same; an error fails the test.
+/// Like read_in(), but an error fails the test.
 inline History history_in(std::string_view format, const std::string& text, const ReadOptions& options = {}) {
   Result<History, std::string> history = read_in(format, text, options);
   if (history) return std::move(history).value();
@@ -33,14 +33,14 @@ inline std::string error_in(std::string_view format, const std::string& text, co
   return history ? "no error" : history.error();
 }
 
-/// What the format writes of a history; whatever it cannot hold is left out.
+/// Returns the history written in this format. Anything that the format cannot represent is omitted.
 inline std::string text_in(std::string_view format, const History& history) {
   std::ostringstream out;
   static_cast<void>(format_named(format)->write(history, out, {.lossy = true}));
   return out.str();
 }
 
-/// A letter for each operation: F if it is marked final, else a point.
+/// Returns one character for each operation: 'F' if it is marked final, otherwise '.'.
 inline std::string marks_of(const History& history) {
   std::string marks;
   for (std::size_t i = 0; i < history.size(); ++i) marks += history.marked_final(id_at<OpId>(i)) ? 'F' : '.';

@@ -4,8 +4,8 @@
 
 namespace clio::fuzz {
 
-/// In each protocol, any bytes give one line of UTF-8. If they are a response, it matches its own pattern. Stops the program where that
-/// does not hold.
+/// Parses the input as a server's response, in every protocol that the built-in client supports. Checks that the response is rendered as
+/// one line of UTF-8, and that a pattern generated from that line matches the response. Aborts the program otherwise.
 void check_api_response(std::string_view input);
 
 }  // namespace clio::fuzz

@@ -4,8 +4,8 @@
 
 namespace clio::fuzz {
 
-/// Any bytes are either refused with a message, or are a scenario that reads back the same after it was written. Stops the program where
-/// that does not hold.
+/// Checks that the input is either rejected with a message or parsed into a scenario that survives a write/read round trip. Aborts the
+/// program otherwise.
 void check_maelstrom_scenario(std::string_view input);
 
 }  // namespace clio::fuzz

@@ -9,10 +9,11 @@
 #include "checker/history/history.hpp"
 #include "checker/models/catalogue.hpp"
 
-// Random runs of 15 to 300 operations, and a plain exact search for their orders. Both work on integers, and use nothing of the checker.
+// Random runs of 15 to 300 operations, and a simple exact search for a valid order. Both work on integers and do not use the checker.
 namespace clio::oracle {
 
-/// One operation. 0 stands for null. `Kind::call` is the script's swap, which stores `argument` and returns the old value.
+/// One operation. The value 0 stands for null. `Kind::call` is the operation `swap` of the test's Lua object, which stores `argument` and
+/// returns the old value.
 struct RunStep {
   Kind kind = Kind::read;
   std::size_t key = 0;
@@ -20,7 +21,7 @@ struct RunStep {
   std::vector<int> answer;
 };
 
-/// A transaction, or a plain operation.
+/// A transaction, or a single operation outside any transaction.
 struct RunUnit {
   int process = 0;
   Time call = 0, response = 0;
@@ -29,24 +30,25 @@ struct RunUnit {
 };
 
 struct LongRun {
-  Object object = Object::register_;  ///< Object::user is a script with add, swap and read
-  bool scripted = false;              ///< a queue or a stack that Clio gets as a script
+  Object object = Object::register_;  ///< Object::user selects a Lua object with the operations add, swap and read
+  bool scripted = false;              ///< true if a queue or stack is passed to Clio as a Lua script, not as a built-in object
   bool transactions = false, timed = true;
   Time uncertainty = 0;
   std::size_t keys = 1;
-  std::vector<RunUnit> units;  ///< in the order of the file, which keeps the order of each process
+  std::vector<RunUnit> units;  ///< in file order, which preserves the order of each process
 };
 
-/// A run of a store that is atomic, whose reads lag, or whose clients' clocks differ. Some operations fail or time out, and some answers
-/// are changed afterwards.
+/// Generates a run of one of three kinds of store: atomic, with stale reads, or with skewed client clocks. Some operations fail or time
+/// out, and some results are corrupted afterwards.
 [[nodiscard]] LongRun long_run(Object object, std::uint64_t seed);
 
 /// The run in the native format.
 [[nodiscard]] std::string native_text(const LongRun& run);
 [[nodiscard]] History history_of(const LongRun& run);
 
-/// Whether one order explains the run, by a depth-first search that skips nothing but states which it has seen. Nothing after `states_max`
-/// states. Precondition: the model's reads see everything before them in its order.
+/// True if some total order of the operations produces the run's results under `model`. Uses a depth-first search whose only optimisation
+/// is to skip states that it has already visited. Gives up and returns nullopt after `states_max` states. Precondition: in `model`, a read
+/// sees every operation that is ordered before it.
 [[nodiscard]] std::optional<bool> has_order(const LongRun& run, const Model& model, std::size_t states_max);
 
 }  // namespace clio::oracle

@@ -7,17 +7,19 @@
 
 namespace clio::oracle {
 
-/// What the clients of a random asynchronous store ask for.
+/// The workload of a randomly generated store with asynchronous replication.
 struct ReplicaWorkload {
   Object object = Object::register_;
-  bool growing = false;          ///< of a set: only adds and reads of the whole set
-  std::string_view script = {};  ///< a shipped or built-in script that stands in for the object; "tally" is a counter
+  bool growing = false;  ///< for sets: generate only adds and reads of the whole set
+  /// The name of a Lua object to use instead of `object`: an object that ships with Clio, or the Lua version of a built-in object. The name
+  /// "tally" selects a counter.
+  std::string_view script = {};
   std::size_t steps_min = 5, steps_max = 10;
 };
 
-/// A history of a store that is linearizable, lags or has several masters, and that may lose an update. Some answers are then changed.
-/// Most histories have a staleness bound and end with marked reads. Some have no times, a clock uncertainty, or times and deltas near the
-/// limits of 64 bits.
+/// Generates a history of a store that is linearizable, has lagging replicas, or has several masters. The store may lose an update, and
+/// some results are corrupted afterwards. Most histories have a staleness bound and end with reads marked final. Some histories have no
+/// times, some have a clock uncertainty, and some have times and counter deltas near the 64-bit limits.
 [[nodiscard]] History random_replicated_history(Dice& dice, const ReplicaWorkload& workload);
 
 }  // namespace clio::oracle

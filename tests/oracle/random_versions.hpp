@@ -9,13 +9,13 @@
 
 namespace clio::oracle {
 
-/// The plan's history, with the version order declared.
+/// Builds the history that `plan` describes, and sets its Header::version_order.
 [[nodiscard]] History declared(const Plan& plan);
 
-/// Calls `expect` with random histories of registers whose versions are complete, partial or wrong. Every third has transactions.
+/// Calls `expect` with random register histories whose versions are complete, partial or wrong. Every third history has transactions.
 void for_random_plans(std::uint64_t count, const std::function<void(const Plan&)>& expect);
 
-/// All models that apply to the history without changing it.
+/// Returns all models that can check the history as it is, without transforming it.
 [[nodiscard]] std::vector<const Model*> models_for(const History& history);
 
 }  // namespace clio::oracle

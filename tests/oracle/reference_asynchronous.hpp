@@ -9,22 +9,24 @@
 
 namespace clio::oracle {
 
-// The reference evaluator for regular, bounded-staleness and eventual. It reads docs/semantics.md literally and tries every order.
-// Of the checker it uses only the History and users' objects. It is exponential, and meant for up to about ten operations a key.
+// The reference evaluator for the models `regular`, `bounded-staleness` and `eventual`. It follows docs/semantics.md literally and tries
+// every order. The only code that it shares with the checker is History and the user-defined objects. It takes exponential time, so use it
+// for up to about ten operations per key.
 
-/// Holds every sum and difference of times, and of a counter's deltas.
+/// An integer wide enough for any sum or difference of times, or of a counter's deltas.
 __extension__ using Wide = __int128;
 
-/// Whether the history satisfies the row; nothing if the row does not apply. Precondition: it is linearizable or one of the three.
+/// True if the history satisfies the model; nullopt if the model does not apply. Precondition: the model is linearizable, regular,
+/// bounded-staleness or eventual.
 [[nodiscard]] std::optional<bool> asynchronous_verdict(const History& history, const Model& model);
 
-/// Whether some operations (sorted) violate the row on their own. Those of them are final that are final in the whole history.
+/// True if `operations` (sorted) violate the model on their own. A read counts as a final read if it is one in the whole history.
 [[nodiscard]] bool part_violates(const History& history, std::span<const OpId> operations, const Model& model);
 
-/// The marked reads that are final, sorted.
+/// Returns the reads that are marked final and also meet the definition of a final read, sorted.
 [[nodiscard]] std::vector<OpId> final_by_definition(const History& history);
 
-/// The least bound with which bounded-staleness holds; nothing if none does. Precondition: regular applies.
+/// Returns the smallest bound for which `bounded-staleness` holds, or nullopt if there is none. Precondition: the model `regular` applies.
 [[nodiscard]] std::optional<Wide> least_bound_by_definition(const History& history);
 
 }  // namespace clio::oracle

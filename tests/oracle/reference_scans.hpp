@@ -8,19 +8,20 @@
 
 namespace clio::oracle {
 
-// The reference for histories with scans. It reads the section "Scans" of docs/semantics.md literally, and uses nothing of
-// checker/history/scan.hpp. It is exponential, and its predicates know only integers.
+// The reference evaluator for histories with scans. It follows the section "Scans" of docs/semantics.md literally and does not use
+// checker/history/scan.hpp. It takes exponential time, and its predicates support only integers.
 
-/// What a scan says of one key.
+/// A scan's observation of one key.
 struct ScannedKey {
   KeyId key{};
   ValueId value = kNull;
-  std::vector<ValueId> any_but = {};  ///< if not empty, it found anything but these instead
+  std::vector<ValueId> any_but = {};  ///< if not empty, the scan saw some value other than these, and `value` is ignored
 };
 [[nodiscard]] std::vector<ScannedKey> keys_scanned_by(const History& history, OpId scan);
 
-/// Whether the history satisfies the model; nothing if that does not apply. Models with an order or with snapshots run each scan on a
-/// whole state. Precondition for the models of operations: no scan has a predicate, unless they are linearizable or sequential.
+/// True if the history satisfies the model; nullopt if the model does not apply. For models that are defined by an order or by snapshots,
+/// each scan is evaluated on the state of all keys at once. Precondition: if any scan has a predicate, the model is a transactional model,
+/// `linearizable` or `sequential`.
 [[nodiscard]] std::optional<bool> verdict_with_scans(const History& history, const Model& model);
 
 }  // namespace clio::oracle

@@ -1,4 +1,4 @@
-// What the program can be: a node, a client, or an operator who changes the cluster.
+// The program's roles: a node, a client, or an administrator's command that changes the cluster.
 #pragma once
 
 #include <string>
@@ -10,12 +10,12 @@ namespace raftkv {
 /// The exit statuses.
 enum Outcome { kSucceeded, kFailed, kWrongUsage, kUnknown };
 
-/// Ends by itself after ten minutes.
+/// Runs a node, which exits after ten minutes.
 void run_node(Number id, const std::string& folder, const Numbers& ports);
-/// Speaks Clio's protocol for clients until its input ends.
+/// Acts as a client program for Clio (docs/clients.md) until standard input is closed.
 void run_client(Number session, const Numbers& ports);
-/// Looks for the leader, beginning at the node `first`, and retries what is refused. A change that may have been accepted is not sent
-/// again.
+/// Sends the operation to the leader, starting the search for the leader at node `first`. Retries a rejected request, but never retries a
+/// change that may have been accepted.
 Outcome operate(const Numbers& ports, Number first, Operation operation, Name name);
 
 }  // namespace raftkv

@@ -16,7 +16,7 @@
 
 namespace raftkv {
 
-/// In milliseconds, as are all times.
+/// Returns the monotonic time. All times in this program are in milliseconds.
 inline Number now() {
   timespec time{};
   clock_gettime(CLOCK_MONOTONIC, &time);
@@ -31,7 +31,7 @@ inline void write_all(int file, std::string_view bytes) {
   }
 }
 
-/// Writes one line of the log.
+/// Writes one log message to standard output.
 template <class... Arguments>
 void say(const char* format, Arguments... arguments) {
   char line[200];
@@ -39,7 +39,7 @@ void say(const char* format, Arguments... arguments) {
   write_all(STDOUT_FILENO, std::string(line) + '\n');
 }
 
-/// Takes the first whole line out of the buffer.
+/// Moves the first complete line from `buffer` to `line`. Returns false if there is none.
 inline bool take_line(std::string& buffer, std::string& line) {
   const std::size_t end = buffer.find('\n');
   if (end == std::string::npos) return false;
@@ -48,7 +48,7 @@ inline bool take_line(std::string& buffer, std::string& line) {
   return true;
 }
 
-/// False at the end, after an error and after a timeout.
+/// Appends input to `buffer`. Returns false at end of file, on an error and on a timeout.
 inline bool read_more(int file, std::string& buffer) {
   char bytes[16384];
   errno = 0;
@@ -75,7 +75,7 @@ inline sockaddr_in loopback(Number port) {
   return address;
 }
 
-/// -1 if the connection fails at once.
+/// Connects to a local port. Returns the socket, or -1 if the connection fails immediately.
 inline int dial(Number port, int flags) {
   const int socket = ::socket(AF_INET, SOCK_STREAM | flags, 0), on = 1;
   setsockopt(socket, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);

@@ -1,4 +1,4 @@
-// The entries of the log, and the state machine that applies them.
+// The entries of the Raft log, and the state machine that applies them.
 #pragma once
 
 #include <bit>
@@ -16,10 +16,13 @@ enum Operation : Number { kNothing, kRead, kWrite, kCas, kAppend, kAdd, kRemove,
 enum Message : Number { kAskVote = 1, kVote, kEntries, kSnapshot, kAck, kRequest };
 enum Answer : Number { kDone = 1, kRefused, kInDoubt };
 
-/// In a change of members, `key` is the node, `expected` its life, and `value` has a bit for each member after the change.
+/// A log entry. In a membership change, `key` is the node, `expected` is its incarnation (see Name), and `value` is a bit mask of the new
+/// membership.
 struct Entry {
   Number term = 0, client = 0, sequence = 0, operation = kNothing, key = 0, expected = 0, value = 0;
-  Number keeps = 0;  ///< v2: a write that keeps the earlier values, in place of kAppend. v1 skips this field.
+  /// Version 2 of this program expresses kAppend as a write with this flag set; such a write keeps the earlier values. Version 1 ignores
+  /// the flag.
+  Number keeps = 0;
 
   static Entry from(Reader& in) {
     Entry entry{in.next(), in.next(), in.next(), in.next(), in.next(), in.next(), in.next(), in.next()};
@@ -30,14 +33,14 @@ struct Entry {
   [[nodiscard]] bool is_change() const { return operation == kAdd || operation == kRemove; }
 };
 
-/// A node with an emptied folder has another life, and is not the member that it was.
+/// Identifies one incarnation ("life") of a node. A node whose directory was wiped gets a new life and counts as a different member.
 struct Name {
   Number node = kNobody, life = 0;
 };
 
 struct Members {
   Number changes = 0, bits = 0;
-  Numbers lives = Numbers(kNodesMax, kFirstLife);  ///< by node; of one that is no member, its last
+  Numbers lives = Numbers(kNodesMax, kFirstLife);  ///< the life of each node; a non-member keeps its most recent life
 
   [[nodiscard]] Number size() const { return std::popcount(static_cast<std::uint64_t>(bits)); }
   [[nodiscard]] bool has(Number node) const { return (bits >> node & 1) != 0; }
@@ -59,13 +62,13 @@ struct Members {
   }
 };
 
-/// A register is a list of at most one value. A client's request takes effect once, however often it is in the log.
+/// The state machine. A register is a list of at most one value. A request takes effect once, even if the log contains it several times.
 struct Machine {
   struct Session {
     Number sequence = 0, result = 0;
   };
-  Number index = 0, term = 0, digest = 0;  ///< of the last entry applied; of all that took effect
-  Number finalized = 0;                    ///< the forms of v2 may be used
+  Number index = 0, term = 0, digest = 0;  ///< index and term of the last applied entry; hash of all updates that were applied
+  Number finalized = 0;                    ///< nonzero once the upgrade is finalized, so that version 2's formats may be used
   Members members;
   std::map<Number, Numbers> values;  ///< by key
   std::map<Number, Session> sessions;
@@ -94,7 +97,8 @@ struct Machine {
     finalized = 1;
   }
 
-  /// The `packed` form of v2 has differences in place of values. v1 skips the number that says so.
+  /// Serializes the state. The `packed` format of program version 2 stores the differences between consecutive values. Version 1 ignores
+  /// the flag that marks this format.
   [[nodiscard]] Numbers numbers(bool packed) const {
     Numbers all{index, term, digest, finalized, packed, members.changes, members.bits};
     all.insert(all.end(), members.lives.begin(), members.lives.end());

@@ -1,4 +1,4 @@
-// A node sends to a peer over a connection of its own, and answers a client over the client's.
+// A node sends messages to each peer over an outgoing connection, and responds to a client over the client's connection.
 #pragma once
 
 #include <poll.h>
@@ -22,7 +22,7 @@ class Network {
       fatal("cannot listen");
   }
 
-  /// A message is dropped if there is no connection and it is too early for a new one.
+  /// Queues a message for a peer. Drops the message if there is no connection and it is too early to reconnect.
   void tell(Number peer, const Numbers& message) {
     Link& link = peers_[peer];
     if (link.connecting && now() >= link.dialled + kConnectMax) link.drop();
@@ -43,7 +43,7 @@ class Network {
     for (auto& [caller, link] : callers_) link.flush();
   }
 
-  /// Waits, and calls handle(caller, message) for all that has arrived.
+  /// Waits for input until the time `until`, and calls handle(caller, message) for each message received.
   template <class Handle>
   void receive(Number until, Handle handle) {
     std::vector<pollfd> watched{{listener_, POLLIN, 0}};

@@ -15,7 +15,7 @@ using Numbers = std::vector<Number>;
 
 inline constexpr Number kNobody = -1;
 
-/// A hash of 40 bits.
+/// Combines `hash` and `with` into a 40-bit hash.
 inline Number mixed(Number hash, Number with) {
   std::uint64_t bits = (static_cast<std::uint64_t>(hash) + 1) * 0x9e3779b97f4a7c15 ^ static_cast<std::uint64_t>(with);
   bits = (bits ^ bits >> 31) * 0xbf58476d1ce4e5b9;
@@ -37,7 +37,7 @@ inline std::string line_of(const Numbers& numbers) {
   return line + '\n';
 }
 
-/// Any character that is no part of a number separates two.
+/// Parses the numbers in `text`. Any character that is not part of a number is a separator.
 inline Numbers numbers_of(const std::string& text) {
   Numbers numbers;
   for (const char* at = text.c_str(); *at != '\0';) {
@@ -49,7 +49,7 @@ inline Numbers numbers_of(const std::string& text) {
   return numbers;
 }
 
-/// Hands out the numbers of a message, and zeros after its end.
+/// Returns the numbers of a message one by one, and zeros after its end.
 struct Reader {
   Numbers numbers;
   std::size_t at = 0;

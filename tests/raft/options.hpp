@@ -1,4 +1,4 @@
-// The command line of a node, and its planted bugs. A comment that begins with "Bug:" marks the place of each.
+// A node's command-line options and planted bugs. Search for comments that begin with "Bug:" to find where each bug is implemented.
 #pragma once
 
 #include <functional>
@@ -18,14 +18,14 @@ inline constexpr std::string_view kBugs[] = {"read-early",       "read-stale-ack
 struct Options {
   std::set<std::string, std::less<>> bugs;
   Number version = 1;
-  Number founders = 0;  ///< with an empty folder, the first so many nodes are the members
+  Number founders = 0;  ///< the number of initial members (nodes 0, 1, ...); used only if the node's data directory is empty
 };
 inline Options options;
 
 inline bool planted(std::string_view bug) { return options.bugs.contains(bug); }
 inline bool planted_in_v2(std::string_view bug) { return options.version == 2 && planted(bug); }
 
-/// A broken assertion is only logged, so a bug must show in the history.
+/// Logs a failed assertion but does not abort, so that Clio has to detect the bug from the history.
 inline void check(bool holds, const char* what) {
   static std::set<std::string> logged;
   if (!holds && logged.insert(what).second) say("assertion failed: %s", what);

@@ -1,4 +1,5 @@
-// A node's disk: its life, a snapshot, and a file of records that are replayed over it.
+// A node's persistent state: its incarnation number (`life`; see Name in machine.hpp), a snapshot, and a log of records that are replayed
+// on top of the snapshot.
 #pragma once
 
 #include <algorithm>
@@ -15,7 +16,7 @@ class Storage {
  public:
   Number life = 0, term = 0, vote = kNobody;
 
-  /// Recovers, and leaves the snapshot in `machine`.
+  /// Recovers the state from `folder` and loads the snapshot into `machine`.
   Storage(std::string folder, Machine& machine) : folder_(std::move(folder)) {
     life = std::atoll(content_of(folder_ + "/life").c_str());
     if (life == 0) begin_life();
@@ -30,7 +31,8 @@ class Storage {
     machine = Machine::from(snapshot);
     if (machine.index < base_) fatal("the log begins after the end of the snapshot");
     forget_up_to(machine);
-    // Bug: when v2 converts a log of v1, it keeps only the snapshot, and counts on the leader for the rest.
+    // Bug: when version 2 of this program converts a log of version 1, it keeps only the snapshot and relies on the leader to resend the
+    // later entries.
     if (planted_in_v2("migration-drops-tail") && written_by_ == 1) entries_.clear();
     term = std::max(term, machine.term);
     rewrite_log();
@@ -39,12 +41,12 @@ class Storage {
   [[nodiscard]] Number base() const { return base_; }
   [[nodiscard]] Number last() const { return base_ + static_cast<Number>(entries_.size()); }
   [[nodiscard]] const Entry& at(Number index) const { return entries_[index - base_ - 1]; }
-  /// kNobody outside the log.
+  /// Returns kNobody if `index` is outside the log.
   [[nodiscard]] Number term_at(Number index) const {
     return index == base_ ? base_term_ : index < base_ || index > last() ? kNobody : at(index).term;
   }
 
-  // These are durable after sync().
+  // These changes become durable at the next sync().
   void set_vote(Number new_term, Number new_vote) { add({kTermAndVote, new_vote, {new_term}}); }
   void append(const Entry& entry) { add({kEntry, last() + 1, entry}); }
   void keep_up_to(Number index) { add({kCut, index, {}}); }
@@ -59,9 +61,9 @@ class Storage {
   void save_snapshot(const Machine& machine) {
     sync();
     forget_up_to(machine);
-    // Bug: v2 writes its own form before the upgrade is final, and v1 reads it as its own.
+    // Bug: version 2 writes its new format before the upgrade is finalized, and version 1 misreads it as the old format.
     const bool packed = machine.finalized != 0 || planted_in_v2("rollback-misreads");
-    // Bug: the log is shortened before the snapshot is on disk.
+    // Bug: the log is compacted before the snapshot is on disk.
     if (planted("compact-first")) rewrite_log();
     close(replace_file("snapshot", line_of(machine.numbers(packed))));
     if (!planted("compact-first")) rewrite_log();
@@ -86,10 +88,10 @@ class Storage {
     return {reinterpret_cast<const char*>(&record), sizeof record};
   }
 
-  /// The founders' first state is a snapshot, so a node that joins later gets the members with it.
+  /// The founding nodes store their initial state as a snapshot, so a node that joins later learns the membership from that snapshot.
   void begin_life() {
     life = options.founders > 0 ? kFirstLife : kFirstLife + 1 + random_number();
-    // Bug: a node whose folder was emptied passes for the member that it was.
+    // Bug: a node whose directory was wiped keeps its old identity.
     if (planted("identity-reused")) life = kFirstLife;
     const Machine first{1, 1, 0, 0, {0, (Number{1} << options.founders) - 1}, {}, {}};
     if (options.founders > 0) close(replace_file("snapshot", line_of(first.numbers(false))));
@@ -108,7 +110,7 @@ class Storage {
     unsynced_ += bytes_of(record);
   }
 
-  /// Later entries stay only if the log agrees with the snapshot.
+  /// Discards the entries that the snapshot covers. Later entries are kept only if the log agrees with the snapshot.
   void forget_up_to(const Machine& machine) {
     const bool agrees = term_at(machine.index) == machine.term;
     entries_.erase(entries_.begin(), agrees ? entries_.begin() + (machine.index - base_) : entries_.end());
@@ -125,7 +127,7 @@ class Storage {
     log_ = fresh;
   }
 
-  /// Returns the new file, open at its end.
+  /// Replaces a file atomically. Returns a descriptor for the new file, positioned at its end.
   [[nodiscard]] int replace_file(const std::string& name, const std::string& bytes) const {
     const std::string path = folder_ + "/" + name, fresh = path + ".new";
     const int file = open(fresh.c_str(), O_WRONLY | O_CREAT | O_TRUNC, 0644);
@@ -136,8 +138,8 @@ class Storage {
 
   std::string folder_, unsynced_;
   int directory_ = open(folder_.c_str(), O_RDONLY | O_DIRECTORY), log_ = -1;
-  Number base_ = 0, base_term_ = 0;  ///< of the entry before the first
-  Number written_by_ = 0;            ///< the version
+  Number base_ = 0, base_term_ = 0;  ///< index and term of the entry before the first one in the log
+  Number written_by_ = 0;            ///< the program version that wrote the log
   std::deque<Entry> entries_;
 };
 

@@ -8,7 +8,7 @@
 
 namespace clio::test {
 
-/// A row of the table EXPECTED.tsv in the folder `root`. `options` are those of the command line.
+/// A row of the table EXPECTED.tsv in the directory `root`. `options` are command-line options.
 struct ExpectedRow {
   std::string root, file, model, holds, options;
 };
@@ -19,7 +19,7 @@ inline std::ostream& operator<<(std::ostream& out, const ExpectedRow& row) {
 
 [[nodiscard]] std::vector<ExpectedRow> rows_of(const std::string& root);
 
-/// How the row's file is read. Fails the test on an unknown option.
+/// Returns the options for reading the row's file. Fails the test on an unknown option.
 [[nodiscard]] ReadOptions options_of(const ExpectedRow& row);
 
 }  // namespace clio::test

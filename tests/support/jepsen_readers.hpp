@@ -7,7 +7,7 @@
 
 namespace clio::test {
 
-/// What is read of a text, or said of it, otherwise where no event is taken for a plain one; empty if nothing.
+/// Reads `text` with and without the fast path for plain events. Describes how the histories or errors differ; empty if they are equal.
 [[nodiscard]] std::string difference_without_plain_events(std::string_view text, edn::Syntax syntax);
 
 }  // namespace clio::test

@@ -6,24 +6,24 @@
 
 namespace clio::test {
 
-/// A run of a store whose replicas lag. Its clients ask random things; one whose request times out goes on as a new process.
+/// Settings for a run of a store whose replicas lag. Clients send random requests. After a timeout, a client continues as a new process.
 struct LaggingStore {
   enum class Replication : std::uint8_t {
-    primary,  ///< one node answers everything: linearizable
-    sticky,   ///< reads may be old, but never older than what the client has seen: sequential
-    causal,   ///< every node takes writes, and applies those of others later: causal (registers only)
-    lww,      ///< the same, but the latest write wins: causal-convergent (registers only)
+    primary,  ///< one node serves all requests, so the history is linearizable
+    sticky,   ///< reads may be stale, but never older than what the client has seen, so the history is sequentially consistent
+    causal,   ///< every node accepts writes, and applies other nodes' writes later; satisfies the model `causal` (registers only)
+    lww,      ///< like `causal`, but the last write wins; satisfies the model `causal-convergent` (registers only)
   };
   Replication replication = Replication::sticky;
   Object object = Object::register_;  ///< a register (with compare-and-sets), counter, set, queue or list
   int operations = 1000, clients = 10, keys = 1;
-  int values = 5;         ///< 0: every update has a new one
-  int lag = 20;           ///< in operations
-  int timeouts = 2;       ///< in percent; half of them take effect
-  bool timed = true;      ///< without times, the file is in the order of the calls
-  bool versions = false;  ///< whether answers have `node` and `version`
-  int skew = 0;           ///< each client's clock is wrong by up to so many operations
-  bool planted = false;   ///< of registers: late in the run, two writes of one process are read in the wrong order
+  int values = 5;         ///< the number of distinct values; 0 means that every update has a unique value
+  int lag = 20;           ///< the replication lag, measured in operations
+  int timeouts = 2;       ///< the percentage of operations that time out; half of those take effect
+  bool timed = true;      ///< if false, the history has no times and is in call order
+  bool versions = false;  ///< true if responses have `node` and `version`
+  int skew = 0;           ///< the maximum error of each client's clock, measured in operations
+  bool planted = false;   ///< for registers: late in the run, two writes of one process are read in the wrong order
   std::uint64_t seed = 1;
 };
 

@@ -7,7 +7,8 @@
 
 namespace clio::test {
 
-/// Why this machine or this build has no simulator; empty if it has one. It is inline, because this folder does not link the tracer.
+/// Returns why the simulator is not available on this machine or in this build, or an empty string if it is available. This function is
+/// inline because tests/support does not link the tracer.
 [[nodiscard]] inline const std::string& why_no_simulator() {
   static const std::string reason = []() -> std::string {
     try {

@@ -11,7 +11,8 @@ namespace clio::truth {
 inline constexpr std::string_view kPromises[] = {"linearizable",     "causal-convergent",   "read-your-writes", "monotonic-reads",
                                                  "monotonic-writes", "writes-follow-reads", "eventual"};
 
-/// The promises that the store has broken, by its own knowledge. For transactions, "linearizable" stands for strict serializability.
+/// Returns the models in kPromises that the store violated, based on the internal information in `execution` rather than on the clients'
+/// history. For transactions, "linearizable" means strict serializability.
 [[nodiscard]] std::set<std::string_view> broken_promises(const Execution& execution, Workload workload,
                                                          const std::vector<Access>& accesses);
 

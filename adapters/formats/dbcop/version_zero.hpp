@@ -7,9 +7,10 @@
 
 namespace clio {
 
-/// What a read of version 0 found. In dbcop that is what the variable began with, unless somebody writes a 0 to it, committed or not; then
-/// it is that write's. Such a write may stand behind the read, so a reader goes through the text once more where take_surprises() says that
-/// one did. Ids of keys are those of their first appearance, so both readings have the same.
+/// Decides whether a read of version 0 in a dbcop file observed the initial value or a write of 0. dbcop assumes the write if any
+/// transaction, committed or not, writes 0 to that key. That write may appear later in the file than the read, so the reader parses the
+/// text a second time if take_surprises() returns true. Key ids are the same in both passes, because they are assigned in order of first
+/// appearance.
 class VersionZero {
  public:
   void write(KeyId key) {
@@ -20,7 +21,8 @@ class VersionZero {
     if (!holds(written_, key)) mark(read_, key);
     return !holds(written_, key);
   }
-  /// Whether a read was taken for one of the beginning before a write of its 0 was seen. Later answers know all writes.
+  /// True if a second pass is needed: a read was treated as a read of the initial value, but a write of 0 to its key appeared later. Also
+  /// prepares for that pass: forgets the reads seen so far, but remembers the writes.
   [[nodiscard]] bool take_surprises() {
     read_.clear();
     return std::exchange(surprised_, false);
@@ -33,7 +35,7 @@ class VersionZero {
     keys[index(key)] = true;
   }
 
-  std::vector<bool> written_, read_;  ///< by key: a 0
+  std::vector<bool> written_, read_;  ///< by key: whether 0 was written or read
   bool surprised_ = false;
 };
 

@@ -9,15 +9,16 @@
 
 namespace clio::elle {
 
-/// A file of Jepsen's events as Clio reads it, and as Elle does.
+/// Clio's and Elle's interpretations of a file of Jepsen events.
 struct Readings {
   History history;
-  /// Set only where Elle takes more from the file than Clio. Elle takes real time from the order of the events, even where their :time
-  /// contradicts it. It also believes the lists that an :info transaction says it read; here such a transaction commits at the very end.
+  /// The history as Elle would read it. Set only if Elle infers more from the file than Clio does, which happens in two ways. Elle takes
+  /// real time from the order of the events, even if their :time contradicts that order. Elle also trusts the lists that an :info
+  /// transaction claims to have read; in `as_elle`, such a transaction therefore commits, after all other events.
   std::optional<HistoryOrErrors> as_elle;
 };
 
-/// Like read_jepsen_edn() and read_jepsen_json(). The text is parsed once.
+/// Like read_jepsen_edn() and read_jepsen_json(), but returns both interpretations. The text is parsed only once.
 [[nodiscard]] Result<Readings, std::vector<InputError>> read_both_ways(std::string_view text, edn::Syntax syntax,
                                                                        const ReadOptions& options);
 

@@ -10,14 +10,14 @@
 
 namespace clio::etcd {
 
-/// What the files of a report hold.
+/// The contents of the files in a report of etcd's robustness tests.
 struct Report {
   std::vector<Request> requests;
-  std::set<std::string> unknown_members;  ///< names that Clio does not know, which were empty wherever they stood
+  std::set<std::string> unknown_members;  ///< fields that Clio does not know and that were always empty
 };
 
-/// Adds the requests of one file: JSON objects, each on one line or indented over many. Returns the first error. An unknown member that is
-/// not empty is an error, because it may change what the request means.
+/// Adds the requests in one file to the report, and returns the first error, if any. Each request is a JSON object on one or more lines. A
+/// non-empty field that Clio does not know is an error, because the field may change the meaning of the request.
 [[nodiscard]] std::optional<InputError> read_requests(std::string_view text, Report& report);
 
 }  // namespace clio::etcd

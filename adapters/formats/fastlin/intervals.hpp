@@ -10,22 +10,24 @@
 
 namespace clio {
 
-/// The two tools whose files begin with the name of an object, "# queue", and go on with an operation a line.
+/// The two linearizability checkers whose input files begin with the name of an object, such as "# queue", followed by one operation per
+/// line.
 enum class IntervalTool : std::uint8_t { fastlin, fptlin };
 
-/// What the operations of such a file mean here. Queues and stacks are objects of Clio's. A set of which only single elements are asked is
-/// as many registers, one an element: whether it is in. A semaphore is a queue of equal elements, its permits. So both are judged exactly.
+/// Maps the operations in a fastlin or fptlin file to Clio's objects. Queues and stacks are built in. A set becomes one boolean register
+/// per element, because every operation concerns a single element. A semaphore becomes a queue of identical permits. Neither mapping
+/// changes the verdict.
 class IntervalObject {
  public:
   IntervalObject(IntervalTool tool, HistoryBuilder& builder) : tool_(tool), builder_(builder) {}
 
   [[nodiscard]] bool known() const { return type_.has_value(); }
-  /// Takes the line that names the object. What is wrong with it; empty if nothing.
+  /// Parses the line that names the object. Returns an error message, or an empty string on success.
   std::string take_name(LineCursor& cursor);
-  /// Takes a method and its values: "ENQ 3", "INSERT 3 1". Precondition: known().
+  /// Parses a method and its values, such as "ENQ 3" or "INSERT 3 1". Precondition: known().
   std::string take_operation(LineCursor& cursor, Operation& row);
 
-  /// Whether a text begins with an object's name and then an operation as the tool writes it.
+  /// True if the text begins with the name of an object, followed by an operation in the tool's syntax.
   [[nodiscard]] static bool begins(IntervalTool tool, std::string_view text);
 
   enum class Type : std::uint8_t { queue, stack, set, semaphore, rmw };
@@ -39,12 +41,13 @@ class IntervalObject {
   std::optional<Type> type_;
 };
 
-/// Takes the start and the end of an interval.
+/// Parses the start time and the end time of an operation.
 [[nodiscard]] std::string take_interval(LineCursor& cursor, Operation& row);
 
-/// Says in times that what ends at a time comes before what starts at it, as both tools have it; in a history equal times are concurrent.
-/// Times stay as they are where no end meets a start. Where one does, they are tripled: ends come first, then what begins and ends at that
-/// time, then starts. A note in the header says so.
+/// Adjusts the times so that an operation that ends at time t precedes an operation that starts at t. Both tools assume this, whereas a
+/// History treats equal times as concurrent. Does nothing if no end time equals a start time. Otherwise, triples all times and adds a note
+/// to the header. Each original time t thus becomes three times: the first for operations that end at t, the second for operations that
+/// both start and end at t, and the third for operations that start at t.
 void put_ends_before_starts(std::vector<Operation>& rows, Header& header);
 
 }  // namespace clio

@@ -9,11 +9,12 @@
 
 namespace clio::jepsen {
 
-/// Paired events as operations on a user's object: `op` is :f, and the other members are arguments and answers as events/answers.hpp says.
-/// Precondition: options.object is set.
+/// Converts paired events to operations on a user-defined object. :f becomes `op`, and the other fields become arguments and results as
+/// described in events/answers.hpp. Precondition: options.object is set.
 [[nodiscard]] HistoryOrErrors calls_of(Log log, std::string_view text, edn::Syntax syntax, Dialect dialect, const ReadOptions& options);
 
-/// A form of the text as scripts get it: keywords are strings, and maps are objects. Null if it is absent.
+/// Converts an EDN form to the value that a Lua script receives. Keywords become strings, maps become objects, and a missing field
+/// (Span::absent()) becomes null.
 [[nodiscard]] Value plain_value(const Span& span, std::string_view text, edn::Lexer& lexer);
 
 }  // namespace clio::jepsen

@@ -7,11 +7,12 @@
 
 namespace clio::jepsen {
 
-/// Marks the reads with which a test of a set or counter ends, unless some event has a :final?. A note in the header says why.
-/// Precondition: settle_times() has been called. Cost: O(n log n) where the history ends with reads, else O(n).
+/// Infers which reads at the end of a set or counter test are final reads, and marks them. Does nothing if some event has an explicit
+/// `:final?` field. Adds a note to the header that explains why the reads were marked. Precondition: settle_times() has been called. Cost:
+/// O(n log n) if the history ends with reads, otherwise O(n).
 void mark_closing_reads(Log& log, const Form& form, std::string_view text, edn::Lexer& lexer, Header& header);
 
-/// False if mark_closing_reads() would certainly mark nothing in a file that holds this history.
+/// True if mark_closing_reads() might mark reads when this history is written to a file and read back.
 [[nodiscard]] bool may_seem_to_close(const History& history);
 
 }  // namespace clio::jepsen

@@ -7,10 +7,10 @@
 
 namespace clio::jepsen {
 
-/// Puts a dequeue (or pop) for each element in the place of every :drain, one after the other. Where something else was answered while a
-/// drain ran, nobody knows what came between which elements: then they may have come out in any order. Of a drain that crashed, what it
-/// returned came out, and anything else that was put in may have. Call it before hand_out_times(). Cost: linear, and nothing where there is
-/// no drain.
+/// Replaces every :drain (Jepsen's operation that empties a queue) with one dequeue, or pop, for each element that it returned. If another
+/// operation completed during a drain, the interleaving is unknown, so the elements may have been removed in any order. A drain that
+/// crashed is assumed to have removed the elements that it returned, and possibly any others. Call this before hand_out_times(). Cost:
+/// linear; does nothing if there is no drain.
 void expand_drains(Log& log, std::string_view text, edn::Lexer& lexer);
 
 }  // namespace clio::jepsen

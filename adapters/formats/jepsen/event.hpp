@@ -9,7 +9,7 @@
 
 namespace clio::jepsen {
 
-/// What an operation's :f says.
+/// The meaning of an operation's :f.
 enum class Function : std::uint8_t {
   none,   ///< there is no :f
   other,  ///< a name that Clio does not know
@@ -31,7 +31,7 @@ enum class Function : std::uint8_t {
   txn,
   transfer,
   broadcast,
-  call,  ///< an operation of the user's object that has none of the names above
+  call,  ///< an operation of a user-defined object that is not listed above
   get [[deprecated("use read")]] = read,
   put [[deprecated("use write")]] = write,
 };
@@ -40,38 +40,38 @@ enum class Function : std::uint8_t {
 
 enum class Type : std::uint8_t { invoke, ok, fail, info };
 
-/// By its name without a colon.
+/// Looks up a type by its name without the colon.
 [[nodiscard]] std::optional<Type> type_named(std::string_view name);
 
-/// What an operation's :error says, by the names that Maelstrom gives its codes.
+/// The meaning of an operation's :error, based on Maelstrom's names for its error codes.
 enum class Error : std::uint8_t { none, indefinite, mismatch, missing_key };
 
 [[nodiscard]] Error error_named(std::string_view name);
 [[nodiscard]] Error error_of_code(std::int64_t code);
 
-/// A part of the text: one form, or nothing where a field is absent.
+/// The position of one EDN form in the text. The span is empty if the event does not have the field.
 struct Span {
   std::uint64_t begin = 0;
   std::uint32_t size = 0;
-  std::uint32_t second = 0;  ///< of a vector [KEY VALUE] of two plain things where the second begins, if who read it has kept that
+  std::uint32_t second = 0;  ///< for a vector [KEY VALUE] of two scalars, the offset of VALUE; 0 if it was not recorded
   [[nodiscard]] bool absent() const { return size == 0; }
   [[nodiscard]] std::string_view of(std::string_view text) const { return text.substr(begin, size); }
 };
 
-/// One event, as a map or a line of a log gives it.
+/// One event, read from a map or from a line of a log.
 struct Event {
-  std::size_t line = 0;  ///< where it begins
+  std::size_t line = 0;  ///< the line at which the event begins
   std::optional<Type> type;
-  std::optional<std::int64_t> process;  ///< a number
-  std::string who;                      ///< or a name, without its colon; empty: none
+  std::optional<std::int64_t> process;  ///< set if the process is a number
+  std::string who;                      ///< the name of the process without its colon, or empty
   std::optional<std::int64_t> time, index;
   Function function = Function::none;
   Error error = Error::none;
-  bool error_is_code = false;  ///< it is a number, which means this in Maelstrom's files only
+  bool error_is_code = false;  ///< :error is a numeric code, so `error` is valid only if the file is from Maelstrom
   bool has_error = false;
   std::optional<bool> final;    ///< :final?
-  Span name, key, value, node;  ///< name: :f
-  std::string trouble;          ///< what is wrong with its :type or :f, if it is a client's
+  Span name, key, value, node;  ///< the positions of :f, :key, :value and :node
+  std::string trouble;          ///< the error message for an invalid :type or :f; reported only for a client's event
 };
 
 }  // namespace clio::jepsen

@@ -9,31 +9,34 @@
 
 namespace clio::jepsen {
 
-/// What a file is about, which Jepsen's files do not say: the whole file does.
+/// The data type of a history and the layout of its values. Jepsen's files declare neither, so both are inferred from the whole file.
 struct Form {
   enum class Keys : std::uint8_t {
-    none,    ///< one object without a name
+    none,    ///< there is a single unnamed object
     fields,  ///< events have a :key
     tuples,  ///< values are vectors of a key and a value: Jepsen's independent keys
   };
   Object object = Object::register_;
   Keys keys = Keys::none;
   bool transactional = false;
-  bool versioned = false;  ///< a register's values are [VERSION VALUE] (learned_values.hpp), since reads are called with [nil nil]
+  /// True if register values are pairs [VERSION VALUE] (learned_values.hpp). Such a file is recognised by reads whose invocation has the
+  /// value [nil nil].
+  bool versioned = false;
 };
 
-/// - The functions name the object. Where they leave it open (add and read: a counter or a set?), the first answer says it.
-/// - Values are tuples where all that was given can be, and whoever asks names a key, [KEY nil]; where nobody asks, keys are numbers or
-/// names. Where one asks with and one without a key, that is an error.
+/// Infers the Form of a file. The operation names (:f) determine the data type. If the names are ambiguous (add and read fit both a counter
+/// and a set), the result of the first read decides.
+/// Values are treated as [KEY VALUE] tuples if every argument has that shape and queries (reads, dequeues and so on) are invoked with [KEY
+/// nil]. If the file has no queries, the keys must also be numbers or names. Returns an error if only some queries have a key.
 [[nodiscard]] Result<Form, InputError> find_form(const Log& log, std::string_view text, edn::Lexer& lexer, Dialect dialect);
 
-/// Whether a vector or a list begins here.
+/// True if the current token opens a vector or a list.
 [[nodiscard]] bool opens_list(const edn::Lexer& lexer);
 
-/// The two elements of a tuple; false where the value is none.
+/// Splits a [KEY VALUE] tuple into its two elements. Returns false if the value is not a tuple.
 [[nodiscard]] bool split_tuple(const Span& span, std::string_view text, edn::Lexer& lexer, Span& key, Span& value);
 
-/// Puts the lexer on the first token of a value proper: of a tuple, behind its key. False where there is no value.
+/// Moves the lexer to the first token of the value, skipping the key of a tuple. Returns false if there is no value.
 [[nodiscard]] bool seek_value(edn::Lexer& lexer, const Span& span, std::string_view text, bool tuple);
 
 }  // namespace clio::jepsen

@@ -4,14 +4,15 @@
 
 namespace clio::jepsen {
 
-/// A thread of Jepsen's whose operation ended with :info goes on as a new process: its number plus the number of threads. It still holds
-/// what it had acquired, so where such a process releases a lock before it has acquired one, its operations are given to the process that
-/// it was before. How many threads there are is the least number, from two, that explains every process of the file; where none does,
-/// nothing changes. Cost: linear.
+/// Lets a Jepsen thread release a lock that it acquired under an earlier process number. After an :info, Jepsen adds the number of threads
+/// to the thread's process number, but the thread still holds its locks. So if a process releases a lock before acquiring one, this
+/// function reassigns that process's operations to the thread's previous process.
+/// The number of threads is inferred as the smallest number, at least 2, that is consistent with all process numbers in the file. Does
+/// nothing if there is no such number. Cost: linear.
 void follow_locks(Log& log);
 
-/// Notes what a lock's answers say beyond who holds it, which no model looks at: a fencing token that is no greater than one handed out
-/// before, and a process that acquires what it holds, as a reentrant lock allows. Cost: O(n log n).
+/// Adds a note to the log if a fencing token is not greater than an earlier token, because no consistency model checks the tokens. Also
+/// adds a note if a process acquires a lock that it already holds, which only a reentrant lock allows. Cost: O(n log n).
 void note_tokens_and_reentry(Log& log, std::string_view text, edn::Lexer& lexer);
 
 }  // namespace clio::jepsen

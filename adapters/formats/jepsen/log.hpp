@@ -17,32 +17,32 @@
 
 namespace clio::jepsen {
 
-/// What is known of an operation from its completion.
+/// The type of an operation's completion, or `open` if it has none.
 enum class Outcome : std::uint8_t { open, ok, fail, info };
 
-/// An operation of a client: its invocation and its completion, as far as the file has them.
+/// A client operation, built from its invocation and its completion. Either event may be missing from the file.
 struct Recorded {
   enum class By : std::uint8_t { number, name, nobody };
-  std::int64_t process = 0;  ///< its number; a name's position in Log::names; where nobody is named, a number of its own
+  std::int64_t process = 0;  ///< the process number, an index into Log::names, or a unique number if the event has no process
   By by = By::number;
-  bool called = true;    ///< false: there is no invocation, and `asked` is what was answered
+  bool called = true;    ///< false if the file has no invocation; `asked` is then the completion's value
   bool element = false;  ///< `answered` is one of several values that a drain returned
   bool repeats = false;  ///< `answered` is the same text as `asked`
-  bool final = false;    ///< it is a final read, if it is a read or a dequeue
+  bool final = false;    ///< true for a final read; applies only to reads and dequeues
   Function function = Function::none;
   Outcome outcome = Outcome::open;
   Error error = Error::none;
   bool error_is_code = false, has_error = false;
-  std::uint32_t line = 0, line_completed = 0;    ///< where the events begin
-  std::uint32_t called_at = 0, returned_at = 0;  ///< 1-based positions among the events of the file; 0: before all of them
-  Time call = 0, response = 0;                   ///< :time of the two events; after hand_out_times() what the history says
+  std::uint32_t line = 0, line_completed = 0;    ///< the lines at which the two events begin
+  std::uint32_t called_at = 0, returned_at = 0;  ///< 1-based positions among the file's events; 0 means before all of them
+  Time call = 0, response = 0;                   ///< :time of the two events; hand_out_times() replaces them with the history's times
   Span name, key;                                ///< :f and :key of the invocation
   Span asked, answered;                          ///< :value of the two events
 };
 
-/// A member of an event that only a user's object has a use for: a further argument, or the answer in :result.
+/// An extra field of an event, which is either an additional argument or the field :result. Only user-defined objects use such fields.
 struct FurtherMember {
-  std::uint32_t position = 0;  ///< of the event
+  std::uint32_t position = 0;  ///< the event's position among the file's events
   std::string name;
   Span value;
 };
@@ -50,48 +50,50 @@ struct FurtherMember {
 /// A file's operations, in order of their first events.
 struct Log {
   std::vector<Recorded> operations;
-  std::vector<std::string> names;      ///< of processes that have one
-  std::size_t events = 0;              ///< of clients
-  std::size_t events_timed = 0;        ///< of these, with a :time
-  std::size_t minus_ones = 0;          ///< of these, with -1
-  Time earliest = kNever, latest = 0;  ///< :time of clients' events, where one has any
-  bool called = true;                  ///< false: no operation has an invocation, and nothing is known of real time
-  bool sorted = true;                  ///< events stand in the order of their times
-  bool ties = false;                   ///< and some call comes at the time of an earlier answer
-  std::uint32_t index_line = 0;        ///< where an :index is no greater than the one before; 0: nowhere
-  bool drained = false;                ///< some operations are parts of one drain (drains.hpp)
-  bool says_final = false;             ///< some event says whether it is a final read
+  std::vector<std::string> names;      ///< the names of the processes that have a name instead of a number
+  std::size_t events = 0;              ///< the number of client events
+  std::size_t events_timed = 0;        ///< the number of client events with a :time
+  std::size_t minus_ones = 0;          ///< the number of client events whose :time is -1
+  Time earliest = kNever, latest = 0;  ///< the range of :time over client events, if any has one
+  bool called = true;                  ///< if false, no operation has an invocation, so real time is unknown
+  bool sorted = true;                  ///< the events appear in time order
+  bool ties = false;                   ///< some invocation has the same time as an earlier response
+  std::uint32_t index_line = 0;        ///< the first line whose :index is not greater than the previous :index; 0 if there is none
+  bool drained = false;                ///< drains were expanded into several operations (drains.hpp)
+  bool says_final = false;             ///< some event states whether it is a final read
   bool indexed = false;                ///< some event has an :index
-  std::optional<TimeUnit> time_unit;   ///< where the file shows it: by a fraction, or by the name of the member
-  Nemesis nemesis;                     ///< what it did
-  std::vector<std::string> notes;      ///< for the history's header
-  std::vector<FurtherMember> members;  ///< by position
+  /// Set if the times have a fractional part, or if their field has a name other than :time, such as time_ms.
+  std::optional<TimeUnit> time_unit;
+  Nemesis nemesis;                     ///< the actions of the nemesis
+  std::vector<std::string> notes;      ///< notes to copy to the history's header
+  std::vector<FurtherMember> members;  ///< sorted by position
   CodedNotes coded_notes = {};         ///< as in Header
   // Only the deprecated read_log() fills these two.
   std::vector<Annotation> annotations = {};
-  bool processes = true;  ///< false: no event names a process
+  bool processes = true;  ///< false if no event has a process
 
   [[nodiscard]] bool timed() const { return events != 0 && events == events_timed; }
 };
 
-/// Makes operations of events, which events/pairing.hpp pairs.
+/// Builds operations from events, using events/pairing.hpp to pair them.
 ///
-/// A process has one open operation at most. Its first completions may lack their invocations, as where a file begins within a run or has
-/// completions alone. Where events name no process, a completion belongs to the only operation that runs, or to the only one that did what
-/// it says. Events of :nemesis, and of whoever has a name and does nothing that clients do, become annotations.
+/// A process has at most one running operation. A process's first completions may have no invocations, for example if the file begins in
+/// the middle of a run or contains only completions. If events have no process, a completion is paired with the only running operation or,
+/// if several are running, with the one whose contents match. Events of the process :nemesis become annotations of the history instead of
+/// operations. So do the events of any other process that has a name instead of a number and performs no client operations.
 class LogBuilder {
  public:
-  /// `text` is what the spans of events lie in. Precondition: it is UTF-8 and outlives the builder.
+  /// The spans of the events refer to `text`, which must be UTF-8 and must outlive the builder.
   LogBuilder(std::string_view text, edn::Syntax syntax, std::size_t errors_max) : text_(text), syntax_(syntax), errors_max_(errors_max) {}
 
   void take(const Event& event);
-  void pass() { ++position_; }  ///< by an event that is wrong in itself
+  void pass() { ++position_; }  ///< skips an event, such as a malformed one
   void error(std::size_t line, std::string message) { errors_.push_back({line, std::move(message)}); }
   [[nodiscard]] std::size_t error_count() const { return errors_.size(); }
   [[nodiscard]] bool full() const { return errors_max_ != 0 && errors_.size() >= errors_max_; }
-  [[nodiscard]] std::uint32_t positions() const { return position_; }  ///< events so far
+  [[nodiscard]] std::uint32_t positions() const { return position_; }  ///< the number of events so far
 
-  /// The log, or the errors in the order of their lines. The builder is spent afterwards.
+  /// Returns the log, or the errors sorted by line. The builder cannot be used afterwards.
   [[nodiscard]] Result<Log, std::vector<InputError>> finish() &&;
 
   [[nodiscard]] std::string field_text(std::string_view name) const;  ///< :name or "name"
@@ -99,7 +101,7 @@ class LogBuilder {
  private:
   struct Process {
     Recorded::By by;
-    std::int64_t number;  ///< or the name's position
+    std::int64_t number;  ///< the process number, or the index of its name
   };
 
   [[nodiscard]] bool is_client(const Event& event);
@@ -128,15 +130,15 @@ class LogBuilder {
   std::optional<std::int64_t> last_index_;
   Time last_time_ = 0, last_answer_ = 0;
   bool answered_ = false;
-  std::size_t first_with_process_ = 0, first_without_process_ = 0, first_without_type_ = 0;  ///< lines
+  std::size_t first_with_process_ = 0, first_without_process_ = 0, first_without_type_ = 0;  ///< line numbers
   std::int64_t greatest_process_ = -1;
   bool invoked_ = false;
   std::map<std::string, std::uint32_t, std::less<>> name_ids_;
   static constexpr events::Rules kRules{.busy = events::Rules::Busy::refused, .orphan = events::Rules::Orphan::allowed_at_first};
   events::ByProcess numbered_{kRules}, named_{kRules};
   events::ByContent without_process_{kRules};
-  std::set<std::pair<Recorded::By, std::int64_t>> draining_;     ///< processes whose drain consists of dequeues that they record
-  std::map<std::string, std::size_t, std::less<>> not_clients_;  ///< names taken for a nemesis, with a line
+  std::set<std::pair<Recorded::By, std::int64_t>> draining_;     ///< processes that record a drain as individual dequeues
+  std::map<std::string, std::size_t, std::less<>> not_clients_;  ///< process names treated as a nemesis, each with a line
 };
 
 }  // namespace clio::jepsen

@@ -11,9 +11,10 @@
 
 namespace clio::jepsen {
 
-/// Reads events as programs print them, several times as fast as from tokens: on one line, with Jepsen's own members, numbered processes,
-/// whole numbers for times, and values that are nil, numbers, names, texts without escapes or vectors of these. Without a word about
-/// anything else: that is left to the reader of tokens, which means the same where both read an event.
+/// A fast path for machine-written events, several times as fast as the token-based reader. It accepts only events that fit on one line and
+/// have only Jepsen's standard fields, a numeric process and an integer time. The value must be nil, a number, a name, a string without
+/// escapes, or a vector of these. The caller passes all other events to the token-based reader. Both readers give the same result for an
+/// event that both accept.
 class PlainEventReader {
  public:
   /// Precondition: `text` is UTF-8.
@@ -21,14 +22,15 @@ class PlainEventReader {
       : text_(text.size() < kLookedAt ? "" : text.substr(0, text.rfind('}', text.size() - kLookedAt) + 1)),
         syntax_(syntax) {}  // npos + 1 is 0
 
-  /// The event whose opening brace stands before `at`, or null where it is left to the other reader. It is valid up to the next call.
-  /// Cost: O(length), without memory.
+  /// Reads the event whose opening brace is just before `at`. Returns null if the token-based reader must handle it. The result is valid
+  /// until the next call. Cost: O(length), without allocation.
   [[nodiscard]] const Event* read(std::size_t at, std::size_t line, Words& words);
-  /// Where the closing brace of that event stands.
+  /// Returns the position of the closing brace of the event that read() last returned.
   [[nodiscard]] std::size_t end() const { return end_; }
 
  private:
-  static constexpr std::size_t kLookedAt = 32;  ///< bytes behind the text's end; what ends there is for the other reader
+  /// The number of bytes that this reader looks ahead. Events this close to the end of the text are left to the token-based reader.
+  static constexpr std::size_t kLookedAt = 32;
 
   template <edn::Syntax kSyntax>
   class Cursor;
@@ -36,11 +38,11 @@ class PlainEventReader {
   bool read_members(std::size_t at, Words& words);
   Function function(std::string_view name, Words& words);
 
-  std::string_view text_;  ///< up to a closing brace, which ends whatever is no text in quotes
+  std::string_view text_;  ///< ends with a closing brace, which terminates every token except a quoted string
   edn::Syntax syntax_;
-  Event event_;  ///< what it holds beyond the members that are read here stays empty
+  Event event_;  ///< fields that this reader does not parse stay empty
   std::size_t end_ = 0;
-  std::vector<std::pair<std::string_view, Function>> functions_;  ///< the first that the text names
+  std::vector<std::pair<std::string_view, Function>> functions_;  ///< a cache of the first :f names in the text
 };
 
 }  // namespace clio::jepsen

@@ -8,27 +8,28 @@
 
 namespace clio::jepsen {
 
-/// Gives the operations times that say what the file says: of two events that which has the earlier :time came first, and at one time that
-/// which stands first. A history's intervals are closed, so a call that follows an answer at the same time moves behind it, and what comes
-/// after keeps its order; everything else keeps its time.
+/// Assigns call and response times that preserve the order of the events. Events are ordered by :time, and ties by position in the file. A
+/// History treats equal times as concurrent, so an invocation that follows a response with the same time is moved later. Any events that
+/// must stay after that invocation are moved too. All other events keep their times.
 ///
-/// Where an event has no time (or -1, as Jepsen writes it), or all have the same, positions in the file are the times. The result says why,
-/// for the header's `order_for_times`, and is empty otherwise. `field` is how messages name :time. `moved` is raised to the furthest
-/// that a time was moved. Precondition: log.called.
+/// If any event has no time (Jepsen writes -1), or all times are equal, positions in the file are used as times. In that case the function
+/// returns the reason, for Header::order_for_times; otherwise it returns an empty string. `field` is the name of the time field, for use in
+/// messages. `moved` is increased to the largest amount by which a time was moved. Precondition: the file has invocations (log.called).
 [[nodiscard]] std::string hand_out_times(Log& log, const std::string& field, Time& moved);
 [[nodiscard, deprecated("pass `moved`")]] inline std::string hand_out_times(Log& log, const std::string& field) {
   Time moved = 0;
   return hand_out_times(log, field, moved);
 }
 
-/// A duration with a unit allows a thousand times too much if microseconds are taken for nanoseconds. So if the options have one, a
-/// doubtful guess leaves the unit unknown, and any other gets a note. Call it before settle_times().
+/// The reader guesses that the times in a file are nanoseconds. This function double-checks that guess if the options contain a duration
+/// with a unit, such as 500ms. Mistaking microseconds for nanoseconds would make that duration 1000 times too long. If the guess is
+/// doubtful, marks the unit as unknown; if it is merely plausible, adds a note. Call this before settle_times().
 void vet_guessed_unit(Log& log, const ReadOptions& options);
 
-/// As hand_out_times(), with what the header says of it, of the nemesis, and whatever else is to be noted of the log.
+/// Calls hand_out_times(), and fills in the header's time fields, the nemesis annotations and the log's notes.
 void settle_times(Log& log, edn::Syntax syntax, Header& header);
 
-/// Who did it, and when. Precondition: row.status is known, and settle_times() has been called.
+/// Sets the process, line and times of the operation `row`. Precondition: row.status is known, and settle_times() has been called.
 void set_who_and_when(const Log& log, const Recorded& recorded, HistoryBuilder& builder, Operation& row);
 [[nodiscard]] Status status_of(const Recorded& recorded, Dialect dialect);
 

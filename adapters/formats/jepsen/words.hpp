@@ -12,7 +12,7 @@
 
 namespace clio::jepsen {
 
-/// The words of events: Jepsen's own, and those that people use instead (adapters/names). What --columns maps comes first.
+/// Looks up the names used in events: Jepsen's own, and common synonyms (adapters/names). Mappings from --columns take precedence.
 class Words {
  public:
   explicit Words(const ReadOptions& options);
@@ -20,20 +20,20 @@ class Words {
   [[nodiscard]] const names::Names& names() const { return names_; }
   [[nodiscard]] Function function(std::string_view word);
   [[nodiscard]] std::optional<Type> type(std::string_view word) const;
-  /// Whether --columns ignore=OPERATION skips an event with this :f, given as written, and counts it if so. An operation that Clio knows is
-  /// never skipped, because it touches the data.
+  /// True if this event must be skipped because of `--columns ignore=OPERATION`. Also counts the skipped event. `name` is the event's :f as
+  /// written in the file. Operations that Clio knows are never skipped, because they access the data.
   [[nodiscard]] bool skips(std::string_view name, const Event& event);
-  /// The note on the skipped operations. Its text is empty if there are none.
+  /// Returns the note about the skipped operations. Its text is empty if there are none.
   [[nodiscard]] Warning skipped() const;
-  /// Why what --columns says of members has no effect, or an empty string. To be asked behind the last event.
+  /// Returns an error message if --columns names a field that no event has, and otherwise an empty string. Call this after the last event.
   [[nodiscard]] std::string without_effect() const;
-  /// The field that a member which is none of Jepsen's stands for.
+  /// Returns the meaning of a field whose name is not one of Jepsen's.
   [[nodiscard]] std::optional<names::Field> field(std::string_view word);
-  /// Records a word of the file that Clio took for one of its own without being told.
+  /// Records that `word` in the file was treated as a synonym for Clio's own name `clio`, without a mapping in --columns.
   void note_meaning(std::string_view clio, std::string_view word) const;
-  /// Takes that back, for a word that does not have this meaning in every event.
+  /// Cancels note_meaning() for a word whose meaning is not the same in every event.
   void doubt(std::string_view word);
-  /// Tells whoever reads the file which words these were (ReadOptions::read_as).
+  /// Reports the recorded synonyms to the caller through ReadOptions::read_as.
   void report(const ReadOptions& options) const;
 
  private:
@@ -44,8 +44,9 @@ class Words {
     std::size_t invocations = 0, completions = 0;
   };
   std::map<std::string, Skipped> skipped_;
-  mutable std::vector<std::pair<std::string, std::string>> meanings_;  ///< Clio's word, which is empty after a doubt, and the file's
-  std::map<std::string, Function, std::less<>> functions_;             ///< that were looked up
+  /// The synonyms from note_meaning(), as pairs of Clio's name and the word in the file. doubt() clears the first string of a pair.
+  mutable std::vector<std::pair<std::string, std::string>> meanings_;
+  std::map<std::string, Function, std::less<>> functions_;  ///< a cache of lookups
   std::map<std::string, std::optional<names::Field>, std::less<>> fields_;
 };
 

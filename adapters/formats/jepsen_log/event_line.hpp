@@ -8,19 +8,19 @@
 
 namespace clio::jepsen {
 
-/// An event as Jepsen prints it: process, type, function, value and perhaps an error, with a tab between them:
-/// 3<TAB>:invoke<TAB>:cas<TAB>[1 3]. Before it stands whatever a logger writes.
+/// An event as Jepsen prints it: process, type, function, value and an optional error, separated by tabs, as in
+/// 3<TAB>:invoke<TAB>:cas<TAB>[1 3]. A logger's prefix may precede it.
 struct EventLine {
-  std::string_view before;  ///< the logger's part; empty in a history.txt
-  Event event;              ///< without line, time and index; its spans are positions in the line
-  bool cut_short = false;   ///< its last word goes up to the end of the line, so that more of it may be missing
+  std::string_view before;  ///< the logger's prefix; empty in a history.txt
+  Event event;              ///< `line`, `time` and `index` are not set; its spans are offsets into the parsed line
+  bool cut_short = false;   ///< the last word reaches the end of the line, so it may be truncated
 };
 
-/// Nothing where the line is no event. A terminal that was copied from may have made blanks of the tabs; a type without its colon needs
-/// them.
+/// Parses a line, or returns nullopt if it is not an event. Spaces may replace the tabs, as in text copied from a terminal, provided that
+/// the type starts with a colon (:ok).
 [[nodiscard]] std::optional<EventLine> event_line(std::string_view line);
 
-/// What is wrong with a line that Jepsen's logger wrote as an event and that is none; empty for all other lines.
+/// Returns an error message if the line comes from Jepsen's logger and is a malformed event. Otherwise returns an empty string.
 [[nodiscard]] std::string almost_an_event(std::string_view line);
 
 }  // namespace clio::jepsen

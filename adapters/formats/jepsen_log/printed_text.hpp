@@ -6,9 +6,9 @@
 
 namespace clio::jepsen {
 
-/// The text as it was printed, where a terminal, a window or a logger has changed it since; nothing where it has not. Escape sequences
-/// (colours) are taken out, and entries that were broken at the window's width are put together; empty lines behind them keep the numbers
-/// of lines. Of lines in JSON the messages remain. Cost: linear.
+/// Undoes the changes that a terminal or a logger made to a Jepsen log. Removes escape sequences such as colours, replaces each JSON log
+/// line with its message, and rejoins lines that the terminal wrapped. Adds empty lines to preserve the line numbers. Returns nullopt if
+/// the text needs no change. Cost: linear.
 [[nodiscard]] std::optional<std::string> as_printed(std::string_view text);
 
 }  // namespace clio::jepsen

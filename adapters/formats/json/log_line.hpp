@@ -8,29 +8,30 @@
 
 namespace clio {
 
-/// One name=value of a log's line.
+/// One name=value pair in a log line.
 struct LogPair {
   std::string_view name;
-  std::string_view value;  ///< as it is written, with its quotes
-  std::string_view words;  ///< the value and the words between it and the next pair; empty if there are none
+  std::string_view value;  ///< as written, including its quotes
+  std::string_view words;  ///< the value plus any further words before the next pair; empty if no words follow the value
 };
 
-/// Splits a line as logfmt writes it. A value ends at a space, unless that stands in quotes or brackets. Returns the words before the first
-/// pair. Cost: O(line).
+/// Splits a logfmt line into pairs. A value ends at the first space outside quotes and brackets. Returns the text before the first pair.
+/// Cost: O(line).
 std::string_view split_pairs(std::string_view line, std::vector<LogPair>& pairs);
 
-/// Whether the pairs name a process and an operation.
+/// True if one of the pairs specifies a process and another specifies an operation.
 [[nodiscard]] bool names_operation(const std::vector<LogPair>& pairs, const names::Names& names);
 
-/// What the words before an operation say about how it ended. They become columns with these names.
+/// Hints about an operation's outcome, taken from the log text before the operation. The reader treats the log as a table, in which these
+/// hints are two extra columns, named kLevel and kMessage.
 struct LogWords {
   static constexpr std::string_view kLevel = "(level)", kMessage = "(message)";
-  std::string level;    ///< a warning or an error; otherwise empty
-  std::string message;  ///< the words without the level and the date, if they tell of trouble
+  std::string level;    ///< the log level if it is a warning or an error; otherwise empty
+  std::string message;  ///< the log text without the level and the date if the text reports a problem; otherwise empty
 };
 [[nodiscard]] LogWords log_words(std::string_view before);
 
-/// Python's notation of lists, dicts and scalars as JSON's. What JSON has no word for stays, and its reader says where.
+/// Converts Python lists, dicts and scalars to JSON. Anything without a JSON equivalent is kept, so that the JSON reader reports it.
 [[nodiscard]] std::string json_of_python(std::string_view text);
 
 }  // namespace clio

@@ -11,32 +11,32 @@
 
 namespace clio {
 
-/// What programs print about operations, as JSON.
+/// The operations in a program's log, converted to JSON.
 struct Printed {
-  std::string json;             ///< with the lines of the text, so that errors name the right one
-  std::string before;           ///< what stood before the first operation in its line, such as a date and a level
-  std::size_t others = 0;       ///< lines without an operation
-  std::size_t first_other = 0;  ///< the line of the first of them, 1-based
-  std::size_t first_pairs = 0;  ///< the first line that has an operation as pairs, or 0
+  std::string json;             ///< has the same line numbers as the log, so that errors refer to the right line
+  std::string before;           ///< the text that precedes the log's first operation on the same line, such as a date and a level
+  std::size_t others = 0;       ///< the number of lines without an operation
+  std::size_t first_other = 0;  ///< the first such line, 1-based
+  std::size_t first_pairs = 0;  ///< the first line with an operation written as name=value pairs, or 0
   std::vector<std::pair<std::size_t, std::string_view>> skipped = {};  ///< the lines without an operation, with their numbers
 };
 
 /// How a log writes its operations.
 enum class LogNotation : std::uint8_t {
-  none,     ///< it is JSON already, or no log
-  objects,  ///< JSON behind other text (`12:00:05 INFO bench: {"op":"read"}`), or Python's dicts (`{'op': 'read'}`)
+  none,     ///< the text is already JSON, or is not a log
+  objects,  ///< JSON after other text (`12:00:05 INFO bench: {"op":"read"}`), or Python dicts (`{'op': 'read'}`)
   pairs,    ///< logfmt (`op=read key=x`), which read_pairs() reads
 };
-/// Decided by the first line of the text's beginning that names a process and an operation.
+/// Detects the notation from the first line that contains a process and an operation.
 [[nodiscard]] LogNotation notation_of_log(std::string_view beginning, const names::Names& names);
 
-/// The objects of a log as JSON. Nothing if its notation is another. Cost: O(text).
+/// Converts the objects in a log to JSON. Returns nullopt if the log uses another notation. Cost: O(text).
 [[nodiscard]] std::optional<Printed> json_of_printed(std::string_view text);
 
-/// Adds a sentence about the words before the operations and one about the other lines, where there are any.
+/// Adds a note if text before the operations was ignored, and another note if lines were skipped.
 void note_left_out(const Printed& printed, std::vector<std::string>& notes);
 
-/// Whether the text, of which this is the beginning, is a log in one of these notations.
+/// True if the text begins like a log that contains operations in one of the LogNotation styles.
 [[nodiscard]] bool prints_operations(std::string_view beginning);
 
 }  // namespace clio

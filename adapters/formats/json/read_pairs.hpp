@@ -6,8 +6,8 @@
 
 namespace clio {
 
-/// Reads a log whose lines are pairs, as logfmt writes them (adapters/formats/json/README.md). A value in quotes is a string, and any other
-/// is read like a cell of CSV. Precondition: the text is UTF-8. Cost: one pass more than read_table().
+/// Reads a logfmt log, whose lines consist of name=value pairs (adapters/formats/json/README.md). A quoted value is a string, and any other
+/// value is read like a CSV cell. Precondition: the text is UTF-8. Cost: one more pass than read_table().
 [[nodiscard]] HistoryOrErrors read_pairs(std::string_view text, const ReadOptions& options);
 
 }  // namespace clio

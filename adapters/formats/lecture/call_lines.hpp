@@ -7,14 +7,15 @@
 
 namespace clio::lecture {
 
-/// An operation whose call and answer stand in lines of their own, as in Herlihy and Shavit: "P: x.read()", and later "P: x:4".
+/// An operation whose call and response are on separate lines, as in Herlihy and Shavit: "P: x.read()", and later "P: x:4".
 /// Herlihy and Wing write the same as "x Read() P" and "x Ok(4) P".
 struct CallLine {
-  std::string row;          ///< the same in one line: "P: x.read() -> 4"
-  std::size_t answered_in;  ///< the line of the answer; 0: there is none
+  std::string row;          ///< the operation rewritten as one line: "P: x.read() -> 4"
+  std::size_t answered_in;  ///< the line of the response, or 0 if there is none
 };
 
-/// The operations by the line of their call, and an entry without a row for each answer's line. Empty if no line answers a call.
+/// Returns the operations, keyed by the line number of their calls. The line number of each response is also a key; its CallLine has an
+/// empty `row`. Returns an empty map if the text has no response line.
 [[nodiscard]] std::map<std::size_t, CallLine> call_lines(std::string_view text);
 
 }  // namespace clio::lecture

@@ -10,16 +10,16 @@
 
 namespace clio::lecture {
 
-/// A line without its Markdown and LaTeX markup, with the original column of each character that is left.
+/// A line without its Markdown and LaTeX markup. It remembers the original column of each remaining character.
 class BareLine {
  public:
   /// Precondition: valid UTF-8. Borrows `line`.
   explicit BareLine(std::string_view line);
 
   [[nodiscard]] std::string_view text() const { return columns_.empty() ? line_ : std::string_view(text_); }
-  /// The column in the file, for a column of text().
+  /// Converts a column of text() to a column in the file.
   [[nodiscard]] std::size_t in_file(std::size_t column) const { return columns_.empty() ? column : columns_[column - 1].in_file; }
-  /// The same with a tab stop every 8 columns.
+  /// Like in_file(), but with a tab stop every 8 columns.
   [[nodiscard]] std::size_t on_screen(std::size_t column) const { return columns_.empty() ? column : columns_[column - 1].on_screen; }
   [[nodiscard]] bool has_markup() const { return markup_; }
   [[nodiscard]] bool has_latex() const { return latex_; }
@@ -30,7 +30,7 @@ class BareLine {
   };
   std::string_view line_;
   std::string text_;
-  std::vector<Column> columns_;  // one more than characters; empty if the line needs no change
+  std::vector<Column> columns_;  // one per character, plus one for the end; empty if the line needs no change
   bool markup_ = false;
   bool latex_ = false;
 };
@@ -40,20 +40,21 @@ class BareLine {
 [[nodiscard]] char32_t next_character(const Cursor& cursor);
 /// The text between two positions in one line.
 [[nodiscard]] std::string_view text_between(const Cursor& begin, const Cursor& end);
-/// Goes over the first of these texts that stands at the cursor.
+/// Consumes the first of these texts that appears at the cursor. Returns false if none does.
 bool take_any(Cursor& cursor, std::initializer_list<std::string_view> texts);
-/// The same for whole words, in any case.
+/// Like take_any(), but matches whole words and ignores case.
 bool take_word(Cursor& cursor, std::initializer_list<std::string_view> words);
-/// Goes over an arrow to the right, such as "->", "==>" or "→".
+/// Consumes a right arrow, such as "->", "==>" or "→".
 bool take_arrow(Cursor& cursor);
-/// Goes over the characters that lines are drawn with, such as "-", "_" and "─". Returns their number.
+/// Consumes line-drawing characters, such as "-", "_" and "─". Returns their number.
 std::size_t take_rule(Cursor& cursor);
 /// Skips a solid, dashed or dotted line with its arrowhead, such as "----", "- - -", "...." or "──▶". Returns its length in columns.
 std::size_t take_line(Cursor& cursor);
-/// Goes over a vertical line.
+/// Consumes a vertical bar, such as "|".
 bool take_pipe(Cursor& cursor);
 
-/// True for the dashes, arrows, ticks and box-drawing characters beyond ASCII. A bare word could otherwise hold them.
+/// True for non-ASCII dashes, arrows, check marks and box-drawing characters. The parser needs this function so that it does not treat them
+/// as letters.
 [[nodiscard]] constexpr bool is_drawn(char32_t c) {
   return (c >= 0x2010 && c <= 0x2015) || c == 0x2212 || (c >= 0x2190 && c <= 0x21FF) || (c >= 0x2500 && c <= 0x257F) ||
          (c >= 0x27F5 && c <= 0x27FC) || (c >= 0x2794 && c <= 0x27BF) || (c >= U'✓' && c <= U'✘') || c == U'▶' || c == U'►' || c == U'…' ||
@@ -62,7 +63,7 @@ bool take_pipe(Cursor& cursor);
 
 /// True for a word that labels a time axis: "time", "t", "t3", "step", a number.
 [[nodiscard]] bool is_axis_word(std::string_view word);
-/// True for a line that only decorates a diagram: a rule, a time axis or a code fence.
+/// True for a line that only decorates a diagram: a horizontal rule, a time axis or a code fence.
 [[nodiscard]] bool is_decoration(std::string_view line);
 
 }  // namespace clio::lecture

@@ -10,56 +10,59 @@
 
 namespace clio::lecture {
 
-/// A value as it was written. Which of them mean the initial value is decided when the whole diagram is known.
+/// A value as it was written. Whether it denotes the initial value is decided after the whole diagram has been read.
 struct SpelledValue {
   enum class Form : std::uint8_t { absent, literal, dash, nil };  ///< nil: null, or a word such as NIL without quotes
   Form form = Form::absent;
   Value value;
-  bool bare = false;  ///< in a step: a word without quotes
+  bool bare = false;  ///< the value is an unquoted word in a list of steps (step_lines.hpp)
 };
 
-/// One operation as it was written, without its outcome and its interval.
+/// One operation as it was written, without its status and its times.
 struct SpelledOperation {
   Kind kind = Kind::read;
   Value key;
   SpelledValue value, expected;
   bool success = true;
   bool final = false;
-  bool open = false;      ///< a read of a program that has no answer
-  bool keyless = false;   ///< write(1): the parentheses hold the value
-  bool plain = true;      ///< in the spelling that Clio writes
-  bool spaced = false;    ///< write x 1
+  bool open = false;      ///< a read whose result is left open, as in the input of `clio outcomes`
+  bool keyless = false;   ///< the parentheses contain a value instead of a key, as in write(1)
+  bool plain = true;      ///< uses the notation that Clio writes
+  bool spaced = false;    ///< has spaces instead of parentheses, as in write x 1
   std::string subscript;  ///< the 1 of w1(x)
   OperationPlace::Columns columns, value_columns;
-  std::optional<Cursor> typography;  ///< where a value begins with a typographic dash or quote; valid while its line is read
+  /// If a value starts with a typographic dash or quote, the position of that character. Valid only while the current line is being parsed.
+  std::optional<Cursor> typography;
 };
 
-/// What an operation's surroundings say about it.
+/// The context that affects how an operation is parsed.
 struct SpellingContext {
   Object object = Object::register_;
-  bool program = false;         ///< reads may lack their answers
-  bool in_transaction = false;  ///< a read may lack its result, if the transaction turns out to be unknown or failed
-  bool on_rule = false;         ///< it stands on a drawn line, so a dash behind it is no operand
-  bool keyless_words = false;   ///< the word in write(a) is a value, as it always is in enq(a) and push(a)
+  bool program = false;         ///< reads may omit their results, as in the input of `clio outcomes`
+  bool in_transaction = false;  ///< inside a transaction, where a read needs no result if the status is unknown or fail
+  bool on_rule = false;         ///< the operation is drawn on a horizontal line, so a dash after it is not an operand
+  bool keyless_words = false;   ///< the a in write(a) is a value, not a key; in enq(a) and push(a) it is always a value
 };
 
-/// The operation that a word such as "put" names, in any object.
+/// Returns the kind of operation that a word such as "put" stands for in any object type (register, queue and so on).
 [[nodiscard]] std::optional<Kind> kind_of_word(std::string_view word);
-/// The operation of this object that a letter or a word names.
+/// Returns the kind of operation that a letter or a word stands for in this object type.
 [[nodiscard]] std::optional<Kind> kind_spelled(std::string_view name, Object object);
-/// True for the word "empty" as the result of a dequeue or pop. Like NIL, it means that nothing was found, unless somebody inserts it.
+/// True if `result` is the word "empty" and `kind` is a dequeue or pop. Like NIL, the word means that nothing was found, unless some
+/// operation inserts "empty" as a value.
 [[nodiscard]] bool says_empty(Kind kind, const Value& result);
-/// Goes over an answer that only says that an update is done, such as OK or "".
+/// Consumes a response that only acknowledges an update, such as OK or "".
 bool take_acknowledgement(Cursor& cursor);
-/// The end of a message that names the object that judges what such an update returns. Empty if there is none.
+/// For an update that returns a value, such as an add that returns the sum, returns a hint to append to the error message. The hint names
+/// the Lua object shipped with Clio that checks such results, and is empty if there is no such object.
 [[nodiscard]] std::string advice_on_answer(Kind kind);
 
-/// True if an operation of the object begins at the cursor.
+/// True if an operation of this object type begins at the cursor.
 [[nodiscard]] bool starts_operation(Cursor cursor, Object object);
-/// The object of an operation whose name only one object has, such as enq or pop.
+/// If only one object type has the operation at the cursor, returns that type. For example, enq implies a queue, and pop a stack.
 [[nodiscard]] std::optional<Object> object_implied(Cursor cursor);
 
-/// Reads an operation in any spelling. On an error the cursor stands at the mistake.
+/// Reads an operation in any spelling. After an error, the cursor points at the mistake.
 [[nodiscard]] Result<SpelledOperation, std::string> read_operation(Cursor& cursor, const SpellingContext& context);
 
 }  // namespace clio::lecture

@@ -9,17 +9,19 @@
 
 namespace clio::lecture {
 
-/// True if the text looks like steps from top to bottom: most lines begin with a client and an operation, and none is shifted in time.
+/// True if the text looks like a top-to-bottom list of steps rather than a diagram. In such a list, most lines begin with a client and an
+/// operation. If the steps are not numbered and their indentation shows time, the text is a diagram.
 [[nodiscard]] bool lists_steps(std::string_view text);
 
-/// Reads the steps of a bug report, such as "1. Client A: put x 1 -> OK", into a diagram. The time of a step is its line.
+/// Reads the steps of a bug report, such as "1. Client A: put x 1 -> OK", into a diagram. A step's line number serves as its time.
 class StepLines {
  public:
   StepLines(Diagram& diagram, const Header& header) : diagram_(diagram), header_(header) {}
 
-  /// Returns what is wrong with the line, or an empty string. Precondition: valid UTF-8.
+  /// Adds one step. Returns an error message, or an empty string on success. Precondition: the line is valid UTF-8.
   [[nodiscard]] std::string add(std::string_view line, std::size_t number);
-  /// Chooses the object unless it is fixed. Returns the errors that only all steps together show.
+  /// Infers the object type from the steps, unless the type is already set. Returns the errors that can only be detected once all steps are
+  /// known.
   [[nodiscard]] std::vector<InputError> finish();
 
  private:
@@ -28,7 +30,7 @@ class StepLines {
   Diagram& diagram_;
   const Header& header_;
   std::int64_t last_number_ = -1;
-  bool all_dotted_ = true;  ///< every step has the form x.write(4): one name, and no other client or key
+  bool all_dotted_ = true;  ///< every step has the form x.write(4), so x may be either the client or the key
 };
 
 }  // namespace clio::lecture

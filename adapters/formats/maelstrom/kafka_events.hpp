@@ -12,8 +12,8 @@ namespace clio::jepsen {
 /// True if the events are those of the kafka workload.
 [[nodiscard]] bool is_kafka_log(const Log& log, std::string_view text, edn::Syntax syntax);
 
-/// The events as operations on the shipped object `kafka`, one for each invocation. Events have further members, such as :offsets, only
-/// if they were read with that object in the options.
+/// Converts the events to operations on `kafka`, a Lua object that ships with Clio. Each invocation becomes one operation. Additional
+/// fields such as :offsets are available only if ReadOptions::object was `kafka` when the events were read.
 [[nodiscard]] HistoryOrErrors kafka_history(Log log, std::string_view text, edn::Syntax syntax, Dialect dialect,
                                             const ReadOptions& options);
 

@@ -12,16 +12,17 @@
 
 namespace clio::native {
 
-/// Reads lines of a history whose object a user wrote: any operation that it has, with any members. What is no time, status or answer
-/// is what was asked; `node` only if the object may read it. An answer stands in `result`; of read, dequeue and pop also in `value`, of
-/// contains and cas in `success`, as with built-in objects.
+/// Reads lines of Clio's native format for a user-defined object, which may have any operations and fields. Every field other than the
+/// times, the status and the result is an argument. `node` is an argument only if the object's script may read it. The operation's result
+/// is in the field `result`. As with built-in objects, the result may instead be in `value` for read, dequeue and pop, and in `success` for
+/// contains and cas.
 class CallLineReader {
  public:
   explicit CallLineReader(std::shared_ptr<const UserObject> object);
 
-  /// Appends to `errors` all that is wrong; where it does, `line` holds rubbish.
+  /// Parses one line and appends all problems to `errors`. After an error, the contents of `line` are unspecified.
   void read(const Json& json, HistoryBuilder& builder, Line& line, std::vector<std::string>& errors);
-  /// The same for an ordinary line of one operation, several times as fast. False where the line is left to read().
+  /// A fast path for an ordinary line with one operation, several times as fast as read(). Returns false if read() must handle the line.
   [[nodiscard]] bool read_fast(std::string_view text, HistoryBuilder& builder, Line& line);
 
  private:
@@ -29,11 +30,11 @@ class CallLineReader {
                  std::vector<std::string>& errors);
 
   bool reads_node_;
-  std::vector<std::string_view> hidden_;  ///< members that the script reads, but that belong to the format
+  std::vector<std::string_view> hidden_;  ///< fields that the script reads, but that are reserved by the format
   CallRows rows_;
 };
 
-/// The object's operations on a history that was read as one of a built-in object: the same words, keys and values.
+/// Converts a history of a built-in object to a history of the user-defined `object`, with the same operation names, keys and values.
 [[nodiscard]] HistoryOrErrors as_calls(const History& history, const std::shared_ptr<const UserObject>& object);
 
 }  // namespace clio::native

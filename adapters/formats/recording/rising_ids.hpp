@@ -8,18 +8,18 @@
 
 namespace clio::recording {
 
-/// An entry for each of several integer ids that rise, as recorders count them. Where few ids are left out an entry is found in one step,
-/// else by halving. Pointers to entries are valid until the next add().
+/// A map for integer ids that are added in increasing order, as recorders generate them. A lookup is O(1) if the ids from the wanted one to
+/// the newest are consecutive, and otherwise uses binary search. Pointers to entries are valid until the next add().
 template <class Entry>
 class RisingIds {
  public:
-  /// Null where the id is not above all others.
+  /// Returns the new entry, or null if the id is not greater than all earlier ids.
   Entry* add(std::int64_t id, Entry entry) {
     if (!known_.empty() && id <= known_.back().id) return nullptr;
     return &known_.emplace_back(Known{id, std::move(entry)}).entry;
   }
 
-  /// Null where it was not added.
+  /// Returns null if the id was not added.
   [[nodiscard]] Entry* find(std::int64_t id) {
     if (known_.empty() || id > known_.back().id) return nullptr;
     const std::uint64_t behind = static_cast<std::uint64_t>(known_.back().id) - static_cast<std::uint64_t>(id);

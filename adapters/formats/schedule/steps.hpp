@@ -9,7 +9,7 @@
 
 namespace clio::schedule {
 
-/// One step as it was written. Borrows the line.
+/// One step of a textbook schedule, such as r1[x=8] or c1. `key` points into the parsed line.
 struct Step {
   enum class Does : std::uint8_t { read, write, erase, begin, commit, abort };
   Does does = Does::read;
@@ -22,19 +22,20 @@ struct Step {
   [[nodiscard]] bool ends() const { return does == Does::commit || does == Does::abort; }
 };
 
-/// A number, null, or a word. Nothing for anything else, such as x+1.
+/// Parses a number, null, or a word. Returns nullopt for anything else, such as x+1.
 [[nodiscard]] std::optional<Value> value_of_word(std::string_view word);
 
-/// Skips what may stand before a step, and says whether one follows.
+/// Skips the separators before a step. Returns true if more text follows, other than a comment.
 [[nodiscard]] bool has_further_step(LineCursor& cursor);
 
-/// Takes a label such as "H1:" or "(a)", unless it is the transaction of a step such as "T1:R(x)".
+/// Consumes a label such as "H1:" or "(a)". The "T1:" in "T1:R(x)" is part of the step, and is not consumed.
 bool take_label(LineCursor& cursor);
 
-/// Takes what a step does and its transaction, but not its key. Stays where there is no step.
+/// Parses the action and the transaction number of a step (the r1 of r1[x]), but not its key. Leaves the cursor unchanged if there is no
+/// step.
 [[nodiscard]] std::optional<Step> take_head(LineCursor& cursor);
 
-/// Takes a whole step, or says what is wrong with it.
+/// Parses a whole step, or returns an error message.
 [[nodiscard]] Result<Step, std::string> take_step(LineCursor& cursor);
 
 }  // namespace clio::schedule

@@ -11,26 +11,28 @@
 
 namespace clio::along_times {
 
-/// When a transaction probably took effect. Time is counted in *updates*: ok transactions that do more than observe.
+/// The interval in which a transaction probably took effect. Time is counted in *updates*, which are the ok transactions that are not
+/// read-only.
 struct Window {
-  std::int32_t early = 0;  ///< so many updates probably came before it
-  std::int32_t late = 0;   ///< and probably no more than so many
-  bool expected = false;   ///< of an unknown transaction: it probably took effect
+  std::int32_t early = 0;  ///< probably at least this many updates came before it
+  std::int32_t late = 0;   ///< probably at most this many updates came before it
+  bool expected = false;   ///< true if the outcome is unknown, but the transaction probably took effect
 };
 
-/// A guess of when the transactions of OrderUnits took effect. A wrong one costs time, and never changes a verdict.
+/// A guess of when the transactions of OrderUnits took effect. A wrong guess slows the search down, but never changes a verdict.
 struct Timetable {
   std::vector<Window> units, optionals;
 };
 
-/// What a timetable is made from, the most precise first.
+/// The kinds of information from which a timetable can be built, from most to least precise.
 enum class Hint : std::uint8_t {
   versions,       ///< the versions that the store reported
-  linearization,  ///< a linearization of the updates alone, where they have answers: dequeues tell the order of the enqueues
-  times,          ///< calls and returns; without them the order of the file
+  linearization,  ///< a linearization of the updates alone; useful if updates return results, as dequeues do
+  times,          ///< call and return times, or the order of the file if there are none
 };
 
-/// Nothing where the history does not give the hint. It always gives Hint::times. Cost: O(n log n); `effort` bounds a linearization.
+/// Returns `nullopt` if the history does not provide the hint. Hint::times is always available. Cost: O(n log n); `effort` limits the
+/// search for a linearization.
 [[nodiscard]] std::optional<Timetable> timetable(const BaseRelations& relations, const OrderUnits& units, Hint hint, Effort effort,
                                                  Budget& budget);
 

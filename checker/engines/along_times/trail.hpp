@@ -8,11 +8,12 @@
 
 namespace clio::along_times {
 
-/// Many versions of one large array of numbers that differ in a few slots, kept as a tree of changes. One version is loaded at a time, and
-/// may be changed on trial. Loading costs the changes between two versions, whatever the size of the array.
+/// Stores many versions of one large array of numbers. The versions differ in only a few slots, so they are stored as a tree of changes.
+/// One version is loaded at a time, and may be changed tentatively (a *trial*). The cost of switching versions depends only on the number
+/// of changes between them.
 class Trail {
  public:
-  using Version = std::uint32_t;  ///< 0 is the array that the trail begins with
+  using Version = std::uint32_t;  ///< version 0 is the initial array
   struct Change {
     std::uint32_t slot, before, after;
   };
@@ -21,15 +22,15 @@ class Trail {
 
   [[nodiscard]] std::uint32_t operator[](std::uint32_t slot) const { return slots_[slot]; }
 
-  /// Changes the loaded version on trial.
+  /// Changes the loaded version tentatively.
   void set(std::uint32_t slot, std::uint32_t value) { trial_.push_back({slot, std::exchange(slots_[slot], value), value}); }
   [[nodiscard]] std::span<const Change> trial() const { return trial_; }
-  /// Takes back all changes on trial but the first `kept`.
+  /// Undoes all tentative changes except the first `kept`.
   void undo_to(std::size_t kept) {
     for (; trial_.size() > kept; trial_.pop_back()) slots_[trial_.back().slot] = trial_.back().before;
   }
 
-  /// The version that `changes` make of another one.
+  /// Returns the version that results from applying `changes` to `version`.
   [[nodiscard]] Version extend(Version version, std::span<const Change> changes) {
     for (const Change& change : changes) {
       nodes_.push_back({change, version});
@@ -37,12 +38,12 @@ class Trail {
     }
     return version;
   }
-  /// Ends the trial and loads a version. Answers how many changes that took.
+  /// Undoes the tentative changes and loads `version`. Returns the number of changes between the two versions.
   std::size_t load(Version version) {
     undo_to(0);
     std::size_t undone = 0;
     redo_.clear();
-    for (Version to = version; loaded_ != to;) {  // a version is younger than its parent
+    for (Version to = version; loaded_ != to;) {  // a version is newer than its parent
       if (loaded_ > to) {
         slots_[nodes_[loaded_].change.slot] = nodes_[loaded_].change.before;
         loaded_ = nodes_[loaded_].parent;
@@ -55,30 +56,30 @@ class Trail {
     loaded_ = version;
     return undone + redo_.size();
   }
-  /// Loads a version and forgets all younger ones.
+  /// Loads `version` and discards all newer versions.
   void go_back_to(Version version) {
     load(version);
     nodes_.resize(version + 1);
   }
-  /// Loads a version, makes it version 0 and forgets all others.
+  /// Loads `version`, makes it version 0 and discards all other versions.
   void begin_with(Version version) {
     load(version);
     nodes_.resize(1);
     loaded_ = 0;
   }
-  /// The youngest version on the way to `version` that is no younger than `limit`.
+  /// Returns the nearest ancestor of `version` that is not newer than `limit`. That may be `version` itself.
   [[nodiscard]] Version ancestor(Version version, Version limit) const {
     while (version > limit) version = nodes_[version].parent;
     return version;
   }
-  /// Calls visit(change) for each change that made the version, the last one first.
+  /// Calls visit(change) for each change that led to `version`, the last change first.
   template <class Visit>
   void each_change(Version version, Visit visit) const {
     for (; version != 0; version = nodes_[version].parent) visit(nodes_[version].change);
   }
 
   [[nodiscard]] Version newest() const { return static_cast<Version>(nodes_.size() - 1); }
-  /// With the room that the next growth of the tree takes.
+  /// The memory used, including the space that the tree needs when it next grows.
   [[nodiscard]] std::size_t bytes() const { return 2 * nodes_.capacity() * sizeof(Node) + slots_.capacity() * sizeof(std::uint32_t); }
 
  private:

@@ -9,18 +9,19 @@
 
 namespace clio::causal {
 
-/// How the replicas of a simulated store apply the writes of others.
+/// The order in which the replicas of a simulated store apply each other's writes. Each value corresponds to the model in parentheses.
 enum class Replication : std::uint8_t {
-  fifo,              ///< in the order of each session, and the write that arrives last wins: pram
-  causal,            ///< in causal order, and the write that arrives last wins: causal
-  last_writer_wins,  ///< in causal order, and the write that was made last wins: causal-convergent
+  fifo,              ///< session order; the write that arrives last wins (pram)
+  causal,            ///< causal order; the write that arrives last wins (causal)
+  last_writer_wins,  ///< causal order; the write that was issued last wins (causal-convergent)
 };
 
-/// Looks for a write that fits `read` among the latest operations that its replica has applied, and for another order of these in which
-/// that write is the last of its key. The new order keeps what `replication` demands, and the replica's earlier reads keep their sources.
+/// Tries to explain `read` by reordering `arrivals`, the operations that its replica has applied most recently. In the new order, the last
+/// write of the read's key has the value that the read returned. The new order obeys `replication`, and the replica's earlier reads keep
+/// their sources.
 ///
-/// `arrivals` and the result list the latest operation first. The result replaces as many arrivals as it has; it is empty if no order was
-/// found. The work done is added to `steps`. Precondition: the write that arrives last wins.
+/// `arrivals` and the result list the latest operation first. A result of length n replaces the first n arrivals; it is empty if no order
+/// was found. The work done is added to `steps`. Precondition: `replication` is not `last_writer_wins`.
 [[nodiscard]] std::vector<OpId> reorder_arrivals(const Candidates& candidates, Replication replication, const Sources& sources, OpId read,
                                                  std::span<const OpId> arrivals, std::size_t& steps);
 

@@ -5,8 +5,9 @@
 
 namespace clio::causal {
 
-/// Tries a few choices of sources: the likeliest ones, then those of simulated stores (lazy_store.hpp). The model's theory judges each.
-/// The answer is satisfied or unknown. Precondition: every ok read has a candidate.
+/// Guesses the source of every read, which is the write whose value it returned, and checks the guess against the model. It first tries the
+/// likeliest sources, and then the sources that simulated stores produce (lazy_store.hpp). Returns satisfied or unknown. Precondition:
+/// every ok read has a possible source.
 [[nodiscard]] Finding guess_sources(const Candidates& candidates, const CertainSources& certain, const Model& model, Budget& budget);
 
 }  // namespace clio::causal

@@ -8,9 +8,9 @@
 
 namespace clio::causal {
 
-/// Simulates a store that delivers as few writes as it can, and returns the writes that its reads returned. They are a guess that a theory
-/// has to judge. Returns nothing if the simulation gave up.
-/// `likeliest` holds a candidate for every read that has one. Cost: O(n log n) time and O(n) memory.
+/// Guesses the source of each read by simulating a store that replicates as few writes as possible. The caller must check the guess against
+/// the model. Returns `nullopt` if the simulation gave up.
+/// `likeliest` must assign a source to every read that has a possible source. Cost: O(n log n) time and O(n) memory.
 [[nodiscard]] std::optional<Sources> sources_of_lazy_store(const Candidates& candidates, Replication replication, const Sources& likeliest,
                                                            Budget& budget);
 

@@ -13,49 +13,51 @@
 
 namespace clio::causal {
 
-/// The state of a simulated store in which every session has its own replica. A replica receives a write only if its session reads that
-/// write or one that depends on it. `undo` can take back every change. Lifetime: borrows `candidates` and `undo`.
+/// The state of a simulated store in which every session has its own replica. A replica receives a write only when its session reads that
+/// write, or reads another write that depends on it. Every change is recorded in `undo`. Lifetime: borrows `candidates` and `undo`.
 class Replicas {
  public:
-  /// An operation keeps its entry of `sources` until it runs.
+  /// `sources` gives each operation an initial source, which execute() overwrites.
   Replicas(const Candidates& candidates, Replication replication, Sources sources, UndoLog& undo);
 
-  /// Runs an operation at its session's replica, which first receives `source`.
+  /// Delivers the write `source` to the replica of the operation's session, and then runs the operation there.
   void execute(OpId op, OpId source);
-  /// Tries to make the read's replica hold another write that fits, by reordering what it has received (arrivals.hpp).
+  /// Tries to reorder the writes that the read's replica has received, so that the last write matches the read (see arrivals.hpp).
   [[nodiscard]] bool reorder_for(OpId read);
 
-  /// The write of the operation's key that its replica holds, or kInitialValue.
+  /// Returns the current write of the operation's key at the operation's replica, or kInitialValue.
   [[nodiscard]] OpId held_for(OpId op) { return held(history_.process(op), history_.key(op)); }
-  /// Whether the write would replace that of its key if it arrived at the replica now.
+  /// True if `write` would replace the current write of its key if it arrived at the replica now.
   [[nodiscard]] bool wins(ProcessId replica, OpId write);
-  /// The writes that have run and may fit the read, oldest first, from the first one that would win at its replica.
+  /// Returns the executed writes that may match the read, oldest first. The list starts at the first write for which wins() is true at the
+  /// read's replica.
   [[nodiscard]] std::span<const OpId> writes_for(OpId read);
-  /// An operation that ran later has a greater stamp.
+  /// Returns the operation's logical timestamp, which is greater for operations that ran later.
   [[nodiscard]] std::uint32_t stamp(OpId op) const { return op == kInitialValue ? 0 : stamp_[index(op)]; }
-  /// The stamp of the write that the operation's recorded node last showed for its key; 0 if there is none.
+  /// Looks up the server node that handled `op` in the recorded history, and returns the stamp of the write that this node last returned
+  /// for the key of `op`. Returns 0 if there is no such write.
   [[nodiscard]] std::uint32_t stamp_at_node(OpId op);
 
   [[nodiscard]] const Sources& sources() const { return sources_; }
   [[nodiscard]] std::size_t steps() const { return steps_; }
-  /// The size of the tables that grow with the steps.
+  /// The memory used by the tables that grow with the number of steps.
   [[nodiscard]] std::size_t bytes() const { return 48 * entries_.size() + (32 + sizeof(Recent)) * recent_.size(); }
 
  private:
-  /// What a replica remembers. Every entry is 0 at first.
+  /// The tables of a replica's state. Every entry is initially 0.
   enum class Table : std::uint8_t {
-    held,     ///< by key: the write that the replica holds, plus 1
-    prefix,   ///< by session: how many of its operations have arrived, unknown ones apart
-    unknown,  ///< by unknown write: whether it has arrived
-    cursor,   ///< by log: all writes before this place have arrived
-    node,     ///< of a recorded node, by key: the stamp of the write that it last showed
+    held,     ///< by key: the replica's current write, plus 1
+    prefix,   ///< by session: how many of its operations have arrived, excluding those of unknown outcome
+    unknown,  ///< by write of unknown outcome: whether it has arrived
+    cursor,   ///< by log: all writes before this position have arrived
+    node,     ///< by key, for a recorded node: the stamp of the write that the node last returned
   };
-  /// The operations that a replica has applied last.
+  /// The operations that a replica has applied most recently.
   struct Recent {
     std::array<std::uint32_t, 256> ring{};
-    std::uint32_t count = 0;  ///< of all that it has applied
+    std::uint32_t count = 0;  ///< the total number of operations that the replica has applied
   };
-  /// The writes of one value or of one key that have run, oldest first. Entries from `size` on were undone.
+  /// The executed writes of one value or of one key, oldest first. Entries at index `size` and above were undone.
   struct Log {
     std::vector<OpId> writes;
     std::uint32_t size = 0;
@@ -82,7 +84,7 @@ class Replicas {
   std::vector<std::uint32_t> stamp_;  // by operation
   std::uint32_t stamps_ = 0;
   std::size_t steps_ = 0;
-  std::vector<Log> logs_;  // by cell, then by key
+  std::vector<Log> logs_;  // one log for each (key, value) pair, followed by one log for each key
   std::unordered_map<std::uint64_t, std::uint32_t> entries_;
   std::unordered_map<ProcessId, Recent> recent_;
 };

@@ -9,7 +9,8 @@
 
 namespace clio::causal {
 
-/// What an event has in its past, where that is little of the whole: it costs what is found, not what there is. Lifetime: borrows `events`.
+/// Collects the causal past of an event, for histories in which that past is small. The cost depends on the number of events found, not on
+/// the size of the history. Lifetime: borrows `events`.
 ///
 ///     Seen seen(events);
 ///     if (seen.add(read, Seen::kWhole, 1000)) use(seen.stretches());
@@ -20,11 +21,12 @@ class Seen {
   explicit Seen(const Events& events);
 
   void forget();
-  /// Adds an event and its past: what precedes it in its session, what these events read from, and so on, `depth` reads away at the most.
-  /// False where more than `most` events are seen; then some are missing.
+  /// Adds an event and its causal past: the earlier events of its session, the writes that those events read, and so on. It follows at most
+  /// `depth` reads-from edges in a row. Returns false, leaving the past incomplete, if it has collected more than `most` events.
   bool add(Event e, std::uint32_t depth, std::size_t most);
 
-  /// Events of a session, or one side event, in the order in which they were found.
+  /// A range of consecutive events of one session, or a single side event, which precedes no other event of its session (see events.hpp).
+  /// stretches() lists them in the order in which they were found.
   struct Stretch {
     Event from, to;
     std::uint32_t depth;
@@ -32,8 +34,8 @@ class Seen {
   [[nodiscard]] const std::vector<Stretch>& stretches() const { return stretches_; }
   [[nodiscard]] std::size_t size() const { return size_; }
 
-  /// These events with sessions and keys numbered anew; `session`, of which some are seen, becomes the number of that session. Reads from
-  /// what is not seen are undecided.
+  /// Returns the collected events, with sessions and keys renumbered, and sets `session` to its new number. If a read's source was not
+  /// collected, that source is set to kUndecided. Precondition: some events of `session` were collected.
   [[nodiscard]] Events events(std::uint32_t& session);
 
  private:
@@ -42,13 +44,13 @@ class Seen {
   void enter(Event e, std::uint32_t depth);
 
   const Events* events_;
-  std::vector<Event> end_;                  // by session: the end of what is seen, or kNothing
-  std::vector<std::uint32_t> side_number_;  // by side event: kNothing, or its place in sides_ once they are numbered
-  std::vector<std::uint32_t> sessions_;     // that are seen
+  std::vector<Event> end_;                  // by session: the end of its collected events, or kNothing
+  std::vector<std::uint32_t> side_number_;  // by side event: its index in sides_ after numbering, or kNothing
+  std::vector<std::uint32_t> sessions_;     // the sessions with collected events
   std::vector<Event> sides_;
   std::vector<Stretch> stretches_;
   std::size_t explored_ = 0, size_ = 0;
-  std::vector<std::uint32_t> key_number_;  // by key; made when events() is called first
+  std::vector<std::uint32_t> key_number_;  // by key; allocated by the first call to events()
 };
 
 }  // namespace clio::causal

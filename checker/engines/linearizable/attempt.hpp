@@ -5,8 +5,8 @@
 
 namespace clio {
 
-/// Like decide_linearizable(), but answers unknown after a number of steps that is linear in the history. A brief attempt suffices for
-/// the polynomial methods and for a search that seldom backtracks. The answer does not depend on the threads.
+/// Like decide_linearizable(), but gives up and returns unknown after a number of steps that is linear in the history's size. Effort::brief
+/// is enough for the polynomial methods and for a search that rarely backtracks. The result does not depend on the number of threads.
 [[nodiscard]] Finding attempt_linearizable(const BaseRelations& relations, Budget& budget, Effort effort);
 
 }  // namespace clio

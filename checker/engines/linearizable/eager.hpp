@@ -16,23 +16,26 @@
 
 namespace clio::linearizable {
 
-/// A search that lets one operation after the other take effect, and asks the object as little as it can. Complete, but it gives up where
-/// it would take most of the memory that is left. At most 64 * kWords items open at once. The rules are in eager.cpp.
+/// A search for a linearization that applies one operation at a time and calls the object's specification as rarely as possible. It is
+/// complete, but gives up if it would use most of the remaining memory. At most 64 * kWords operations may be in progress at once.
+/// A *layer* is the moment just before an operation *leaves* the search, usually because it returns. Each operation in progress occupies a
+/// *slot* (see timeline.hpp). eager.cpp describes the rules of the search.
 template <std::size_t kWords>
 class Eager {
  public:
   Eager(const ObjectProblem& problem, const Timeline& times, Budget& budget);
 
-  /// Goes on for about so many steps of the object.
+  /// Continues the search for about `steps` steps. A step is one call of the object's specification.
   Search run(std::uint64_t steps);
-  /// Goes on for so many steps, and some more for each layer that it passes. Gives up where it holds more than `bytes`.
+  /// Continues the search until it has taken `steps` steps in total, plus a few extra steps for each layer that it has reached. Gives up if
+  /// the search uses more than `bytes` of memory.
   Search run_within(std::uint64_t steps, std::size_t bytes);
-  /// Then it has freed its memory, and stays paused.
+  /// True if the search gave up and freed its memory. From then on, run() returns Search::paused.
   [[nodiscard]] bool gave_up() const { return given_up_; }
 
-  /// The last that any configuration has entered.
+  /// The furthest layer that the search has reached.
   [[nodiscard]] std::uint32_t last_layer() const { return last_layer_; }
-  /// Precondition: found.
+  /// Returns the linearization that was found. Precondition: the search returned Search::found.
   [[nodiscard]] std::vector<Chosen> choices() const;
 
  private:
@@ -40,26 +43,27 @@ class Eager {
   static constexpr std::uint32_t kNothing = ~std::uint32_t{0};
 
   struct Config {
-    Slots needs;  ///< open: what must still take effect
-    Slots used;   ///< open: what has changed the state
-    Slots spent;  ///< unknown operations that have
+    Slots needs;  ///< the operations in progress that must still take effect
+    Slots used;   ///< the operations in progress that have changed the state
+    Slots spent;  ///< the operations of unknown outcome that have changed the state
     StateId state{};
     std::uint32_t layer = 0;
   };
   struct Node {
     Config config;
-    std::uint32_t parent, item;  ///< how it was reached; without an item, by leaving a layer
-    std::uint32_t alike_before;  ///< the last node with the same layer, state and `used`
-    std::uint32_t below;         ///< the next one of its layer that has moves left
-    std::uint32_t move = 0;      ///< the next to try; kNothing: none
+    std::uint32_t parent, item;  ///< the previous node and the item applied; `item` is kNothing for a move to the next layer
+    std::uint32_t alike_before;  ///< the previous node with the same layer, state and `used`
+    std::uint32_t below;         ///< the next node of the same layer that has moves left
+    std::uint32_t move = 0;      ///< the next move to try, or kNothing
   };
   struct Open {
     std::uint32_t item, slot;
   };
-  /// Where its certain operations stand in open_, by settling: first those that only observe.
+  /// The range in open_ of a layer's operations with a known outcome. Read-only operations come first, then updates. Each group is sorted
+  /// by the layer at which its operations leave.
   struct Layer {
     std::size_t observers, changers, end;
-    std::uint32_t unknown;             ///< how many of unknown_ are called
+    std::uint32_t unknown;             ///< the number of operations in unknown_ that have been called
     std::uint32_t waiting = kNothing;  ///< the last node that has moves left
   };
 
@@ -88,13 +92,15 @@ class Eager {
   std::unique_ptr<ObjectSpace> space_;
   const Growth growth_;
   bool guessing_, given_up_ = false;
-  std::vector<std::uint32_t> rank_;  // by item: the layer at which it leaves; of an unknown one the last alike one before it
+  // By item: the layer at which the item leaves. For an item of unknown outcome, the entry is instead the slot of the previous equivalent
+  // item.
+  std::vector<std::uint32_t> rank_;
   std::vector<Open> open_, unknown_;
-  std::vector<Layer> layers_;  // as far as they were entered
+  std::vector<Layer> layers_;  // the layers entered so far
   std::vector<Node> nodes_;
-  std::vector<std::uint32_t> table_;    // of the last alike nodes
-  std::vector<std::uint32_t> put_off_;  // nodes that are ahead
-  std::uint32_t first_ = 0, last_ = 0;  // layers: no others have nodes that wait
+  std::vector<std::uint32_t> table_;    // hash table of the last node for each layer, state and `used`
+  std::vector<std::uint32_t> put_off_;  // nodes postponed because their state has outgrown a later result (growth.hpp)
+  std::uint32_t first_ = 0, last_ = 0;  // the range of layers that may have waiting nodes
   std::uint32_t last_layer_ = 0, found_ = kNothing;
   std::uint64_t steps_ = 0, advanced_at_ = 0, accounted_at_ = 0, turns_ = 0;
 };

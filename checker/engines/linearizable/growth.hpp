@@ -10,22 +10,24 @@
 
 namespace clio::linearizable {
 
-/// Whether the answers of a user's object grow, as sums, offsets, revisions and logs do: seen in the answers to what is asked most, or in a
-/// member that all answers have. A state that is past an answer still to come then leads nowhere. That is a guess, good for the order in
-/// which a search looks at states.
+/// Detects whether the results of a user-defined object grow over time, as sums, offsets, revisions and logs do. It examines the results of
+/// the most frequent request, and compares either the whole results or one field that they all have. If the results grow, a search state is
+/// probably a dead end once the object has grown past the result of a later operation. This guess only changes the order in which a search
+/// visits states.
 class Growth {
  public:
   static constexpr std::uint32_t kNoItem = ~std::uint32_t{0};
 
-  /// O(n).
+  /// Cost: O(n).
   Growth(const ObjectProblem& problem, const Timeline& times);
 
   [[nodiscard]] bool seen() const { return !heights_.empty(); }
-  /// Of answers: the one that grows; empty: they do as a whole.
+  /// The field of the results that grows. Empty if the results grow as a whole.
   [[nodiscard]] std::string_view member() const { return member_; }
-  /// Of the items called from position `called` on, the one with the lowest answer; kNoItem if none asks. Precondition: seen().
+  /// Skips the first `called` items (operations) in call order, and returns the remaining item with the lowest result. Returns kNoItem if
+  /// no remaining item has a result of the kind that grows. Precondition: seen().
   [[nodiscard]] std::uint32_t lowest_from(std::uint32_t called) const { return lowest_[called]; }
-  /// The one of two with the lower answer; `known` may be kNoItem. Precondition: seen().
+  /// Returns whichever of the two items has the lower result. `known` may be kNoItem. Precondition: seen().
   [[nodiscard]] std::uint32_t lower(std::uint32_t known, std::uint32_t item) const {
     return heights_[item] < (known == kNoItem ? kNoHeight : heights_[known]) ? item : known;
   }
@@ -36,7 +38,7 @@ class Growth {
   [[nodiscard]] bool grows(const ObjectProblem& problem, const Timeline& times) const;
 
   std::string_view member_;
-  std::vector<std::int64_t> heights_;  // by item: a number that it was answered, or the size of a text or list
+  std::vector<std::int64_t> heights_;  // by item: the number that it returned, or the size of the string or list
   std::vector<std::uint32_t> lowest_;  // by position among the calls
 };
 

@@ -7,9 +7,9 @@
 
 namespace clio::linearizable {
 
-/// Looks for an order by putting each operation, as it returns, where it fits among those before it, and by moving a few others where it
-/// fits nowhere. Finds one for most histories that have one, whatever the object, at about one new step of the object an operation; never
-/// says that there is none. Cost: bounded, see insertion.cpp.
+/// Searches for a linearization by taking the operations in the order in which they returned, and inserting each one at a position where it
+/// fits. If an operation fits nowhere, a few other operations are moved. This works for any object and most linearizable histories, with
+/// about one new call of the specification per operation. `nullopt` does not prove a violation. Cost: bounded, see insertion.cpp.
 [[nodiscard]] std::optional<std::vector<OpId>> order_by_insertion(const ObjectProblem& problem, Budget& budget);
 
 }  // namespace clio::linearizable

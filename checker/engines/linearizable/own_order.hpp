@@ -6,23 +6,26 @@
 #include "checker/engines/along_times.hpp"
 #include "checker/engines/engine.hpp"
 
-// A process's own order on a key counts even where real time does not show it: if its times touch, or if the clock is uncertain.
+// A linearization must keep each process's operations on a key in the order in which the process issued them (its *own order*). Real time
+// usually implies that order, but not if one operation is called at the instant when the previous one returns, or if the clock is
+// uncertain.
 namespace clio::linearizable {
 
-/// True if real time may leave out some of that order. Cost: O(1).
+/// True if real time may fail to imply some process's own order. Cost: O(1).
 [[nodiscard]] inline bool own_order_may_matter(const BaseRelations& relations) {
   const Header& header = relations.history().header();
   return !relations.gaps() && (!header.only_real_time || header.keeps_update_order);
 }
 
-/// True if real time leaves out some of that order on this key.
+/// True if real time fails to imply some process's own order on this key.
 [[nodiscard]] bool own_order_matters(const BaseRelations& relations, KeyId key);
 
-/// A changed_view() in which real time includes that order. What is linearizable in it is so in the history, but not the reverse.
+/// Returns a changed_view() whose times are adjusted so that real time implies each process's own order. If the view is linearizable then
+/// so is the history, but the converse does not hold.
 [[nodiscard]] History with_own_order_in_times(const BaseRelations& relations);
 
-/// Turns a linearization by real time alone into one that keeps the own order too, or into a violation. With an `effort`, it gives up
-/// after a number of steps that is linear in the history.
+/// `by_real_time` contains a linearization that respects only real time. Returns either a linearization that also respects each process's
+/// own order, or a violation. If `effort` is set, it gives up after a number of steps that is linear in the history's size.
 [[nodiscard]] Finding keep_own_order(const BaseRelations& relations, Finding by_real_time, Budget& budget, std::optional<Effort> effort);
 
 }  // namespace clio::linearizable

@@ -7,8 +7,9 @@
 
 namespace clio::sequential {
 
-/// Looks for a value that was taken out of a queue or stack more often than it was put in, and for a read of a counter that shows less
-/// than its process knows to be there. Returns a closed core if it finds one. Other objects are not looked at.
+/// Looks for violations that counting reveals, and returns a core if it finds one. For a queue or stack, that is a value that was removed
+/// more often than it was added. For a counter, it is a read that returns less than its process's earlier read plus that process's
+/// additions since then. Other objects are ignored.
 /// Precondition: a history without transactions. Cost: O(n log n) for n operations on the key.
 [[nodiscard]] std::optional<std::vector<OpId>> contradicting_count(const BaseRelations& relations, KeyId key);
 

@@ -6,10 +6,11 @@
 #include "checker/engines/sequential/key_clusters.hpp"
 #include "checker/engines/stage.hpp"
 
-// The one place that chooses how an order of some keys' operations is found: a table of methods, each of which belongs to a stage.
+// Chooses the algorithm that orders the operations of a group of keys. All such choices are made here, from a table that lists the
+// algorithms of each Stage.
 namespace clio::sequential {
 
-/// Keys whose operations need one order.
+/// A group of keys whose operations must be placed in a single order.
 struct Part {
   const BaseRelations& relations;
   std::span<const KeyId> keys;  ///< sorted
@@ -17,9 +18,11 @@ struct Part {
   KeyClusters* clusters;  ///< null unless the part is one register
 };
 
-/// Tries the methods of the stage until one answers. Stage::search is complete without the others.
+/// Tries the stage's algorithms until one of them reaches a verdict on the part. Stage::search can decide any part, even if the earlier
+/// stages were skipped.
 [[nodiscard]] Finding decide_in_stage(const Part& part, Stage stage, Budget& budget);
-/// Path::complete: a search over all sources for registers, and by the specification for other objects.
+/// Implements Path::complete. For registers it searches over the possible sources of the reads, and for other objects it uses
+/// SpecificationSearch.
 [[nodiscard]] Finding decide_by_general_search(const Part& part, Budget& budget);
 
 }  // namespace clio::sequential

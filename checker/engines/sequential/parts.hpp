@@ -9,20 +9,22 @@
 
 namespace clio::sequential {
 
-/// Decides sequential or cache consistency part by part and stage by stage. A part that one stage has settled is not judged again.
+/// Decides sequential or cache consistency by splitting the history into independent parts. Each stage checks only the parts that the
+/// earlier stages left undecided.
 ///
-/// The parts are single keys for cache, and the groups of independent_keys() for sequential. They are judged on as many threads as the
-/// budget allows, and the answer does not depend on their number. Lifetime: borrows `relations`.
+/// For cache consistency, each key is a part. For sequential consistency, the parts are the groups that independent_keys() returns. Parts
+/// are checked on as many threads as the budget allows, and the result does not depend on the number of threads. Lifetime: borrows
+/// `relations`.
 class Parts {
  public:
   Parts(const BaseRelations& relations, Scope scope, UnknownCas unknown_cas = UnknownCas::found_expected);
 
-  /// Precondition of both: every earlier answer was unknown.
+  /// Both functions check the parts that are still undecided. Precondition: every earlier call to either function returned unknown.
   [[nodiscard]] Finding decide(Stage stage, Budget& budget);
   [[nodiscard]] Finding decide_by_general_search(Budget& budget);
 
  private:
-  /// Judges the open parts until one is violated, and returns its finding. Otherwise it joins the findings of all.
+  /// Checks the undecided parts until one is violated, and returns its finding. If none is violated, joins the findings of all parts.
   [[nodiscard]] Finding judge(unsigned jobs, bool contract, const std::function<Finding(const Part&)>& decide_part);
   [[nodiscard]] Finding joined();
 
@@ -31,7 +33,7 @@ class Parts {
   UnknownCas unknown_cas_;
   std::vector<std::vector<KeyId>> keys_;  // by part, in the order of their first keys
   std::vector<Finding> findings_;         // by part
-  std::vector<std::size_t> open_;         // parts, in the order in which they are judged
+  std::vector<std::size_t> open_;         // the undecided parts, in the order in which they are checked
 };
 
 }  // namespace clio::sequential

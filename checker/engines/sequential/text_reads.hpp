@@ -7,8 +7,9 @@
 
 namespace clio::sequential {
 
-/// Looks for a read of a text that contradicts what its own process did to the key before. Returns a closed core if it finds one.
-/// Precondition: a history of texts without transactions. Cost: about linear in the length of all texts on the key.
+/// Looks for a read of a text object that contradicts the earlier operations of its own process on the key. Returns a core that proves the
+/// violation, or `nullopt`.
+/// Precondition: a history of text objects without transactions. Cost: about linear in the total length of the texts on the key.
 [[nodiscard]] std::optional<std::vector<OpId>> contradicting_text_read(const BaseRelations& relations, KeyId key);
 
 }  // namespace clio::sequential

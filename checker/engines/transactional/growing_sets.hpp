@@ -10,16 +10,17 @@
 
 namespace clio::transactional {
 
-/// A plain history of sets that only grow: nothing is removed, and no element is added twice. Then a read names the adds that it saw.
-/// A plain list counts as such a set, and its appends as adds. If a value was appended twice, a read that shows it is *ambiguous*.
+/// Indexes a history of grow-only sets without transactions. Nothing is removed and no element is added twice, so a read's result
+/// identifies the adds that it saw. A list is treated as such a set, with its appends as adds. A list read is *ambiguous* if it returns a
+/// value that was appended twice.
 ///
-/// Cost: linear in the operations and the elements read. Memory: 4 bytes an element read. Lifetime: borrows `relations`.
+/// Cost: linear in the operations and the elements read. Memory: 4 bytes per element read. Lifetime: borrows `relations`.
 class GrowingSets {
  public:
   /// Precondition: a history of sets or lists without transactions.
   explicit GrowingSets(const BaseRelations& relations);
 
-  /// False if the history is not of this kind. Everything else here has it as its precondition.
+  /// True if the history consists of grow-only sets or lists. This is a precondition of all other functions in this file.
   [[nodiscard]] bool only_grow() const { return only_grow_; }
   [[nodiscard]] const BaseRelations& relations() const { return *relations_; }
   [[nodiscard]] std::size_t bytes() const { return sizeof(OpId) * shown_.capacity() + sizeof(Range) * ranges_.size(); }
@@ -27,21 +28,21 @@ class GrowingSets {
   [[nodiscard]] bool adds(OpId op) const {
     return relations_->history().kind(op) == Kind::add || relations_->history().kind(op) == Kind::append;
   }
-  /// The add of the element; kNoOp if there is none, and kOpen if there are several.
+  /// Returns the add of the element, kNoOp if there is none, or kOpen if there are several.
   [[nodiscard]] OpId add_of(KeyId key, ValueId element) const;
-  /// As shown(), but in the order of the list. Precondition: no read is impossible.
+  /// Like shown(), but in the order of the list. Precondition: there is no impossible_read().
   [[nodiscard]] std::vector<OpId> shown_in_order(OpId read) const;
   [[nodiscard]] bool is_ambiguous(OpId read) const { return ranges_[index(read)].ambiguous; }
   [[nodiscard]] bool has_ambiguous_read() const { return has_ambiguous_read_; }
-  /// The adds whose elements a read or contains found.
+  /// Returns the adds whose elements `op` found. `op` is a read or a `contains` operation.
   [[nodiscard]] std::span<const OpId> shown(OpId op) const { return {shown_.data() + ranges_[index(op)].begin, ranges_[index(op)].count}; }
-  /// Those of them that no earlier operation of its session found.
+  /// Returns the adds in shown(op) whose elements were not found by any earlier operation of the same session.
   [[nodiscard]] std::span<const OpId> newly_shown(OpId op) const { return shown(op).first(ranges_[index(op)].newly); }
-  /// True for ok operations, and for unknown adds that somebody found.
+  /// True if the operation certainly took effect: it is ok, or it is an add of unknown outcome whose element some operation found.
   [[nodiscard]] bool effective(OpId op) const { return last_shown_[index(op)] != 0 || relations_->history().status(op) == Status::ok; }
-  /// The first read that found an element twice, or one that nobody added; kNoOp if there is none.
+  /// Returns the first read that found an element twice or found an element that was never added, or kNoOp if there is none.
   [[nodiscard]] OpId impossible_read() const { return impossible_read_; }
-  /// The operations with all adds that they show, sorted.
+  /// Returns `operations` together with the adds of all elements that they found, sorted.
   [[nodiscard]] std::vector<OpId> closed(std::vector<OpId> operations) const;
 
  private:
@@ -61,13 +62,15 @@ class GrowingSets {
   OpId impossible_read_ = kNoOp;
 };
 
-/// True for serializable, causal-convergent and the session guarantees.
+/// True for the models that decide_growing_sets() supports: serializable, causal-convergent and the session guarantees.
 [[nodiscard]] bool decided_on_growing_sets(const Model& model);
-/// Decides one of these rows without a search. Serializable takes O(n log n + elements read). The others take, for each session that
-/// reads, time linear in its past. Of an ambiguous read, only the other elements count, and it misses nothing.
+/// Decides a model without a search. In an ambiguous read, the values that were appended twice are ignored, and such a read is never
+/// considered to have missed an element. Cost: O(n log n + elements read) for serializable. For the other models, linear in the causal past
+/// of each session that reads.
 [[nodiscard]] Finding decide_growing_sets(const GrowingSets& sets, const Model& model, Budget& budget);
 
-/// For monotonic-writes and writes-follow-reads on lists: the operations that show an append before one that it has to follow, or none.
+/// Checks monotonic-writes or writes-follow-reads on lists. Returns operations that prove that two appends are in a forbidden order, or an
+/// empty vector if there is no such pair.
 [[nodiscard]] std::vector<OpId> misplaced_append(const GrowingSets& lists, Visibility sees, Budget& budget);
 
 }  // namespace clio::transactional

@@ -10,18 +10,20 @@
 
 namespace clio::transactional {
 
-/// One way to cut the transactions of a history into parts that ran at about the same time.
+/// One way to split the transactions of a history into parts that ran at about the same time.
 struct TimeParts {
-  std::span<const Time> guessed_times;  ///< by operation; empty: the calls count, or else the file's order
-  std::size_t length = 0;               ///< of a part, in transactions
-  std::size_t shift = 0;                ///< the first part is so much shorter
+  std::span<const Time> guessed_times;  ///< by operation; if empty, call times are used, or file order if there are none
+  std::size_t length = 0;               ///< the number of transactions in a part
+  std::size_t shift = 0;                ///< the first part is shorter by this many transactions
 };
 
-/// Conflicts of a choice of sources, as a Ruling has them, that lie within one part each.
+/// Checks a guess of the write that each read observed (`sources`) against the model, in each part of the history separately. Returns the
+/// conflicts found, in the same form as in a Ruling.
 ///
-/// A theory names a few conflicts for each pass over the history. A long history has wrong guesses all along it, so a search that learns
-/// only these takes quadratic time. `only`: the operations that count, sorted; empty: all. Cost: O(n log n) and the theory's on each part.
-/// Precondition: the object is a register, and no unknown compare-and-set reads.
+/// Checking the whole history reports only a few conflicts per pass. A long history has wrong guesses throughout, so a search that relied
+/// on those passes would take quadratic time. `only` lists the operations to consider, sorted; if it is empty, all are considered.
+/// Cost: O(n log n), plus the cost of checking each part. Precondition: the object is a register, and compare-and-sets of unknown outcome
+/// do not count as reads.
 [[nodiscard]] std::vector<std::vector<OpId>> local_conflicts(const Accesses& accesses, const Model& model, std::span<const OpId> sources,
                                                              std::span<const OpId> only, const TimeParts& parts, Budget& budget);
 

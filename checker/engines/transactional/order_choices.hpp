@@ -13,7 +13,8 @@
 
 namespace clio::transactional {
 
-/// Which of two writers of a place comes first, as far as whoever makes an order has had to learn it. Lifetime: borrows the budget.
+/// Records which of two transactions comes first if both write the same key or set element. It contains only the pairs that the search for
+/// an order has had to decide so far. Lifetime: borrows the budget.
 class OrderChoices {
  public:
   struct Choice {
@@ -21,15 +22,16 @@ class OrderChoices {
   };
   explicit OrderChoices(Budget& budget) : budget_(&budget) {}
 
-  /// The writers that are to come before this one.
+  /// The writers that must come before `writer`.
   [[nodiscard]] std::span<const Node> before(Node writer) const {
     const auto found = before_.find(writer);
     return found == before_.end() ? std::span<const Node>() : std::span<const Node>(found->second);
   }
-  /// Learns that these choices do not go together, and answers what is chosen anew; nothing where no choice is left, or the budget is
-  /// spent.
+  /// Records that the choices in `together` cannot all hold. Returns the choices that were added or reversed to avoid that combination.
+  /// Returns `nullopt` if no consistent choices remain or a limit of the budget was reached.
   [[nodiscard]] std::optional<std::vector<Choice>> rule_out(std::vector<Choice> together);
-  /// After rule_out() has answered nothing: some of what was ruled out that leaves no choice, by the number of the call, from 0 on.
+  /// Explains why rule_out() returned `nullopt`: returns the indexes, from 0, of calls to rule_out() that together leave no consistent
+  /// choices.
   [[nodiscard]] std::vector<std::size_t> refutation() const;
 
  private:
@@ -44,9 +46,9 @@ class OrderChoices {
   Budget* budget_;
   std::optional<SatSolver> solver_;
   std::vector<RuledOut> ruled_out_;
-  std::vector<std::vector<int>> clauses_;  // likewise
+  std::vector<std::vector<int>> clauses_;  // one for each entry of ruled_out_
   std::size_t number_ = 0, kept_ = 128;
-  std::vector<Choice> choices_;  // by variable, which start from 1
+  std::vector<Choice> choices_;  // by variable; variables are numbered from 1
   std::unordered_map<std::uint64_t, int> variable_;
   std::unordered_map<Node, std::vector<Node>> before_;
 };

@@ -9,10 +9,10 @@ namespace clio::transactional {
 
 class Transactions;
 
-/// The order of a register's writes under Header::version_order, for one choice of sources.
+/// The order of a register's writes under Header::version_order, for one assignment of a source to each read.
 ///
-/// A write's *span* reaches from its own version to the highest version of a read that observed it. A write without a version gets its
-/// span from its readers alone, and has none if they have no versions either. Spans must not overlap, and they order the writes.
+/// A write's *span* is the range from its own version to the highest version of a read that observed it. For a write without a version,
+/// the span is the range of its readers' versions, if they have any. Spans must not overlap, and their order is the order of the writes.
 /// Cost: O(n log n).
 class VersionSpans {
  public:
@@ -20,16 +20,17 @@ class VersionSpans {
     std::int64_t first, last;
     Place place;
     std::uint32_t node;          ///< a Node, or kFromInitial
-    OpId first_read, last_read;  ///< the reads that set `first` and `last`, or kNoOp if the write's own version does
+    OpId first_read, last_read;  ///< the reads whose versions are `first` and `last`; kNoOp for the write's own version
   };
 
   explicit VersionSpans(const Transactions& transactions);
 
-  /// The operations behind each two spans that overlap. Such a choice of sources violates every model.
+  /// Returns, for each pair of overlapping spans, the operations that define the two spans. Any overlap means that this choice of sources
+  /// violates every model.
   [[nodiscard]] const std::vector<std::vector<OpId>>& overlaps() const { return overlaps_; }
-  /// The spans of all writes, by place and then by version.
+  /// The spans of all writes, sorted by key (Span::place) and then by version.
   [[nodiscard]] const std::vector<Span>& all() const { return spans_; }
-  /// The read that gives a write without a version its span. kNoOp for other writes.
+  /// For a write without a version, returns the read whose version determines its span. Returns kNoOp for other writes.
   [[nodiscard]] OpId placing_read(std::uint32_t node, Place place) const;
 
   /// Calls visit(earlier, later, place) for writes with adjacent versions. Writes that share a version are not ordered.
@@ -47,7 +48,7 @@ class VersionSpans {
   void find_overlaps(const Transactions& transactions);
 
   std::vector<Span> spans_;
-  std::vector<Span> placed_;  // those of writes without a version, by node and place
+  std::vector<Span> placed_;  // the spans of writes without a version, sorted by node and place
   std::vector<std::vector<OpId>> overlaps_;
 };
 

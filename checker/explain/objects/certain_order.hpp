@@ -11,7 +11,7 @@
 
 namespace clio {
 
-/// When an operation begins or ends. Only moments of one lane say what came first.
+/// The beginning or end of an operation. Comparing two moments is meaningful only if they are in the same lane (see CertainOrder::lane).
 struct Moment {
   std::size_t lane = 0;
   Time time = 0;
@@ -20,8 +20,8 @@ struct Moment {
   friend auto operator<=>(const Moment&, const Moment&) = default;
 };
 
-/// Which operations a model forces before which others, whatever their answers: by real time or by session order. The asynchronous models
-/// keep only a part of real time. Borrows the history and the model.
+/// The order that a model imposes on operations regardless of their results, through real time or session order. The models `regular`,
+/// `bounded-staleness` and `eventual` preserve only part of the real-time order. Borrows the history and the model.
 class CertainOrder {
  public:
   CertainOrder(const History& history, const Model& model);
@@ -29,7 +29,7 @@ class CertainOrder {
   [[nodiscard]] const History& history() const { return history_; }
   [[nodiscard]] bool before(OpId a, OpId b) const;
   [[nodiscard]] bool by_time() const { return model_.extends == Base::real_time; }
-  /// Only operations of one lane are ordered. Real time has one lane; session order has one for each process.
+  /// Operations are ordered only within a lane. Real time has a single lane; session order has one lane for each process.
   [[nodiscard]] std::size_t lane(OpId op) const { return by_time() ? 0 : index(history_.process(op)); }
   [[nodiscard]] Moment begin(OpId op) const;
   /// An operation that was not acknowledged never ends.
@@ -38,14 +38,14 @@ class CertainOrder {
  private:
   const History& history_;
   const Model& model_;
-  std::vector<OpId> final_reads_;  // under eventual
+  std::vector<OpId> final_reads_;  // used only for the model `eventual`
 };
 
-/// Some operations, sorted so that those certainly before or after another one are found in O(log n). Failed operations are kept apart:
-/// only failed() has them. Borrows the order.
+/// A sorted set of operations. It takes O(log n) to find the members that certainly precede or follow a given operation. Failed operations
+/// are stored separately, and only failed() returns them. Borrows the order.
 class Timeline {
  public:
-  /// Takes those of the operations that have the property.
+  /// Keeps the operations for which `property` is true.
   Timeline(const CertainOrder& order, std::span<const OpId> operations, const auto& property) : order_(&order) {
     for (const OpId op : operations) {
       if (property(op)) (order.history().status(op) == Status::fail ? failed_ : by_begin_).push_back(op);
@@ -55,24 +55,24 @@ class Timeline {
 
   [[nodiscard]] std::size_t size() const { return by_end_.size(); }
   [[nodiscard]] std::span<const OpId> by_begin() const { return by_begin_; }
-  /// The acknowledged operations of a lane come first.
+  /// Sorted by lane and then by end. Unacknowledged operations never end, so they come last in their lane.
   [[nodiscard]] std::span<const OpId> by_end() const { return by_end_; }
-  /// Sorted by begin.
+  /// The failed operations, sorted by their beginning.
   [[nodiscard]] std::span<const OpId> failed() const { return failed_; }
 
   /// The part of by_end() that is in the lane of `op`.
   [[nodiscard]] std::span<const OpId> in_lane_of(OpId op) const { return part_in(by_end_, order_->lane(op)); }
-  /// The same part of by_begin().
+  /// The part of by_begin() that is in the lane of `op`.
   [[nodiscard]] std::span<const OpId> by_begin_in_lane_of(OpId op) const { return part_in(by_begin_, order_->lane(op)); }
-  /// Those that end before the moment: a part of by_end().
+  /// The operations that end before `moment`, as a part of by_end().
   [[nodiscard]] std::span<const OpId> before(const Moment& moment) const;
-  /// A part of by_end().
+  /// The operations that certainly precede `op`, as a part of by_end().
   [[nodiscard]] std::span<const OpId> before(OpId op) const;
-  /// A part of by_begin().
+  /// The operations that certainly follow `op`, as a part of by_begin().
   [[nodiscard]] std::span<const OpId> after(OpId op) const;
-  /// How many may have taken effect before `op` did.
+  /// The number of operations that may have taken effect before `op`.
   [[nodiscard]] std::size_t not_after(OpId op) const { return size() - after(op).size(); }
-  /// True if none can have taken effect between `a` and `b`. Precondition: `a` is before `b`.
+  /// True if none of the operations can have taken effect between `a` and `b`. Precondition: `a` is before `b`.
   [[nodiscard]] bool none_between(OpId a, OpId b) const { return not_after(b) == before(a).size(); }
 
  private:
@@ -83,7 +83,8 @@ class Timeline {
   std::vector<OpId> by_begin_, by_end_, failed_;
 };
 
-/// The last few of the operations. Of those that are sorted by end, these are the ones worth comparing with a later one.
+/// Returns the last 8 operations, or all of them if there are fewer. If the input is sorted by end, only these are worth comparing with a
+/// later operation.
 [[nodiscard]] inline std::span<const OpId> last_few(std::span<const OpId> operations) {
   constexpr std::size_t kFew = 8;
   return operations.last(std::min(operations.size(), kFew));

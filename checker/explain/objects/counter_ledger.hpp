@@ -8,7 +8,7 @@
 
 namespace clio {
 
-/// The additions and reads of one counter, and the range that each read may show. Borrows the order.
+/// The additions and reads of one counter, and the range of values that each read may return. Borrows the order.
 class CounterLedger {
  public:
   struct Range {
@@ -17,22 +17,24 @@ class CounterLedger {
     [[nodiscard]] bool holds(WideSum sum) const { return low <= sum && sum <= high; }
   };
 
-  /// `operations`: all of one key, at least one. O(n log n).
+  /// `operations` are the operations of one key, and must not be empty. Cost: O(n log n).
   CounterLedger(const CertainOrder& order, std::span<const OpId> operations);
 
   [[nodiscard]] const Timeline& additions() const { return additions_; }
   [[nodiscard]] const Timeline& reads() const { return reads_; }
   [[nodiscard]] WideSum start() const { return start_; }
-  /// What an addition adds, or what a read returned.
+  /// The delta of an addition, or the result of a read.
   [[nodiscard]] WideSum number(OpId op) const;
-  /// 1 if no addition lowers the counter, otherwise -1 if none raises it, otherwise 0.
+  /// Returns 1 if the counter never decreases, -1 if it only decreases, and 0 if it has both positive and negative additions.
   [[nodiscard]] int direction() const { return lowered_.back() == 0 ? 1 : raised_.back() == 0 ? -1 : 0; }
 
-  /// All additions that came before the read count; those that may have come before it may count. O(log n).
+  /// Returns the range of valid results. The read must include the additions that precede it, and may include concurrent additions.
+  /// Cost: O(log n).
   [[nodiscard]] Range range(OpId read) const;
-  /// An earlier read that has seen more than this one, counting the additions between the two; kNoOp if none is found. O(log n).
+  /// Returns an earlier read that proves that `read` is stale: the earlier result plus the additions between the two reads is higher than
+  /// the result of `read` (or lower, if the counter only decreases). Returns kNoOp if no such read is found. O(log n).
   [[nodiscard]] OpId read_ahead_of(OpId read) const;
-  /// The acknowledged additions that came after the one read and before the other. O(n).
+  /// Returns the acknowledged additions that came after the read `earlier` and before the read `later`. O(n).
   [[nodiscard]] std::vector<OpId> between(OpId earlier, OpId later) const;
 
  private:
@@ -44,10 +46,11 @@ class CounterLedger {
   const CertainOrder& order_;
   Timeline additions_, reads_;
   WideSum start_ = 0;
-  // Sums of the first i additions. The first three follow by_begin(), the others by_end(). `lowered` sums only negative ones.
+  // Prefix sums of the additions. The first three vectors are in by_begin() order, and the other two in by_end() order. The `lowered`
+  // vectors sum only the negative deltas.
   std::vector<WideSum> raised_{0}, lowered_{0}, acknowledged_{0}, raised_by_end_{0}, lowered_by_end_{0};
-  // For each position in reads_.by_end(), two reads of its lane up to there: the one with the highest sum, and the one that was furthest
-  // ahead of the acknowledged additions.
+  // Entry i describes the reads up to reads_.by_end()[i] that are in the same lane. `highest_` is the read with the highest sum, and
+  // `most_ahead_` is the read that was furthest ahead of the acknowledged additions.
   std::vector<OpId> highest_, most_ahead_;
 };
 

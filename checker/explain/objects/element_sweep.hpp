@@ -7,14 +7,15 @@
 
 namespace clio {
 
-/// What an operation on a set does to one element, or finds of it.
+/// An operation on a set, reduced to one element. `present` is true if an update adds the element, or if a read finds it.
 struct Presence {
   OpId op{};
   bool present = false;
 };
 
-/// The first read, by its return, that no linearization of one element explains. kNoOp if there is none, or if too many operations overlap.
-/// `operations`: the ok reads and the updates that did not fail. `left_out` is ignored. Throws LimitReached once `budget` is spent.
+/// Checks linearizability of one set element, and returns the first read that cannot be linearized, in order of return. Returns kNoOp if
+/// all reads can be linearized, or if too many operations overlap. `operations` are the ok reads and the updates that did not fail. The
+/// operation `left_out` is skipped. Throws LimitReached if `budget` runs out.
 [[nodiscard]] OpId first_wrong_read(const History& history, std::span<const Presence> operations, OpId left_out, Budget& budget);
 
 }  // namespace clio

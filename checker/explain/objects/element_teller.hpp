@@ -9,41 +9,43 @@
 
 namespace clio {
 
-/// What the tellers of sets, lists and texts share: the updates of one key by element, and the sentences. The tellers find the fault.
+/// The base of the classes that explain violations on sets, lists and text objects. It indexes a key's updates by element and builds
+/// sentences. Its subclasses find the anomalies.
 class ElementTeller : protected KeyTeller {
  protected:
   explicit ElementTeller(const ViolatedKey& key);
 
   struct Element {
     Timeline puts;     ///< adds or appends
-    Timeline removes;  ///< of a set
-    Timeline writes;   ///< of a text
+    Timeline removes;  ///< used only for sets
+    Timeline writes;   ///< used only for text objects
   };
 
-  /// A read that lacks an acknowledged update.
+  /// A read that does not show an acknowledged update.
   struct Miss {
     OpId read{}, update{};
     OpId later = kNoOp;     ///< an update that came after `update` and that the read shows
-    bool repeated = false;  ///< equal updates exist, so `update` is only the likeliest
+    bool repeated = false;  ///< true if other updates have the same value, so that `update` is only the likeliest candidate
   };
 
   [[nodiscard]] const Element& element(ValueId id) const;
-  /// The only operation that can have put the element there, or kNoOp.
+  /// Returns the only operation that can have added or appended the element, or kNoOp.
   [[nodiscard]] OpId only_put(ValueId id) const;
-  /// The elements of an ok read of a whole set or list. If no update names one of them, the result ends before it.
+  /// Returns the elements of an ok read of a whole set or list. If an element appears in no update, only the elements before it are
+  /// returned.
   [[nodiscard]] std::vector<ValueId> elements_of(OpId read) const;
   [[nodiscard]] bool asks_for(OpId read, ValueId id) const { return kind(read) == Kind::read || value(read) == id; }
-  /// Whether the read shows the value that an update of that kind put there. Precondition: asks_for(read, id).
+  /// True if the read's result reflects an update of kind `update` with the value `id`. Precondition: asks_for(read, id).
   [[nodiscard]] bool shows(OpId read, ValueId id, Kind update) const;
-  /// The put of one of the `shown` elements that came after `update`, or kNoOp.
+  /// Returns an add or append of one of the `shown` elements that came after `update`, or kNoOp.
   [[nodiscard]] OpId put_after(OpId update, std::span<const ValueId> shown) const;
 
   // Words.
   /// "process 2's read of k at n1 (line 7)".
   [[nodiscard]] std::string name(OpId op) const;
-  /// The same without the key, which the sentence has named.
+  /// Like name(), but without the key, for sentences that have already named it.
   [[nodiscard]] std::string short_name(OpId op) const;
-  /// An element, shortened so that it differs from the other elements of the key.
+  /// Formats an element. A long element is shortened, but remains distinguishable from the key's other elements.
   [[nodiscard]] std::string label(ValueId id) const;
   /// "process 2's read of k (line 7) shows 3", "process 2 found 3 in k (line 7)".
   [[nodiscard]] std::string finds(OpId read, const std::string& what) const;
@@ -52,26 +54,27 @@ class ElementTeller : protected KeyTeller {
   [[nodiscard]] std::string despite(OpId earlier, OpId read, const std::string& had_done) const;
 
   // Stories.
-  /// Adds the proof: the history has `a` before `b`, and the answers have `b` first. Adds that cycle too, if both are in the core.
+  /// Sets the story's proof: `a` precedes `b` in the history, but the results require `b` to come first. If both operations are in the
+  /// core, also sets the story's cycle.
   void prove(Story& story, OpId a, OpId b, Relation relation, const std::string& because) const;
-  /// A read shows a value that no update names.
+  /// Explains a read that returned a value that appears in no update.
   [[nodiscard]] Story foreign(OpId read, const Value& shown) const;
-  /// A read shows an element, though none of its `sources` can have taken effect before.
+  /// Explains a read that shows an element, although none of the element's `sources` can have taken effect before the read.
   [[nodiscard]] Story unfounded(OpId read, ValueId id, const Timeline& sources) const;
-  /// A read shows an element `times` times, which is too often.
+  /// Explains a read that contains too many copies of an element. `times` is the number of copies.
   [[nodiscard]] Story doubled(OpId read, ValueId id, std::size_t times) const;
-  /// A stale read or a lost update. The other reads of the key decide which.
+  /// Explains the miss as a stale read or as a lost update, depending on what the other reads of the key show.
   [[nodiscard]] Story missed(const Miss& miss) const;
   [[nodiscard]] Story stale(const Miss& miss) const;
-  /// `later_misses`: the later reads that lack the update too, in their order.
+  /// `later_misses` are the later reads that also miss the update, in order.
   [[nodiscard]] Story lost(const Miss& miss, std::span<const OpId> later_misses) const;
-  /// The name for a read that is behind an earlier one.
+  /// The anomaly of a read that shows an older state than an earlier read.
   [[nodiscard]] Anomaly going_back() const { return real_time() ? Anomaly::stale_read : Anomaly::non_monotonic_read; }
-  /// A read lacks an element that an earlier read showed.
+  /// Explains a read that misses an element that an earlier read showed.
   [[nodiscard]] Story went_back(OpId earlier, OpId read, ValueId id) const;
 
   std::map<ValueId, Element> elements_;
-  Timeline puts_, writes_;   // of all elements
+  Timeline puts_, writes_;   // the updates of all elements together
   Timeline core_reads_;      // the ok reads in the core
   std::vector<OpId> reads_;  // all ok reads of the key, by the time of their return
 
@@ -83,7 +86,7 @@ class ElementTeller : protected KeyTeller {
   [[nodiscard]] std::string others_missing(OpId read) const;
 
   ShortValues labels_;
-  Element unnamed_;  // stands for every element that no update names
+  Element unnamed_;  // represents every element that appears in no update
 };
 
 }  // namespace clio

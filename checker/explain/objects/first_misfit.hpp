@@ -8,28 +8,30 @@
 
 namespace clio {
 
-/// A read of a list or text, and the appends that have to explain it.
+/// A read of a list or text, split into the elements that must be matched with appends.
 struct ListRead {
   OpId read{};
-  OpId base = kNoOp;  ///< the write that a text begins with; kNoOp: the initial value
+  OpId base = kNoOp;  ///< for a text: the write that the appends extend, or kNoOp if they extend the initial value
   std::span<const ValueId> elements;
 };
 
-/// The first place of a read that no append can fill.
+/// The first position in a read's result whose element cannot be matched with any append.
 struct Misfit {
-  std::size_t place = 0;  ///< from 0; the length of the read if it ends too early
-  OpId overdue = kNoOp;   ///< the acknowledged append that has to come before all that could fill the place, if there is one
-  OpId twin = kNoOp;      ///< the append that filled the last equal element before the place, if there is one
+  std::size_t place = 0;  ///< the 0-based position; equals the number of elements if the read ends too early
+  OpId overdue = kNoOp;   ///< an acknowledged append that must precede every append that could match here, or kNoOp
+  OpId twin = kNoOp;      ///< the append that was matched with the previous occurrence of the same value, or kNoOp
 };
 
-/// A guess at what went wrong: this append was lost, or the element at this place is surplus.
+/// Something for first_misfit() to ignore, in order to test a hypothesis: that `append` was lost, or that the element at index `place` is
+/// an extra one.
 struct LeftOut {
   OpId append = kNoOp;
   std::optional<std::size_t> place = std::nullopt;
 };
 
-/// Matches the elements of a read with appends in an order that keeps real time. Returns nothing if that works. Values may repeat.
-/// Precondition: `order` is by time. Cost: O(n log n) for n appends.
+/// Matches the elements of a read with appends, in an order that respects real time. Values may repeat. Returns the first mismatch, or
+/// nullopt if everything matches.
+/// Precondition: order.by_time(). Cost: O(n log n) for n appends.
 [[nodiscard]] std::optional<Misfit> first_misfit(const CertainOrder& order, const Timeline& appends, const ListRead& list,
                                                  const LeftOut& left_out = {});
 

@@ -16,26 +16,27 @@
 
 namespace clio {
 
-/// One key of a violated object. Borrows everything.
+/// One key that is involved in a violation. All members are borrowed.
 struct ViolatedKey {
   const History& history;
   const Model& model;
   const CertainOrder& order;
   const Words& words;
   std::span<const OpId> core;        ///< the violating operations of all keys, sorted
-  std::span<const OpId> operations;  ///< all of this key in the whole history, sorted, with the failed ones
+  std::span<const OpId> operations;  ///< all operations on this key in the whole history, sorted, including failed ones
   Budget& budget;
 };
 
-// Each returns nothing if the violation is none of the object's usual ones.
+// Each function explains a violation on one type of object. It returns nullopt if the violation is not an anomaly that is typical of that
+// type.
 [[nodiscard]] std::optional<Story> story_of_set(const ViolatedKey& key);
-[[nodiscard]] std::optional<Story> story_of_list(const ViolatedKey& key);   ///< or of a text
-[[nodiscard]] std::optional<Story> story_of_queue(const ViolatedKey& key);  ///< or of a stack
+[[nodiscard]] std::optional<Story> story_of_list(const ViolatedKey& key);   ///< also for texts
+[[nodiscard]] std::optional<Story> story_of_queue(const ViolatedKey& key);  ///< also for stacks
 [[nodiscard]] std::optional<Story> story_of_counter(const ViolatedKey& key);
 [[nodiscard]] std::optional<Story> story_of_mutex(const ViolatedKey& key);
 
-/// The base of the tellers of objects. They look at all operations of one key, also those outside the core, so they can say "never" and
-/// "only once".
+/// The base class of the *tellers*. Each teller writes the story for one type of object. It examines all operations on one key, including
+/// those outside the core, so its sentences can safely claim that something happened "never" or "only once".
 class KeyTeller {
  public:
   explicit KeyTeller(const ViolatedKey& key)
@@ -75,22 +76,24 @@ class KeyTeller {
   [[nodiscard]] std::string in_order(OpId a, OpId b) const;
   /// "1, 2, 3 and 17 more".
   [[nodiscard]] std::string some_of(std::span<const Value> values) const;
-  /// A remark on the last read that showed an update which the read `missing` lacks.
+  /// Returns a note that says where an update was last seen. `seen` is the last read that shows the update, and `missing` is a read that
+  /// misses it.
   [[nodiscard]] std::string last_sight(OpId seen, OpId missing) const;
 
   // Proofs.
-  /// One sentence a line.
+  /// Formats the steps as one sentence per line.
   [[nodiscard]] static std::string as_steps(const std::vector<std::string>& steps);
-  /// A cycle: the history has `a` before `b`, as `fact` says, and the answers have `b` first. Empty unless both are in the core.
+  /// Returns a cycle of two edges: `a` precedes `b` for the reason `fact`, but the results require `b` to come first for the reason
+  /// `because`. Returns an empty vector unless both operations are in the core.
   [[nodiscard]] std::vector<Edge> against_order(OpId a, OpId b, const std::string& fact, Relation relation,
                                                 const std::string& because) const;
-  /// A cycle: the answers have each of the two before the other. Empty unless both are in the core.
+  /// Returns the cycle in which the results require each operation to precede the other. Empty unless both are in the core.
   [[nodiscard]] std::vector<Edge> each_first(OpId a, OpId b, const std::string& a_because, const std::string& b_because) const;
 
-  // Stories. `finding` opens the sentence: "P2 dequeued 7 (line 9)".
-  /// A read shows a value that no update names.
+  // Stories. The parameter `finding` is the first clause of the sentence: "P2 dequeued 7 (line 9)".
+  /// Explains a read that returned a value that appears in no update.
   [[nodiscard]] Story from_nobody(OpId read, const std::string& finding) const;
-  /// A read shows a value although each of its `sources` failed or came later: an aborted read, a future read, or one from thin air.
+  /// Explains a read whose `sources` all failed or came after the read. The anomaly is an aborted read, a future read or a thin-air read.
   [[nodiscard]] Story without_source(OpId read, const std::string& finding, const Timeline& sources) const;
 
   const History& history_;

@@ -11,41 +11,43 @@
 
 namespace clio {
 
-/// What went into one queue or stack and what came out, by value. A put is an enqueue or a push; a take is a dequeue or a pop.
-/// Each fault that it finds is certain, also with repeated values and timeouts. It does not find every fault.
-/// Borrows its arguments. Throws LimitReached once the budget is spent.
+/// Tracks the puts and takes of each value in one queue or stack. A *put* is an enqueue or a push; a *take* is a dequeue or a pop. Every
+/// anomaly that this class reports is real, even with repeated values and timeouts, but it does not find every anomaly.
+/// Borrows its arguments. Throws LimitReached if the budget runs out.
 class QueueLedger {
  public:
   struct Copies {
     Timeline puts;
-    Timeline takes;  ///< acknowledged
+    Timeline takes;  ///< only the acknowledged takes
   };
-  /// A take that passed over a value.
+  /// A dequeue or pop that skipped the value that it should have returned.
   struct Skip {
     OpId take{};
-    OpId skipped{};            ///< the put of the value that had to come out first
-    OpId source = kNoOp;       ///< the put of the value that came out instead; kNoOp if the take found nothing
-    std::size_t missing = 1;   ///< how many values had to be out by then and were not
-    bool taken_later = false;  ///< later takes return the value, so no timed-out take can have removed it
+    OpId skipped{};            ///< the put of the value that the take should have returned
+    OpId source = kNoOp;       ///< the put of the value that it returned instead; kNoOp if the take returned no value
+    std::size_t missing = 1;   ///< the number of values that should already have been taken, but were not
+    bool taken_later = false;  ///< true if a later take returns the value, so no timed-out take can have removed it
   };
 
-  /// The operations are of one key. O(n log n).
+  /// The operations must be on one key. Cost: O(n log n).
   QueueLedger(const CertainOrder& order, std::span<const OpId> operations, Budget& budget);
 
-  /// The copies of the value of `op`. Precondition: a put or an acknowledged take of the ledger has that value.
+  /// Returns all puts and takes of the value of `op`. Precondition: the ledger has a put or an acknowledged take of that value.
   [[nodiscard]] const Copies& copies(OpId op) const { return values_.at(history_.value(op)); }
   [[nodiscard]] const Timeline& takes() const { return takes_; }
   [[nodiscard]] const Timeline& timed_out_takes() const { return timed_out_; }
 
-  /// The first take at which its value has come out more often than it can have gone in; kNoOp if there is none.
+  /// Returns the first dequeue or pop that removes a value more often than the value can have been inserted, or kNoOp.
   [[nodiscard]] OpId first_surplus() const;
   [[nodiscard]] OpId first_surplus(const Copies& copies) const;
-  /// O(n log n) under real time; under session order that for each process that takes.
+  /// Cost: O(n log n) under real time. Under session order, O(n log n) for each process that takes values.
   [[nodiscard]] std::optional<Skip> first_skip() const;
-  /// Values that were inside one after the other, without a gap, in the order of their puts. Empty unless all acknowledged puts form one
-  /// such run, their values are distinct, and no take timed out. Precondition: the model keeps real time.
+  /// Returns the acknowledged puts in order, if they prove that the queue or stack was never empty in between: each value was put while an
+  /// earlier value was still present. Returns an empty vector if the container may have been empty, a value repeats, or a take timed out.
+  /// Precondition: order.by_time().
   [[nodiscard]] std::vector<OpId> unbroken_run() const;
-  /// Whether a copy of the value never came out, although the takes went past it.
+  /// True if a copy of the value that `put` inserted was never removed, although a dequeue returned a later value, or a later dequeue or
+  /// pop found the container empty.
   [[nodiscard]] bool left_behind(OpId put) const;
 
  private:

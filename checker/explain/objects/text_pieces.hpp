@@ -10,12 +10,12 @@
 
 namespace clio {
 
-/// Strings that were appended to a text, or written to it. Borrows them.
+/// The *pieces* of a text object, which are the strings that were appended or written to it. Borrows the strings.
 class TextPieces {
  public:
   struct Split {
-    std::size_t ways = 0;         ///< 0, 1, or 2 for several
-    std::vector<ValueId> pieces;  ///< if there is exactly one way
+    std::size_t ways = 0;         ///< the number of ways to split the text; 2 means two or more
+    std::vector<ValueId> pieces;  ///< set only if `ways` is 1
     std::size_t reached = 0;      ///< the length of the longest prefix that consists of pieces
   };
 
@@ -23,10 +23,10 @@ class TextPieces {
 
   /// The pieces that `text` begins with, the shortest first.
   [[nodiscard]] std::vector<std::pair<ValueId, std::size_t>> prefixes_of(std::string_view text) const;
-  /// Cuts `text` into pieces, each used any number of times. Precondition: no piece is empty.
-  /// Cost: the length of the text, and a lookup for each length of a piece wherever a piece ends.
+  /// Splits `text` into pieces, each of which may be used any number of times. Precondition: no piece is empty.
+  /// Cost: linear in the length of the text, plus one lookup for each distinct piece length at each position where a piece ends.
   [[nodiscard]] Split split(std::string_view text) const;
-  /// The beginning of `text`, up to the next piece.
+  /// Returns the part of `text` that comes before the next occurrence of a piece.
   [[nodiscard]] std::string_view up_to_next_piece(std::string_view text) const;
 
  private:

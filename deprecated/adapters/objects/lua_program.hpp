@@ -13,15 +13,15 @@ namespace clio::lua {
 
 using Index = std::uint32_t;
 
-/// Functions of the language's library that are known here.
+/// The supported functions of Lua's library.
 enum class Library : std::uint8_t { insert, remove, move, min, max, type, tostring, unordered };
 
-/// What a node does. Its numbers `a`, `b` and `c` are nodes where nothing else is said; a list is its place in Program::lists, where its
-/// size comes first.
+/// The type of a syntax tree node. The comments below describe the node's fields `a` to `d`, which are node indices unless stated
+/// otherwise. A "list" is an index into Program::lists, which stores the list's size followed by its elements.
 enum class Op : std::uint8_t {
-  unclear,   ///< anything that is not known here
-  constant,  ///< a: in Program::constants
-  local,     ///< a: its place among the function's locals
+  unclear,   ///< any unsupported construct
+  constant,  ///< a: an index into Program::constants
+  local,     ///< a: an index among the function's locals
   member,    ///< a[b]
   call,      ///< a: the function; b: a list of arguments
   library,   ///< a: Library; b: a list of arguments
@@ -44,20 +44,20 @@ enum class Op : std::uint8_t {
   at_most,
   greater,
   at_least,
-  // Statements. A call is one, too.
+  // Statements. A call is also a statement.
   block,       ///< a: a list
-  set_local,   ///< a: its place; b: the value, or kNothing
+  set_local,   ///< a: the index of the local; b: the value, or kNothing
   set_member,  ///< a[b] = c
   branch,      ///< if a then b else c; c may be missing
   repeat,      ///< while a do b
   count,       ///< a: the local; b: a list of the first number, the last and the step; c: a block
   each,        ///< a: the first of two locals; b: the table; c: a block; d: 1 for ipairs
-  give,        ///< return a, which may be missing
+  give,        ///< return a; a may be missing
   leave,       ///< break
 };
 
-/// An object's text as a tree, as far as it is plain: it has no functions as values, no variables that last, no goto, and none but the most
-/// usual functions of the library. Clio no longer builds this tree, so a program declines every script and leaves it to Lua.
+/// The syntax tree of a script in a simple subset of Lua: no functions as values, no persistent variables, no goto, and only the most
+/// common library functions. Clio no longer builds this tree, so a Program is always empty and Lua runs every script.
 struct Program {
   static constexpr Index kNothing = ~Index{0};
   struct Node {
@@ -67,15 +67,16 @@ struct Program {
   struct Function {
     std::string_view name;
     Index parameters = 0, locals = 0, body = 0;
-    Index first = 0;                 ///< of its nodes, which end with the body
-    bool only_asks_members = false;  ///< of its second parameter, by name; or it has none
+    Index first = 0;  ///< the function's first node; its last node is `body`
+    /// True if the function only reads named fields of its second parameter, or has no second parameter.
+    bool only_asks_members = false;
   };
 
   [[deprecated("use lua_object()")]] explicit Program(std::string_view /*text*/) {}
 
-  /// Of a global function; nothing where Lua has to be asked.
+  /// Returns the index of a global function, or nullopt if Lua must run it.
   [[nodiscard]] std::optional<Index> operation(std::string_view /*name*/) const { return std::nullopt; }
-  /// UserObject::only_joins(), where the tree makes that certain.
+  /// True if the syntax tree proves that the operation only stores and concatenates strings (see UserObject::only_joins()).
   [[nodiscard]] bool only_joins(std::string_view /*name*/) const { return false; }
   [[nodiscard]] std::span<const Index> list(Index at) const { return {lists.data() + at + 1, lists[at]}; }
 

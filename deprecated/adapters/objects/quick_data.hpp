@@ -13,10 +13,10 @@
 #include "checker/history/value.hpp"
 #include "checker/history/value_bytes.hpp"
 
-/// The values of operations that run without Lua (quick_object.hpp), and their way from bytes and back.
+/// Representations of Lua values, for operations that ran without the Lua interpreter (quick_object.hpp), and their serialization.
 namespace clio::lua {
 
-/// Thrown where Lua would do anything but the obvious: convert, raise an error, leave a gap in a list.
+/// Thrown for cases that only real Lua can handle: an implicit type conversion, a runtime error, or a gap in a list.
 struct Unclear {};
 inline void expect_clear(bool clear) {
   if (!clear) throw Unclear();
@@ -24,12 +24,12 @@ inline void expect_clear(bool clear) {
 
 struct Table;
 
-/// A value. Texts and tables stand elsewhere.
+/// A Lua value. It does not own its string or table.
 struct Datum {
   enum Type : std::uint32_t { nil, boolean, integer, number, text, table, null, blocked } type = nil;
-  std::uint32_t size = 0;  ///< of a text
+  std::uint32_t size = 0;  ///< the length of a string
   union {
-    std::int64_t whole = 0;  ///< of a boolean 0 or 1
+    std::int64_t whole = 0;  ///< an integer, or 0 or 1 for a boolean
     double real;
     const char* begins;
     Table* held;
@@ -43,7 +43,7 @@ struct Datum {
   explicit Datum(std::string_view value) : type(text), size(static_cast<std::uint32_t>(value.size())), begins(value.data()) {}
   explicit Datum(Table* value) : type(table), held(value) {}
   [[nodiscard]] std::string_view as_text() const { return {begins, size}; }
-  [[nodiscard]] bool holds() const { return type != nil && (type != boolean || whole != 0); }  ///< as a condition
+  [[nodiscard]] bool holds() const { return type != nil && (type != boolean || whole != 0); }  ///< true unless nil or false
 };
 
 struct Member {
@@ -51,7 +51,7 @@ struct Member {
   Datum value;
 };
 
-/// Elements in a Heap.
+/// A growable array whose elements are allocated in a Heap.
 template <class Element>
 struct Row {
   Element* first = nullptr;
@@ -61,12 +61,12 @@ struct Row {
 };
 
 struct Table {
-  Row<Datum> list;             ///< 1, 2, ...
-  Row<Member> members;         ///< in the order of their names
+  Row<Datum> list;             ///< the elements at the keys 1, 2, ...
+  Row<Member> members;         ///< sorted by name
   std::uint32_t in_state = 0;  ///< 1 if it was read or written as part of a state, else 0
   bool unordered = false;
 
-  /// Nil where there is none.
+  /// Returns nil if there is no such field.
   [[nodiscard]] Datum member(std::string_view name) const {
     const Member* const found = std::find_if(members.begin(), members.end(), [&](const Member& one) { return one.name == name; });
     return found != members.end() ? found->value : Datum();
@@ -79,23 +79,24 @@ struct Table {
   }
 };
 
-/// All that operations make, and the state that they work on.
+/// Owns the state that an operation works on, and all values that the operation creates.
 class [[deprecated("use Value and value_bytes.hpp")]] Heap {
  public:
-  /// Begins a call: the state that these bytes are. What earlier calls made is void.
+  /// Begins an operation: deserializes `state` and returns it. Invalidates all values from earlier operations.
   [[nodiscard]] Datum begin(std::string_view state) {
     bytes_ = state;
     blocks_.clear();
     std::string_view unread = bytes_;
     return state_ = read(unread);
   }
-  /// Ends it: the bytes of the state as it is now, which are there until the next call.
+  /// Ends the operation and returns the serialized state. The bytes remain valid until the next call.
   [[nodiscard]] std::string_view end() {
     bytes_.clear();
     write(state_, Part::state, 0, bytes_);
     return bytes_;
   }
-  /// The bytes of an answer, likewise; one that is marked as unordered is sorted. Empty: those of the state.
+  /// Serializes an operation's result, sorting it if it is marked as unordered. The bytes remain valid until the next call. An empty return
+  /// value means that the result has the same bytes as the state.
   [[nodiscard]] std::string_view tell(const Datum& answer) {
     answer_.clear();
     write(answer, Part::answer, 0, answer_);
@@ -133,11 +134,11 @@ class [[deprecated("use Value and value_bytes.hpp")]] Heap {
     } else if (value.type != Datum::nil) {
       table.list.first[place] = value;
     } else {
-      expect_clear(place + 1 == table.list.size);  // else it leaves a gap
+      expect_clear(place + 1 == table.list.size);  // removing any other element would leave a gap in the list
       --table.list.size;
     }
   }
-  /// Places count from 0.
+  /// `place` is 0-based.
   void insert(Table & table, std::size_t place, const Datum& value) {
     expect_clear(place <= table.list.size && value.type != Datum::nil);
     insert(table.list, place, value);
@@ -182,7 +183,7 @@ class [[deprecated("use Value and value_bytes.hpp")]] Heap {
     if (member.value.type != Datum::nil) insert(members, place, member);
   }
 
-  /// Takes the first value off the bytes.
+  /// Deserializes the first value and removes it from `bytes`.
   Datum read(std::string_view & bytes) {
     if (!bytes.starts_with('{')) {
       const std::string_view plain = value_bytes::take_value(bytes);
@@ -201,7 +202,7 @@ class [[deprecated("use Value and value_bytes.hpp")]] Heap {
     return Datum(made);
   }
   static void write(const Datum& datum, Part part, int depth, std::string& out) {
-    constexpr double kWholeMax = 9007199254740992.0;  // beyond, several integers are one number
+    constexpr double kWholeMax = 9007199254740992.0;  // above 2^53, different integers round to the same double
     switch (datum.type) {
       case Datum::nil:
       case Datum::null: return value_bytes::write(Value(), out);
@@ -225,7 +226,7 @@ class [[deprecated("use Value and value_bytes.hpp")]] Heap {
     out.append(head, value_bytes::put('{', value_bytes::Sizes{table.list.size, table.members.size}, head));
     for (const Datum& element : table.list) write(element, part, depth + 1, out);
     for (const Member& member : table.members) {
-      expect_clear(member.name != "1");  // perhaps the first of a list
+      expect_clear(member.name != "1");  // the name "1" might stand for the first element of a list
       value_bytes::write_text(member.name, out);
       write(member.value, part, depth + 1, out);
     }

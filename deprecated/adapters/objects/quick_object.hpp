@@ -9,7 +9,7 @@
 
 namespace clio::lua {
 
-/// Answers for an object without Lua, or says that it does not know. Since a Program declines every script, it never knows.
+/// Formerly executed simple operations without Lua. A Program is now always empty, so this class executes nothing.
 class QuickObject {
  public:
   [[deprecated("use UserObject::serve()")]] QuickObject(const Program& /*program*/, bool /*tells_process*/) {}
@@ -17,7 +17,7 @@ class QuickObject {
   QuickObject(const QuickObject&) = delete;
   QuickObject& operator=(const QuickObject&) = delete;
 
-  /// UserObject::Server::reply(), by one of Program::operation(). False: ask Lua.
+  /// Like UserObject::Server::reply(), for a function from Program::operation(). Returns false if Lua must run the operation.
   [[nodiscard]] bool reply(std::uint32_t /*function*/, std::string_view /*state*/, const UserObject::Call& /*call*/,
                            UserObject::Server::Reply& /*reply*/) {
     return false;

@@ -7,12 +7,12 @@
 
 namespace clio::certificate {
 
-/// The last line of a certificate that was written under today's rules. Such a one is never migrated.
+/// The last line of a certificate that was written under the current rules. Such a certificate is never migrated.
 inline constexpr std::string_view kCurrentRules = "# rules 2\n";
 
-/// Reconsiders a certificate that the verifier has refused. If it was valid under the rules of version 0.5.0, the model is decided again,
-/// and the answer is the verifier's on a new certificate, or says why the verdict no longer holds. Otherwise the refusal stands.
-/// Cost: that of check(), with at most a minute of search.
+/// Migrates a certificate that was valid under the rules of Clio 0.5.0, but that the current verifier rejects. `refusal` is the verifier's
+/// result. This function checks the model again, and returns either the verifier's result for a new certificate or the reason why the
+/// verdict no longer holds. For any other certificate, it returns `refusal`. Cost: that of check(), with at most a minute of search.
 [[nodiscard]] verify::Answer migrated(const History& history, std::string_view certificate, verify::Answer refusal);
 
 }  // namespace clio::certificate

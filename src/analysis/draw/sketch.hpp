@@ -10,17 +10,17 @@
 
 namespace clio::draw {
 
-/// The room for a sketch, and how it is set.
+/// The maximum size and the style of the text drawing that sketch_of() produces.
 struct SketchForm {
   std::size_t width = 100;
   std::size_t lines_max = 10;
-  bool arrows = false;  ///< draw the cycle; otherwise the blamed operation is underlined
+  bool arrows = false;  ///< if true, draw the edges of the cycle; if false, underline the blamed operation
   Palette palette = Palette();
 };
 
-/// A few operations of a counterexample as lanes of text, with a line that explains the signs. Long values and names are cut to where
-/// they matter. Ends with a newline; empty if the operations do not fit into the room.
-/// Preconditions: `operations` are sorted; with arrows, they include those of the cycle.
+/// Draws a few operations of a counterexample as text, with one lane per process and a legend. Long values and names are shortened to the
+/// relevant parts. The result ends with a newline, or is empty if the operations do not fit.
+/// Preconditions: `operations` are sorted; if `form.arrows` is set, they include all operations of the cycle.
 [[nodiscard]] std::string sketch_of(const History& history, const Model& model, const Counterexample& counterexample,
                                     const std::vector<OpId>& operations, const SketchForm& form);
 

@@ -9,20 +9,21 @@
 #include "src/analysis/jepsen/elle_models.hpp"
 #include "src/analysis/judgement/judgement.hpp"
 
-// Elle searches for anomalies and derives the violated models from them. Clio decides models, so it finds anomalies by judging weaker ones.
+// Elle searches for anomalies and derives the violated models from them. Clio works the other way round: it decides models, and obtains
+// anomalies from the counterexamples of those models and of weaker ones.
 namespace clio {
 
-/// Judges the history for one model, with a counterexample.
+/// Checks the history against one model, and produces a counterexample if the model is violated.
 using JudgeElleModel = std::function<Judgement(const ElleModel&)>;
 
-/// True for a model that has no row of its own, and forbids cycles with a single anti-dependency.
+/// True if the model is one that Clio does not implement directly, and it forbids G-single, a cycle with exactly one anti-dependency.
 [[nodiscard]] bool forbids_g_single(const ElleModel& model);
 
-/// Returns a judgement with a counterexample that violates every model which forbids G-single, if it finds one.
+/// Searches for a counterexample that violates every model that forbids G-single, and returns its judgement if one is found.
 [[nodiscard]] std::optional<Judgement> find_g_single(const JudgeElleModel& judge);
 
-/// Elle's names of the anomalies that violate the `asked` models. Each isolation level that they imply contributes one counterexample, so
-/// a mild anomaly never hides one of a weaker level. `known` has verdicts that need not be decided again.
+/// Returns Elle's names for the anomalies that violate the models in `asked`. It takes one counterexample from each isolation level that
+/// these models imply, so that a mild anomaly cannot hide a more severe one. Verdicts that are already in `known` are reused.
 [[nodiscard]] std::set<std::string> elle_anomaly_types(std::span<const ElleModel> asked, const Judgement& known,
                                                        const JudgeElleModel& judge);
 

@@ -5,44 +5,47 @@
 
 namespace clio {
 
-// What elle-cli's checkers take a history for, where that differs from what Clio takes it for.
+// Transformations for the cases in which elle-cli's checkers interpret a history differently from Clio.
 
-/// Registers as Elle sees them: a value that was read and that nobody wrote in this history comes from a write that the file does not show.
-/// That write is added once for each key and value, with an unknown outcome and at any time. So lost updates on seeded rows and
-/// transactions that contradict themselves are violations. A value that only transactions of one read have seen is left out with these
-/// reads, as Elle learns nothing from them.
+/// Interprets registers as Elle does: if a value was read but never written, it comes from a write that is not in the file, such as a row
+/// that was loaded before the test. This function adds one such write per key and value, with an unknown outcome and no time constraint.
+/// Lost updates on such rows remain violations, and so do transactions that contradict themselves. If a value was seen only by transactions
+/// that consist of a single read, those reads are dropped instead, because Elle learns nothing from them.
 [[nodiscard]] History with_unseen_writes(History registers);
 
-/// Lists as Elle sees them: a read that follows its transaction's own appends shows where these stand in the list. Clio's models below
-/// snapshot isolation do not take that from it, so a read of the same list is added outside the transaction. The added reads have no
-/// meaningful times. Precondition: no model that is asked needs real time.
+/// Interprets lists as Elle does: if a transaction appends to a list and then reads it, the read shows where the appends are in the list.
+/// Clio's models that are weaker than snapshot isolation do not make this inference, so this function adds a copy of the read outside the
+/// transaction. The added reads have no meaningful times. Precondition: none of the requested models needs real time.
 [[nodiscard]] History with_own_appends_read(History lists);
 
-/// What read uncommitted judges: the appends, and for each list one added read that shows the order of its appenders. As in Elle, the
-/// longest read gives that order. The result has no cycle of reads and writes exactly if the history has no cycle of writes (G0). If a read
-/// holds an element twice, the result is that read with the appends of its key. Registers show no order of writes, so nothing is left of
-/// them. Precondition: !appends_twice(history).
+/// Returns the history on which Clio checks the isolation level "read uncommitted". It keeps the appends, and adds one read per list that
+/// shows the order in which the transactions appended. As in Elle, the longest read determines that order. The result has a cycle of reads
+/// and writes if and only if the original has a cycle of writes (G0).
+/// If some read contains an element twice, the result consists of only that read and the appends to its key. Operations on registers are
+/// all dropped, because they do not reveal the order of writes. Precondition: !appends_twice(history).
 [[nodiscard]] History write_orders_alone(const History& history);
 
-/// Whether a value is appended twice to one list by transactions that did not fail. Then reads do not show who appended it.
+/// True if some value is appended to one list twice, ignoring failed transactions. A read of that value does not show which append it saw.
 [[nodiscard]] bool appends_twice(const History& history);
 
-/// The same history with a process of its own for each transaction.
+/// Returns the same history with a separate process for each transaction.
 [[nodiscard]] History without_sessions(const History& history);
 
-/// Whether two ok transactions read the same version of a key and then both write the key (lost-update-cases in elle.txn). A value of a
-/// register that was written twice does not count, because it may be two versions.
+/// True if two ok transactions read the same version of a key and then both write the key (lost-update-cases in elle.txn). Reads of a
+/// register value that was written twice are ignored, because they may have seen different versions.
 [[nodiscard]] bool has_lost_update(const History& history);
 
-/// Knossos's mutex as a register: whoever holds it, anybody may release it. Acquiring is a compare-and-set from free to held, releasing the
-/// opposite. All locks are one. Precondition: a history of mutexes.
+/// Converts Knossos's mutex, which any process may release, to a register. Acquiring is a compare-and-set from free to held, and releasing
+/// is the opposite. All locks are treated as one lock. Precondition: a history of mutexes.
 [[nodiscard]] History mutex_as_register(const History& mutexes);
 
-/// What orders the transactions of a history. Where nothing does, Elle answers `unknown`: nothing was tested.
+/// Records which kinds of dependency exist between the transactions of a history. If none exists, Elle reports `unknown`, because nothing
+/// was tested.
 class ElleDependencies {
  public:
   explicit ElleDependencies(const History& history);
-  /// Whether any two transactions depend on each other, by their data or by the order that the model adds.
+  /// True if some transaction depends on another. Data dependencies always count. Session order and real-time order count only if the model
+  /// uses them.
   [[nodiscard]] bool exist_in(const Model& model) const;
 
  private:

@@ -11,28 +11,28 @@
 
 namespace clio {
 
-/// The models of a history that stayed unknown, and the limits that ended their searches.
+/// The models whose verdict on a history is unknown, and the limits that stopped their searches.
 struct OpenModels {
-  std::vector<const Model*> models;  ///< without those that do not apply; empty after an interrupt
+  std::vector<const Model*> models;  ///< excludes models that do not apply; empty after an interrupt
   std::optional<double> seconds;     ///< the time limit, if some search reached it
-  std::optional<std::uint64_t> mib;  ///< the limit on search tables, if some search reached it
-  bool out_of_memory = false;        ///< some search took all the memory that the process may have
+  std::optional<std::uint64_t> mib;  ///< the memory limit for search tables, if some search reached it
+  bool out_of_memory = false;        ///< true if some search used all the memory available to the process
 };
 
 [[nodiscard]] OpenModels open_models(std::span<const Verdict> verdicts);
 
-/// Says what in the workload makes these models hard to decide, and what would make them easy. Each entry is one fact of the history, in
-/// whole sentences. Empty if no model is given or no cause is known. Cost: O(n) expected.
+/// Explains which properties of the workload make `models` slow to decide, and how to change the workload to speed that up. Each entry
+/// states one fact about the history in whole sentences. Empty if `models` is empty or no cause is known. Cost: O(n) expected.
 [[nodiscard]] std::vector<std::string> why_hard(const History& history, std::span<const Model* const> models);
 
-/// What a user can do about the models that stayed unknown.
+/// What a user can do about the models whose verdict is unknown.
 struct Advice {
   std::vector<const Model*> models;
-  std::vector<std::string> hard;  ///< as why_hard() gives it
-  std::string command;            ///< searches longer; empty if no higher limit would help, or if there is no command line
+  std::vector<std::string> hard;  ///< the result of why_hard()
+  std::string command;            ///< a command line with higher limits; empty if they would not help or no command line is known
 };
 
-/// Nothing if no model is open, or if there is nothing to say.
+/// Returns `nullopt` if no model is undecided, or if there is no advice to give.
 [[nodiscard]] std::optional<Advice> advice_on(const History& history, std::span<const Verdict> verdicts, const std::string& command);
 
 }  // namespace clio

@@ -8,22 +8,24 @@
 
 namespace clio {
 
-/// The history's annotations as faults that last, sorted by begin. A step of Jepsen's nemesis and the step that undoes it become one fault:
-/// start and stop, kill and start, pause and resume. Empty if the history has no times.
+/// Returns the history's annotations (its records of events such as crashes) as faults with a duration, sorted by start time. Matching
+/// steps of Jepsen's nemesis (start and stop, kill and start, pause and resume) are merged into one fault. Empty if the history has no
+/// times.
 [[nodiscard]] std::vector<Annotation> lasting_annotations(const History& history);
 
-/// Something that happened near a violation. Nothing says that it caused the violation.
+/// An event that happened near a violation. It did not necessarily cause the violation.
 struct NearbyAnnotation {
   Annotation annotation;  ///< one of lasting_annotations(), with its whole text
   std::string phrase;     ///< short and printable: "crash of n0, 12 ms before the read"
 };
 
-/// At most three annotations that were in force during the operations of the story, or shortly before them. Those that name a replica of
-/// the story come first, then the nearest to the blamed operation. Together their phrases fit on two lines.
+/// Returns at most three annotations that were active during or shortly before the operations that explain the violation. Annotations that
+/// mention a node that served those operations come first, then those nearest to the blamed operation. Together their phrases fit on two
+/// lines.
 /// Cost: O(n + a log a) for a annotations.
 [[nodiscard]] std::vector<NearbyAnnotation> annotations_near(const History& history, const Counterexample& counterexample);
 
-/// Their phrases, separated by semicolons; reports print this after "meanwhile: ". Empty if there are none.
+/// Returns the phrases of annotations_near(), separated by semicolons, or an empty string. Reports print this after "meanwhile: ".
 [[nodiscard]] std::string meanwhile_text(const History& history, const Counterexample& counterexample);
 
 }  // namespace clio

@@ -11,42 +11,48 @@
 
 namespace clio {
 
-/// The numbers that teams watch of a store that replicates asynchronously. Each is absent where it cannot be measured.
+/// The metrics that teams monitor for a store with asynchronous replication. A metric is absent if it cannot be measured.
 struct Asynchrony {
-  std::optional<LeastStaleness> least;  ///< needs the times of a clock
-  std::optional<Spread> visible_after;  ///< of write_delays(); needs the times of a clock, and a write that was read after
-  WriteDelay slowest;                   ///< with `visible_after`
+  std::optional<LeastStaleness> least;  ///< the smallest staleness bound that holds; requires clock times
+  /// The time until writes became visible, from write_delays(). Requires clock times, and a write that was followed by a read.
+  std::optional<Spread> visible_after;
+  WriteDelay slowest;  ///< valid only if `visible_after` is set
   std::optional<LostWrites> lost;
-  bool lacks_final_reads = false;  ///< with final reads, `lost` would be measured
-  std::vector<OpId> duplicates;    ///< duplicate_dequeues()
+  bool lacks_final_reads = false;  ///< true if `lost` is absent only because the history has no final reads
+  std::vector<OpId> duplicates;    ///< the result of duplicate_dequeues()
 };
 
-/// `limits` bound the search for the least staleness; the rest takes O(n log n). If a user's script fails, that search is undecided.
+/// Measures all metrics. `limits` apply to the search for the smallest staleness bound, and the other metrics take O(n log n). If the
+/// script of a user-defined object fails, the bound is reported as undecided.
 [[nodiscard]] Asynchrony measure_asynchrony(const History& history, const Limits& limits);
-/// The same beside the verdicts of a report. Nobody asked for it, so the search gets at most 2 s and a quarter of `limits.time`.
+/// Measures the metrics that are printed alongside the verdicts. Because the user did not request these metrics, the search is limited to 2
+/// s or a quarter of `limits.time`, whichever is less.
 [[nodiscard]] Asynchrony measure_asynchrony(const Judgement& judgement, Limits limits);
 
-/// The verdict on this model; null if it was not judged.
+/// Returns the verdict on this model, or null if the model was not checked.
 [[nodiscard]] const Verdict* verdict_on(const Judgement& judgement, const Model& model);
 
-/// "bound 500ms" for bounded-staleness if the history has a bound; else empty.
+/// Returns a text such as "bound 500ms" for bounded-staleness if the history has a bound. Otherwise returns an empty string.
 [[nodiscard]] std::string bound_text(const History& history, const Model& model);
 
-/// The operations of a counterexample that people are shown.
+/// The operations of a counterexample that reports show.
 struct Excerpt {
   std::vector<OpId> operations;
   std::size_t updates_left_out = 0;
 };
-/// All of them, or only the reads if there are more than `size_max` and no cycle: a counter's final read is wrong only beside all its adds.
+/// Selects the operations to show, normally all of them. For the models `regular`, `bounded-staleness` and `eventual`, a counterexample
+/// without a cycle is reduced to its reads if it has more than `size_max` operations. For example, this omits the many adds that a
+/// counter's final read depends on.
 [[nodiscard]] Excerpt excerpt_of(const History& history, const Model& model, const Counterexample& counterexample, std::size_t size_max);
 
-/// "P1 W(x)2 (line 4)", or with more operations the first three "and 5 more".
+/// Formats operations like "P1 W(x)2 (line 4)". A long list is shortened to the first three, followed by "and 5 more".
 [[nodiscard]] std::string some_operations(const History& history, const std::vector<OpId>& operations);
 
-/// What eventual allows, but nobody should overlook: a register's later write that lost against an older one, and a queue's duplicates.
+/// Returns warnings about behaviour that the model `eventual` allows but that may surprise users: a write that was overwritten by an older
+/// write, and duplicates in a queue.
 [[nodiscard]] std::vector<Warning> warnings_beside_eventual(const Judgement& judgement);
 
-/// Adds a warning for --staleness and for --settled-after if the model that it serves was not judged.
+/// Adds a warning for --staleness and for --settled-after if the model that uses the option was not checked.
 void warn_of_unused_durations(Judgement& judgement, const ReadOptions& reading);
 
 }  // namespace clio

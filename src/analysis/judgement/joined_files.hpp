@@ -10,17 +10,18 @@
 
 namespace clio {
 
-/// What the user says about the files to be joined. Where something is `unsaid` and the files leave it open, they are refused.
+/// The user's options for joining files. The value `unsaid` means that the option was not passed. Joining then fails if the right value
+/// cannot be determined from the files.
 struct JoinOptions {
-  /// Whether a process name that is in several files is one client, or another one in each file.
+  /// Whether a process name that appears in several files denotes one client, or a different client in each file.
   enum class Processes : std::uint8_t { unsaid, shared, per_file } processes = Processes::unsaid;
-  /// Whether the times of all files are of one clock and unit, or are to be left out.
+  /// Whether the times in all files share one clock and unit, or must be ignored.
   enum class Times : std::uint8_t { unsaid, shared, none } times = Times::unsaid;
 };
 
-/// Reads the files, joins their operations into one history and judges that. Operations are numbered through the files in the order given,
-/// and proofs end with the file and line of each. `places`, if given, receives those of all operations. The judgement has an error if the
-/// files cannot be joined without a guess.
+/// Reads the files, joins their operations into one history and checks it. Operations are numbered across the files in the given order, and
+/// proofs end with the file and line of each operation. If `places` is not null, it receives the file and line of every operation. The
+/// judgement contains an error if the files cannot be joined without guessing.
 [[nodiscard]] Judgement judge_joined(const std::vector<std::string>& paths, const Format* format, const ReadOptions& reading,
                                      const JoinOptions& options, const Question& question, FilePlaces* places = nullptr);
 

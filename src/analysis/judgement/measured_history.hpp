@@ -8,11 +8,11 @@
 
 namespace clio {
 
-/// Everything that `clio stats` says of one history.
+/// Everything that `clio stats` reports about one history.
 struct MeasuredHistory {
   Statistics statistics;
   std::optional<Staleness> staleness;
-  Atomicity atomicity;  ///< with `staleness`
+  Atomicity atomicity;  ///< valid only if `staleness` is set
   Asynchrony asynchrony;
 };
 

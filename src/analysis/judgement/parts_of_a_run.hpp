@@ -9,24 +9,24 @@
 
 namespace clio {
 
-/// The first and the last time of a history.
+/// The earliest and the latest timestamp in a history.
 struct TimeSpan {
   Time first = 0, last = 0;
 
-  /// Whether the times count from long before the run, as those of a wall clock or of a machine's uptime do.
+  /// True if the times count from long before the run, like those of a wall clock or a machine's uptime.
   [[nodiscard]] bool far_from_zero() const { return first >= 1'000'000'000 && first / 100 > last - first; }
 };
-/// Nothing if the history has no operations or no times of a clock.
+/// Returns `nullopt` if the history has no operations or no clock times.
 [[nodiscard]] std::optional<TimeSpan> time_span_of(const History& history);
 
-/// Notices files that are judged one by one but look like parts of one run, such as one log for each client.
+/// Detects files that are checked separately but look like parts of one run, such as one log per client.
 ///
-/// Two files look so if they share a folder or an extension, an object and a key, and no process name is in both, or each has one process,
-/// or they overlap in time on a wall clock. A history that says which verdicts it expects stands alone. Each file is compared with the last
-/// few before it.
+/// Two files match if they have the same directory or extension, the same object type, and a key in common. In addition, one of these must
+/// hold: they have no process name in common, each has a single process, or they overlap in wall-clock time. Files that list their expected
+/// verdicts are ignored. Each file is compared only with the last few files before it.
 class PartsOfARun {
  public:
-  /// A warning for this file if it seems to belong to an earlier one.
+  /// Returns a warning if this file seems to belong to the same run as an earlier file.
   [[nodiscard]] std::optional<Warning> look_at(const std::string& path, const History& history);
 
  private:

@@ -5,8 +5,9 @@
 
 namespace clio {
 
-/// True if the counterexample of another model also shows why the history violates `model`. Its operations must prove that, and the few
-/// that are drawn must violate the model on their own. False if that takes more than a short search.
+/// True if `counterexample`, which was found for another model, also explains why the history violates `model`. That requires that its
+/// operations prove the violation, and that the subset drawn in its picture violates `model` too. Returns false if a short search cannot
+/// confirm both.
 [[nodiscard]] bool also_shows(const History& history, const Counterexample& counterexample, const Model& model);
 
 }  // namespace clio

@@ -8,19 +8,19 @@
 
 namespace clio {
 
-/// One number for people, as `clio stats` and the page show it.
+/// One metric as text, as `clio stats` and the HTML report show it.
 struct NumberText {
   std::string label;
-  std::vector<std::string> lines;  ///< the number first, then the operations behind it
+  std::vector<std::string> lines;  ///< the metric's value first, then the operations that determine it
 };
 
-/// The least bound, the time until writes were visible, lost writes and duplicates, as far as they were measured.
+/// Formats the metrics that were measured: the least staleness bound, the time until writes were visible, lost writes and duplicates.
 [[nodiscard]] std::vector<NumberText> asynchrony_text(const History& history, const Asynchrony& measured);
 
-/// Adds the same to a JSON object, as docs/schema/stats.schema.json describes it.
+/// Adds the same metrics to a JSON object, as docs/schema/stats.schema.json describes.
 void add_asynchrony(nlohmann::ordered_json& json, const History& history, const Asynchrony& measured);
 
-/// A length of time: its steps, its text, and its seconds where the unit is known.
+/// Returns a duration as a JSON object with three forms: in the history's time unit, as text, and in seconds if the unit is known.
 [[nodiscard]] nlohmann::ordered_json duration_json(Time time, const TimeUnit& unit);
 
 }  // namespace clio

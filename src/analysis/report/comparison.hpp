@@ -9,23 +9,23 @@
 
 namespace clio {
 
-/// Whether one model implies another, on the histories that both judge.
+/// Whether one model implies another, on the histories to which both apply.
 enum class Implies : std::uint8_t {
   always,
-  unless_touching,  ///< unless two operations of one process touch in time
-  no,               ///< an example shows it
+  unless_touching,  ///< always, unless a process calls an operation at the instant when its previous operation returns
+  no,               ///< an example disproves the implication
   unknown,          ///< Clio has neither a rule nor an example
 };
 
 /// A history that one model allows and another does not.
 struct SeparatingHistory {
-  std::string text;  ///< in lecture notation
+  std::string text;  ///< the history in lecture notation (adapters/formats/lecture/README.md)
   History history;
   Counterexample violation;
-  std::string smallest_among;  ///< the histories of which a search has found no shorter one; empty if there was no such search
+  std::string smallest_among;  ///< the class of histories that was searched for a shorter example, without success; may be empty
 };
 
-/// One direction of a comparison.
+/// One direction of a comparison between two models: whether `from` implies `to`.
 struct ModelRelation {
   const Model* from;
   const Model* to;
@@ -33,7 +33,7 @@ struct ModelRelation {
   std::optional<SeparatingHistory> example = std::nullopt;  ///< satisfies `from` and violates `to`
 };
 
-/// Whether `from` implies `to`. An example is one of those that are built in, and check() has just judged it.
+/// Determines whether `from` implies `to`. The example in the result comes from a built-in list, and is confirmed with check().
 [[nodiscard]] ModelRelation relation_between(const Model& from, const Model& to);
 
 }  // namespace clio

@@ -7,12 +7,12 @@
 
 namespace clio {
 
-/// What a model means, and its place among the others.
+/// Describes what a model means and how it relates to the other models.
 [[nodiscard]] std::string model_text(const Model& model, const Palette& palette);
 /// The same as one line of JSON, without the newline.
 [[nodiscard]] std::string model_json(const Model& model);
 
-/// How two models relate, with a history for each direction in which one does not imply the other.
+/// Describes how two models relate, with an example history for each direction in which one does not imply the other.
 [[nodiscard]] std::string comparison_text(const Model& first, const Model& second, const Palette& palette);
 /// The same as one line of JSON, without the newline.
 [[nodiscard]] std::string comparison_json(const Model& first, const Model& second);

@@ -9,20 +9,20 @@
 
 namespace clio {
 
-/// What shards have found of one history, each judging its share of the keys, as one.
+/// The combined verdicts of several shards, each of which checked a subset of the keys of one history.
 struct MergedVerdicts {
   std::string json;  ///< one line ($defs/merged of docs/schema/check.schema.json)
-  std::string text;  ///< for people
+  std::string text;  ///< the human-readable report
   ExitStatus outcome = ExitStatus::holds;
 };
 
 struct MergeOptions {
-  bool proof = false;             ///< the text has the steps of each violation
-  bool refuses_untested = false;  ///< as in Question
+  bool proof = false;             ///< include the steps of each violation in the text
+  bool refuses_untested = false;  ///< see Question::refuses_untested
 };
 
-/// `files` are paths and what stands there: lines as `clio check --shard` prints them. The error names what is missing, there twice, no
-/// shard's, or of another history or question.
+/// Merges the results of shards. Each entry of `files` is a path and that file's contents, the output of `clio check --shard`. Returns an
+/// error if a shard is missing or duplicated, if a result is not from a shard, or if the shards differ in their history or options.
 [[nodiscard]] Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<std::string, std::string>>& files,
                                                                   const MergeOptions& options = {});
 

@@ -8,10 +8,10 @@
 
 namespace clio {
 
-/// How `clio outcomes` prints for people.
+/// Options for the text output of `clio outcomes`.
 struct OutcomesForm {
   std::string path;
-  std::string initial_spelling;  ///< how the program writes the initial value; empty if it never does
+  std::string initial_spelling;  ///< the input's notation for the initial value; empty if the input never mentions it
   Palette palette;
   bool all = false;  ///< print every outcome and every reason, however many there are
 };
@@ -22,7 +22,8 @@ void print_outcomes(const OutcomeSpace& space, const OutcomeTable& table, const 
 /// Prints one line for each outcome that some model allows, as docs/schema/outcomes.schema.json describes.
 void print_outcomes_json(const OutcomeSpace& space, const OutcomeTable& table, std::ostream& out);
 
-/// Says which of the models take the diagram's columns for time. Empty if none does.
+/// Returns a note that lists the models for which an operation's horizontal position in the input diagram represents time. Empty if the
+/// table has no such model.
 [[nodiscard]] std::string note_on_columns(const OutcomeSpace& space, const OutcomeTable& table);
 
 }  // namespace clio

@@ -7,10 +7,10 @@
 
 namespace clio {
 
-/// One line without the newline: the object that docs/schema/stats.schema.json describes.
+/// Returns the object that docs/schema/stats.schema.json describes, as one line without a newline.
 [[nodiscard]] std::string statistics_json(const std::string& path, const History& history, const MeasuredHistory& measured);
 
-/// The member `staleness` of that object, and of `clio check --json`.
+/// Returns the field `staleness`, which appears in the output of both statistics_json() and `clio check --json`.
 [[nodiscard]] nlohmann::ordered_json staleness_json(const Staleness& staleness, const Atomicity& atomicity);
 
 }  // namespace clio

@@ -8,15 +8,15 @@
 
 namespace clio {
 
-/// "  warning: ..." with its newline: one line of at most 100 columns if whole clauses fit, otherwise wrapped. What the warning tells the
-/// user to type is never cut, so a long option can make a line longer.
+/// Formats "  warning: ..." with its newline. A long warning is shortened to one line of 100 columns by dropping whole clauses, and is
+/// wrapped if that is not enough. Text that the user is told to type is never truncated, so a long option can make a line longer.
 [[nodiscard]] std::string warning_line(const Warning& warning, const Palette& palette = Palette());
 
-/// The warnings of a judgement, without those that its verdicts and explanations make needless.
+/// The warnings of a judgement, except those that its verdicts and explanations make redundant.
 struct WarningLines {
-  std::string likely_causes;  ///< those that may explain one of its violations, to be read before them
+  std::string likely_causes;  ///< warnings that may explain a violation; printed before the violations
   std::string others;
-  bool shortened = false;  ///< some line says less than its warning
+  bool shortened = false;  ///< true if some line omits part of its warning
 };
 [[nodiscard]] WarningLines warning_lines(const Judgement& judgement, const Palette& palette);
 

@@ -9,17 +9,17 @@
 
 namespace clio::watch {
 
-/// The values of keys whose writes were dropped, in a fixed amount of memory: a Bloom filter. It may know a value that was never dropped,
-/// but never misses one that was.
+/// A Bloom filter of fixed size for the (key, value) pairs of the writes that class Watch has dropped from memory. It may report a value
+/// that was never dropped, but never misses one that was.
 class DroppedValues {
  public:
-  /// A power of two of at least 8 bytes is used, allocated with the first value.
+  /// The filter's size is a power of two, at least 8 bytes. It is allocated when the first value is added.
   explicit DroppedValues(std::size_t bytes_max);
 
   void add(const History& history, KeyId key, ValueId value);
   [[nodiscard]] bool may_hold(const History& history, KeyId key, ValueId value) const;
 
-  /// As bytes, for a checkpoint; empty if nothing was dropped.
+  /// Serializes the filter for a checkpoint. Empty if nothing was dropped.
   [[nodiscard]] std::string bytes() const;
   void set_bytes(const std::string& bytes);
 

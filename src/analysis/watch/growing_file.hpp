@@ -12,7 +12,7 @@
 
 namespace clio::watch {
 
-/// A file that somebody else is appending to, or a pipe. Move-only; errors are sentences without the path.
+/// Reads a pipe, or a file that another process is appending to. Move-only. Error messages do not include the path.
 class GrowingFile {
  public:
   /// "-" is standard input.
@@ -21,19 +21,20 @@ class GrowingFile {
   GrowingFile& operator=(GrowingFile&&) = delete;
   ~GrowingFile();
 
-  /// `nothing`: nothing new was there within the time; `ended`: a pipe was closed, and nothing will come (standard input ends like one,
-  /// whatever it is).
+  /// `nothing` means that no new data arrived before the timeout. `ended` means that a pipe was closed and no more data will arrive.
+  /// Standard input reports `ended` at the end of its data, even if it is redirected from a file.
   enum class State : std::uint8_t { data, nothing, ended };
-  /// Reads what is there, at most some 256 KiB: `piece`, which is valid until the next call. It is an error if the file was truncated, if
-  /// the last bytes read have changed, or, once all is read, if another file has taken its name.
+  /// Reads the available data, at most about 256 KiB, into `piece`, which is valid until the next call. Returns an error if the file was
+  /// truncated or the last bytes read have changed. At the end of the data, also returns an error if another file has replaced this file.
   [[nodiscard]] Result<State, std::string> read(std::string_view& piece, std::chrono::milliseconds timeout);
   /// Reads `bytes` bytes and checks that they have this digest. Precondition: nothing was read yet.
   [[nodiscard]] Result<bool, std::string> skip(std::uint64_t bytes, std::string_view digest);
-  /// What is there and not read yet; 0 of a pipe.
+  /// The number of bytes that are available but not read yet. Always 0 for a pipe.
   [[nodiscard]] std::uint64_t bytes_behind() const;
-  /// The digest of the whole lines that were read.
+  /// The digest of all bytes read, up to the end of the last complete line.
   [[nodiscard]] const std::string& digest_of_lines() const { return digest_of_lines_; }
-  /// An error if the file no longer begins with what was read. Reads it all again if it was modified since it was opened, until `stop`.
+  /// Returns an error if the file no longer begins with the bytes that were read. To find out, it rereads all those bytes if the file was
+  /// modified after it was opened. Setting `stop` ends the rereading early.
   [[nodiscard]] std::optional<std::string> rewritten(const std::atomic<bool>& stop) const;
 
  private:
@@ -43,15 +44,15 @@ class GrowingFile {
   [[nodiscard]] std::optional<std::string> tail_changed() const;
   [[nodiscard]] std::optional<std::string> replaced() const;
 
-  RunningDigest digest_;  ///< of all that was read
+  RunningDigest digest_;  ///< digest of all bytes read
   std::string digest_of_lines_;
-  std::string path_;  ///< of a regular file that is followed; empty for standard input and pipes, which end
-  std::string tail_;  ///< the last bytes that were read from it
+  std::string path_;  ///< the path of a regular file that is being followed; empty for standard input and pipes
+  std::string tail_;  ///< the last bytes read from that file
   std::string read_;
   std::uint64_t position_ = 0;
-  std::int64_t changed_ns_ = 0;  ///< its time of change when it was opened
+  std::int64_t changed_ns_ = 0;  ///< the file's change time when it was opened
   int file_ = -1;
-  bool regular_ = false;  ///< else a pipe, a terminal, ...
+  bool regular_ = false;  ///< false for a pipe, a terminal and the like
 };
 
 }  // namespace clio::watch

@@ -6,9 +6,10 @@
 
 namespace clio::watch {
 
-/// Which operations of a linearizable history of registers have to be kept so that whatever follows is judged as if all had been. What
-/// follows: operations called at `horizon` or later, and the ends of those that are `open` (running, or completed so recently that their
-/// answer is not judged yet). Precondition: timed, without transactions. Cost: O(n log n).
+/// Returns which operations of a linearizable register history must be kept. Dropping the others cannot change the verdict, however the
+/// history continues. The history may continue with operations called at `horizon` or later, and with the completions of the `open`
+/// operations. An operation is open if it is still running, or if its result has not been checked yet.
+/// Precondition: the history is timed and has no transactions. Cost: O(n log n).
 [[nodiscard]] std::vector<bool> needed_later(const History& history, const std::vector<bool>& open, Time horizon);
 
 }  // namespace clio::watch

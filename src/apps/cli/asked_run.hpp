@@ -6,22 +6,24 @@
 
 namespace clio {
 
-/// The run that `clio record` is to make. Its test has all settings, also those that its seed draws.
+/// The run that `clio record` is to execute. The inherited member `test` contains all settings, including the settings generated from the
+/// seed.
 struct AskedRun : Order {
-  ScenarioStory story = {};                            ///< of the scenario file
-  std::optional<std::vector<store::Step>> steps = {};  ///< of a run by hand
+  ScenarioStory story = {};                            ///< the name and the expected results from the scenario file
+  std::optional<std::vector<store::Step>> steps = {};  ///< set only for a step-by-step run
   run::Scenario usual = {};                            ///< the settings before the command line changed them
-  std::vector<std::string> warnings = {};              ///< about options that have no effect
-  std::vector<Warning> remarks = {};                   ///< of its swarm
-  std::string order_file = {};                         ///< empty if a person has asked
+  std::vector<std::string> warnings = {};              ///< warnings about options that have no effect
+  std::vector<Warning> remarks = {};                   ///< warnings from generating the random faults of `--faults swarm`
+  std::string order_file = {};                         ///< the file passed with --order (see ordered_run()); otherwise empty
 };
 
-/// Throws UsageError for options that make no sense together.
+/// Builds the run from the command line. Throws UsageError for options that contradict each other.
 [[nodiscard]] AskedRun asked_run(const RecordRequest& request);
-/// The run that another Clio has ordered. Throws UsageError.
+/// Reads the run from an order file, in which another Clio process describes the run that it wants executed. Throws UsageError.
 [[nodiscard]] AskedRun ordered_run(const std::string& file);
 
-/// Records a run with client programs. Passwords in the commands reach the programs, and no message or file of Clio's.
+/// Records a run in which external client programs execute the operations. Passwords in the programs' command lines are passed on to the
+/// programs, but never appear in Clio's messages or files.
 [[nodiscard]] ExitStatus record_clients(AskedRun asked, Console& console);
 
 }  // namespace clio

@@ -6,9 +6,11 @@
 
 namespace clio {
 
-/// The limits for making the certificate of a verdict that has taken `spent` under `limits`. The certificate gets the time limit anew,
-/// less what the verdict took beyond half of it, and at least a quarter. The process may grow by the memory limit from now on. That is
-/// measured, because the solver and the verifier keep no account. Only one certificate may be made at a time.
+/// Returns the time and memory limits for creating a certificate of a verdict. `limits` are the limits of the check that reached the
+/// verdict, and `spent` is how long that check took.
+/// The certificate gets the full time limit again, minus any time that the check spent beyond half of the limit. It always gets at least a
+/// quarter of the limit. The memory limit applies to the growth of the whole process from now on, because the solver and the verifier do
+/// not track their own memory. Only one certificate may be created at a time.
 [[nodiscard]] Limits limits_of_certificate(Limits limits, std::chrono::nanoseconds spent);
 
 }  // namespace clio

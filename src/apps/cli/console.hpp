@@ -4,20 +4,21 @@
 
 namespace clio {
 
-/// The unfiltered streams behind a command's words: for the content of files, and for the program's own control of a terminal.
+/// Output streams that write unprintable characters unchanged, without escaping them. These streams are used for file contents and Clio's
+/// own terminal control sequences.
 struct RawConsole {
   std::ostream& out;
   std::ostream& err;
-  bool coloured = false;  ///< whether words may hold colours
+  bool coloured = false;  ///< true if Console::out and Console::err let colour codes through
 };
 
-/// Where a command's words go, and whether somebody watches.
+/// A command's output streams, and whether each is a terminal.
 struct Console {
   std::ostream& out;
   std::ostream& err;
   bool out_is_terminal = false;
   bool err_is_terminal = false;
-  RawConsole* raw = nullptr;  ///< run_program() sets it, and lets `out` and `err` pass only what can be printed
+  RawConsole* raw = nullptr;  ///< set by run_program(), which also makes `out` and `err` escape unprintable characters
 };
 
 }  // namespace clio

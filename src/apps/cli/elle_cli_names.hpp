@@ -8,12 +8,12 @@
 
 namespace clio {
 
-/// The models of a comma-separated list, as `--consistency-models` takes it. Read uncommitted is left out beside any other model, because
-/// all imply it. Throws UsageError for a name that is unknown or not judged.
+/// Parses the comma-separated list of `--consistency-models`. The model read-uncommitted is omitted from the result if any other model is
+/// listed, because every model implies it. Throws UsageError for a name that is unknown or not supported.
 [[nodiscard]] std::vector<ElleModel> elle_models_named(const std::string& list);
 
-/// Throws UsageError unless every anomaly of the comma-separated list is ruled out by one of the models: only then does looking for it
-/// change nothing.
+/// Throws UsageError unless each anomaly in the comma-separated list is forbidden by one of the models. Clio has no separate search for
+/// anomalies, so it detects an anomaly only if the anomaly violates one of the models.
 void require_ruled_out(const std::string& anomalies, std::span<const ElleModel> models);
 
 }  // namespace clio

@@ -4,7 +4,7 @@
 
 namespace clio {
 
-/// `clio explore`, added as the commands of command.hpp are.
+/// Adds `clio explore` to the program, like the functions in command.hpp.
 [[nodiscard]] std::unique_ptr<Command> add_explore(CLI::App& program);
 
 }  // namespace clio

@@ -7,9 +7,9 @@
 
 namespace clio {
 
-/// The answer, what was searched, and what was checked or how the schedule fails. Ends with a newline.
+/// Returns the verdict, the size of the search, and either the checked properties or the failing schedule. Ends with a newline.
 [[nodiscard]] std::string exploration_text(const ExploreRequest& request, const Explored& explored, const Palette& palette);
-/// One line, without the newline: the object that docs/schema/explore.schema.json describes.
+/// Returns the JSON object that docs/schema/explore.schema.json describes, on one line without a trailing newline.
 [[nodiscard]] std::string exploration_json(const ExploreRequest& request, const Explored& explored);
 
 }  // namespace clio

@@ -13,39 +13,41 @@
 
 namespace clio {
 
-/// What `clio explore` is asked.
+/// The parameters of `clio explore`.
 struct ExploreRequest {
-  store::RunConfig config;  ///< for_run_by_hand(), with a session for each client of `bounds`
+  store::RunConfig config;  ///< a result of for_run_by_hand(); must have a session for each client in `bounds`
   store::Bounds bounds;
   std::vector<const Model*> models;
 };
 
-/// Whether clients of this protocol propose values, of which one is decided. Those of the others write.
+/// True if the protocol is for consensus: its clients propose values, and one value is decided. In other protocols, clients write values.
 [[nodiscard]] inline bool decides_once(const store::Entry& protocol) { return store::storing_step(protocol) == store::Step::What::propose; }
 
-/// A failing schedule, taken once more by hand.
+/// A failing schedule (a sequence of steps, such as message deliveries and crashes), together with the results of replaying it step by
+/// step.
 struct FailingSchedule {
-  ScenarioFile scenario;  ///< expects what the replay has shown
-  std::string what;       ///< "linearizable is violated"
+  ScenarioFile scenario;  ///< the schedule as a scenario file, whose expected results are those of the replay
+  std::string what;       ///< the failure, such as "linearizable is violated"
   std::vector<std::string> story;
-  std::string broken, stuck;  ///< as HandRun tells them
+  std::string broken, stuck;  ///< HandRun's descriptions of the violated invariant and of the clients that wait for ever
   History history;
   std::vector<Verdict> verdicts;  ///< one for each model of the request
 };
 
-/// Replays the schedule that a search has found, and judges its history. Throws std::logic_error if it does not fail as the search says.
+/// Replays the schedule that a search found, and checks its history. Throws std::logic_error if the failure does not reproduce.
 [[nodiscard]] FailingSchedule replay_failure(const ExploreRequest& request, const store::Exploration& search);
 
 struct Explored {
   store::Exploration search;
-  std::string reason;  ///< why the search ended as `stopped`
+  std::string reason;  ///< why the search was stopped early, if it was
   std::optional<FailingSchedule> failure;
   std::chrono::nanoseconds spent{0};
 
   [[nodiscard]] Answer answer() const;
 };
 
-/// Searches all schedules within `limits`, which count for the whole search. A history whose verdict is unknown stops it.
+/// Searches all schedules within the request's bounds for a failure. `limits` apply to the whole search. The search stops if the verdict
+/// for any history is unknown.
 [[nodiscard]] Explored explore_schedules(const ExploreRequest& request, const Limits& limits);
 
 }  // namespace clio

@@ -2,12 +2,12 @@
 
 #include <string>
 
-// What the help and the manual say of the table of faults.
+// These functions generate the descriptions of the injectable faults, for --help and the manual, from run::fault_table().
 namespace clio {
 
-/// "The kinds (docs/runs.md) are delay, loss, ...", without a full stop.
+/// Returns "The fault kinds (docs/runs.md) are delay, loss, ...", without a full stop.
 [[nodiscard]] std::string kinds_of_faults_text();
-/// The table of docs/runs.md, as Markdown.
+/// Returns the table of faults in docs/runs.md, as Markdown.
 [[nodiscard]] std::string faults_page();
 
 }  // namespace clio

@@ -6,10 +6,11 @@
 
 namespace clio {
 
-/// What Clio makes from histories and can make again: a newer file may replace an older one of its kind, and nothing else.
+/// The kinds of files that Clio derives from histories and can regenerate. When Clio writes such a file, it overwrites an existing file
+/// only if that file is of the same kind.
 enum class Derived { page, graph, junit, certificate, svg, tikz, charts, drawing, trace, verdicts };
 
-/// A kind as messages name it, and how such files are usually called.
+/// How messages refer to a kind of derived file, and the file names that are usual for that kind.
 struct DerivedNames {
   std::string_view title;                        ///< "an HTML page"
   std::string_view example;                      ///< "report.html"
@@ -17,14 +18,14 @@ struct DerivedNames {
 };
 [[nodiscard]] const DerivedNames& names_of(Derived kind);
 
-/// The first kilobytes of a file; nothing of a pipe, a folder or an empty file.
+/// Returns the first kilobytes of a file. Empty for a pipe, a directory or an empty file.
 [[nodiscard]] std::string beginning_of(const std::string& path);
-/// Whether the file at `path`, which begins so, is of this kind. By its content alone; a drawing in lecture notation also by its name,
-/// since a history may look the same.
+/// True if the file at `path`, which starts with `beginning`, is of this kind. Usually only the content matters. For a drawing in lecture
+/// notation, the file name matters too, because a history can have the same content.
 [[nodiscard]] bool is_derived(Derived kind, std::string_view path, std::string_view beginning);
-/// For messages: "an HTML page", "a history (native)", "text", "binary data". Precondition: the file is not empty.
+/// Describes the content for messages: "an HTML page", "a history (native)", "text", "binary data". The file must not be empty.
 [[nodiscard]] std::string what_it_holds(std::string_view path, std::string_view beginning);
-/// Whether Clio takes it for a history, whatever is wrong with it.
+/// True if the file looks like a history, even if it is malformed.
 [[nodiscard]] bool holds_history(std::string_view path, std::string_view beginning);
 
 }  // namespace clio

@@ -15,21 +15,23 @@
 
 namespace clio {
 
-/// Adds --shrink to a command that runs a gate.
+/// Adds --shrink to a command that runs a gate (a test campaign, as in `clio gate`).
 void add_shrink_option(CLI::App& command, std::optional<int>& seconds);
 
-/// Lets --timeout, --memory and --shrink override the configuration. Judging ends once `out_of_time` is set.
+/// Overrides the configuration with --timeout, --memory and --shrink. The gate stops checking histories once `out_of_time` is set.
 void apply_limits(const Limits& limits, std::optional<int> shrink_seconds, const std::atomic<bool>& out_of_time, gate::Config& config);
 
-/// While it lives, a signal stops the gate that has its options, and the console shows how far that is. Make it before any thread.
+/// Connects a running gate to the terminal: shows the gate's progress, and stops the gate on a signal. Pass options() to the gate. Create
+/// the session before starting any thread.
 class GateSession {
  public:
-  /// Sets `out_of_time` a second after a signal.
+  /// The session sets `out_of_time` one second after a stop signal arrives.
   GateSession(Console& console, std::atomic<bool>& out_of_time) : grace_(out_of_time), progress_(console) {}
 
   [[nodiscard]] gate::GateOptions options(const std::filesystem::path& out, unsigned jobs);
 
-  /// The times of the gate so far, with this command.
+  /// Returns what the gate's report needs in order to suggest running the gate again: the command line `command`, and the time that the
+  /// gate has spent so far on calibration and on runs.
   [[nodiscard]] gate::Rerun rerun(std::string command);
 
  private:
@@ -44,11 +46,11 @@ class GateSession {
   const GraceAfterSignal grace_;
   WorkProgress progress_;
   std::mutex mutex_;
-  std::optional<gate::Standing> standing_;  ///< the latest
+  std::optional<gate::Standing> standing_;  ///< the most recent progress report
   Clock::time_point phase_began_ = Clock::now(), last_run_ = phase_began_, shrinking_began_ = phase_began_;
   double calibration_seconds_ = 0, runs_seconds_ = 0;
   bool has_told_of_signal_ = false;
-  StoppableThread ticker_;  ///< a survey or a run may take long
+  StoppableThread ticker_;  ///< updates the progress line during a long calibration or run
 };
 
 }  // namespace clio

@@ -8,7 +8,8 @@
 
 namespace clio {
 
-/// While it lives, it sets a flag a second after a signal has asked to stop. That second is for judging what is at hand.
+/// If a stop signal arrives while this object exists, the object sets the flag `over` one second later. The delay leaves time to check the
+/// data that was already read.
 class GraceAfterSignal {
  public:
   explicit GraceAfterSignal(std::atomic<bool>& over) {

@@ -9,11 +9,11 @@ namespace clio {
 
 using HelpRows = std::vector<std::pair<std::string, std::string>>;
 
-/// A heading, then names with their descriptions in a column. Descriptions wrap under that column, within 100 columns.
+/// Formats a heading and a table of names and descriptions. Descriptions wrap in their own column, and lines fit in 100 columns.
 [[nodiscard]] std::string help_section(const std::string& heading, const HelpRows& rows);
 
-/// What --help prints for the program or one of its commands: usage, commands and options in their groups, then the footer.
-/// A command that has --help-all shows the options of the included protocols only then.
+/// Returns the --help text of the program or of a command: usage, commands and options in their groups, then the footer. If a command has
+/// --help-all, the options for the replication protocols that are included in Clio appear only with --help-all.
 [[nodiscard]] std::string help_text(const CLI::App& app, CLI::AppFormatMode mode = CLI::AppFormatMode::Normal);
 
 }  // namespace clio

@@ -7,8 +7,8 @@
 
 namespace clio {
 
-/// The folder share/clio of this installation. `uv pip install --link-mode symlink` leaves the program in the unpacked wheel, whose
-/// folders are scripts and data/share.
+/// Returns this installation's share/clio directory, which is usually ../share/clio relative to the program's directory. After `uv pip
+/// install --link-mode symlink`, the program is in the unpacked wheel's scripts directory, and the files are in ../data/share/clio.
 [[nodiscard]] inline std::filesystem::path installed_share_folder() {
   const std::filesystem::path folder = platform::own_program().parent_path(), in_wheel = folder.parent_path() / "data/share/clio";
   std::error_code unknown;

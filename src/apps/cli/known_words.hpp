@@ -10,16 +10,16 @@
 
 namespace clio {
 
-/// The words of a type name such as "push|pull|poll"; none of another one.
+/// Splits the type name of a command-line option such as "push|pull|poll" into its choices. Empty if the name is not a list of choices.
 [[nodiscard]] std::vector<std::string_view> words_of_type(std::string_view type);
 
-/// Sets what an option asks for. Throws UsageError: "--reads is "quorm"; did you mean quorum?".
+/// Applies an option's value to `config`. Throws UsageError for a bad value: "--reads is "quorm"; did you mean quorum?".
 void set_asked(store::RunConfig& config, const Setting& setting, const std::string& value);
-/// Throws that UsageError.
+/// Throws a UsageError for a bad value of `setting`, with the same message as set_asked().
 [[noreturn]] void refuse_value_of(const Setting& setting, const std::string& value, const std::string& expected);
 
-/// "unknown option --modle; did you mean --model?" of the first option that was typed and does not exist, if one that does is near; else
-/// empty.
+/// Returns "unknown option --modle; did you mean --model?" for the first unknown option that resembles an existing one. Empty if there is
+/// no such option.
 [[nodiscard]] std::string misspelt_option(const CLI::App& command);
 
 }  // namespace clio

@@ -11,7 +11,8 @@
 
 namespace clio {
 
-/// Prints the verdicts on one history as they come, once that has taken a while: the search for one model may hold up the others for hours.
+/// Prints each verdict as soon as it is known, so that a slow search for one model does not delay the other verdicts for hours. Printing
+/// begins once the check has run for longer than `patience`.
 class LiveVerdicts {
  public:
   /// `print` is called by one thread at a time.
@@ -20,9 +21,9 @@ class LiveVerdicts {
   LiveVerdicts(const LiveVerdicts&) = delete;
   LiveVerdicts& operator=(const LiveVerdicts&) = delete;
 
-  /// As Question::decided has it.
+  /// The callback for Question::decided.
   void decided(const Judgement& judgement, const Verdict& verdict);
-  /// No more is printed; answers what has been.
+  /// Stops printing, and returns the verdicts that were already printed.
   [[nodiscard]] std::vector<Told> end();
 
  private:
@@ -33,7 +34,7 @@ class LiveVerdicts {
   std::mutex mutex_;
   std::string untold_;
   std::vector<Told> verdicts_;
-  std::size_t told_ = 0;  ///< of verdicts_
+  std::size_t told_ = 0;  ///< the number of `verdicts_` that were printed
   bool telling_ = false;
   StoppableThread watcher_;
 };

@@ -8,9 +8,10 @@
 
 namespace clio {
 
-/// The parsed `clio check` command once more, for `paths` and the open models only, with higher limits in place of those that were
-/// reached. It is quoted for the shell and shows no passwords. It leaves out the options that write reports, because a report on a few
-/// models would replace the one on all. Empty if no higher limit would help.
+/// Returns a `clio check` command to suggest when models are undecided, or an empty string if no higher limit would help. The command
+/// repeats the options in `check`, but only for `paths` and the undecided models in `open`, and it raises the limits that were reached. The
+/// command is quoted for the shell, with passwords hidden. Options that write reports are omitted, because a report on a few models would
+/// replace the full report.
 [[nodiscard]] std::string longer_search(const CLI::App& check, std::span<const std::string> paths, const OpenModels& open);
 
 }  // namespace clio

@@ -5,19 +5,20 @@
 
 #include "src/testing/maelstrom/command_line/request.hpp"
 
-// How to make a run again. Passwords among the nodes' arguments are hidden.
+// Helpers for replaying a run of `clio maelstrom`. Except for options_for_any_seed(), they hide passwords in the nodes' arguments.
 namespace clio::maelstrom::cli {
 
-/// A command for the shell. `scenario` may be empty.
+/// Returns the shell command that replays the run. `scenario` may be empty.
 [[nodiscard]] std::string replay_command(const Request& request, const Test& test, const std::filesystem::path& scenario);
 
-/// The options of the request for a shell, without seed, runtime and scenario. Unlike the others, they have the passwords.
+/// Returns the request's options, quoted for the shell. The seed, runtime and scenario are omitted. Passwords are not hidden.
 [[nodiscard]] std::string options_for_any_seed(const Request& request);
 
-/// Writes what a gate with this test would have beside the run, because `clio debug` reads that. Throws UnwritableStore.
+/// Writes the extra files that `clio debug` needs into `folder`. They are the same files that `clio gate` saves for a run. Throws
+/// UnwritableStore.
 void store_for_debugging(const Request& request, std::uint64_t seed, const std::filesystem::path& folder);
 
-/// A few indented lines: the first operations and faults, in the order of time.
+/// Returns a few indented lines that list the first operations and faults in chronological order.
 [[nodiscard]] std::string scenario_lines(const Scenario& scenario, const Test& test);
 
 }  // namespace clio::maelstrom::cli

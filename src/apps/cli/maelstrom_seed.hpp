@@ -13,40 +13,43 @@
 
 namespace clio::maelstrom::cli {
 
-// Maelstrom's exit statuses. After a signal the status is kSignalled plus its number, as in a shell.
+// Maelstrom's exit statuses. After a signal, the status is kSignalled plus the signal's number, as in a shell.
 inline constexpr int kValid = 0, kInvalid = 1, kUnknown = 2, kSignalled = 128, kBadArguments = 254, kBroken = 255;
 
-/// The run could not be made. The exit status is kBroken.
+/// Thrown if the run could not be executed. The exit status is kBroken.
 class NoRun : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
 };
 
 [[nodiscard]] int status_of(const Run& run, const Analysis& analysis);
-/// The map of results, then the line that scripts search for.
+/// Returns Maelstrom's results map, followed by the final line that scripts search for, such as "Everything looks good!".
 [[nodiscard]] std::string last_lines(const Analysis& analysis);
-/// What is tested, with which seeds, faults and arguments, and in which kind of time. Then the warnings about the options.
+/// Describes the test (program, seeds, faults, arguments, simulated or real time), followed by warnings about the options.
 [[nodiscard]] std::string first_lines(const Request& request, std::uint64_t seed, std::size_t count);
 
 struct Screen {
   std::ostream& out;
   bool coloured = false;
-  std::ostream* terminal = nullptr;  ///< standard error, if a person reads both streams; the map scrolls the findings out of sight
-  std::ostream* progress = nullptr;  ///< standard error
+  /// Standard error if both output streams are terminals, and otherwise null. On a terminal, the long results map scrolls the findings out
+  /// of view, so a short summary is printed to this stream after the map.
+  std::ostream* terminal = nullptr;
+  std::ostream* progress = nullptr;  ///< where progress is shown: standard error
 };
 
-/// The run of one seed and its folder. What it prints also goes to jepsen.log there. Its members throw NoRun and UnwritableStore.
+/// The run of `clio maelstrom` for one seed, and the directory that stores the run's files. Output is copied to jepsen.log in that
+/// directory. The methods throw NoRun and UnwritableStore.
 class SeedRun {
  public:
-  /// Runs and judges. It prints only its progress, and what the --log options ask for. It borrows `request`.
+  /// Executes and checks the run. Prints only its progress and the output of the --log options. `request` must outlive this object.
   SeedRun(const Request& request, std::uint64_t seed, std::filesystem::path folder, Screen screen);
-  /// The run that another process has left in the folder. `record` is what that has handed over.
+  /// Loads a run that another process has stored in `folder`. `record` is the result that the process reported.
   SeedRun(const Request& request, std::uint64_t seed, std::filesystem::path folder, Screen screen, const run::RunRecord& record);
 
   [[nodiscard]] int status() const;
-  /// "Seed 7 is valid", or the first reason why it is not.
+  /// Returns "Seed 7 is valid", or a sentence with the first reason why the run is not valid.
   [[nodiscard]] std::string summary() const;
-  /// Prints the findings, shrinks a failure, completes the folder, and prints the last lines.
+  /// Prints the findings, shrinks a failure, writes the remaining files, and prints last_lines().
   void finish();
 
  private:
@@ -62,7 +65,8 @@ class SeedRun {
   Screen screen_;
   std::ofstream log_;
   std::ostream nowhere_{nullptr};
-  /// A run for another Clio prints only what the --log options ask for.
+  /// The stream for normal output. It discards the output if another Clio process started this run, because such a run prints only the
+  /// output of the --log options.
   std::ostream& out_ = request_.into.empty() ? screen_.out : nowhere_;
   JudgedRun whole_;
 };

@@ -7,7 +7,8 @@
 
 namespace clio {
 
-/// The page docs/options.md: a table of options for each command. An option that an earlier command has word for word is only named.
+/// Generates docs/options.md, with a table of options for each command. If an earlier command has an identical option, the page lists only
+/// the option's name, with a link to that command.
 [[nodiscard]] std::string options_page(const std::vector<CommandView>& commands);
 
 }  // namespace clio

@@ -8,15 +8,18 @@
 
 namespace clio {
 
-/// The side of `clio record --order` that goes on (src/testing/record/order.hpp). Each snapshot is a process that waits for its branch. A
-/// branch may become a snapshot itself, so they form a chain. The last of the chain takes the next order, and passes it up by ending if it
-/// lies too late.
+/// Lets one `clio record --order` process execute several orders by reusing snapshots of earlier runs. An order is another Clio process's
+/// request for a run (src/testing/record/order.hpp).
+/// A snapshot is a process that has stopped in the middle of a run. It forks a child process (a branch) to continue the run, and waits for
+/// the branch to exit. A branch may become a snapshot itself, so the snapshots form a chain. The newest snapshot receives the next order.
+/// If the requested run differs from the snapshot's run before the point at which the snapshot was taken, the snapshot exits, and the
+/// previous snapshot receives the order.
 class OrderTaker {
  public:
-  /// `asked` is borrowed, and is changed to each further order.
+  /// `asked` must outlive this object, which overwrites it with each new order.
   explicit OrderTaker(AskedRun& asked) : asked_(asked) {}
 
-  /// As ClientRunHooks::at_moment. Unless it takes no snapshot, it returns once in each branch, and never in this process.
+  /// Implements ClientRunHooks::at_moment. If the call takes a snapshot, it returns once in each forked branch, and never in the snapshot.
   [[nodiscard]] std::optional<run::Time> at_moment(tracer::Snapshots& snapshots, std::optional<run::Time> now);
 
  private:
@@ -26,7 +29,7 @@ class OrderTaker {
   [[nodiscard]] bool is_worth_a_snapshot() const;
 
   AskedRun& asked_;
-  int snapshots_before_ = 0;  ///< in the chain
+  int snapshots_before_ = 0;  ///< the number of earlier snapshots in the chain
   Clock::time_point branched_;
   Clock::duration cost_of_branch_{};
 };

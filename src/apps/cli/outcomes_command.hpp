@@ -4,7 +4,7 @@
 
 namespace clio {
 
-/// Adds `clio outcomes`, as the functions of command.hpp add the other commands.
+/// Adds `clio outcomes` to the program, like the functions in command.hpp.
 [[nodiscard]] std::unique_ptr<Command> add_outcomes(CLI::App& program);
 
 }  // namespace clio

@@ -6,12 +6,12 @@
 
 namespace clio {
 
-/// The door that all words of the program go through: what a terminal would obey or hide (printable() of src/support/text/words.hpp) passes
-/// as \u escapes, so that no text of a file can command a terminal, whoever forgot to think of it. In JSON these escapes mean the same
-/// characters. Newlines and tabs pass; colours do where `coloured` says so.
+/// Filters the program's output, so that text from a file can never control a terminal, even if a caller forgets to escape the text.
+/// Characters that a terminal would interpret or hide (see printable() in src/support/text/words.hpp) are written as \u escapes, so JSON
+/// output keeps its meaning. Newlines and tabs pass unchanged. Colour codes pass if `coloured` is true.
 class PrintableBuffer final : public std::streambuf {
  public:
-  /// Borrows both.
+  /// Both arguments must outlive the buffer.
   PrintableBuffer(std::ostream& out, const bool& coloured) : out_(out), coloured_(coloured) {}
   ~PrintableBuffer() override;
   PrintableBuffer(const PrintableBuffer&) = delete;
@@ -25,7 +25,7 @@ class PrintableBuffer final : public std::streambuf {
  private:
   std::ostream& out_;
   const bool& coloured_;
-  std::string begun_;  ///< the first bytes of a character whose others have not come yet
+  std::string begun_;  ///< the leading bytes of an incomplete UTF-8 character
 };
 
 }  // namespace clio

@@ -10,11 +10,12 @@
 
 namespace clio {
 
-/// Plays a scenario with steps, and compares the run with what it expects. `scenario` has the settings of the command line.
-/// Throws UsageError for options that mean nothing by hand, and if changed settings make a step impossible.
+/// Executes a scenario that lists every step of a run (a step-by-step run), and compares the run with the scenario's expectations.
+/// `scenario` already has the settings from the command line. Throws UsageError if an option does not apply to a step-by-step run, or if
+/// changed settings make a step impossible.
 [[nodiscard]] ExitStatus record_by_hand(const RecordRequest& request, const ScenarioFile& scenario, Console& console);
 
-/// The sentences of a run by hand, numbered from 1 and indented.
+/// Formats the sentences that describe a step-by-step run as an indented list, numbered from 1.
 [[nodiscard]] std::string numbered_story(std::span<const std::string> story);
 
 }  // namespace clio

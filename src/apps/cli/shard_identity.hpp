@@ -7,12 +7,14 @@
 
 namespace clio {
 
-// What tells `clio check --merge` that shards have judged the same history.
+// Digests that `clio check --merge` uses to verify that all shards checked the same history.
 
-/// The digest of a file's bytes, or of all files below a folder. Empty for a pipe, which can be read only once, and on an error.
+/// Returns the digest of a file's bytes, or of all files below a directory. Returns an empty string after an error, and for a pipe, because
+/// a pipe cannot be read twice.
 [[nodiscard]] std::string digest_of_content(const std::string& path);
 
-/// The digest of all that decides which history those bytes are: the options, the slice, and the script of the object in `header`.
+/// Returns the digest of everything that affects how the history is read: the options, the selected part of the history (`slice`), and the
+/// script of the user-defined object in `header`.
 [[nodiscard]] std::string digest_of_options(const Format* format, const ReadOptions& reading, const Slice& slice, const Header& header);
 
 }  // namespace clio

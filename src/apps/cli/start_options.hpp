@@ -7,7 +7,7 @@
 
 namespace clio {
 
-/// Adds the options that say how the nodes of --server start. `group` is their heading in the help.
+/// Adds the options that control how the nodes of --server start. `group` is their heading in the help.
 inline void add_start_options(CLI::App& command, ServersToRun& servers, const std::string& group) {
   command.add_option("--first-server", servers.first_server, "Run this command instead of --server on the first node, such as a primary")
       ->type_name("COMMAND")

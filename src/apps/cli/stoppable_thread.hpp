@@ -9,8 +9,8 @@
 
 namespace clio {
 
-/// A thread that mostly sleeps, until its owner stops it. It stands in for std::jthread with a stop token, which libc++ lacks before
-/// version 20. Declare it after the members that its work uses.
+/// A thread that mostly sleeps until its owner stops it. Use it instead of std::jthread and std::stop_token, which libc++ does not have
+/// before version 20. In a class, declare the thread after the members that it uses.
 class StoppableThread {
  public:
   StoppableThread() = default;
@@ -18,16 +18,16 @@ class StoppableThread {
   StoppableThread(const StoppableThread&) = delete;
   StoppableThread& operator=(const StoppableThread&) = delete;
 
-  /// At most once.
+  /// May be called only once.
   void start(std::function<void()> work) { thread_ = std::thread(std::move(work)); }
 
-  /// For the work to call. Returns false at once when the thread is being stopped.
+  /// Called by `work` to sleep. Returns false immediately if the thread is being stopped.
   bool sleep(std::chrono::milliseconds time) {
     std::unique_lock lock(mutex_);
     return !stopped_.wait_for(lock, time, [this] { return stopping_; });
   }
 
-  /// Wakes the thread and waits for its end.
+  /// Wakes the thread and waits until it exits.
   void stop() {
     {
       const std::lock_guard lock(mutex_);

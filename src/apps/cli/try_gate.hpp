@@ -7,13 +7,14 @@
 #include "src/simulator/api/api.hpp"
 #include "src/simulator/servers/servers_to_run.hpp"
 
-// The gate file that `clio try` writes and runs.
+// The gate file (the configuration of `clio gate`) that `clio try` writes and runs.
 namespace clio {
 
-/// The names of its two fault sets.
+/// The names of the gate's two fault sets.
 inline constexpr const char *kWithoutFaults = "no faults", *kWithFaults = "faults";
 
-/// The options of `clio try` that go into the gate, other than the Api. Empty ones keep the gate's default.
+/// The options of `clio try` that are written to the gate file, except those in api::Api. If an option is empty, the gate's default
+/// applies.
 struct TriedGate {
   ServersToRun servers;
   std::string nodes, runtime, liveness;
@@ -24,8 +25,8 @@ struct TriedGate {
 
 [[nodiscard]] std::string gate_text(const TriedGate& gate, const api::Api& api);
 
-/// Writes the text to `path`, or else to clio-try.json, clio-try-2.json and so on, and returns the name. It never replaces a file, but
-/// accepts one that has the same text. Throws UsageError.
+/// Writes `text` to `path`, and returns the file's name. If `path` is empty, tries clio-try.json, clio-try-2.json and so on. An existing
+/// file is never overwritten, but is reused if it has the same content. Throws UsageError.
 [[nodiscard]] std::string save_gate(const std::string& text, const std::string& path);
 
 }  // namespace clio

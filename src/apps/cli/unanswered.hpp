@@ -9,8 +9,9 @@
 
 namespace clio {
 
-/// Warns of a run that shows little, because most of its operations or all of its updates did not succeed. The first line says so, and
-/// the others give the most frequent reasons. Empty for any other run. `without_secrets` sees each reason before it is shortened.
+/// If most operations did not succeed, or no update succeeded, returns the lines of a warning that the run tested little. Otherwise the
+/// result is empty. The first line is a summary, and the other lines list the most frequent reasons why operations did not succeed. Each
+/// reason passes through `without_secrets` before it is truncated.
 [[nodiscard]] std::vector<std::string> unanswered_warning(const ClientRunResult& run, const History& history,
                                                           const std::function<std::string(std::string)>& without_secrets);
 

@@ -10,8 +10,8 @@
 
 namespace clio {
 
-/// Tells on standard error how far many runs are. A terminal gets one line that changes; a log gets a line after 20 s, and then each
-/// minute.
+/// Reports the progress of many runs on standard error. On a terminal it updates one line in place. Otherwise it prints a line after 20 s,
+/// and then once a minute.
 class WorkProgress {
  public:
   explicit WorkProgress(Console& console) : console_(console) {}
@@ -19,9 +19,9 @@ class WorkProgress {
   WorkProgress(const WorkProgress&) = delete;
   WorkProgress& operator=(const WorkProgress&) = delete;
 
-  /// `text` gets the seconds since the work began. It is called only when a line is due.
+  /// Updates the progress line if an update is due. Only then is `text` called, with the number of seconds since the work began.
   void show(const std::function<std::string(double seconds)>& text);
-  /// Prints a line that stays.
+  /// Prints a permanent line, which the progress line does not overwrite.
   void say(const std::string& text);
 
  private:
@@ -31,9 +31,10 @@ class WorkProgress {
   std::optional<Clock::time_point> last_;
 };
 
-/// "120 of 400 runs, 2.5 a second, 112 s left". `runs_max` or else `seconds_max` tells what is left; 0 is unknown.
+/// Returns a text such as "120 of 400 runs, 2.5 per second, 112 s left". The time left is estimated from `runs_max`, or else from
+/// `seconds_max`. Pass 0 for a maximum that is not known.
 [[nodiscard]] std::string runs_text(double seconds, std::uint64_t runs, std::uint64_t runs_max, double seconds_max = 0);
-/// "112 s left", "20 min left".
+/// Returns a text such as "112 s left" or "20 min left".
 [[nodiscard]] std::string time_left_text(double seconds);
 
 }  // namespace clio

@@ -12,18 +12,22 @@
 
 namespace clio {
 
-/// Decides which goals of the playground's exercises a run by hand has met. A goal stays met, whatever happens later.
+/// Tracks which goals of the playground's exercises a step-by-step run has reached. A goal stays reached, whatever happens later.
 ///
-///     lost-write      A write was acknowledged. A later read at the primary returns an older state, and no member of the view has the
-///     write. decided         Some value is decided. two-values      Two values are decided. two-proposals   Two clients have proposed
-///     different values. both-answered   Two such clients have their answers. duel            Two proposers have outbid each other up to
-///     round 4, and nothing is decided. adopted         A proposer has sent accept with a value that only other nodes were asked to
-///     propose.
+/// - lost-write: a write was acknowledged, a later read at the primary returns an older state, and no replica in the current view has the
+///   write.
+/// - decided: the consensus protocol has decided some value.
+/// - two-values: two values are decided.
+/// - two-proposals: two clients have proposed different values.
+/// - both-answered: two clients that proposed different values have received their responses.
+/// - duel: two Paxos proposers have outbid each other's ballots up to round 4, and nothing is decided.
+/// - adopted: a proposer has sent an accept message with a value that clients proposed only at other nodes, which shows that the proposer
+///   adopted that value.
 class ExerciseGoals {
  public:
-  /// Call it after each step of the run.
+  /// Call this after each step of the run.
   void watch(const store::HandRun& run);
-  /// In alphabetical order.
+  /// Returns the names of the goals reached so far, in alphabetical order.
   [[nodiscard]] std::vector<std::string> reached() const { return {reached_.begin(), reached_.end()}; }
 
  private:
@@ -35,7 +39,7 @@ class ExerciseGoals {
   std::set<std::int64_t> decided_;
   std::map<store::Node, std::set<std::int64_t>> proposed_at_;
   store::Ballot highest_;
-  std::size_t outbids_ = 0;  ///< how often another node has taken over the highest ballot
+  std::size_t outbids_ = 0;  ///< how often the highest ballot has passed from one node to another
 };
 
 }  // namespace clio

@@ -5,8 +5,9 @@
 
 namespace clio {
 
-/// What `clio outcomes` prints of a typed diagram whose reads lack their answers, as in `R(y)?`. If they have too many outcomes, a
-/// sentence says so. Empty for any other text. What takes more than half a second to decide is unknown.
+/// Returns the output of `clio outcomes` for a history in lecture notation in which some reads have no result, as in `R(y)?`. If there are
+/// too many outcomes, returns a sentence that says so. Returns an empty string if `text` is not such a history. If an outcome cannot be
+/// checked within half a second, its verdict is unknown.
 [[nodiscard]] std::string outcomes_of_open_reads(std::string_view text);
 
 }  // namespace clio

@@ -11,15 +11,16 @@
 
 namespace clio {
 
-/// The store at one position of a run by hand or of a story. store.hpp describes its JSON.
+/// The state of the store as the playground shows it, at one position in a step-by-step run or in a simulated run (story.hpp). store.hpp
+/// describes the JSON form.
 struct Scene {
-  /// Possible steps as text, by their first word.
+  /// The steps that the user can take next, as text. Each is keyed by its first word, as in "crash": "crash n0".
   using Steps = nlohmann::ordered_json;
 
   struct Node {
     bool up = true, isolated = false;
-    std::vector<store::Fact> facts = {};         ///< of a node that is down: those just before its crash
-    std::vector<store::Fact> facts_before = {};  ///< at the previous position
+    std::vector<store::Fact> facts = {};         ///< the state to display; if the node is down, its state before the crash
+    std::vector<store::Fact> facts_before = {};  ///< the facts at the previous position
     Steps steps = Steps::object();
   };
   struct Message {
@@ -29,28 +30,28 @@ struct Scene {
     Steps steps = Steps::object();
   };
   struct Client {
-    std::optional<std::size_t> waits = {};  ///< a place in `run.operations`
-    store::Node at = store::kNobody;        ///< the node that it has asked last
+    std::optional<std::size_t> waits = {};  ///< the pending operation, as an index into `run.operations`
+    store::Node at = store::kNobody;        ///< the node that received its latest request
     Steps steps = Steps::object();
   };
 
   std::size_t position = 0;
-  std::vector<std::string> story;  ///< a sentence for each moment, later ones included
+  std::vector<std::string> story;  ///< one sentence for each moment of the run, including the moments after `position`
   std::vector<Node> nodes;
   std::vector<Message> messages;
   std::vector<Client> clients;
   std::string next, stuck;
   std::vector<std::string> reached;
-  store::RunResult run;  ///< up to this position
+  store::RunResult run;  ///< the run up to this position
 };
 
 [[nodiscard]] std::string scene_json(const Scene& scene, const ScenarioFile& scenario);
 
-/// "c0".
+/// Returns a client's name, such as "c0".
 [[nodiscard]] std::string scene_client(store::Session session);
-/// What a client wants: "write 7", "propose 7", "read". With several keys: "write 7 to k1".
+/// Describes a client's request: "write 7", "propose 7", "read". With several keys: "write 7 to k1".
 [[nodiscard]] std::string scene_request(const store::Command& command, const store::RunConfig& config);
-/// How an operation has ended: "wrote 7", "read nothing", "write 7: no answer".
+/// Describes the outcome of an operation: "wrote 7", "read nothing", "write 7: no response".
 [[nodiscard]] std::string scene_outcome(const store::Recorded& operation, const store::RunConfig& config);
 
 }  // namespace clio

@@ -5,12 +5,13 @@
 
 namespace clio {
 
-/// What the playground's page shows of the store. The question is one JSON object:
+/// Returns the state of the store for the playground's page. `question` is one JSON object:
 ///
 ///     {"scenario": {...}, "position": 12}
 ///
-/// `scenario` is a file of `clio record --scenario`. With `steps` it is a run by hand, and `position` says how many of them are taken.
-/// Without, it is a story that the simulator tells, and `position` is a moment of it. Without `position`, the answer shows the end.
+/// `scenario` is the content of a file for `clio record --scenario`. If the scenario has `steps`, it describes a step-by-step run, and
+/// `position` is the number of steps taken. Otherwise the run is simulated and presented as a story (story.hpp), and `position` is a moment
+/// in that story. Without `position`, the result shows the end of the run.
 ///
 ///     {"problem": {"message": "..."}}                    or
 ///     {"position": 12, "length": 40, "byHand": true,
@@ -24,11 +25,14 @@ namespace clio {
 ///      "next": "deliver prepare n0 n1", "broken": "...", "stuck": "...", "reached": ["two-values", ...],
 ///      "history": "...", "page": ...}
 ///
-/// Each `steps` holds the steps that are possible, by their first word; a client's have a place for each replica, and the manager has
-/// "wait". A story has none. `changed` lists the facts that the last moment has changed. `next` is HandRun::next(). `broken` and `stuck`
-/// are absent unless that is so. `reached` names the goals of exercises (goals.hpp) that a run by hand has met so far, and has "stuck"
-/// while that is so. `history` is what the clients have seen so far as a native file, and `page` is playground_answer()'s for it, with the
-/// run's trace; both are absent before an operation. A node that is down keeps the facts that it had before its crash.
+/// - Each `steps` field contains the possible steps, keyed by their first word. A client's steps have one entry for each replica, and the
+///   manager has the step "wait". A story has no steps.
+/// - `facts` is a node's state, as pairs of a name and a value. A node that is down keeps the facts from before its crash.
+/// - `changed` lists the facts that changed in the last moment. `next` is the default next step (HandRun::next()).
+/// - `broken` is present only if an invariant is violated, and `stuck` only if some client would wait for ever.
+/// - `reached` lists the exercise goals (goals.hpp) that a step-by-step run has reached so far. It includes "stuck" while the run is stuck.
+/// - `history` is the clients' history so far in the native format. `page` is the page that playground_answer() returns for that history,
+///   with the run's trace. Both fields are absent before the first operation.
 [[nodiscard]] std::string playground_store(std::string_view question);
 
 }  // namespace clio

@@ -9,23 +9,24 @@
 
 namespace clio {
 
-/// A simulated run as the moments that a student wants to see. It begins just before the first operation or fault.
+/// The story of a simulated run: only those episodes of the run (timeline.hpp) that matter to a student. These are called the story's
+/// moments. The story begins just before the first operation or fault.
 class StoreStory {
  public:
-  /// After this many moments, the story tells only of operations and faults.
+  /// After this many moments, the story includes only operations and faults.
   static constexpr std::size_t kMomentsInDetail = 150;
 
-  /// Throws what timeline_of() throws.
+  /// Throws the same exceptions as timeline_of().
   explicit StoreStory(const store::RunConfig& config);
 
   [[nodiscard]] std::size_t length() const { return sentences_.size(); }
-  /// The store after so many moments. Precondition: position <= length().
+  /// Returns the state of the store after `position` moments. Precondition: position <= length().
   [[nodiscard]] Scene scene(std::size_t position) const;
 
  private:
   [[nodiscard]] const run::TraceEvent* event_of(std::size_t episode) const;
   [[nodiscard]] bool is(std::size_t episode, run::TraceEvent::What what) const;
-  /// Which episodes are worth a moment. Fills `shown_`.
+  /// Selects the episodes that become moments of the story, and fills `shown_`.
   [[nodiscard]] std::vector<bool> choose();
   void tell(const std::vector<bool>& chosen);
   [[nodiscard]] std::string sentence(std::size_t episode) const;
@@ -34,8 +35,8 @@ class StoreStory {
 
   store::RunConfig config_;
   RunTimeline timeline_;
-  std::vector<bool> shown_;        ///< for each message
-  std::vector<std::size_t> over_;  ///< for each position, how many episodes are over
+  std::vector<bool> shown_;        ///< for each message, whether the story shows it
+  std::vector<std::size_t> over_;  ///< for each position, the number of completed episodes
   std::vector<std::string> sentences_;
 };
 

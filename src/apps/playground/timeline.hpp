@@ -11,33 +11,34 @@
 
 namespace clio {
 
-/// A simulated run, cut into episodes. An episode is a step of a node with all its effects, or an event outside the nodes.
+/// A simulated run, split into episodes. An episode is either a step of a node with all its effects, or an event that happens outside the
+/// nodes.
 struct RunTimeline {
   static constexpr std::size_t kNone = std::numeric_limits<std::size_t>::max();
-  /// A run with more steps of nodes is refused.
+  /// The maximum number of steps that the nodes may take. timeline_of() rejects a longer run.
   static constexpr std::size_t kStepsMax = 100'000;
 
   struct Message {
     store::Node from{}, to{};
     std::uint64_t number = 0;
     std::string name, gist;
-    bool membership = false;    ///< a heartbeat to the manager, or its answer
-    std::size_t sent = 0;       ///< an episode
+    bool membership = false;    ///< true for a heartbeat to the membership manager, and for the manager's response
+    std::size_t sent = 0;       ///< the episode in which it was sent
     std::size_t ended = kNone;  ///< the episode in which its last copy arrives or is lost
   };
   struct Episode {
-    std::size_t event = kNone;  ///< what caused it, in `run.trace`; a timer has no event
-    std::size_t traced = 0;     ///< how many events the trace has after it
+    std::size_t event = kNone;  ///< the event in `run.trace` that caused the episode; kNone for a timer
+    std::size_t traced = 0;     ///< the number of trace events up to the end of this episode
     store::Time at = 0;
     store::Node node = store::kNobody;  ///< the node that takes the step
     std::size_t message = kNone;        ///< the message that arrives or is lost
     std::vector<std::size_t> sent = {};
-    bool answers = false;                                ///< the node gives a client a final answer
-    bool leads = false;                                  ///< the node begins to serve as primary or leader
-    std::optional<store::Version> view = {};             ///< the node installs this view
-    std::optional<std::vector<store::Fact>> facts = {};  ///< the node's, if the step has changed them
+    bool answers = false;                                ///< true if the node sends a client a final response
+    bool leads = false;                                  ///< true if the node begins to serve as primary or leader
+    std::optional<store::Version> view = {};             ///< the membership view that the node installs, if any
+    std::optional<std::vector<store::Fact>> facts = {};  ///< the node's displayed state, if the step changed it
     std::string why = {};                                ///< the node's explanation of the step
-    std::string chosen = {};                             ///< says that a value is chosen, if the step does that
+    std::string chosen = {};                             ///< if consensus chooses a value in this step, a sentence that says so
   };
 
   store::RunResult run;

@@ -16,15 +16,15 @@ enum class Protocol : std::uint8_t { http, lines, resp };
 inline constexpr std::array kProtocols{Protocol::http, Protocol::lines, Protocol::resp};
 [[nodiscard]] std::string_view name_of(Protocol protocol);
 
-/// What a response means if it matches a rule.
+/// What a response means if it matches a rule. A rule is a pattern for the text of a response (pattern.hpp).
 enum class Meaning : std::uint8_t {
   acknowledged,  ///< the write has taken effect
-  value,         ///< the read has returned the value in the place of {value}
+  value,         ///< the read returned a value, which the rule's {value} placeholder matches
   missing,       ///< the key has no value
   swapped,       ///< the compare-and-set has succeeded
-  mismatch,      ///< the compare-and-set has found another value
-  rejected,      ///< nothing is known; it only marks a response as expected
-  unknown        ///< nothing is known, even if another rule matches too
+  mismatch,      ///< the compare-and-set found a different value
+  rejected,      ///< the outcome is unknown; the rule only marks the response as expected
+  unknown        ///< the outcome is unknown, even if another rule also matches
 };
 inline constexpr std::array kMeanings{Meaning::acknowledged, Meaning::value,    Meaning::missing, Meaning::swapped,
                                       Meaning::mismatch,     Meaning::rejected, Meaning::unknown};
@@ -35,19 +35,20 @@ struct Api {
   Protocol protocol = Protocol::http;
   std::string write = {}, read = {}, cas = {};  ///< request templates; `cas` may be empty
   std::vector<std::string> headers = {};        ///< each is "Name: value"
-  std::string addresses = {};                   ///< a placeholder for the nodes that serve clients; empty: all
-  std::chrono::milliseconds timeout{1000};      ///< of one operation
+  std::string addresses = {};                   ///< where to send requests, such as "{ROLE.addresses}"; empty means all nodes
+  std::chrono::milliseconds timeout{1000};      ///< the timeout of each operation
   std::map<Meaning, std::vector<std::string>> rules = {};
 
   [[nodiscard]] std::vector<std::string> rules_for(Meaning meaning) const;
 };
 
-/// The variable in which the built-in client gets its Api as JSON.
+/// The environment variable that passes the Api, as JSON, to the built-in client.
 inline constexpr const char* kApiVariable = "CLIO_API";
 
-/// Before the probe, the rules for acknowledgements and values may be missing.
+/// Whether api_in() requires rules for Meaning::acknowledged and Meaning::value. These rules are optional until Clio has learnt them from
+/// sample responses (learning.hpp).
 enum class Rules : std::uint8_t { required, optional };
-/// Reads and validates the member `api` of a gate's subject. Throws WrongMember.
+/// Reads and validates the field `api` of a subject (a store under test) in a gate file. Throws WrongMember.
 [[nodiscard]] Api api_in(Members members, Rules rules = Rules::required);
 /// The inverse of api_in(). It omits default values.
 [[nodiscard]] nlohmann::ordered_json json_of(const Api& api);

@@ -9,8 +9,8 @@
 
 namespace clio::api {
 
-/// Runs the built-in client of one session until `in` ends. It speaks the protocol of docs/clients.md, and has only registers.
-/// Precondition: `addresses` is not empty.
+/// Runs the built-in client for one session, until `in` reaches end of file. The client exchanges the messages of docs/clients.md with Clio
+/// through `in` and `out`, and supports only registers. Precondition: `addresses` is not empty.
 void serve_session(const Api& api, const std::vector<std::string>& addresses, std::size_t session, std::istream& in, std::ostream& out);
 
 }  // namespace clio::api

@@ -8,21 +8,21 @@
 
 namespace clio::api {
 
-/// Why no rules were learnt.
+/// Explains to the user why learn_rules() could not infer the response rules, and what to do about it.
 struct Question {
-  std::string text;           ///< several lines, which quote the responses and name the option that settles it
-  bool has_read_back = true;  ///< false: no value that was written could be read
+  std::string text;           ///< several lines that quote the responses and name the option that resolves the ambiguity
+  bool has_read_back = true;  ///< false if none of the written values could be read back
 };
 
-/// What is known about the responses, other than rules.
+/// Additional information that helps learn_rules() interpret the responses.
 struct Hints {
-  std::vector<std::string> addresses;  ///< of the nodes
+  std::vector<std::string> addresses;  ///< the addresses of the nodes
   std::vector<std::string> varying_fields;
-  bool no_missing = false;  ///< no response is trusted to mean that a key is missing
+  bool no_missing = false;  ///< if true, no rule is learnt for responses that mean "key not found"
 };
 
-/// Completes the rules of `api` from the observations of a probe. Rules that `api` already has for a meaning are kept, and none are added
-/// to them. It never guesses: if two meanings cannot be told apart, it returns a question.
+/// Infers response rules from the observations that probe() returned, and adds them to `api`. If `api` already has rules for a Meaning,
+/// they are kept and none are added. The function never guesses: if a response is ambiguous, it returns a Question.
 [[nodiscard]] Result<Api, Question> learn_rules(Api api, const std::vector<Observation>& observations, const Hints& hints);
 
 }  // namespace clio::api

@@ -6,14 +6,15 @@
 #include <string_view>
 #include <vector>
 
-// Rules are patterns, which match a whole response token by token (docs/try.md). Spaces between tokens do not matter.
+// The built-in client interprets responses with rules. Each rule is a pattern that must match a whole response token by token
+// (docs/try.md). Spaces between tokens do not matter.
 namespace clio::api {
 
 /// A word, a number, a placeholder such as {key}, or any other single character.
 struct Token {
   std::string text;
   bool follows_space = false;
-  std::int64_t value = 0;  ///< in a response, the value for which {value} or {value64} stands
+  std::int64_t value = 0;  ///< in the result of masked(), the actual value that this {value} or {value64} token stands for
 
   [[nodiscard]] bool is_value() const { return text == "{value}" || text == "{value64}"; }
   /// True for numbers, ids, addresses and timestamps.
@@ -23,26 +24,30 @@ struct Token {
 using Tokens = std::vector<Token>;
 
 [[nodiscard]] Tokens tokens_of(std::string_view pattern);
-/// The tokens of a response, with placeholders for the request's key and for all values that the client may have written.
+/// Splits a response into tokens, and replaces the key and every value that the client may have written with placeholders.
 [[nodiscard]] Tokens masked(std::string_view response, const std::string& key);
 [[nodiscard]] std::string text_of(const Tokens& tokens);
-/// Shortens a long pattern for people. It keeps the status and the surroundings of {value}.
+/// Shortens a long pattern for display. Keeps the first token (for HTTP, the status code) and the text around {value}.
 [[nodiscard]] std::string abbreviated(const std::string& pattern);
 
-/// The name of the field that a token belongs to. It is the nearest word before it, or "number" if there is none.
+/// Returns the name of the field whose value is `tokens[place]`. That name is the nearest preceding word, or "number" if there is no such
+/// word.
 [[nodiscard]] std::string field_of(const Tokens& tokens, std::size_t place);
-/// True if the token is the value of a field such as "leader", so that it may change like a number does.
+/// True if `tokens[place]` is the value of a field such as "leader". Like a number, such a token may vary between responses.
 [[nodiscard]] bool is_node_name(const Tokens& tokens, std::size_t place);
-/// The wildcard for a token whose field or form shows that it varies, such as a term or a timestamp. Empty for other tokens.
+/// Returns a wildcard to replace the token if it probably varies between responses, as a Raft term or a timestamp does. This is judged by
+/// the token's field name and format. Returns "" for other tokens.
 [[nodiscard]] std::string usual_wildcard(const Tokens& tokens, std::size_t place);
-/// True if the response has a word such as "error" or "queued", other than in "error": null.
+/// True if the response contains a word such as "error" or "queued". A JSON field such as `"error": null` does not count.
 [[nodiscard]] bool has_error_word(const Tokens& response);
 
-/// Returns the value in the place of {value}, or 0 if the pattern has none. If `written` is not 0, {value} matches only that.
+/// Matches a response against a pattern. Returns nullopt if it does not match. Otherwise returns the value matched by {value}, or 0 if the
+/// pattern has no {value}. If `written` is not 0, {value} matches only `written`.
 [[nodiscard]] std::optional<std::int64_t> match(const Tokens& pattern, const Tokens& response, std::int64_t written = 0);
 /// True if the response could still match after more tokens have arrived.
 [[nodiscard]] bool is_beginning_of(const Tokens& pattern, const Tokens& response);
-/// The places of the numbers and node names in which the response differs from the pattern. Empty if it differs in anything else.
+/// If the response differs from the pattern only in numbers and node names, returns the indices of those tokens. Otherwise returns an empty
+/// list.
 [[nodiscard]] std::vector<std::size_t> other_numbers(const Tokens& pattern, const Tokens& response);
 
 }  // namespace clio::api

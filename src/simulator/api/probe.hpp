@@ -9,23 +9,24 @@
 
 namespace clio::api {
 
-/// One request of the probe, with its response and its context.
+/// One request that probe() sent, its response, and what was known about the key at that time.
 struct Observation {
   enum class Effect : std::uint8_t { none, late, immediate };
 
   Request request;
   std::size_t node = 0;
   Response response = {};
-  std::chrono::milliseconds took{0};  ///< until the last byte of the response
+  std::chrono::milliseconds took{0};  ///< the time until the last byte of the response arrived
   bool is_warm_up = false;
   bool key_is_new = true;        ///< no write of the key has been sent before
-  std::int64_t first_value = 0;  ///< the first value of the key that has taken effect before this request; 0: none
-  std::int64_t last_value = 0;   ///< the latest such value
-  Effect effect = Effect::none;  ///< of an update: when some node returned its value
+  std::int64_t first_value = 0;  ///< the first value successfully written to the key before this request; 0 if none
+  std::int64_t last_value = 0;   ///< the last value successfully written to the key before this request; 0 if none
+  Effect effect = Effect::none;  ///< for a write or compare-and-set: how soon a read at any node returned the written value
 };
 
-/// Writes unique values to a cluster without faults, and reads them back at every node. It first waits up to `warm_up` until that
-/// succeeds twice. Otherwise all observations are from the warm-up.
+/// Collects sample responses: writes unique values to a healthy cluster and reads them back from every node. It begins with a warm-up,
+/// which lasts until two writes have been read back. If the warm-up does not succeed within the time `warm_up`, the function gives up and
+/// returns the warm-up's observations.
 [[nodiscard]] std::vector<Observation> probe(const Api& api, const std::vector<std::string>& addresses, std::chrono::milliseconds warm_up);
 
 }  // namespace clio::api

@@ -10,11 +10,11 @@
 
 namespace clio::api {
 
-/// The value v is sent as kValueBase + v. These nine digits stand out from the versions and status codes in a response.
+/// The value v is sent as kValueBase + v, because a nine-digit number is easy to distinguish from versions and status codes in a response.
 inline constexpr std::int64_t kValueBase = 731'000'000;
 inline constexpr std::int64_t kValueMax = 8'999'999;
 
-/// A read, a write or a compare-and-set. Values are from 1 to kValueMax, and 0 where the operation has none.
+/// A read, a write or a compare-and-set. Values range from 1 to kValueMax; `value` and `expected` are 0 if the operation does not use them.
 struct Request {
   Kind kind = Kind::read;
   std::string key;
@@ -23,9 +23,10 @@ struct Request {
 
 [[nodiscard]] std::string base64_of(std::string_view bytes);
 [[nodiscard]] const std::string& template_for(const Api& api, Kind kind);
-/// What was expected instead of this template. Nothing if it is valid.
+/// Validates the request template for `kind`. Returns nullopt if it is valid, or else a description of what was expected.
 [[nodiscard]] std::optional<std::string> lack_of_template(const Api& api, Kind kind);
-/// The bytes to send to `address`. Nothing if the protocol cannot carry the key, such as one with a space in a line of text.
+/// Returns the bytes to send to `address`, or nullopt if the protocol cannot encode the key (for example, Protocol::lines cannot encode a
+/// key that contains a space).
 [[nodiscard]] std::optional<std::string> bytes_of(const Api& api, const Request& request, const std::string& address);
 
 }  // namespace clio::api

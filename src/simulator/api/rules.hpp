@@ -10,18 +10,19 @@
 
 namespace clio::api {
 
-/// What the rules make of a response.
+/// The result of matching a response against the rules.
 struct Interpretation {
-  std::optional<Meaning> meaning = {};  ///< nothing: no rule matches
-  std::int64_t value = 0;               ///< with Meaning::value
-  /// If no rule matches and the response does not look like an error: a pattern for it. Such a response may hide a success.
+  std::optional<Meaning> meaning = {};  ///< nullopt if no rule matches
+  std::int64_t value = 0;               ///< set only for Meaning::value
+  /// The response, written as a rule pattern. Set only if the response might mean success: it matches no rule, but does not look like an
+  /// error either.
   std::string unmatched = {};
-  /// If that response differs from a rule only in numbers or node names: the field of the first one. It is "{value}" for a value that
-  /// nobody wrote, or an empty one.
+  /// If the response would match a rule except for its numbers or node names, this is the name of a field that differs. It is "{value}" if
+  /// the response contains an empty value, or a value that no client wrote.
   std::string changed_field = {};
 };
 
-/// True for an error, a redirect, or a promise such as "202" or "queued". Such a response never acknowledges a write.
+/// True for an error, a redirect, or a deferred result such as "202" or "queued". Such a response never acknowledges a write.
 [[nodiscard]] bool looks_like_error(Protocol protocol, const Tokens& response);
 
 /// The rules of an Api, ready to be matched.
@@ -30,7 +31,8 @@ class RuleSet {
   explicit RuleSet(const Api& api);
 
   [[nodiscard]] Interpretation interpret(const Request& request, const Response& response) const;
-  /// As Silence. A line of text ends a response unless some rule expects more.
+  /// Returns how long to wait for more data (see Silence in response.hpp). A response is complete at the end of a line, unless some rule
+  /// expects more text.
   [[nodiscard]] std::chrono::milliseconds silence_after(const Request& request, const Response& so_far) const;
 
  private:
@@ -38,7 +40,7 @@ class RuleSet {
     Meaning meaning;
     Tokens pattern;
   };
-  /// The rules that apply to the responses to a kind of request, in their order of precedence.
+  /// Returns the rules that apply to responses to this kind of request, in order of precedence.
   [[nodiscard]] const std::vector<Rule>& of_kind(Kind kind) const { return rules_.at(kind); }
 
   Protocol protocol_;

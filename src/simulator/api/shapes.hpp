@@ -8,7 +8,7 @@
 
 namespace clio::api {
 
-/// The responses to one kind of request that differ only in keys, values and fields that vary.
+/// A group of responses to one kind of request that differ only in keys, values and fields that vary.
 struct Shape {
   Kind kind = Kind::read;
   Tokens pattern;
@@ -17,9 +17,9 @@ struct Shape {
   [[nodiscard]] std::string text() const { return text_of(pattern); }
 };
 
-/// Groups the responses that have arrived. A field varies if its name or form says so, if it takes four values, if it names the node,
-/// or if `varying_fields` has it. In the shape of a read, {value} is the place that most often has the key's latest value.
-/// The shapes borrow the observations.
+/// Groups the received responses into shapes, which contain pointers to the observations. A field becomes a wildcard if its name or format
+/// suggests that it varies, if it has at least four different values, if it has a different constant value on each node, or if
+/// `varying_fields` lists it. For reads, the shape's {value} marks the position that most often contains the key's latest value.
 [[nodiscard]] std::vector<Shape> shapes_of(Protocol protocol, const std::vector<const Observation*>& observations,
                                            const std::vector<std::string>& varying_fields);
 

@@ -8,13 +8,13 @@
 
 namespace clio {
 
-/// Finds the answers that follow the clients' protocol, but that nobody could judge for the run's object.
+/// Detects responses that are valid in the client protocol, but that the checker could not interpret for the run's type of object.
 class AnswerCheck {
  public:
-  /// Borrows the object's script, which is null for plain registers.
+  /// `script` defines the type of object under test, and is borrowed. It is null for plain registers.
   AnswerCheck(const UserObject* script, bool built_in) : script_(script), built_in_(built_in) {}
 
-  /// What was found and what was expected, or an empty string. Precondition: the answer is ok.
+  /// Returns an error message, or an empty string if the response is usable. Precondition: the response's status is ok.
   [[nodiscard]] std::string objection(const ClientRequestLine& request, const ClientAnswerLine& answer);
 
  private:

@@ -8,20 +8,20 @@
 
 namespace clio {
 
-/// What a client writes to standard error, line by line. Its last lines are held back until it is known to work or not; so where none
-/// works, people see once why, and not once for each session.
+/// Splits a client's standard error into lines. It buffers the last lines until Clio knows whether the client works. If the client command
+/// is broken, the user therefore sees its error message only once, and not once per session.
 class ClientErrors {
  public:
   static constexpr std::size_t kHeldBackMax = 20;  ///< lines
-  static constexpr std::size_t kLineMax = 4096;    ///< bytes; a longer line is told in pieces
+  static constexpr std::size_t kLineMax = 4096;    ///< in bytes; a longer line is reported in pieces
 
-  /// `tell` gets each line without its colours. Other control characters stay.
+  /// `tell` receives each line without colour codes. Other control characters are kept.
   explicit ClientErrors(std::function<void(const std::string& line)> tell) : tell_(std::move(tell)) {}
 
   void take(std::string_view bytes);
-  /// The client has ended. Its last line needs no line end.
+  /// Call this when the client has exited. Flushes the last line, even if it has no line break.
   void finish();
-  /// Tells what was held back, and from now on everything as it comes.
+  /// Reports the buffered lines, and from now on reports each line immediately.
   void pass_on();
 
  private:
@@ -29,9 +29,9 @@ class ClientErrors {
 
   std::function<void(const std::string& line)> tell_;
   bool passing_on_ = false;
-  std::string line_;  ///< not complete
+  std::string line_;  ///< the current, incomplete line
   std::deque<std::string> held_back_;
-  std::size_t dropped_ = 0;  ///< lines before these
+  std::size_t dropped_ = 0;  ///< the number of older lines that were dropped from `held_back_`
 };
 
 }  // namespace clio

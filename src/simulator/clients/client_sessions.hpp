@@ -15,55 +15,59 @@
 
 namespace clio {
 
-/// The sessions of a run with the user's clients. It starts their clients, and replaces one that is lost. A session is known by its
-/// place in the plan. Its name in the history belongs to one client process, because a new client does not know what the old one knew.
+/// Manages the sessions of a run that uses the user's clients. Starts a client process for each session, and replaces clients that fail.
+/// A session has a fixed index in the plan (`place`), and a name in the history. The name changes with each new client process, because the
+/// new process does not have the state of the old process.
 class ClientSessions {
  public:
-  /// The pause before a request that failed is sent again.
+  /// The pause before a failed request is retried.
   static constexpr run::Time kRetryAfter = 100 * run::kMillisecond;
 
-  /// All references are borrowed. Notes and the number of processes go to `result`. `probes` says what counts as the answer to a probe.
+  /// All references are borrowed. Notes and the number of started processes are stored in `result`. `probes` selects which of a client's
+  /// output lines count as a response to probe().
   ClientSessions(Runtime& runtime, const run::Scenario& config, const std::string& command, const ClientRunHooks& hooks,
                  ClientRunResult& result, SessionClient::Accepts probes);
 
   [[nodiscard]] std::size_t size() const { return sessions_.size(); }
   [[nodiscard]] run::Time now() const { return runtime_.now(); }
   [[nodiscard]] std::string name_of_key(std::size_t key) const { return hooks_.key_prefix + "k" + std::to_string(key) + hooks_.keys_end; }
-  /// The inverse; nothing if no key of the run is called so.
+  /// The inverse of name_of_key(). Returns `nullopt` if no key of the run has this name.
   [[nodiscard]] std::optional<std::size_t> key_named(const Value& name) const;
   [[nodiscard]] std::size_t name(std::size_t place) const { return sessions_[place]->name; }
-  /// The node that {port} means to the session's client.
+  /// Returns the home nodes of the session's client: the nodes that the placeholder {port} in the client's command points it to.
   [[nodiscard]] run::NodeSet homes(std::size_t place) const { return hooks_.homes_of ? hooks_.homes_of(name(place)) : run::NodeSet(); }
-  /// A name that no session has had.
+  /// Returns an unused session name.
   [[nodiscard]] std::size_t new_name() { return next_name_++; }
-  /// What the session has last read or written of the key. For other objects than registers, its last operation with the answer.
+  /// Returns the value that the session last read from or wrote to the key. For objects other than registers, returns the session's last
+  /// operation on the key, with its result.
   [[nodiscard]] Value& seen(std::size_t place, std::size_t key) { return sessions_[place]->seen[key]; }
-  /// Times the session's pauses.
+  /// The timer that the session uses to wait between requests.
   [[nodiscard]] Alarm& alarm(std::size_t place) { return sessions_[place]->alarm; }
 
-  /// Sends a request that is no operation of the history: a read of the key, or "ready" for other objects. It starts a client if none
-  /// runs, and further ones until `liveness` after `since`. If none answers, it gives up and `then` is not called.
+  /// Sends a probe, which is a request that is not recorded in the history. For a register, the probe is a read of the key; for other
+  /// objects, it is the request "ready". Starts a client if none is running, and retries with new clients until Scenario::liveness has
+  /// passed since the time `since`. If no client responds, the run is aborted and `then` is not called.
   void probe(std::size_t place, std::size_t key, run::Time since, std::function<void(const ClientAnswerLine&)> then);
-  /// Calls `then` as soon as the session has a client that works, so that no operation waits for an interpreter to start.
+  /// Calls `then` as soon as the session has a working client. This keeps the client's start-up time out of the operations' durations.
   void when_ready(std::size_t place, std::size_t key, std::function<void()> then);
-  /// Sends an operation to a client that is ready. `then` gets the request and its answer, which is `unknown` if the client was lost.
+  /// Sends an operation to a ready client. `then` receives the request and the response. If the client failed, the status is `unknown`.
   void ask(std::size_t place, ClientRequestLine request, std::function<void(const ClientRequestLine&, const ClientAnswerLine&)> then);
 
-  /// Lets the session's client end. The next request starts another one, which has a new name and the same home nodes.
+  /// Lets the session's client exit. The next request starts a new client, which has a new name and the same home nodes.
   void replace_client(std::size_t place);
 
-  /// From now on the history is recorded, so a session gets a new name with each new client.
+  /// Call this when the history begins. From then on, a session gets a new name whenever its client is replaced.
   void begin_history() { recording_ = true; }
-  /// From now on the outcomes of requests are not noted.
+  /// Stops recording the outcomes of requests.
   void end_history() { history_is_over_ = true; }
-  /// The nodes that the session's client has talked to for its last request.
+  /// Returns the nodes that the session's client contacted for its last request.
   [[nodiscard]] const run::Contacts& contacts(std::size_t place) const { return sessions_[place]->client.contacts(); }
-  /// Closes the clients' input, and kills those that have not ended after `grace`.
+  /// Closes the clients' input, and kills those that have not exited after `grace`.
   void end(run::Time grace);
 
   void note(std::string text);
   void note(std::size_t place, const std::string& text) { note("session " + std::to_string(name(place)) + ": " + text); }
-  /// The run cannot go on. The first reason is kept.
+  /// Reports that the run cannot continue. Only the first reason is kept.
   void give_up(std::string why);
   [[nodiscard]] const std::optional<std::string>& failure() const { return failure_; }
 
@@ -72,7 +76,7 @@ class ClientSessions {
     SessionClient client;
     Alarm alarm;
     std::size_t name;
-    std::vector<Value> seen;  ///< by key, with one more for a key that the history lacks
+    std::vector<Value> seen;  ///< by key, with an extra entry for a key that is not in the history
   };
 
   [[nodiscard]] std::unique_ptr<Session> new_session(std::size_t place);

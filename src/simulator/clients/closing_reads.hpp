@@ -10,50 +10,54 @@
 
 namespace clio {
 
-/// Decides which reads end a run with clients. Each session reads each key once. It reads again while a key that was updated lacks a
-/// final read. A queue is drained first. A store that has recovered gets `liveness` to answer for each such key, and to each session.
+/// Decides which reads are sent at the end of a run with clients (the "closing reads"). Each session reads each key once, and retries the
+/// read if the key was updated and has no successful final read yet. A queue is drained first. After the faults, the store must serve a
+/// read of each updated key, and respond to each session, within Scenario::liveness. In this class, `place` is the index of a session.
 class ClosingReads {
  public:
   struct Read {
     ClientRequestLine request;
-    bool final = false;  ///< whether it is marked so in the history
+    bool final = false;  ///< whether the history marks the read as final
   };
 
-  /// `replicas` is how many different nodes shall answer for each key; 0: one answer is enough.
+  /// `replicas` is the number of distinct nodes that should respond for each key. If it is 0, one response is enough.
   ClosingReads(ClientRequests& requests, const run::Scenario& config, std::size_t replicas);
 
-  /// The run has up to so many further updates.
+  /// Reports that the run may add up to `count` more updates. The total limits how many dequeues are sent to drain a queue.
   void allow_updates(std::size_t count) { dequeues_max_ += count; }
-  /// An update of the key was acknowledged.
+  /// Reports that an update of the key was acknowledged.
   void updated(std::size_t key) { keys_[key].updated = true; }
-  /// The first reads are due `when`. Unless they may be marked final, none is repeated.
+  /// Schedules the first reads for `when`. If `marks_final` is false, the history does not mark the reads as final, and only
+  /// await_answers() causes retries.
   void begin(run::Time when, bool marks_final) { last_answer_ = when, marks_final_ = marks_final; }
-  /// Another pass is due `when`, in which each session reads each key so many times.
+  /// Schedules another pass for `when`, in which each session reads each key `reads[key]` times.
   void repeat(run::Time when, const std::vector<int>& reads);
-  /// Until then, the reads of an updated key are repeated as long as none is answered. If no key was updated, the first stands in.
+  /// Retries the reads of each updated key until a read gets a response, or until the time `until`. If no key was updated, retries the
+  /// reads of the first key instead.
   void await_answers(run::Time until);
-  /// The keys for which answers were awaited in vain.
+  /// Returns the keys for which await_answers() got no response.
   [[nodiscard]] std::vector<std::size_t> unreadable_keys() const;
-  /// Whether more time might help: no closing read got `ok` or `fail`, and none got an error at once.
+  /// True if the store may just be slow: every closing read had an unknown outcome, and none of them ended immediately with an error.
   [[nodiscard]] bool seems_slow() const;
-  /// A closing read of the key did not succeed. `error` has its status and reason.
+  /// Reports that a closing read of the key did not succeed. `error` contains its status and reason.
   void failed(std::size_t key, std::string error, run::Time took);
   [[nodiscard]] const std::string& last_error(std::size_t key) const { return keys_[key].last_error; }
-  /// Whether answers are awaited, and all closing reads of the session have stayed unknown. `fail` is an answer.
+  /// True if await_answers() was called and all closing reads of the session had an unknown outcome, neither `ok` nor `fail`.
   [[nodiscard]] bool is_silent(std::size_t place) const { return awaited_until_ && sessions_[place].asked && !sessions_[place].heard; }
-  /// A closing read of the session got the answer `ok` or `fail`.
+  /// Reports that a closing read of the session returned `ok` or `fail`.
   void heard(std::size_t place) { sessions_[place].heard = true; }
 
-  /// The next read of a session that has read the key `tries` times. Nothing if it is done with the key.
+  /// Returns the session's next read of the key, or `nullopt` if no further read is needed. `tries` counts its attempts so far.
   [[nodiscard]] std::optional<Read> next(run::Time now, std::size_t place, std::size_t key, int tries);
-  /// A final read was answered.
+  /// Reports that a final read succeeded.
   void read(run::Time now, std::size_t place, std::size_t key, const std::optional<Value>& node);
-  /// A dequeue of the drain was answered; null means that the queue was empty. True if the session's tries start anew.
+  /// Reports a successful dequeue while a queue is being drained. `value` is null if the queue was empty. Returns true if the session's
+  /// count of tries should be reset.
   [[nodiscard]] bool dequeued(run::Time now, std::size_t key, const Value& value);
-  /// The fewest different nodes that have answered the final reads of an updated key, if that is less than `replicas`.
+  /// Finds the updated key whose final reads were served by the fewest distinct nodes. Returns that number if it is less than `replicas`.
   [[nodiscard]] std::optional<std::size_t> too_few_nodes() const;
   [[nodiscard]] bool lacks_answer(std::size_t key) const { return keys_[key].updated && !keys_[key].answered; }
-  /// Whether the session's last answer for the key is from an earlier pass.
+  /// True if the session's last response for the key is from an earlier pass.
   [[nodiscard]] bool is_outdated(std::size_t place, std::size_t key) const { return keys_[key].outdated.contains(place); }
   [[nodiscard]] bool awaits_answer(std::size_t place, std::size_t key) const {
     return lacks_answer(key) || is_silent(place) || is_outdated(place, key);
@@ -62,31 +66,32 @@ class ClosingReads {
  private:
   struct Key {
     bool updated = false, answered = false, drained = false;
-    bool asked = false, heard = false;  ///< by any closing read or dequeue
-    std::vector<Value> nodes;           ///< those that have answered a final read
+    bool asked = false, heard = false;  ///< whether any closing read or dequeue was sent, and whether any succeeded
+    std::vector<Value> nodes;           ///< the nodes that served a final read
     std::string last_error;
-    int reads = 1;                            ///< by each session in this pass, at least
-    std::set<std::size_t> readers, outdated;  ///< the sessions whose last answer is from this pass, and from an earlier one
+    int reads = 1;  ///< the minimum number of reads per session in this pass
+    /// The sessions whose latest read of the key was in this pass (`readers`), or in an earlier pass (`outdated`).
+    std::set<std::size_t> readers, outdated;
   };
 
   struct Session {
     bool asked = false, heard = false;
   };
 
-  /// Whether another final read of the key would add evidence.
+  /// True if the key was updated and still needs final reads, because too few nodes have served one.
   [[nodiscard]] bool is_incomplete(std::size_t key) const;
 
   ClientRequests& requests_;
   std::vector<Key> keys_;
   std::vector<Session> sessions_;
   std::size_t replicas_;
-  std::size_t dequeues_max_;  ///< a broken queue may never get empty
+  std::size_t dequeues_max_;  ///< limits the draining, because a broken queue may never become empty
   std::size_t dequeues_ = 0;
-  run::Time silence_max_;      ///< reads are not repeated once none was answered for so long
-  run::Time last_answer_ = 0;  ///< or else when the first read was due
+  run::Time silence_max_;      ///< reads are no longer retried after this long without a response
+  run::Time last_answer_ = 0;  ///< the time of the last response or, if there is none, the time at which the first read was due
   std::optional<run::Time> awaited_until_;
   bool marks_final_ = false;
-  bool failed_at_once_ = false;  ///< any closing read
+  bool failed_at_once_ = false;  ///< true if any closing read failed immediately
 };
 
 }  // namespace clio

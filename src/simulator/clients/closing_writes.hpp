@@ -10,22 +10,24 @@
 
 namespace clio {
 
-/// Finds out whether servers take updates again after their faults. It begins when the history is closed, so it changes no verdict.
-/// One session asks first. If that fails, all ask until one succeeds or `liveness` is over.
+/// Checks whether the servers accept updates again after the faults. These updates are sent after the history is closed, so they do not
+/// affect any model's verdict. One session tries first. If its update fails, all sessions retry until one succeeds or the timeout
+/// Scenario::liveness expires.
 class ClosingWrites {
  public:
-  /// All references are borrowed, and it must last until the sessions have ended. The values that it writes follow `value_max`.
+  /// All references are borrowed. This object must outlive the sessions. The updates write values greater than `value_max`.
   ClosingWrites(ClientSessions& sessions, ClientRequests& requests, const run::Scenario& config, std::int64_t value_max);
 
   [[nodiscard]] bool finished() const { return succeeded_ || std::ranges::count(is_asking_, true) == 0; }
-  /// False if the object has no update.
+  /// True if an update was attempted. False if the object has no update operation.
   [[nodiscard]] bool asked() const { return !last_failure_.empty() || succeeded_ || turn_ > 0; }
   [[nodiscard]] bool succeeded() const { return succeeded_; }
-  /// Whether the run's keys may rightly take no more updates. A lock whose holder is gone stays held, and a decided value stays.
+  /// True if even a correct store might reject all updates of the run's keys. For example, a lock stays held if its holder has died, and a
+  /// decided value cannot be changed.
   [[nodiscard]] bool is_excused() const { return is_excused_ || new_key_took_one_; }
-  /// The last request and its outcome.
+  /// Describes the last update request and its outcome.
   [[nodiscard]] const std::string& last_failure() const { return last_failure_; }
-  /// All sessions ask for another update, and only one that is sent from now on counts.
+  /// Makes all sessions try another update. succeeded() then ignores the updates that were sent earlier.
   void ask_anew();
 
  private:

@@ -10,35 +10,39 @@
 
 namespace clio {
 
-/// What the sessions of a run found in a store before it: usually what an earlier run has left there.
+/// The values that the sessions read from the store before the run. Usually an earlier run left them there.
 class FoundBefore {
  public:
-  /// A session has read this of a key.
+  /// Records that a session has read `value` from the key.
   void add(std::size_t key, const Value& value);
 
-  /// The keys of which sessions have read different values: replicas that do not agree, or not yet.
+  /// Returns the disputed keys. A key is disputed if sessions read different values from it, because the replicas have not converged.
   [[nodiscard]] std::vector<std::size_t> disputed() const;
   void forget(std::size_t key) { values_.erase(key); }
 
-  /// What each key held that held something, by key. Of a disputed key nothing, if a session found nothing, else what was found first.
+  /// Returns the initial value of each non-empty key. A disputed key counts as empty if any session read null. Otherwise its initial value
+  /// is the first one that was read.
   [[nodiscard]] std::vector<std::pair<std::size_t, Value>> initial() const;
-  /// What else was found of disputed keys: writes of which it is not known where they have arrived.
+  /// Returns the values that were read from disputed keys but were not chosen as the initial value. Each comes from a write that may have
+  /// reached only some replicas.
   [[nodiscard]] std::vector<std::pair<std::size_t, Value>> under_way() const;
 
-  /// The first value of each key that no run can have written: runs write positive integers of 31 bits.
+  /// Returns, for each key, the first value that cannot have been written by Clio. Clio writes only positive 31-bit integers.
   [[nodiscard]] std::vector<std::pair<std::size_t, Value>> foreign() const;
   /// Whether any session found a value at the key.
   [[nodiscard]] bool held_something(std::size_t key) const;
   /// Whether any session could read the key.
   [[nodiscard]] bool was_read(std::size_t key) const { return values_.contains(key); }
 
-  /// A number n such that no earlier run has written n + 1 to n + `writes`: 0 in a store without integers, else 100000, 200000, ...
-  /// Holds for stores that keep what they acknowledge, and runs of fewer than 100000 writes; longer ones take more room, and may in rare
-  /// cases share a few values with the run after them. Stays within 31 bits for as long as there is room.
+  /// Returns an offset n to add to the values that this run writes, such that no earlier run has written any value from n + 1 to n +
+  /// `writes`. The offset is 0 if the store contains no integers, and otherwise a multiple of 100000. It stays within 31 bits as long as
+  /// there is room.
+  /// The guarantee assumes that the store keeps acknowledged writes, and that runs have fewer than 100000 writes. A longer run uses a
+  /// larger range, and in rare cases shares a few values with the next run.
   [[nodiscard]] std::int64_t fresh_after(std::size_t writes) const;
 
  private:
-  std::map<std::size_t, std::vector<Value>> values_;  ///< by key, each once; what counts as initial comes first
+  std::map<std::size_t, std::vector<Value>> values_;  ///< the distinct values of each key, with the initial value first
 };
 
 }  // namespace clio

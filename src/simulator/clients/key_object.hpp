@@ -8,7 +8,7 @@
 
 namespace clio {
 
-/// What the keys hold, if that is not a plain register.
+/// The type of object stored at each key, if it is not a plain register.
 struct KeyObject {
   std::shared_ptr<const UserObject> script;
   std::unique_ptr<ObjectWorkload> workload;
@@ -16,7 +16,7 @@ struct KeyObject {
   std::string name;  ///< for the history's header; empty if Clio does not know the object by name
 };
 
-/// Throws UsageError if there is no such object, or the scenario has requests that it does not take.
+/// Throws UsageError if the object does not exist, or if the scenario has requests that the object does not support.
 [[nodiscard]] KeyObject key_object_of(const run::Scenario& scenario);
 
 }  // namespace clio

@@ -10,11 +10,12 @@
 
 namespace clio {
 
-/// Finds out whether a majority serves while the other nodes stay cut off. All sessions ask for updates until one succeeds or
-/// `liveness` is over. These are operations of the history. Tested by tests/testing/gate/majority_test.cpp.
+/// Checks whether a majority of the nodes serves requests while a partition disconnects the remaining nodes. All sessions send updates
+/// until an update succeeds or the timeout Scenario::liveness expires. These updates are recorded in the history. Tested by
+/// tests/testing/gate/majority_test.cpp.
 class MajorityCalls {
  public:
-  /// All references are borrowed. The plan's values end at `value_max`.
+  /// All references are borrowed. `value_max` is the largest value in the plan.
   MajorityCalls(const ClientSessions& sessions, ClientRequests& requests, const run::Scenario& config, run::NodeSet minority,
                 std::int64_t value_max)
       : sessions_(sessions),
@@ -24,7 +25,7 @@ class MajorityCalls {
         until_(sessions.now() + config.liveness),
         value_(std::max(value_max, kValuesAfter)) {}
 
-  /// Nothing once the outcome is known.
+  /// Returns the session's next request, or `nullopt` once the outcome of the check is known.
   [[nodiscard]] std::optional<std::pair<run::Call, ClientRequestLine>> next(std::size_t place) {
     constexpr int kDrawsMax = 100;
     for (int draws = 0; draws < kDrawsMax && !served_ && sessions_.now() < until_; ++draws) {
@@ -50,14 +51,17 @@ class MajorityCalls {
 
   [[nodiscard]] run::NodeSet minority() const { return minority_; }
   [[nodiscard]] bool served() const { return served_; }
-  /// A client whose own node is cut off may know no other, and so shows nothing.
+  /// True if the majority did not accept an update although it should have. A client is ignored if its home node (the node that it was
+  /// configured with) is in the minority, because it may not know any other node.
   [[nodiscard]] bool stalled() const { return !served_ && reaches_ && !(may_refuse() && answered_); }
 
  private:
-  /// If such an object answers anything, nobody knows whether it should have taken an update.
+  /// True if a correct store may reject updates of this object. In that case, any valid response shows that the majority is serving.
   [[nodiscard]] bool may_refuse() const { return !always_takes_updates(config_.workload.object); }
 
-  static constexpr std::int64_t kValuesAfter = 1'000'000;  // objects count their values apart from the plan
+  /// The updates write values above this number. Exceeding the plan's values is not enough, because objects other than registers do not
+  /// take their values from the plan.
+  static constexpr std::int64_t kValuesAfter = 1'000'000;
 
   const ClientSessions& sessions_;
   ClientRequests& requests_;
@@ -66,7 +70,7 @@ class MajorityCalls {
   const run::Time until_;
   std::int64_t value_;
   bool served_ = false, answered_ = false;
-  bool reaches_ = false;  ///< whether a client beside the majority has asked in the second half of the time
+  bool reaches_ = false;  ///< true if a client of the majority sent a request in the second half of the timeout
 };
 
 }  // namespace clio

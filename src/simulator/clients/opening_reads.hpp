@@ -12,14 +12,15 @@
 
 namespace clio {
 
-/// The probes before a run. Each session reads each key that it will ask for. The first answer shows that its client is ready, and the
-/// values are the history's initial state. These reads are not recorded; leaving reads out of a history cannot make it wrong.
+/// Reads the keys before a run begins: each session reads each key that it will use. The first response shows that the session's client is
+/// ready, and the returned values become the history's initial state. These reads are not recorded in the history. That is safe, because
+/// omitting reads cannot create a violation.
 class OpeningReads {
  public:
-  /// Whether anything that the run asks depends on what registers hold. If not, any answer to a probe will do.
+  /// True if the initial values of the registers can affect the run's results. Otherwise the reads only need to get some response.
   [[nodiscard]] static bool need_values(const run::Scenario& config, const run::Plan& plan, const ClientRunHooks& hooks);
 
-  /// Sends the first probes. `sessions` and `config` are borrowed. If a key cannot be read, `sessions` gives up.
+  /// Sends the first reads. `sessions` and `config` are borrowed. If a key cannot be read, calls ClientSessions::give_up().
   OpeningReads(ClientSessions& sessions, const run::Scenario& config, const run::Plan& plan, const ClientRunHooks& hooks);
   OpeningReads(const OpeningReads&) = delete;
   OpeningReads& operator=(const OpeningReads&) = delete;
@@ -30,8 +31,8 @@ class OpeningReads {
  private:
   struct Reader {
     std::vector<std::size_t> keys;
-    std::size_t done = 0;                    ///< how many of them it has read in this round
-    std::optional<run::Time> refused_since;  ///< when a read was first answered `fail`
+    std::size_t done = 0;                    ///< how many of `keys` the session has read in this pass
+    std::optional<run::Time> refused_since;  ///< when a read first returned `fail`
   };
 
   void read_next(std::size_t place);
@@ -43,10 +44,11 @@ class OpeningReads {
   ClientSessions& sessions_;
   const run::Scenario& config_;
   bool need_values_;
-  bool fail_may_mean_missing_;  ///< not from a system's program
+  /// True if the status `fail` may mean that the key does not exist; false for the clients that Clio provides with --system.
+  bool fail_may_mean_missing_;
   bool starts_servers_;
   std::vector<Reader> readers_;
-  std::map<std::size_t, std::pair<std::size_t, std::string>> refused_;  ///< by key: the first session that gave up, and why
+  std::map<std::size_t, std::pair<std::size_t, std::string>> refused_;  ///< for each key, the first session that gave up on it, and why
   FoundBefore found_;
   std::size_t readers_done_ = 0;
   int rounds_ = 0;

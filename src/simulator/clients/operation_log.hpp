@@ -15,22 +15,22 @@ namespace clio {
 /// Writes the operations of clients to the recording and to the trace, and counts their outcomes.
 class OperationLog {
  public:
-  /// `recorder` and `result` are borrowed. `clock` is the recorder's. The trace is kept if `config` asks for it.
+  /// `recorder` and `result` are borrowed. `clock` must be the recorder's clock. A trace is kept if `config.trace` is set.
   OperationLog(Recorder& recorder, Journal::Clock clock, const run::Scenario& config, ClientRunResult& result);
 
-  /// Call it before the request is sent. Precondition: the session has no operation in flight, and its last one ended before now.
-  /// Returns its id in the history; of a transaction, that of its first operation.
+  /// Records an invocation, and returns the operation's id in the history (for a transaction, the id of its first operation). Call this
+  /// before sending the request. Precondition: the session's previous operation ended before the current time.
   [[nodiscard]] std::uint64_t invoke(std::size_t session, const ClientRequestLine& request);
   void mark_final(std::size_t session);
-  /// Call it after the answer was read.
+  /// Call this after reading the response.
   void complete(std::size_t session, const ClientRequestLine& request, const ClientAnswerLine& answer);
-  /// Operations that are still in flight end as unknown.
+  /// Records the operations that are still in flight as unknown.
   void close();
 
  private:
   struct InFlight {
     Recorder::Operation operation;
-    std::uint64_t id;  ///< in the history; of a transaction, that of its first operation
+    std::uint64_t id;  ///< the id that invoke() returned
   };
 
   [[nodiscard]] Recorder::Operation record_call(std::int64_t process, const ClientRequestLine& request);

@@ -12,17 +12,17 @@ namespace clio {
 
 class FoundBefore;
 
-/// The keys that a run is about to write and that may hold somebody's data.
+/// The keys that a run is about to write and that may contain someone else's data.
 struct Overwritten {
-  std::vector<std::string> foreign;   ///< keys with a value that no run writes, and that value: k0 ("Alice")
+  std::vector<std::string> foreign;   ///< keys with a value that Clio never writes, each formatted like k0 ("Alice")
   std::vector<std::string> unread;    ///< keys that could not be read
-  std::vector<std::string> integers;  ///< keys with a value such as runs write; nothing tells whose it is
+  std::vector<std::string> integers;  ///< keys with an integer that may come from an earlier run, or from someone else
 
   [[nodiscard]] bool is_alarming() const { return !foreign.empty() || !unread.empty(); }
   [[nodiscard]] bool empty() const { return !is_alarming() && integers.empty(); }
-  /// One for each alarming kind of key.
+  /// Returns one warning about the keys in `foreign` and one about the keys in `unread`. An empty list gets no warning.
   [[nodiscard]] std::vector<Warning> warnings() const;
-  /// A sentence about `integers`; empty if there are none.
+  /// Returns a sentence about the keys in `integers`, or an empty string if that list is empty.
   [[nodiscard]] std::string note() const;
 };
 

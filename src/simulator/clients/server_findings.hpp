@@ -9,8 +9,9 @@
 
 namespace clio {
 
-/// What a run shows wrong with its servers, apart from its history: assertions and exits by time, then a lack of service. Unless
-/// `judges_servers`, they may exit and stay unavailable. `shown` makes a server's words fit for reports.
+/// Returns the failures of a run's servers, not including violations in the history. Failed assertions and unexpected server exits come
+/// first, in chronological order, and unavailability comes last. If `judges_servers` is false, neither exits nor a failure to recover are
+/// reported. `shown` sanitises a server's output for reports.
 [[nodiscard]] std::vector<run::Finding> findings_of(const ClientRunResult& made, bool judges_servers,
                                                     const std::function<std::string(const std::string&)>& shown);
 

@@ -14,40 +14,40 @@
 
 namespace clio {
 
-/// The client process of one session. It gets one request at a time and has a deadline for the answer. A client that ends, is late or
-/// writes anything else is killed, so it cannot answer later. Then another one can be started.
+/// The client process of one session. It receives one request at a time, and must respond before a deadline. A client that exits, misses
+/// the deadline or writes unexpected output is killed, so that it cannot respond later. A new process can then be started.
 class SessionClient {
  public:
-  /// Why a request got no answer. The client is gone.
+  /// Explains why a request got no response. The client process no longer exists.
   struct Loss {
-    std::string why;                         ///< continues "the client ..."
-    std::string garbled = {};                ///< why its answer could not be understood; empty if that is not the reason
-    bool late = false;                       ///< it missed its deadline
-    std::optional<run::Ending> ending = {};  ///< it ended by itself
+    std::string why;                         ///< a phrase that follows "the client", such as "exited with status 1"
+    std::string garbled = {};                ///< the parse error, if the client's response was malformed; otherwise empty
+    bool late = false;                       ///< true if the client missed its deadline
+    std::optional<run::Ending> ending = {};  ///< set if the client exited by itself
   };
   using Reply = Result<ClientAnswerLine, Loss>;
-  /// With `any_line`, a line that cannot be understood counts as the answer `unknown`.
+  /// Selects which output lines count as a response. With `any_line`, a line that cannot be parsed counts as the response `unknown`.
   enum class Accepts : std::uint8_t { answers, any_line };
   using Told = std::function<void(const std::string& text)>;
 
-  /// `said` gets the lines of standard error. `lost_while_idle` is told why a client went that had no request.
+  /// `said` receives each line of the client's standard error. `lost_while_idle` receives the reason if the client fails between requests.
   SessionClient(Runtime& runtime, Told said, Told lost_while_idle);
 
-  /// The error says why the system refuses another process.
+  /// Starts the client. Returns an error if the operating system cannot create the process.
   [[nodiscard]] std::optional<std::string> start(Runtime::Command command);
   [[nodiscard]] bool running() const { return program_ != nullptr; }
 
-  /// Numbers the request and sends it. `then` is called once, later. Precondition: it runs, and has no request.
+  /// Assigns an id to the request and sends it. `then` is called once, asynchronously. Precondition: the client is running and idle.
   void ask(ClientRequestLine request, run::Time timeout, Accepts accepts, std::function<void(const Reply&)> then);
   /// The request in flight, or else the last one.
   [[nodiscard]] const ClientRequestLine& request() const { return request_; }
-  /// The last line that it has answered, and the nodes that it has talked to for the last request.
+  /// answered() returns the client's last response line. contacts() returns the nodes that the client contacted for the last request.
   [[nodiscard]] const std::string& answered() const { return answered_; }
   [[nodiscard]] const run::Contacts& contacts() const { return contacts_; }
 
-  /// Standard error is held back until a client has answered. This shows it now.
+  /// Stops buffering the client's standard error. Without this call, standard error is buffered until the client's first response.
   void show_errors() { errors_.pass_on(); }
-  /// Closes its input, so that it ends by itself. Only `said` is called after this.
+  /// Closes the client's input, which tells the client to exit. Afterwards, no callback other than `said` is called.
   void dismiss();
   void kill();
 
@@ -60,7 +60,7 @@ class SessionClient {
   Told said_, lost_while_idle_;
   Alarm deadline_;
   ClientErrors errors_;
-  std::string line_;  ///< what it has written since the last line end
+  std::string line_;  ///< the output since the last line break
   ClientRequestLine request_;
   std::string answered_;
   run::Contacts contacts_;

@@ -10,20 +10,20 @@
 
 namespace clio::run {
 
-/// Stops a node just after an answer has reached it. Like rounds, it adds ordinary faults to the run, so a scenario can list them.
-/// All times are those of the schedule.
+/// Injects a fault into a node just after the node has received a response. Like the class Rounds, it does so by adding ordinary faults to
+/// the run's schedule, so a scenario file can list and replay them. All times are relative to the start of the fault schedule.
 class AnswerFaults {
  public:
-  /// It borrows the first three. Precondition: the scenario's faults have a swarm and a focus.
+  /// Borrows the first three arguments. Precondition: `scenario.faults.swarm` and `scenario.faults.focus` are set.
   AnswerFaults(const Scenario& scenario, const Membership& members, FaultRunner& runner, RoundFaults::Due due);
 
-  /// A node has got the packet from another.
+  /// Call this when a node has received a packet from another node.
   void taken(Time now, const Arrival& arrival);
-  /// A node has sent something to a client, which sits beside `home`.
+  /// Call this when node `from` has sent data to a client that was configured to connect to node `home`.
   void sent_to_client(Time now, Node from, Node home);
 
  private:
-  /// The roles of both ends, and for an answer the size of its request.
+  /// A class of packets, defined by the sender's role, the receiver's role and, for a response, the approximate size of the request.
   using Sort = std::tuple<std::size_t, std::size_t, std::size_t>;
 
   [[nodiscard]] bool is_chosen(Time now, const Sort& sort, double weight);
@@ -35,9 +35,10 @@ class AnswerFaults {
   RoundFaults faults_;
   Random random_;
   std::map<Sort, std::size_t> packets_;
-  std::map<std::pair<Node, Node>, std::size_t> last_sizes_;  ///< by link
+  std::map<std::pair<Node, Node>, std::size_t> last_sizes_;  ///< the size of the last packet on each link
   std::size_t all_packets_ = 0;
-  double all_weights_ = 0;  ///< of the sorts
+  /// The sum of the weights of all packet classes seen so far; a class is hit by faults in proportion to its weight.
+  double all_weights_ = 0;
   Time rests_until_;
 };
 

@@ -7,21 +7,22 @@
 
 namespace clio::run {
 
-/// Lists of faults name the changes of a server file as they name its own faults.
+/// In a fault list, these names enable the membership changes and the version changes that a server file defines.
 inline constexpr const char *kMembersName = "members", *kVersionsName = "versions";
 
-/// How a cluster may change, and how it has changed so far.
+/// A cluster's current members and versions, and the rules for changing them.
 struct Changes {
   Membership members = {};
   Versions versions = {};
 
-  /// Empty if the fault may begin now, or is no change.
+  /// Returns the reason why this change is not allowed now. Returns an empty string if it is allowed, or if the fault is not a change.
   [[nodiscard]] std::string_view why_not(const Fault& fault) const {
     if (fault.kind == Fault::Kind::add || fault.kind == Fault::Kind::remove)
       return members.why_not(fault.node(), fault.kind == Fault::Kind::add);
     return fault.kind == Fault::Kind::finalize || fault.moves_version() ? versions.why_not(fault.kind, fault.node()) : "";
   }
-  /// Whether a name among the server file's faults stands for changes. A file without them may have a command of that name.
+  /// True if `name` in a fault list refers to membership or version changes. If the server file defines no such changes, it may use the
+  /// name for a user-defined fault instead.
   [[nodiscard]] bool are_named(std::string_view name) const {
     return (name == kMembersName && !members.nodes().empty()) || (name == kVersionsName && !versions.nodes().empty());
   }

@@ -15,19 +15,20 @@ namespace clio::run {
 struct Role {
   std::string name;
   std::size_t nodes = 1;
-  bool faults = true;                      ///< false: no fault is aimed at its nodes
-  std::vector<std::string> commands = {};  ///< the user's faults that are for this role alone
+  bool faults = true;                      ///< if false, faults never target the role's nodes
+  std::vector<std::string> commands = {};  ///< the user-defined faults that apply only to this role
 
   friend bool operator==(const Role&, const Role&) = default;
 };
-/// The nodes of a run are numbered role after role. Empty: all nodes are alike, and are called n0, n1, ...
+/// Nodes are numbered consecutively, one role after another. If the list is empty, all nodes are alike and are named n0, n1, ...
 using Roles = std::vector<Role>;
 
 [[nodiscard]] std::size_t nodes_in(const Roles& roles);
-/// "volume-2". After the last role come "clients", which a single node can be cut off from.
+/// Returns a name such as "volume-2". The node number just after the last real node stands for the clients, and is named "clients". This
+/// pseudo-node lets a partition separate a single server from its clients.
 [[nodiscard]] std::string node_name(Node node, const Roles& roles);
 
-/// The nodes of a run in groups: one for each role, or a single one if there are no roles. It borrows the roles.
+/// Divides the nodes of a run into one group per role, or into a single group if there are no roles. Borrows the roles.
 class Cluster {
  public:
   /// The nodes `first` to `first + size - 1`.
@@ -36,28 +37,28 @@ class Cluster {
     const Role* role = nullptr;
 
     [[nodiscard]] NodeSet nodes() const { return NodeSet::first(first + size).without(NodeSet::first(first)); }
-    /// Its node with this number, which may be too large.
+    /// Returns the node at index `number` within the group. The index wraps around.
     [[nodiscard]] Node node(std::size_t number) const { return node_at(first + number % size); }
-    /// The most nodes that leave a majority.
+    /// The largest number of nodes that can fail while a majority remains.
     [[nodiscard]] std::size_t minority() const { return (size - 1) / 2; }
     [[nodiscard]] bool takes_faults() const { return role == nullptr || role->faults; }
   };
 
-  /// Precondition: there is a node, and the roles have all nodes unless there are none.
+  /// Precondition: `nodes` is positive, and `roles` is either empty or has `nodes` nodes in total.
   Cluster(std::size_t nodes, const Roles& roles);
 
   [[nodiscard]] bool has_roles() const { return groups_.front().role != nullptr; }
   [[nodiscard]] const std::vector<Group>& groups() const { return groups_; }
-  /// Its place in groups(). Precondition: there is such a node.
+  /// Returns the index of the node's group in groups(). Precondition: the node exists.
   [[nodiscard]] std::size_t place_of(Node node) const;
   [[nodiscard]] const Group& group_of(Node node) const { return groups_[place_of(node)]; }
-  /// Null if there is none.
+  /// Returns null if no role has this name.
   [[nodiscard]] const Group* group_named(std::string_view role) const;
   [[nodiscard]] std::vector<std::string> names() const;
 
-  /// The nodes at which faults may be aimed. For a fault of the user's, those of its role if it has one.
+  /// Returns the nodes that faults may target. If `command` is a user-defined fault that belongs to a role, returns only that role's nodes.
   [[nodiscard]] NodeSet targets(std::string_view command = {}) const;
-  /// The nodes of a random role, but not the node's own. Empty if there is no other role.
+  /// Picks a random role other than that of `node`, and returns its nodes. Returns an empty set if there is no other role.
   [[nodiscard]] NodeSet other_role(Node node, Random& random) const;
 
  private:
@@ -65,7 +66,7 @@ class Cluster {
   std::vector<Group> groups_;
 };
 
-/// Precondition: there is one.
+/// Returns a random node of the set. Precondition: the set is not empty.
 [[nodiscard]] inline Node some_node_of(NodeSet nodes, Random& random) { return nodes.at(random.below(nodes.size())); }
 
 }  // namespace clio::run

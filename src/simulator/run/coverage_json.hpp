@@ -4,7 +4,7 @@
 
 #include "src/simulator/run/coverage.hpp"
 
-// A coverage as JSON, member by member (docs/tested.md). Files keep it, so its members may be added to, but not renamed.
+// Converts Coverage to and from JSON (docs/tested.md). This format is stored in files, so fields may be added but not renamed.
 namespace clio::run {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Coverage::Share, asked, answered)
@@ -19,7 +19,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Coverage, runs, quiet_runs, oper
                                                 simulated_runs, whole_upgrades, unchecked, late, finally, fail_on, calibration, sites,
                                                 unmatched, changed_fields)
 
-/// The text of a file such as tested.json.
+/// Returns the contents of a file such as tested.json.
 [[nodiscard]] inline std::string json_text(const Coverage& coverage) {
   return nlohmann::json(coverage).dump(1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
 }

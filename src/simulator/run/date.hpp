@@ -10,12 +10,12 @@ namespace clio::run {
 /// Seconds since 1970, in UTC.
 using Date = std::int64_t;
 
-/// When a simulated run begins, unless its scenario says otherwise: on 14 November 2023.
+/// The default start date of a simulated run: 14 November 2023.
 inline constexpr Date kUsualDate = 1'700'000'000;
 
-/// "2023-11-14T22:13:20Z", or "2023-11-14" for midnight.
+/// Formats a date as "2023-11-14T22:13:20Z", or as "2023-11-14" if the time is midnight.
 [[nodiscard]] std::string text_of_date(Date date);
-/// Reads these two forms, for the years 2000 to 2049. "tomorrow" is the next midnight of the real clock.
+/// Parses either format of text_of_date(), for the years 2000 to 2049. Also accepts "tomorrow", meaning the next midnight in real time.
 [[nodiscard]] std::optional<Date> date_named(std::string_view text);
 
 }  // namespace clio::run

@@ -11,8 +11,8 @@
 
 namespace clio::run {
 
-/// Deals the numbers below `count` like cards. The first `count` turns get each of them once, and so do the next, in another order.
-/// Each name has its own deck. Turns count from 0. Precondition: count > 0.
+/// Returns a number below `count`, as if dealt from a shuffled deck: `turn` counts the cards dealt so far, from 0. Each block of `count`
+/// turns returns every number exactly once, and the deck is then reshuffled. Each `name` has its own deck. Precondition: count > 0.
 [[nodiscard]] inline std::size_t dealt(std::string_view name, std::uint64_t turn, std::size_t count) {
   Random shuffle = Random(hash_of(name)).fork(turn / count);
   std::vector<std::size_t> deck(count);

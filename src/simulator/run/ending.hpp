@@ -7,13 +7,13 @@
 
 namespace clio::run {
 
-/// How a program ended.
+/// Describes how a process terminated.
 struct Ending {
   enum class Kind : std::uint8_t {
     exited,   ///< with the status `number`
     killed,   ///< by the signal `number`
     stopped,  ///< by Clio
-    lost      ///< it could not be started, or somebody killed the process that watched it; see `why`
+    lost      ///< it could not be started, or its supervising process was killed; see `why`
   };
   static constexpr std::string_view kKindNames[] = {"exited", "killed", "stopped", "lost"};
 
@@ -23,9 +23,10 @@ struct Ending {
 
   [[nodiscard]] static Ending lost(std::string why) { return {.kind = Kind::lost, .why = std::move(why)}; }
   [[nodiscard]] bool has_status(int status) const { return kind == Kind::exited && number == status; }
-  /// The signal that has ended it, or 0. A shell exits with 128 and the number of the signal that has ended its command.
+  /// Returns the signal that killed the process, or 0. An exit status of 128 + N also counts as signal N, because that is how a shell
+  /// reports that its command was killed.
   [[nodiscard]] int signal() const { return kind == Kind::killed ? number : kind == Kind::exited && number > 128 ? number - 128 : 0; }
-  /// Continues "the program ...": "exited with status 1", "was killed by signal 9".
+  /// Returns a phrase that completes "the program ...", such as "exited with status 1" or "was killed by signal 9".
   [[nodiscard]] std::string text() const {
     if (kind == Kind::stopped || kind == Kind::lost) return kind == Kind::stopped ? "was stopped" : why;
     return (kind == Kind::exited ? "exited with status " : "was killed by signal ") + std::to_string(number);

@@ -7,12 +7,12 @@
 
 namespace clio::run {
 
-/// Adds the member "ending", such as {"kind": "exited", "number": 1}, if there is one.
+/// Adds the field "ending", such as {"kind": "exited", "number": 1}, if `ending` has a value.
 inline void add_ending(nlohmann::ordered_json& object, const std::optional<Ending>& ending) {
   if (ending) object["ending"] = {{"kind", Ending::kKindNames[static_cast<std::size_t>(ending->kind)]}, {"number", ending->number}};
 }
 
-/// Nothing if the object has no such member, or one that this version does not know.
+/// Parses the field "ending". Returns `nullopt` if the field is missing or this version does not recognise its value.
 [[nodiscard]] inline std::optional<Ending> ending_in(const nlohmann::ordered_json& object) {
   const auto ending = object.value("ending", nlohmann::ordered_json::object());
   if (!ending.contains("kind") || !ending.contains("number") || !ending["number"].is_number_integer()) return std::nullopt;

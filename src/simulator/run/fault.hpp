@@ -10,16 +10,16 @@
 
 namespace clio::run {
 
-/// How a partition cuts the network.
+/// The shape of a partition.
 enum class Cut : std::uint8_t {
-  symmetric,  ///< between `side` and the rest, both ways
-  one_way,    ///< what `side` sends to the rest is lost
-  bridge,     ///< between `side` and the rest, but the fault's node reaches everybody
-  ring,       ///< each node reaches only its nearest neighbours in a ring, as many as make a majority with itself
-  flapping    ///< symmetric, on and off
+  symmetric,  ///< messages between Fault::side and the other nodes are lost in both directions
+  one_way,    ///< messages from `side` to the other nodes are lost
+  bridge,     ///< like symmetric, but the fault's node still reaches all nodes
+  ring,       ///< each node reaches only its nearest neighbours in a ring: just enough of them to form a majority
+  flapping    ///< like symmetric, but switched on and off periodically
 };
 
-/// One thing that goes wrong for a while. Each kind has a row in fault_table.hpp, which says who has it.
+/// One injected fault, with its start and end time. The table in fault_table.hpp lists which systems under test support each kind.
 struct Fault {
   enum class Kind : std::uint8_t {
     partition,
@@ -28,63 +28,65 @@ struct Fault {
     pause,
     slow,
     replace,      ///< a crash after which the disk is empty
-    leave,        ///< the node asks to leave, and to join again at `until`
-    join,         ///< the node is a spare from the run's beginning and asks to join at `at` (never drawn)
-    hold,         ///< what the node sends to `side` takes `amount` longer; without an amount it waits until the fault ends
-    reset,        ///< the node's connections are reset at `at`; with a `side`, only those to these nodes
+    leave,        ///< the node asks to leave the cluster, and asks to rejoin at `until`
+    join,         ///< the node starts as a spare and requests to join at `at` (never generated from a seed)
+    hold,         ///< packets from the node to the nodes in `side` are delayed by `amount`, or until the fault ends if `amount` is 0
+    reset,        ///< the node's connections are reset at `at`; if `side` is set, only its connections to those nodes
     clock,        ///< the node's wall clock is ahead by `amount`, which may be negative
-    loss,         ///< `ratio` of the messages between nodes are lost
-    duplication,  ///< `ratio` of them arrive twice
-    corrupt,      ///< a file of the node is damaged, and the node is started again
+    loss,         ///< the fraction `ratio` of the messages between nodes is lost
+    duplication,  ///< the fraction `ratio` of the messages between nodes arrives twice
+    corrupt,      ///< a file of the node is damaged, and the node is restarted
     io_error,     ///< some of the node's writes and syncs fail
     full,         ///< the node's files cannot grow
     command,      ///< the user's command `name` runs for the node, and is undone at `until`
-    round,        ///< only the nodes of `side` hear each other, and all other packets wait; those that have waited come `amount` apart
-    restart,      ///< the node gets SIGTERM, and starts again at `until`
-    stall,        ///< the node's first sync from `at` on takes `amount`
+    round,        ///< only the nodes in `side` can communicate; other packets are queued, and later delivered `amount` apart
+    restart,      ///< the node receives SIGTERM, and is restarted at `until`
+    stall,        ///< the node's first disk sync after time `at` lasts for `amount`
     add,          ///< the user's command makes the node a member
-    remove,       ///< or takes it out of the members
+    remove,       ///< the user's command removes the node from the members
     upgrade,      ///< a restart with the next version
-    rollback,     ///< or with the one before
+    rollback,     ///< a restart with the previous version
     finalize,     ///< the user's command makes an upgrade final
-    threads       ///< a thread of the node that reaches a site is held there until the fault ends
+    threads       ///< a thread of the node that reaches a site (a code location) is paused there until the fault ends
   };
-  /// Senders and receivers, sorted.
+  /// A sorted list of (sender, receiver) pairs.
   using Links = std::vector<std::pair<Node, Node>>;
 
   Kind kind = Kind::crash;
-  Time at = 0, until = 0;        ///< `until` is when it heals, such as the restart of a crash
-  std::vector<Node> nodes = {};  ///< those that it hits; of a partition, the bridge
-  NodeSet side = {};             ///< of a partition or round; of hold and reset, the other ends
+  Time at = 0, until = 0;        ///< the fault is healed at `until`; for example, a crashed node restarts then
+  std::vector<Node> nodes = {};  ///< the affected nodes; for a partition, the bridge node
+  NodeSet side = {};             ///< one side of a partition, the connected nodes of a round, or the peers for `hold` and `reset`
   Cut cut = Cut::symmetric;
-  Time amount = 0;     ///< of clog and hold, the delay; of slow, a step's time; of a flapping partition, the period
-  bool torn = false;   ///< of a crash: part of what was being written is there
-  Links blocked = {};  ///< of a partition of Maelstrom's nodes, instead of `side` and `cut`
+  Time amount = 0;     ///< the delay for `clog` and `hold`, the time per step for `slow`, or the period of a flapping partition
+  bool torn = false;   ///< for a crash: the write in progress is only partly persisted
+  Links blocked = {};  ///< for a partition of Maelstrom nodes: the blocked links, which replace `side` and `cut`
   double ratio = 0;
-  bool kill = false;          ///< of a crash under the fault disk: it is no power failure, so nothing is lost
-  bool in_sync = false;       ///< of a crash: it waits for a sync, but at most longest_wait()
-  bool sector = false;        ///< of corrupt: a sector is damaged, not a bit
-  bool with_clients = false;  ///< of a partition: each client is on the side of its own node
-  std::string name = {};      ///< of a command; of threads, the file of the site
-  NodeSet other_side = {};    ///< of a partition: only the links between `side` and these are cut; empty: all other nodes
-  bool connects = false;      ///< of a round: handshakes do not wait
-  bool overtaken = false;     ///< of a hold without an amount: only what has arrived before it waits, and the rest of those connections
-  std::uint64_t address = 0;  ///< of threads: the site in its file
-  std::uint32_t skip = 0;     ///< of threads: so many arrivals pass first
+  bool kill = false;     ///< for a crash while the `disk` fault is enabled: kill the node instead of cutting its power, so no data is lost
+  bool in_sync = false;  ///< for a crash: delay it until the node is syncing a file, but by at most longest_wait()
+  bool sector = false;   ///< for `corrupt`: a whole sector is damaged instead of a bit
+  bool with_clients = false;  ///< for a partition: each client is on the same side as the node that it was configured with
+  std::string name = {};      ///< the name of the user's command or, for `threads`, of the binary that contains the site
+  NodeSet other_side = {};    ///< for a partition: the nodes that are disconnected from `side`; empty means all other nodes
+  bool connects = false;      ///< for a round: connection handshakes are not delayed
+  /// For a `hold` fault with `amount` 0: delay only the packets that were already in flight when the fault began, and later packets on the
+  /// same connections. Packets on other connections are not delayed, so they overtake the delayed packets.
+  bool overtaken = false;
+  std::uint64_t address = 0;  ///< for `threads`: the address of the site in the binary
+  std::uint32_t skip = 0;     ///< for `threads`: how many times threads pass the site before one is paused
 
   /// The first of `nodes`, or kNobody.
   [[nodiscard]] Node node() const { return nodes.empty() ? kNobody : nodes.front(); }
-  /// Whether it happens at `at` and does not last.
+  /// True if the fault happens at `at` and has no duration.
   [[nodiscard]] bool is_instant() const { return kind == Kind::join || kind == Kind::reset || is_change_by_command(); }
   [[nodiscard]] bool is_change_by_command() const { return kind == Kind::add || kind == Kind::remove || kind == Kind::finalize; }
   [[nodiscard]] bool moves_version() const { return kind == Kind::upgrade || kind == Kind::rollback; }
   [[nodiscard]] bool holds_thread() const { return kind == Kind::threads; }
   [[nodiscard]] bool is_of_disk() const;
-  /// Of a crash in a sync.
+  /// Returns how long a crash with `in_sync` waits for a sync at most.
   [[nodiscard]] Time longest_wait() const { return amount > 0 ? amount : (until - at) / 2; }
   friend bool operator==(const Fault&, const Fault&) = default;
 
-  /// Calls `f` with each member's name and value. It does not compile if one is missing.
+  /// Calls `f` with the name and value of each data member. This fails to compile if a member is missing from the list.
   template <class Self, class Fields>
   static void fields(Self& self, Fields&& f) {
     auto& [kind, at, until, nodes, side, cut, amount, torn, blocked, ratio, kill, in_sync, sector, with_clients, name, other_side, connects,
@@ -96,35 +98,36 @@ struct Fault {
   }
 };
 
-/// What came of a fault of the kind threads.
+/// A thread that a `threads` fault has paused.
 struct HeldThread {
   Fault fault;
   Time from = 0, to = 0;
-  std::string place = {};  ///< "kv.go:212" or a function. Only a traced run looks it up
+  std::string place = {};  ///< "kv.go:212" or a function name; looked up only in traced runs
 };
 
-/// "kv+0x4a10".
+/// Returns the code location at which a `threads` fault pauses a thread, such as "kv+0x4a10".
 [[nodiscard]] std::string site_of(const Fault& fault);
-/// "a thread of n1 held for 84 ms at kv.go:212".
+/// Describes a paused thread for reports: its node, the duration of the pause, and the code location.
 [[nodiscard]] std::string text_of(const HeldThread& held, const Roles& roles);
 
 [[nodiscard]] std::string_view name_of(Fault::Kind kind);
 [[nodiscard]] std::string_view name_of(Cut cut);
-/// The name of its kind, or of its command.
+/// Returns the name of the fault's kind, or the name of its command.
 [[nodiscard]] std::string name_of(const Fault& fault);
-/// What reports say that a failure needs: "members" or "versions" for a change, and else its name.
+/// Returns the name that reports use for this fault as a cause of a failure. That is "members" or "versions" for a membership or version
+/// change, and the fault's own name otherwise.
 [[nodiscard]] std::string family_of(const Fault& fault);
-/// For traces: "partition (one-way) {n0,n1} from 120000 to 270000".
+/// Describes a fault for traces: "partition (one-way) {n0,n1} from 120000 to 270000".
 [[nodiscard]] std::string text_of(const Fault& fault, const Roles& roles = {});
-/// For annotations, without its times: "crash of n0".
+/// Describes a fault for annotations, without its times: "crash of n0".
 [[nodiscard]] std::string label_of(const Fault& fault, const Roles& roles = {});
-/// For people: "crash of n0 from 191 ms to 422 ms".
+/// Describes a fault for users: "crash of n0 from 191 ms to 422 ms".
 [[nodiscard]] std::string fault_in_words(const Fault& fault, const Roles& roles = {});
 
-/// The nodes at which a fault is aimed. Those of a round or a partition are the ones that it surely cuts off from a majority.
+/// Returns the nodes that a fault targets. For a round or a partition, these are the nodes that certainly cannot reach a majority.
 [[nodiscard]] std::vector<Node> nodes_hit(const Fault& fault, std::size_t nodes);
 
-/// The links that cut one node off.
+/// Returns the links that must be blocked to isolate `node`.
 [[nodiscard]] Fault::Links links_of_node(Node node, std::size_t nodes);
 
 }  // namespace clio::run

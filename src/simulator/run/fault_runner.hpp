@@ -10,18 +10,18 @@
 
 namespace clio::run {
 
-/// Carries out a schedule of faults. The caller keeps the time, and calls begin() and end() when they are due.
+/// Executes a schedule of faults. The caller owns the clock, and calls begin() and end() when they are due.
 class FaultRunner {
  public:
-  /// What faults do to messages.
+  /// The interface through which faults affect messages.
   class Links {
    public:
-    /// The fault is borrowed until it ends.
+    /// Borrows the fault until it ends.
     virtual void begin(const Fault& fault) = 0;
     virtual void end(const Fault& fault) = 0;
-    /// Ends what happens to single messages by chance.
+    /// Stops the faults that affect individual messages at random, such as message loss.
     virtual void heal() {}
-    /// How many messages the fault has dropped, delayed or doubled.
+    /// Returns how many messages the fault has dropped, delayed or duplicated.
     [[nodiscard]] std::uint64_t hits(const Fault& fault) const { return hits_.contains(&fault) ? hits_.at(&fault) : 0; }
 
    protected:
@@ -32,26 +32,27 @@ class FaultRunner {
     std::map<const Fault*, std::uint64_t> hits_;
   };
 
-  /// What faults do to nodes.
+  /// The interface through which faults affect nodes.
   class Nodes {
    public:
-    /// Whether a fault that is due can begin. If not, it is left out.
+    /// True if a fault that is due can begin. Otherwise the fault is skipped.
     virtual bool allows(const Fault& /*fault*/) { return true; }
-    /// Before a fault begins or ends.
+    /// Called before a fault begins or ends.
     virtual void announce(const Fault& fault, bool begins) = 0;
-    /// `number` is the fault's place in as_run(). Kind::replace also empties the disk.
+    /// Crashes the node; Kind::replace also erases its disk. `number` is the fault's index in as_run().
     virtual void crash(Node node, const Fault& fault, std::size_t number) = 0;
     virtual void restart(Node node) = 0;
     virtual void set_paused(Node node, bool paused) = 0;
-    /// Each step takes so long; 0 ends that. A real process cannot be slower than by standing still.
+    /// Makes each processing step of the node take the duration `step`, or restores normal speed if `step` is 0. The default implementation
+    /// pauses the node instead, because a real process cannot be slowed down.
     virtual void set_slow(Node node, Time step) { set_paused(node, step != 0); }
-    /// These are not drawn for nodes that lack them.
+    /// The following faults are optional. They are never generated for nodes that do not support them.
     virtual void set_member(Node /*node*/, bool /*member*/) {}
     virtual void reset_connections(Node /*node*/, NodeSet /*only_to*/) {}
     virtual void move_clock(Node /*node*/, Time /*by*/) {}
     virtual void break_disk(Node /*node*/, const Fault& /*fault*/, bool /*begins*/) {}
     virtual void run_command(const Fault& /*fault*/, bool /*begins*/) {}
-    /// Begins a restart, an upgrade or a rollback. restart() ends it.
+    /// Stops the node for a graceful restart, an upgrade or a rollback. restart() later starts it again.
     virtual void stop(Node /*node*/, const Fault& /*fault*/) {}
     virtual void stall(Node /*node*/, const Fault& /*fault*/, bool /*begins*/) {}
 
@@ -59,31 +60,31 @@ class FaultRunner {
     ~Nodes() = default;
   };
 
-  /// It borrows the network and the nodes.
+  /// Borrows `network` and `nodes`.
   FaultRunner(const std::vector<Fault>& schedule, Links& network, Nodes& nodes)
       : schedule_(schedule.begin(), schedule.end()), network_(network), nodes_(nodes), active_(schedule.size()), begun_(schedule.size()) {}
 
-  /// With the faults that were added. Their addresses stay the same.
+  /// Returns the schedule, including the faults from add(). The addresses of its faults are stable.
   [[nodiscard]] const std::deque<Fault>& schedule() const { return schedule_; }
-  /// The same by time, without those that were left out, or were added and have not begun.
+  /// Returns the schedule sorted by time. Omits the faults that were skipped, and the faults from add() that have not begun yet.
   [[nodiscard]] std::vector<Fault> as_run() const;
-  /// Takes another schedule, which differs only in what has not happened yet. Precondition: none was added.
+  /// Replaces the schedule with one that differs only in future events. Precondition: add() has not been called.
   void reschedule(const std::vector<Fault>& schedule);
-  /// One that was left out has begun and ended.
+  /// A skipped fault counts as both begun and ended.
   [[nodiscard]] bool has_begun(std::size_t number) const { return begun_[number] || left_out_.contains(number); }
   [[nodiscard]] bool has_ended(std::size_t number) const { return has_begun(number) && !active_[number]; }
-  /// Returns its number.
+  /// Appends a fault to the schedule, and returns its index.
   std::size_t add(Fault fault);
   void shorten(std::size_t number, Time until) { schedule_[number].until = until; }
 
-  /// Does nothing once everything has healed.
+  /// Begins a fault. Does nothing after heal().
   void begin(std::size_t number);
-  /// Does nothing unless the fault is under way.
+  /// Ends a fault. Does nothing unless the fault is active.
   void end(std::size_t number);
-  /// Ends all faults for good, and those of single messages too.
+  /// Ends all faults permanently, including the random per-message faults.
   void heal();
   [[nodiscard]] bool healed() const { return healed_; }
-  /// What the faults have done so far.
+  /// Returns the effects of the faults so far.
   [[nodiscard]] FaultEffects effects() const;
 
  private:
@@ -95,7 +96,7 @@ class FaultRunner {
   std::size_t begun_count_ = 0;
   Links& network_;
   Nodes& nodes_;
-  std::vector<bool> active_, begun_;  ///< by place in the schedule
+  std::vector<bool> active_, begun_;  ///< by index in the schedule
   std::set<std::size_t> left_out_;
   bool healed_ = false;
 };

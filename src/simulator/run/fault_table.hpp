@@ -10,62 +10,67 @@
 
 #include "src/simulator/run/faults.hpp"
 
-// The one table of faults. Lists of faults, scenario files, swarms, warnings, the help and the manual all read it.
+// The table of all fault types. Fault lists, scenario files, swarms, warnings, --help and the manual are all derived from it.
 namespace clio::run {
 
-/// A set of the things that faults can hit.
+/// A bit set of the kinds of system under test that support a fault.
 using FaultSubjects = std::uint8_t;
-inline constexpr FaultSubjects kOfStore = 1, kOfServers = 2, kOfNodes = 4;  ///< the last are Maelstrom's
+inline constexpr FaultSubjects kOfStore = 1, kOfServers = 2, kOfNodes = 4;  ///< the included store, the user's servers, and Maelstrom nodes
 
-/// A number in Faults that a list can set, as in "loss=0.05".
+/// A numeric parameter in Faults that a fault list can set, as in "loss=0.05".
 struct FaultMember {
   std::string name;
   std::variant<Time Faults::*, double Faults::*, std::uint32_t Faults::*> field;
   FaultSubjects subjects = kOfStore | kOfServers;
-  bool lasts = false;  ///< it acts on the whole run, so a scenario with a schedule still needs it
+  /// True if the parameter applies to the whole run; it then takes effect even if the scenario lists its faults explicitly.
+  bool lasts = false;
 };
 
 struct FaultType {
   enum class Hits : std::uint8_t { node, links, disk };
   enum class InRealTime : std::uint8_t { never, by_name, in_all };
 
-  /// Of a fault that comes now and then. Lists call the first two NAME_every and NAME_for.
+  /// The parameters of a recurring fault. In a fault list, `every` and `length` are named NAME_every and NAME_for.
   struct Pace {
     Time Faults::*every = nullptr;
-    Time Faults::*length = nullptr;  ///< null: it does not last
+    Time Faults::*length = nullptr;  ///< null if the fault has no duration
     Time Faults::*amount = nullptr;  ///< becomes Fault::amount
-    std::uint64_t stream = 0;        ///< its own random stream, so that other faults keep their times
+    std::uint64_t stream = 0;        ///< the fault's own random stream, so that enabling it does not change other faults
   };
-  /// Of a fault that hits a share of all messages. Lists call that share NAME.
+  /// The parameters of a per-message fault. In a fault list, NAME=0.05 sets the fraction of messages that are affected.
   struct Chance {
     double Faults::*ratio = nullptr;
-    double of_worlds = 0;              ///< the share of a swarm's worlds that have it
-    std::int64_t least = 0, most = 0;  ///< their ratios, in thousandths
+    double of_worlds = 0;              ///< the fraction of a swarm's fault profiles that include the fault
+    std::int64_t least = 0, most = 0;  ///< the range of the ratio in those profiles, in thousandths
   };
-  /// How reports count it.
+  /// The nouns that reports use when they count this fault, as in "3 lost messages".
   struct Words {
-    std::string_view one = {}, several = {};  ///< empty: its name, and that with an s
-    bool by_amount = false;                   ///< what it has hit is counted, not how often it came
+    std::string_view one = {}, several = {};  ///< singular and plural; the defaults are the fault's name, and that name with an s
+    bool by_amount = false;                   ///< if true, reports count the affected items instead of the fault's occurrences
   };
 
   std::string_view name;
-  std::string_view about;                ///< for the manual; empty if no list of faults can name it
-  std::optional<Fault::Kind> kind = {};  ///< in a schedule
-  FaultSubjects scheduled = 0;           ///< whose schedules may have it
+  std::string_view about;                ///< the description in the manual; empty if the name is not valid in fault lists
+  std::optional<Fault::Kind> kind = {};  ///< the Fault::Kind that represents it in a fault schedule
+  FaultSubjects scheduled = 0;           ///< the kinds of system under test whose fault schedules may contain it
   Hits hits = Hits::node;
   Pace pace = {};
   Chance chance = {};
-  std::vector<FaultMember> members = {};  ///< fault_table() adds those of `pace` and `chance`
+  std::vector<FaultMember> members = {};  ///< fault_table() adds the parameters of `pace` and `chance`
 
-  /// What its name stands for in a list of each subject. Nothing: the subject lacks it.
+  /// In a fault list, the bare name of a fault is shorthand for some parameter settings. These members give the settings for each kind of
+  /// system under test. `nullopt` means that the system does not support the fault.
   std::optional<std::string_view> in_store = {}, in_servers = {}, in_nodes = {};
-  InRealTime real_time = InRealTime::never;  ///< for servers
-  bool by_name = false;                      ///< servers must be made for it, so `all` and `swarm` leave it out
-  bool needs_manager = false;                ///< in the included store
-  int nemesis = 0;                           ///< its place in Maelstrom's --nemesis, from 1; 0: none
+  InRealTime real_time = InRealTime::never;  ///< whether it can be injected into servers that run outside the simulator
+  /// True if it must be enabled by name, because only some servers are designed to survive it; `all` and `swarm` omit it.
+  bool by_name = false;
+  bool needs_manager = false;  ///< true if the included store supports it only in protocols with a membership manager
+  int nemesis = 0;             ///< its position in Maelstrom's --nemesis, from 1; 0 if it has none
   Words words = {};
-  bool is_late = false;          ///< released server files may have a fault of this name, and `all` was released without it
-  std::string_view family = {};  ///< of a change: what lists of faults call it
+  /// True if the fault was added in a later release, so that existing server files may already use its name for a user-defined fault. `all`
+  /// does not include such a fault.
+  bool is_late = false;
+  std::string_view family = {};  ///< for a membership or version change, the name that enables it in fault lists
 
   [[nodiscard]] const std::optional<std::string_view>& stands_for(FaultSubjects subject) const {
     return subject == kOfStore ? in_store : subject == kOfServers ? in_servers : in_nodes;
@@ -74,19 +79,20 @@ struct FaultType {
 
 [[nodiscard]] std::span<const FaultType> fault_table();
 [[nodiscard]] const FaultType& type_of(Fault::Kind kind);
-/// Null if there is none. It takes only the table's own names.
+/// Returns null if no fault has this name. Aliases are not accepted.
 [[nodiscard]] const FaultType* fault_type_named(std::string_view name);
-/// The table's word for a fault or a member: "crash" for "kill", and "crash_for=1s" for "kill_for=1s". Other words stay.
+/// Resolves aliases in an item of a fault list: "kill" becomes "crash", and "kill_for=1s" becomes "crash_for=1s". Other items are
+/// unchanged.
 [[nodiscard]] std::string in_table_words(std::string_view item);
 
-/// The names that a list of this subject's faults takes.
+/// Returns the fault names that a fault list accepts for this kind of system under test.
 [[nodiscard]] std::vector<std::string_view> fault_names(FaultSubjects subject = kOfStore);
-/// The kinds that a scenario of this subject may have.
+/// Returns the kinds of fault that a scenario may contain for this kind of system under test.
 [[nodiscard]] std::vector<Fault::Kind> scheduled_kinds(FaultSubjects subject);
 
-/// The members of all rows, in the order of Faults.
+/// Returns the parameters of all fault types, in the order of their declaration in struct Faults.
 [[nodiscard]] const std::vector<const FaultMember*>& fault_members();
-/// Null if there is none.
+/// Returns null if no parameter has this name.
 [[nodiscard]] const FaultMember* fault_member_named(std::string_view name);
 
 }  // namespace clio::run

@@ -11,29 +11,32 @@ namespace clio::run {
 
 struct Faults;
 
-/// The one kind of trouble that a world has instead of a mix. Systems for which rounds are rare get such worlds.
+/// Describes a fault profile that concentrates on one kind of disturbance instead of mixing many. A swarm uses such profiles for systems
+/// that are not suited to testing in rounds (see Swarm::suits_rounds).
 struct Focus {
   enum class Kind : std::uint8_t {
-    outage,        ///< one role is away for long, and nothing else happens
-    slow_links,    ///< nothing fails, but one node after the other has slow links
-    cut_clients,   ///< partitions cut clients off
-    after_answers  ///< a node is stopped just after an answer has reached it (answer_faults.hpp)
+    outage,        ///< the nodes of one role are unavailable for a long time, and there are no other faults
+    slow_links,    ///< nothing fails, but one node at a time has slow links
+    cut_clients,   ///< partitions also disconnect clients
+    after_answers  ///< a fault hits a node just after it has received a response (answer_faults.hpp)
   };
 
   Kind kind = Kind::outage;
-  std::vector<Fault::Kind> by = {};  ///< the faults of an outage, or those after answers
-  NodeSet nodes = {};                ///< of an outage
-  Time length = 0;                   ///< of each fault, or the longest delay of slow links
-  Time run_length = 0;               ///< how long the operations take if no fault holds them up
+  std::vector<Fault::Kind> by = {};  ///< the kinds of fault to inject, for `outage` and `after_answers`
+  NodeSet nodes = {};                ///< the nodes affected by an outage
+  Time length = 0;                   ///< the duration of each fault, or the longest delay of slow links
+  Time run_length = 0;               ///< how long the operations take if no fault delays them
   bool has_busy_key = false;         ///< nearly all operations go to one key
 
   friend bool operator==(const Focus&, const Focus&) = default;
 };
 
-/// Nothing if the seed's world has rounds or a mix of faults. Precondition: the swarm has a scale.
+/// Returns the focus of the fault profile that the swarm generates from `seed`, or `nullopt` if that profile uses rounds or a mix of
+/// faults.
+/// Precondition: the swarm has a time scale.
 [[nodiscard]] std::optional<Focus> focus_of(const Swarm& swarm, const Cluster& cluster, std::uint64_t seed);
 
-/// Adds the focus, and those of its faults that come by the clock.
+/// Stores the focus in `faults`, and sets the parameters of the scheduled faults that the focus needs.
 void add_focus(Faults& faults, const Focus& focus);
 
 }  // namespace clio::run

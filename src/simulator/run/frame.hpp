@@ -5,17 +5,19 @@
 
 namespace clio::run {
 
-/// A frame of a crash's stack.
+/// A stack frame of a crash.
 struct Frame {
-  std::string function = {};  ///< empty if it has no name
-  std::string place = {};     ///< "store.c:12". Without debug information the program's file, and then "libx.so+0x1f" if it has no name
+  std::string function = {};  ///< empty if the name is unknown
+  /// The source location, such as "store.c:12". Without debug information, this is the binary's file name. If the function name is unknown
+  /// too, it includes an offset: "libx.so+0x1f".
+  std::string place = {};
 
-  /// The place without its line or offset.
+  /// Returns `place` without its line number or offset.
   [[nodiscard]] std::string file() const { return place.substr(0, place.find(place.find(':') == std::string::npos ? "+0x" : ":")); }
   friend bool operator==(const Frame&, const Frame&) = default;
 };
 
-/// So many frames tell crashes apart. The first one or two may be those of a shared helper.
+/// The number of stack frames that identify a crash. One frame is not enough, because the top frames may belong to a shared helper.
 inline constexpr std::size_t kFramesOfIdentity = 3;
 
 }  // namespace clio::run

@@ -13,10 +13,10 @@ namespace clio::run {
 /// Microseconds. Absolute times count from the start of a run (simulator) or from an arbitrary point of a monotonic clock (TCP runtime).
 using Time = std::int64_t;
 inline constexpr Time kMillisecond = 1000, kSecond = 1'000'000;
-/// Before everything, on any clock (which may start below 0), with room to add intervals.
+/// A time earlier than any other, even on a clock that starts below 0. Intervals can be added to it without overflow.
 inline constexpr Time kLongAgo = std::numeric_limits<Time>::min() / 4;
 
-/// A replica, or the manager; dense from 0. At most 64 take part in a run.
+/// Identifies a node: a replica or the membership manager. Nodes are numbered consecutively from 0, and a run has at most 64.
 enum class Node : std::uint32_t {};
 inline constexpr Node kNobody{0xFFFFFFFFu};
 inline constexpr std::size_t kNodesMax = 64;
@@ -24,20 +24,20 @@ inline constexpr std::size_t kNodesMax = 64;
 [[nodiscard]] constexpr Node node_at(std::size_t index) { return static_cast<Node>(index); }
 [[nodiscard]] inline std::string node_name(Node node) { return "n" + std::to_string(index(node)); }
 
-/// A client that asks one thing after the other; dense from 0.
+/// Identifies a client, which sends one request at a time. Sessions are numbered consecutively from 0.
 enum class Session : std::uint32_t {};
 [[nodiscard]] constexpr std::size_t index(Session session) { return static_cast<std::size_t>(session); }
 [[nodiscard]] constexpr Session session_at(std::size_t index) { return static_cast<Session>(index); }
 
 using Key = std::uint32_t;
 
-/// What can be asked of a register.
+/// The operations of a register.
 enum class Operation : std::uint8_t { read, write, cas };
 [[nodiscard]] constexpr std::string_view name_of(Operation operation) {
   return operation == Operation::read ? "read" : operation == Operation::write ? "write" : "cas";
 }
 
-/// Who asks and for which time: an idempotence token. A session numbers its operations from 1; a retry keeps the number.
+/// An idempotence token that identifies a request. A session numbers its operations from 1, and a retry keeps its number.
 struct Token {
   Session session{};
   std::uint64_t request = 0;
@@ -49,7 +49,7 @@ struct Token {
   }
 };
 
-/// A set of nodes as bits.
+/// A set of nodes, stored as a bit mask.
 class NodeSet {
  public:
   constexpr NodeSet() = default;
@@ -68,7 +68,7 @@ class NodeSet {
   [[nodiscard]] constexpr NodeSet with(Node node) const { return NodeSet(bits_ | bit(node)); }
   [[nodiscard]] constexpr NodeSet without(NodeSet other) const { return NodeSet(bits_ & ~other.bits_); }
   [[nodiscard]] constexpr NodeSet with(NodeSet other) const { return NodeSet(bits_ | other.bits_); }
-  /// The node that has so many of the set before it. Precondition: there is one.
+  /// Returns the node at index `place` in ascending order. Precondition: place < size().
   [[nodiscard]] constexpr Node at(std::size_t place) const {
     Iterator node = begin();
     while (place-- > 0) ++node;
@@ -99,7 +99,7 @@ class NodeSet {
   std::uint64_t bits_ = 0;
 };
 
-/// How many of `nodes` are more than half of them.
+/// Returns the smallest number that is more than half of `nodes`.
 [[nodiscard]] constexpr std::size_t majority(std::size_t nodes) { return nodes / 2 + 1; }
 
 }  // namespace clio::run

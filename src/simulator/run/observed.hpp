@@ -4,12 +4,12 @@
 
 namespace clio::run {
 
-/// What the logs and the traffic of a run have shown about how its servers work together.
+/// What Clio has inferred from a run's logs and traffic about the servers' leaders and communication.
 struct Observed {
-  NodeSet claimants;      ///< their logs have said at some time that they lead
-  NodeSet first_leaders;  ///< of each role, the last that said so before the first fault
-  NodeSet with_peers;     ///< they have got data from a node of their own role; only the simulator knows
-  NodeSet hubs;           ///< just before the first fault, such a node talked with all its peers, and these with no other
+  NodeSet claimants;      ///< the nodes that logged at some time that they are the leader
+  NodeSet first_leaders;  ///< for each role, the last node that announced its leadership before the first fault
+  NodeSet with_peers;     ///< the nodes that received data from a node of their own role; known only in the simulator
+  NodeSet hubs;  ///< the nodes at the centre of a star topology: just before the first fault, their peers communicated only with them
 };
 
 }  // namespace clio::run

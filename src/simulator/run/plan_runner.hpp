@@ -8,51 +8,54 @@
 
 namespace clio::run {
 
-/// Decides what each session of a run does next, and when. A session first works through its plan. When all plans are over the faults
-/// heal, the store gets time to settle, and each session goes through the keys for its final reads.
-/// The caller keeps the time, which counts from the beginning of the history, and carries the requests.
+/// Decides what each session of a run does next, and when. A session first executes its planned operations. When all plans are finished,
+/// the faults are healed, the store gets time to settle, and each session does its final reads, key by key.
+/// The caller sends the requests and owns the clock, which starts at the beginning of the history.
 class PlanRunner {
  public:
-  /// Carries out what is due. Report the end of each operation with completed() or abandon().
+  /// The interface that executes the runner's decisions. The implementation must call completed() or abandon() when an operation ends.
   class Sessions {
    public:
-    /// Call next() then.
+    /// Must arrange for next() to be called at time `at`.
     virtual void call_next_at(Session session, Time at) = 0;
     virtual void begin_planned(Time now, Session session, const Call& call) = 0;
-    /// The session's plan is over. Returns whether it has begun a further call.
+    /// Called when the session has finished its plan. May begin an unplanned operation, and returns true if it did.
     [[nodiscard]] virtual bool begin_unplanned(Time /*now*/, Session /*session*/) { return false; }
-    /// All plans are over. End the faults, and call healed(), at once or later.
+    /// Called when all plans are finished. Must end the faults and then call healed(), immediately or later.
     virtual void heal(Time now) = 0;
-    /// Begins a final read, or returns false if the session is done with this key. It has read the key `tries` times.
+    /// Begins a final read, or returns false if the session is done with this key. `tries` counts the session's reads of the key so far.
     [[nodiscard]] virtual bool begin_final_read(Time now, Session session, Key key, int tries) = 0;
-    /// The last session of the plan has ended.
+    /// Called when all sessions of the plan have ended.
     virtual void all_ended(Time /*now*/) {}
 
    protected:
     ~Sessions() = default;
   };
 
-  /// All three are borrowed.
+  /// Borrows all three arguments.
   PlanRunner(const Scenario& scenario, const Plan& plan, Sessions& sessions);
 
   void start(Time now);
-  /// Takes another plan, which is borrowed. Preconditions: it has the calls that have begun, and some call is still to begin.
+  /// Switches to another plan, which is borrowed. Precondition: the new plan contains every operation that has already begun, and at least
+  /// one more.
   void replan(const Plan& plan);
-  /// Adds a call to the plan of a session that has begun all others. The call is borrowed, and its time is in the future.
+  /// Appends an operation to its session's plan. `call` is borrowed. Preconditions: all other operations of that session have begun, and
+  /// `call.at` is in the future.
   void add(Time now, const Call& call);
   void next(Time now, Session session);
-  /// The session's operation is over. The next one begins later than now, and no sooner than after `pause`.
+  /// Reports that the session's operation has ended. Its next operation begins at least `pause` later, and never exactly at `now`.
   void completed(Time now, Session session, Time pause = 0);
-  /// The session asks for nothing more.
+  /// Ends the session, so that it sends no more requests.
   void abandon(Time now, Session session);
-  /// Instead of healed(): all sessions go on with unplanned calls, and heal() is called again when these are over.
+  /// Call this instead of healed() to let all sessions continue with unplanned operations. When those operations have finished, the runner
+  /// calls Sessions::heal() again.
   void go_on(Time now);
   void healed(Time now);
-  /// All sessions go through the keys once more, from then on. Precondition: finished().
+  /// Makes all sessions repeat their final reads, starting at `at`. Precondition: finished().
   void read_again(Time at);
   /// Adds a session that only does final reads.
   void add_session(Time now);
-  /// The session's reads of its present key do not count as tries.
+  /// Resets the count of the session's attempts to read its current key.
   void forget_tries(Session session) { positions_[index(session)].tries = 0; }
 
   [[nodiscard]] bool plans_are_over() const { return plans_over_ == scenario_.workload.sessions; }
@@ -61,17 +64,17 @@ class PlanRunner {
 
  private:
   struct Position {
-    std::vector<const Call*> calls;  ///< those that have not begun, the next one last
+    std::vector<const Call*> calls;  ///< the operations that have not begun, in reverse order
     std::size_t begun = 0;
-    std::optional<Time> idle_since;  ///< nothing during a planned call
+    std::optional<Time> idle_since;  ///< `nullopt` during a planned operation
     Key key = 0;
     int tries = 0;
-    bool is_over = false;  ///< its plan
+    bool is_over = false;  ///< true if the session's plan is finished
     bool ended = false;
   };
 
   void take_calls(const Plan& plan);
-  /// Null at the end of the session's plan.
+  /// Returns the session's next planned operation, or null at the end of its plan.
   [[nodiscard]] const Call* upcoming(Session session) const;
   void end_plan(Time now, Session session);
   void end(Time now, Session session);

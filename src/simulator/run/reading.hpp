@@ -8,13 +8,13 @@
 
 namespace clio::run {
 
-/// How a subject's histories are read.
+/// The options for parsing the history files of a system under test.
 struct Reading {
-  std::string format = {};                          ///< empty: it is recognised
-  std::map<std::string, std::string> columns = {};  ///< as in ReadOptions
+  std::string format = {};                          ///< if empty, the format is detected
+  std::map<std::string, std::string> columns = {};  ///< the mapping from --columns; see ReadOptions::columns
   std::string object_name = {};                     ///< the path or name of `object`
-  std::shared_ptr<const UserObject> object = {};    ///< null: what the history says
-  std::string staleness = {}, settled_after = {};   ///< as duration_of() reads them; empty: none
+  std::shared_ptr<const UserObject> object = {};    ///< if null, the history determines the object
+  std::string staleness = {}, settled_after = {};   ///< in the syntax of duration_of(); empty if not set
   bool version_order = false;                       ///< as in ReadOptions
 };
 

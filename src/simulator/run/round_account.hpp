@@ -10,35 +10,36 @@
 
 namespace clio::run {
 
-/// What happened from the beginning of a round to that of the next.
+/// Describes, for reports, what happened from the start of one round (rounds.hpp) to the start of the next.
 struct RoundAccount {
   struct Lead {
     Node node = kNobody;
     Time at = 0;
   };
   struct Update {
-    std::string value;  ///< as JSON; empty if its request has none
+    std::string value;  ///< as JSON; empty if the request has no value
     bool is_acknowledged = false;
   };
-  /// Packets that were sent before the round.
+  /// The packets on one link that were sent before the round and delivered during it.
   struct Late {
     Node from = kNobody, to = kNobody;
     std::size_t packets = 0;
-    Time since = 0;  ///< when the oldest of them began to wait
+    Time since = 0;  ///< when the oldest of these packets was first delayed
   };
 
-  Time at = 0, until = 0;  ///< when the nodes of `side` could talk
+  Time at = 0, until = 0;  ///< the interval in which the nodes of `side` could communicate
   NodeSet side = {};
-  std::vector<Lead> leaders = {};    ///< by their logs, in order. The first round also has the last one before it
-  std::vector<Update> updates = {};  ///< those that ended, unless they are known to have failed
+  std::vector<Lead> leaders = {};    ///< the new leaders that the logs announced, in order; the first round also lists the initial leader
+  std::vector<Update> updates = {};  ///< the updates that ended in this round, except those that are known to have failed
   std::vector<Late> late = {};
 };
 
-/// A line for each round: who could talk, who led, what was written, what came late, and who crashed.
+/// Returns one line per round, which lists the connected nodes, the leaders, the written values, the late packets and the crashes.
 [[nodiscard]] std::vector<std::string> rounds_in_words(std::span<const RoundAccount> rounds, std::span<const Fault> schedule,
                                                        const Roles& roles);
 
-/// The places of the few rounds that are nearest to these moments, in order. Without moments they are the last ones.
+/// Returns the sorted indices of the few rounds that are nearest to the times in `moments`, or of the last few rounds if `moments` is
+/// empty.
 [[nodiscard]] std::vector<std::uint64_t> rounds_near(std::span<const RoundAccount> rounds, std::span<const Time> moments);
 
 }  // namespace clio::run

@@ -8,39 +8,40 @@
 
 namespace clio::run {
 
-/// What rounds do beside cutting the network: the user's commands, changes of members and versions, clean restarts and stalls. It has a
-/// random stream of its own.
+/// Injects the non-network faults of a run with rounds: user-defined faults, membership and version changes, graceful restarts and stalled
+/// syncs. This class has its own random stream.
 class RoundChanges {
  public:
-  /// Who is the likeliest aim.
+  /// The current and former leaders, which are the preferred targets.
   struct Leaders {
     Node present = kNobody;
-    NodeSet all = {};  ///< with those that may still believe that they lead
+    NodeSet all = {};  ///< includes the nodes that may still believe that they are the leader
   };
 
-  /// It borrows its arguments. `changes` is kept up to date by whoever carries the faults out.
+  /// Borrows its arguments. The code that executes the faults must keep `changes` up to date.
   RoundChanges(const Scenario& scenario, const Changes& changes, RoundFaults& faults);
 
-  /// While no node hears another. `progress` is the share of the rounds that have been played.
+  /// Call this while all nodes are disconnected. `progress` is the fraction of the run's rounds that are over.
   void between_rounds(Time now, const Leaders& leaders, double progress);
-  /// While `side` may talk.
+  /// Call this while the nodes of `side` can communicate.
   void in_round(Time now, const Leaders& leaders, NodeSet side);
-  /// The node has just been crashed.
+  /// Call this right after crashing the node.
   void after_crash(Time now, Node node);
 
-  /// Plans a few changes of members, each of another node, or mostly none. Returns whether there are any. If they `can_succeed`, the
-  /// doubtful ones are usually repeated first.
+  /// Randomly decides whether to plan a few membership changes, each for a different node. Returns true if it planned any, which is rare.
+  /// Set `can_succeed` if the connected nodes are able to commit a change. The plan then usually begins by retrying the earlier changes
+  /// whose outcome is unknown.
   bool plan_members(bool can_succeed);
-  /// Asks for the next one. Returns its node, or kNobody if none is left.
+  /// Starts the next planned membership change. Returns its node, or kNobody if no change is left.
   Node change_members(Time now, Node leader);
   [[nodiscard]] bool has_changed_members() const { return !changed_.empty(); }
   [[nodiscard]] NodeSet doubtful() const { return changes_.members.doubtful(); }
-  /// As Membership::missing_from_some_set().
+  /// Returns the non-members according to a randomly chosen view of the membership; see Membership::missing_from_some_set().
   [[nodiscard]] NodeSet no_members() { return changes_.members.missing_from_some_set(random_); }
   [[nodiscard]] NodeSet leaving() const { return changes_.members.leaving(); }
   /// The nodes that can be removed and added.
   [[nodiscard]] NodeSet changing() const { return changes_.members.nodes(); }
-  /// False if the members never change.
+  /// Returns true with probability `ratio`, but always false if the run has no membership changes.
   [[nodiscard]] bool chance(double ratio) { return odds_.member_change_probability > 0 && !changing().empty() && random_.chance(ratio); }
 
  private:
@@ -53,10 +54,10 @@ class RoundChanges {
   const Changes& changes_;
   RoundFaults& faults_;
   Random random_;
-  bool lingers_ = true;          ///< as in Versions::some_move()
-  NodeSet to_repeat_, changed_;  ///< by the present plan
+  bool lingers_ = true;          ///< true while the cluster should stay on mixed versions; see Versions::some_move()
+  NodeSet to_repeat_, changed_;  ///< in the current plan: the nodes whose change is to be retried, and the nodes already changed
   std::size_t changes_left_ = 0;
-  std::map<std::string, Time> undone_at_;  ///< by the name of a command
+  std::map<std::string, Time> undone_at_;  ///< for each user-defined fault, the time at which it is undone
 };
 
 }  // namespace clio::run

@@ -10,32 +10,36 @@
 
 namespace clio::run {
 
-/// The clients of a run in rounds. They ask only when they are told to, and what they ask is drawn from the workload.
+/// Drives the clients of a run that is divided into rounds (rounds.hpp). The clients send requests only when a round needs them. The
+/// workload generates the requests.
 class RoundClients {
  public:
-  /// Gets a call of an idle session, for a time in the future. Empty: the sessions follow a plan, and nothing is asked here.
+  /// A callback that schedules an operation of an idle session. If the callback is empty, the sessions follow a fixed plan instead, and
+  /// this class sends nothing.
   using Send = std::function<void(const Call&)>;
 
-  /// It borrows the workload. A session rests for `pause` after a call that did not succeed.
+  /// Borrows the workload. A session waits for `pause` after an operation that did not succeed.
   RoundClients(const Workload& workload, Random random, Time pause, Send send);
 
   /// Whether the workload has operations left.
   [[nodiscard]] bool can_ask() const { return send_ && sent_ < workload_.operations; }
-  /// Some idle sessions all update, or all read.
+  /// Makes some idle sessions send one request each. The requests are either all updates or all reads.
   void burst(Time now);
-  /// Each idle session that has last heard from the node reads the newest key, with this probability. False if none does.
+  /// Makes sessions read the most recently updated key. Each idle session whose last response came from `node` reads with the given
+  /// probability. Returns false if no session reads.
   bool read_from_former_leader(Time now, Node node, double probability);
-  /// Some sessions ask again and again.
+  /// Makes some sessions send requests continuously.
   void keep_asking(Time now);
-  /// One session at a time updates, again and again.
+  /// Sends updates continuously, from one session at a time.
   void keep_updating(Time now);
-  /// One session at a time reads the keys that may have been written, until has_read_all(). That beside the node begins.
+  /// Reads all keys that may have been written, using one session at a time, until has_read_all() is true. Starts with the session whose
+  /// client is configured to use `node`, if that session is idle.
   void read_all(Time now, Node node);
   [[nodiscard]] bool has_read_all() const { return to_read_.empty(); }
-  /// Ends the last three.
+  /// Stops keep_asking(), keep_updating() and read_all().
   void rest() { task_ = Task::none; }
 
-  /// A call is over. `heard` are the nodes that have answered it.
+  /// Reports that an operation has ended. `heard` are the nodes that responded to it.
   void ended(Time now, const Call& call, bool succeeded, NodeSet heard);
 
  private:
@@ -61,9 +65,9 @@ class RoundClients {
   std::vector<SessionState> sessions_;
   std::size_t sent_ = 0;
   Task task_ = Task::none;
-  Key newest_ = 0;         ///< of the last acknowledged update
-  std::set<Key> written_;  ///< any update was sent
-  std::set<Key> unread_;   ///< registers with an acknowledged update that no read has followed
+  Key newest_ = 0;         ///< the key of the last acknowledged update
+  std::set<Key> written_;  ///< the keys to which any update was sent
+  std::set<Key> unread_;   ///< the registers that have not been read since their last acknowledged update
   std::set<Key> to_read_;
 };
 

@@ -10,43 +10,45 @@
 
 namespace clio::run {
 
-/// The faults that rounds add to a running schedule. Each begins and ends a microsecond after it is asked for, so that a scenario which
-/// lists them makes the same run.
+/// Adds the faults that make up rounds (rounds.hpp) to a fault schedule that is already running. Each change takes effect one microsecond
+/// after the call that requests it. This delay makes the run identical to the replay of a scenario that lists the same faults.
 class RoundFaults {
  public:
-  /// Call FaultRunner::begin() or end() for this fault at that time, which is in the future.
+  /// Must arrange for FaultRunner::begin() or end() to be called for fault `number` at the future time `at`.
   using Due = std::function<void(Time at, std::size_t number, bool begins)>;
 
-  /// It borrows the first three. let_talk() needs a scenario whose faults have rounds.
+  /// Borrows the first three arguments. let_talk() may be called only if `scenario.faults.rounds` is set.
   RoundFaults(const Scenario& scenario, const Membership& members, FaultRunner& runner, Due due);
 
-  /// Whether the run has ended all faults.
+  /// True if the run has healed all faults.
   [[nodiscard]] bool healed() const { return runner_.healed(); }
 
-  /// From now on only these nodes hear each other, and those that take no faults. Packets that have waited come `gap` apart.
+  /// From now on, only the nodes in `side` and the nodes that are exempt from faults can communicate. Their queued packets are delivered at
+  /// intervals of `gap`.
   void let_talk(Time now, NodeSet side, Time gap = 0);
-  /// Keeps the link closed although its nodes may talk, until it is released or others may.
+  /// Delays the packets from `from` to `to` until release_one() or the next let_talk(). Both nodes must be among those that the last
+  /// let_talk() connected.
   void hold(Time now, Node from, Node to, bool overtaken);
-  /// Opens the link that was held last. False if none is held.
+  /// Ends the most recent hold() that is still in effect. Returns false if there is none.
   bool release_one(Time now);
   [[nodiscard]] bool holds_any() const { return !holds_.empty(); }
   void reset(Time now, Node one, Node other);
-  /// Nothing happens if the node is down, or if too many others have not recovered. Then it returns false.
+  /// Crashes the node. Does nothing and returns false if the node is already down, or if too many other nodes are still down or recovering.
   bool crash(Time now, Node node, Random& random);
-  /// The same for another fault that takes its node down.
+  /// Like crash(), for any other fault that takes its node down.
   bool stop(Time now, Fault fault);
-  /// A fault that ends by itself, whatever the rounds do.
+  /// Injects a fault that ends after `length`, independently of the rounds.
   void run_for(Time now, Time length, Fault fault);
   void restart(Time now, Node node) { end(now, crashes_, node); }
-  /// An update has succeeded while these nodes could talk. Only now do they count as recovered from their crashes.
+  /// Reports that an update succeeded while `side` was connected. A node that crashed counts as recovered only after such an update.
   void served(NodeSet side) { recovering_ = recovering_.without(side); }
   [[nodiscard]] bool is_down(Node node) const { return crashes_.contains(node); }
   void set_paused(Time now, Node node, bool paused);
-  /// Returns when the last one ends.
+  /// Ends all faults, and returns the time at which the last one ends.
   Time end_all(Time now);
 
  private:
-  using ByNode = std::map<Node, std::size_t>;  ///< places in the schedule
+  using ByNode = std::map<Node, std::size_t>;  ///< maps a node to the index of its fault in the schedule
 
   [[nodiscard]] bool may_go_down(Node node) const;
   std::size_t begin(Time now, Fault fault);
@@ -61,7 +63,7 @@ class RoundFaults {
   std::optional<std::size_t> round_;
   std::vector<std::size_t> holds_, timed_;
   ByNode crashes_, pauses_;
-  NodeSet recovering_;  ///< also those that are still down
+  NodeSet recovering_;  ///< the nodes that went down and do not count as recovered yet; they may still be down
   Time last_end_ = 0;
 };
 

@@ -6,33 +6,37 @@
 
 namespace clio::run {
 
-/// Chooses a round's side, which is the set of nodes that may talk.
+/// Chooses a round's side, which is the set of nodes that can communicate.
 class RoundSides {
  public:
-  /// What a majority should be like.
+  /// The constraints on the set that bare_majority() returns.
   struct Wish {
-    bool too_few = false;      ///< one node is missing, if that leaves at least two
-    Node with = kNobody;       ///< it belongs to the side, even if it is no member
-    Node without = kNobody;    ///< it is left out, if the others are enough
-    NodeSet no_members = {};   ///< the majority is one of the other nodes
-    NodeSet avoided = {};      ///< as few of these as possible
-    bool may_be_lone = false;  ///< beside other roles, one node may stand for its role
+    bool too_few = false;      ///< omit one node, so that the side is not a majority, provided that at least two nodes remain
+    Node with = kNobody;       ///< include this node, even if it is not a member
+    Node without = kNobody;    ///< exclude this node, if enough others remain
+    NodeSet no_members = {};   ///< treat these nodes as non-members, and choose a majority of the others
+    NodeSet avoided = {};      ///< include as few of these nodes as possible
+    bool may_be_lone = false;  ///< if there are several roles, allow a role to contribute only one node instead of a majority
   };
 
-  /// It borrows its arguments, and shares `random` with the rounds.
+  /// Borrows its arguments, and shares `random` with Rounds.
   RoundSides(const Scenario& scenario, RoundChanges& changes, Random& random);
 
-  /// The side of a usual round.
+  /// Chooses the side of a normal round.
   [[nodiscard]] NodeSet draw(NodeSet previous, Node leader);
-  /// A bare majority of each role. In a role of one or two nodes that would be all, so there one is sometimes missing. Never empty.
+  /// Returns a set that contains just enough nodes of each role to be a majority of that role. For a role with one or two nodes, a majority
+  /// would be the whole role, so one of its nodes is sometimes omitted. The result is never empty.
   [[nodiscard]] NodeSet bare_majority(const Wish& wish);
 
-  // A change of members must never let two sides without a common node serve. So the leader's newest majority serves first, and then
-  // a rival: a majority of another recent set of members that shares no node with it.
+  // After a membership change, two disjoint sets of nodes must never both be able to serve requests. To test this, one round connects a
+  // majority of the newest member set, including the leader. A later round connects a "rival": a majority of another recent member set,
+  // disjoint from the first.
 
-  /// Usually that newest majority, if members have changed since the last side was chosen.
+  /// Chooses the side of the first of these rounds: a majority of the newest member set, including the leader. Returns `nullopt` if the
+  /// members have not changed, and occasionally at random.
   [[nodiscard]] std::optional<NodeSet> after_change(Node leader);
-  /// Usually a rival of the side that served last, if there is one.
+  /// Chooses the side of the later round: a rival of the side that last served a request. Returns `nullopt` if no rival is found, and
+  /// occasionally at random.
   [[nodiscard]] std::optional<NodeSet> rival();
   void note_change() { have_members_changed_ = true; }
   void note_served(NodeSet side) { last_served_ = side; }
@@ -43,7 +47,7 @@ class RoundSides {
   RoundChanges& changes_;
   Random& random_;
   bool have_members_changed_ = false;
-  NodeSet last_served_;  ///< empty once its rivals have had their turn
+  NodeSet last_served_;  ///< the side that last served a request; cleared once its rivals have been tried
 };
 
 }  // namespace clio::run

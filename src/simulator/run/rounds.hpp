@@ -12,43 +12,44 @@
 
 namespace clio::run {
 
-/// The adversary that plays a run in rounds (docs/swarm.md). It adds ordinary faults and calls to the run, so a scenario that lists them
-/// needs no adversary. All times are those of the schedule.
+/// An adversary that divides a run into rounds (docs/swarm.md). In each round, only some nodes (the "side") can communicate, for a limited
+/// number of steps. The adversary works by adding ordinary faults and operations to the run, so a scenario that lists them can be replayed
+/// without it. All times are relative to the start of the fault schedule.
 class Rounds {
  public:
   struct Hooks {
     RoundFaults::Due due;
     RoundClients::Send send;
-    std::function<void(Time at)> wake_at;       ///< call wake() then, instead of when it was last asked for
-    std::function<void(Time faults_end)> over;  ///< no further call or fault comes
+    std::function<void(Time at)> wake_at;       ///< must schedule wake() for `at`, replacing any earlier request
+    std::function<void(Time faults_end)> over;  ///< reports that no more operations or faults will be added
   };
 
-  /// It borrows all but the hooks. Precondition: the scenario's faults have rounds.
+  /// Borrows all arguments except the hooks. Precondition: `scenario.faults.rounds` is set.
   Rounds(const Scenario& scenario, FaultRunner& runner, Hooks hooks, const Changes& changes = kNoChanges);
 
   void start(Time now);
   void wake(Time now);
-  /// A node has got a packet that is no heartbeat, or is about to end a sync.
+  /// Reports a step: the node has received a packet other than a heartbeat, or is about to finish a disk sync.
   void stepped(Time now, Node node, bool is_sync);
-  /// A node has become the leader. Its log says so, or else that is a guess from the traffic.
+  /// Reports that the node has become the leader. `is_logged` is true if the node logged this, and false if only the traffic shows it.
   void leads(Time now, Node node, bool is_logged);
-  /// As RoundClients::ended().
+  /// See RoundClients::ended().
   void call_ended(Time now, const Call& call, bool succeeded, NodeSet heard);
-  /// The command that adds or removes the node has ended.
+  /// Reports that the command that adds or removes the node has finished.
   void change_ended(Time now, Node node);
 
  private:
   using Phase = void (Rounds::*)(Time now);
-  /// What ends a wait before its timeout.
+  /// The event that ends a wait before its timeout.
   enum class Awaited : std::uint8_t {
     nothing,
-    first_vote,    ///< a sync of the node with the head start
+    first_vote,    ///< a sync by `head_start_`, which is probably its vote for itself
     election,      ///< a new leader within the side, or the round's last step
     steps,         ///< the round's last step
-    updates,       ///< of a calm round
-    new_leader,    ///< on the tour
-    reads,         ///< on the tour
-    change_taken,  ///< a sync of the leader, or the end of the command
+    updates,       ///< successful updates in a round without faults
+    new_leader,    ///< during the tour (see `tour_`): the election of the next leader
+    reads,         ///< during the tour: the reads of all keys
+    change_taken,  ///< during a membership change: a sync by the leader, or the end of the change's command
     change_ended,
   };
   struct StepCounts {
@@ -57,22 +58,22 @@ class Rounds {
   struct Progress {
     std::size_t rounds = 0;
     std::size_t rounds_without_update = 0;
-    std::size_t failed_calm_rounds = 0;  ///< in a row
+    std::size_t failed_calm_rounds = 0;  ///< counts only consecutive failures
   };
-  /// What a calm round has seen.
+  /// Counts what happens in a calm round, which is a round without faults.
   struct Calm {
     std::size_t updates = 0;
-    StepCounts steps;  ///< since its first update
+    StepCounts steps;  ///< counted from the round's first successful update
   };
-  /// The present round. It is drawn anew when the links open.
+  /// The current round. Its parameters are generated when the nodes of its side are connected.
   struct Round {
     bool ends_in_crash = false, ends_at_update = false;
-    bool has_load = false;  ///< clients keep asking once there is a leader
+    bool has_load = false;  ///< clients send requests continuously once there is a leader
     std::size_t steps_after_election = 0;
-    Time idle_timeout = 0;  ///< the round ends after so long without a step
+    Time idle_timeout = 0;  ///< the round ends after this long without a step
 
     std::size_t steps_left = 0;
-    std::size_t extra_steps_left = 0;  ///< the last step is put off so often, until it is a sync that the crash can meet
+    std::size_t extra_steps_left = 0;  ///< by how many more steps the round may be extended so that its crash happens during a sync
     std::size_t steps_until_late_link = 0;
     Time last_link_opened = 0;
     bool has_elected = false, has_served = false;
@@ -133,21 +134,23 @@ class Rounds {
   bool is_over_ = false;
   Progress progress_;
 
-  // What the run has shown.
+  // Observations of the run.
   RoundChanges::Leaders leaders_;
   bool are_leaders_logged_ = false;
   Node last_stepped_ = kNobody;
   Calm calm_;
-  std::optional<StepCounts> commit_steps_;  ///< among a bare majority; nothing until a calm round has measured them
+  std::optional<StepCounts> commit_steps_;  ///< the steps that a commit takes among the smallest majority; measured in a calm round
 
-  // What the adversary has chosen.
-  NodeSet side_;  ///< never empty; while all links are cut, that of the last round
+  // The adversary's choices.
+  NodeSet side_;  ///< the nodes that can communicate, or those of the previous round while all nodes are disconnected; never empty
   bool must_side_serve_ = false;
-  bool changes_followers_ = false;  ///< the next side has the new leader, and few of its voters
-  Node head_start_ = kNobody;       ///< the node that runs alone at first
-  Node changing_ = kNobody;         ///< the node of the change that is awaited
+  bool changes_followers_ = false;  ///< true if the next side should contain the new leader, but few of the nodes that voted for it
+  Node head_start_ = kNobody;       ///< the node that runs before the others, so that it becomes the first candidate
+  Node changing_ = kNobody;         ///< the node whose addition or removal is being awaited
   Round round_;
-  std::vector<Node> tour_;  ///< the next node last; a node stands there once for each try
+  /// The tour at the end of a run makes each node the leader in turn. This vector lists the nodes that are still to be made leader, in
+  /// reverse order. A node appears once for each attempt.
+  std::vector<Node> tour_;
 };
 
 }  // namespace clio::run

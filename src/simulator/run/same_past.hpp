@@ -4,22 +4,23 @@
 
 #include "src/simulator/run/scenario.hpp"
 
-// How far simulated runs of servers agree, so that one can go on from a snapshot of the other. The answers may be too careful, never bold.
+// Determines up to which time two simulated runs of servers are identical, so that one run can resume from a snapshot of the other. The
+// results are conservative: they may report a difference that does not exist, but never miss a real difference.
 namespace clio::run {
 
 inline constexpr Time kAlways = std::numeric_limits<Time>::max();
 
-/// The scenario without the settings that are known to matter only from the first operation on. A new setting stays in it, so forgetting
-/// one costs a shared start, and never reuses a wrong one.
+/// Returns a copy of the scenario with only the settings that can affect the cluster's start-up; all others are reset. A setting that this
+/// function does not know is kept. That may prevent two runs from sharing a start-up, but never makes a run reuse the wrong one.
 [[nodiscard]] Scenario what_the_start_uses(const Scenario& scenario);
 
-/// Whether the simulator must follow what is synced.
+/// True if the scenario may have disk faults or power failures, so that the simulator must track which data has been synced.
 [[nodiscard]] bool hits_disks(const Scenario& scenario);
 
-/// Whether the two runs are the same until their histories begin.
+/// True if the two runs are identical until their histories begin.
 [[nodiscard]] bool same_start(const Scenario& one, const Scenario& other);
 
-/// The first moment of the history at which the two runs may differ. Precondition: same_start().
+/// Returns the earliest time in the history at which the two runs may differ. Precondition: same_start().
 [[nodiscard]] Time same_until(const Scenario& one, const Scenario& other);
 
 }  // namespace clio::run

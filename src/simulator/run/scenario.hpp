@@ -14,10 +14,11 @@
 
 namespace clio::run {
 
-/// Values of the choices in a server file, by name. One that is missing has its first value.
+/// A server file can define `choices`: named placeholders with several possible values. This maps each name to the value that a run uses. A
+/// choice that is not in the map uses its first value.
 using Choices = std::map<std::string, std::string>;
 
-/// From a moment of the history on, another seed decides the order of threads and the fate of messages.
+/// Makes a run switch to a different seed at time `at` of the history. The seed affects thread scheduling, and message delays and losses.
 struct Reseed {
   Time at = 0;
   std::uint64_t seed = 0;
@@ -25,7 +26,8 @@ struct Reseed {
   friend bool operator==(const Reseed&, const Reseed&) = default;
 };
 
-/// Says that a run has the world of another seed, and plays only so many rounds. Shrinking tries such runs.
+/// Makes a run use the fault profile that is generated from `world_seed`, but stop after `rounds` rounds. Shrinking uses this to find a
+/// shorter failing run.
 struct FewerRounds {
   std::uint64_t world_seed = 0;
   std::size_t rounds = 0;
@@ -33,38 +35,41 @@ struct FewerRounds {
   friend bool operator==(const FewerRounds&, const FewerRounds&) = default;
 };
 
-/// Everything that decides a run, apart from what is run. In a simulator, the same scenario gives the same bytes.
+/// All inputs of a run, except for the system under test. In a simulator, the same scenario produces byte-identical output.
 struct Scenario {
   std::uint64_t seed = 1;
   std::size_t nodes = 3;
-  Roles roles = {};  ///< if there are any, they have `nodes` nodes in all
+  Roles roles = {};  ///< either empty, or with `nodes` nodes in total
   Workload workload = {};
-  Faults faults = {};                   ///< what happens to single messages, clocks and disks, and how a schedule is drawn
-  Time duration = 1500 * kMillisecond;  ///< faults end then, or earlier, when all calls are over
-  Time deadline = 400 * kMillisecond;   ///< a client gives a call up after so long
-  Time settle = 200 * kMillisecond;     ///< between the end of the plan and the final reads
-  Time liveness = 5 * kSecond;          ///< after faults have ended, everything must be answered within this
-  bool majority_serves = false;         ///< before they end, a connected majority must take an update within `liveness`
-  bool rejoin = false;                  ///< at the end, each majority must do so while the other nodes are paused
+  Faults faults = {};                   ///< the per-message, clock and disk faults, and the parameters for generating the schedule
+  Time duration = 1500 * kMillisecond;  ///< faults end at this time, or earlier if all operations have finished
+  Time deadline = 400 * kMillisecond;   ///< a client abandons an operation after this long
+  Time settle = 200 * kMillisecond;     ///< the pause between the end of the plan and the final reads
+  Time liveness = 5 * kSecond;          ///< after the faults have ended, all requests must get a response within this time
+  bool majority_serves = false;  ///< if true, check that a majority accepts an update within `liveness` while a minority is partitioned
+  bool rejoin = false;           ///< if true, check at the end that updates succeed while different minorities are paused in turn
 
-  std::optional<Plan> plan = {};                    ///< nothing: the seed draws it from `workload`
-  std::optional<std::vector<Fault>> schedule = {};  ///< by time; nothing: the seed draws it from `faults`
-  std::optional<Choices> choices = {};              ///< nothing: the seed draws them
+  std::optional<Plan> plan = {};                    ///< if not set, generated from the seed and `workload`
+  std::optional<std::vector<Fault>> schedule = {};  ///< sorted by time; if not set, generated from the seed and `faults`
+  std::optional<Choices> choices = {};              ///< if not set, chosen by the seed
 
-  /// Of servers: the seed that decides the run until its history begins, if that is not `seed`. Runs that share it can share a start.
+  /// For servers: the seed that is used instead of `seed` until the history begins. Runs with the same value start their clusters
+  /// identically, so they can share one start-up.
   std::optional<std::uint64_t> start_seed = {};
   std::optional<Reseed> reseed = {};
   std::optional<FewerRounds> fewer_rounds = {};
-  Date date = kUsualDate;                 ///< what the wall clocks of simulated servers and clients show at their start
-  std::optional<std::size_t> cores = {};  ///< of each simulated host; 0: one, as in version 0.6; nothing: see cores_of_hosts()
+  Date date = kUsualDate;                 ///< the wall-clock time at which simulated servers and clients start
+  std::optional<std::size_t> cores = {};  ///< the cores per simulated host; 0 means one core, as in Clio 0.6; see cores_of_hosts()
 
-  bool trace = false;  ///< whether the trace is kept, which changes nothing else
+  bool trace = false;  ///< whether to record a trace; this does not affect the run
 
   [[nodiscard]] Cluster cluster() const { return {nodes, roles}; }
   [[nodiscard]] bool plays_rounds() const { return faults.rounds && !schedule; }
   [[nodiscard]] bool calls_on_demand() const { return plays_rounds() && workload.on_demand && !plan; }
   [[nodiscard]] std::uint64_t seed_of_start() const { return start_seed.value_or(seed); }
-  /// Races need several workers, but these make the runtimes of Go and Java slower. So two cluster starts in three have one core.
+  /// Returns the number of cores per host. By default, two out of three cluster starts get one core, because more cores slow down the Go
+  /// and Java runtimes. The other cluster starts, and all runs with the `threads` fault, get three cores, because race conditions need
+  /// several cores.
   [[nodiscard]] std::size_t cores_of_hosts() const { return cores.value_or(faults.preempts != 0 || seed_of_start() % 3 == 1 ? 3 : 1); }
   friend bool operator==(const Scenario&, const Scenario&) = default;
 };

@@ -10,23 +10,25 @@
 
 #include "src/simulator/run/network.hpp"
 
-// What logs and traffic tell about servers that know nothing of Clio.
+// Heuristics that infer the state of unmodified servers from their logs and traffic.
 namespace clio::run {
 
-/// Whether a line of a log has the usual words by which a node says that it has become the leader.
+/// True if the log line contains a common phrase by which a node announces that it has become the leader.
 [[nodiscard]] bool claims_lead(std::string_view line);
-/// The same for saying that it no longer leads. A line that names a node counts only if `claim`, by which it took the lead, names that too.
+/// True if the log line announces that its node is no longer the leader. `claim` is the earlier line that announced the leadership. If
+/// `line` contains a node's name, `claim` must contain the same name; otherwise `line` is about another node.
 [[nodiscard]] bool gives_up_lead(std::string_view line, std::string_view claim);
 
-/// Tells from the traffic which node the others follow. A leader asks, hears from a majority, and at once goes on. A candidate that has
-/// lost waits for its timeout instead.
+/// Infers the leader from the traffic. A leader sends requests, receives responses from a majority, and immediately sends more. A candidate
+/// that lost an election waits for its timeout instead.
 class FollowedNode {
  public:
-  /// `quorum` is how many nodes must answer, the leader included.
+  /// `quorum` is the number of nodes that must respond, including the leader.
   explicit FollowedNode(std::size_t quorum) : quorum_(quorum) {}
 
-  /// Says whether the packet shows that its sender leads, if none has before. Later, followers that answer several
-  /// requests at once would look alike. A packet that `is_late` shows nothing.
+  /// Call this for each packet. Returns true for the first packet that identifies its sender as the leader, and false for all later
+  /// packets, because a follower that responds to several requests at once would also look like a leader. `is_late` marks a packet that was
+  /// sent before the current round; such a packet is not used as evidence.
   [[nodiscard]] bool shows_leader(Node from, Node to, Time now, bool is_late);
 
  private:
@@ -36,13 +38,14 @@ class FollowedNode {
   };
 
   std::size_t quorum_;
-  std::map<std::pair<Node, Node>, std::optional<Time>> unanswered_;  ///< when the last request of a link came; nothing if it was late
+  /// The time of the last request on each link, or `nullopt` if that request was sent before the current round.
+  std::map<std::pair<Node, Node>, std::optional<Time>> unanswered_;
   std::map<Node, Asker> askers_;
   bool is_found_ = false;
 };
 
-/// Tells the packets that do something from heartbeats. Those repeat the size of the packet before them on their connection. So do most
-/// replies, which count if their request did.
+/// Distinguishes heartbeats from other packets. A packet counts as a heartbeat if it has the same size as the previous packet on its
+/// connection. Most responses also have a constant size, so a response counts as a heartbeat only if its request was a heartbeat.
 class IdleTraffic {
  public:
   [[nodiscard]] bool is_news(const Arrival& arrival);
@@ -50,7 +53,7 @@ class IdleTraffic {
  private:
   using Link = std::pair<Node, Node>;
 
-  std::map<std::pair<Link, std::uint32_t>, std::size_t> sizes_;  ///< the last on each connection
+  std::map<std::pair<Link, std::uint32_t>, std::size_t> sizes_;  ///< the size of the last packet on each connection
   std::set<Link> replies_due_;
 };
 

@@ -14,35 +14,37 @@
 
 namespace clio::run {
 
-/// What `--faults swarm,...` asks for: each seed draws a world of its own (docs/swarm.md).
+/// The parsed form of `--faults swarm,...`. With a swarm, a different fault profile is generated from each seed (docs/swarm.md).
 struct Swarm {
-  /// A kind of fault, or a way to make faults, that a subject has.
+  /// A kind of fault, or a way of injecting faults, that a subject supports.
   struct Kind {
     std::string name;
-    std::string usual = {};  ///< what the name sets outside a swarm, as faults_named() reads it
-    bool by_name = false;    ///< a store must be made for it, so the list must name it
-    bool own = false;        ///< a command of the user's
+    std::string usual = {};  ///< the parameter settings that the name is shorthand for without a swarm, in the syntax of faults_named()
+    bool by_name = false;    ///< true if it is enabled only when the list names it, because not every store is designed for it
+    bool own = false;        ///< true for a user-defined command
 
     friend bool operator==(const Kind&, const Kind&) = default;
   };
 
-  std::string list;                                            ///< as it was given, without what calibration finds out
-  std::vector<Kind> kinds;                                     ///< those that a world may have
-  std::map<std::string, std::string, std::less<>> fixed = {};  ///< members of Faults with their values, which every world has
-  Time scale = 0;                                              ///< about how long service stops after a crash; 0: it is not measured yet
-  Time scale_min = 0;                                          ///< if it is not 0, each world draws its scale from this to `scale`
-  Time slowest = 0;                       ///< no world has longer syncs, and packets take half of it; 0: it is not measured
-  bool only_rounds = false;               ///< every world is played in rounds
-  std::optional<bool> suits_rounds = {};  ///< false: they are rare, and most worlds have a focus; nothing: it is not found out
+  std::string list;                                            ///< the user's fault list, without the calibrated values
+  std::vector<Kind> kinds;                                     ///< the kinds that a fault profile may include
+  std::map<std::string, std::string, std::less<>> fixed = {};  ///< the parameters of Faults that have the same value in every profile
+  Time scale = 0;      ///< the time scale: roughly how long the store is unavailable after a crash; 0 if not yet measured
+  Time scale_min = 0;  ///< if not 0, each profile gets a random time scale between this and `scale`
+  /// The longest time that a disk sync may take in any profile; packets are delayed by at most half of it; 0 if not measured.
+  Time slowest = 0;
+  bool only_rounds = false;  ///< true if every profile uses rounds (rounds.hpp)
+  /// Whether rounds suit the system; if false, few profiles use rounds, and most have a Focus (focus.hpp); `nullopt` if not yet known.
+  std::optional<bool> suits_rounds = {};
 
   [[nodiscard]] const Kind* find(std::string_view name) const;
-  /// Whether a world may have Clio's fault of this name.
+  /// True if a fault profile may include the built-in fault of this name.
   [[nodiscard]] bool allows(std::string_view name) const { return find(name) != nullptr && !find(name)->own; }
   [[nodiscard]] bool has_rare_rounds() const { return !suits_rounds.value_or(true) && !only_rounds; }
-  /// Whether the list says how often some fault comes, and how long one lasts.
+  /// has_fixed_pace() is true if the user's list sets the interval of any fault, and has_fixed_length() if it sets the duration of any.
   [[nodiscard]] bool has_fixed_pace() const;
   [[nodiscard]] bool has_fixed_length() const;
-  /// Each as "loss=0.5".
+  /// Returns the fixed parameters in the form "loss=0.5".
   [[nodiscard]] std::vector<std::string> fixed_items() const;
   [[nodiscard]] Time slowest_sync() const { return slowest != 0 ? slowest : scale / 4; }
   [[nodiscard]] std::string text() const;
@@ -51,13 +53,15 @@ struct Swarm {
 
 inline constexpr const char* kRoundsName = "rounds";
 
-/// True if the list has "swarm", or has "rounds" and `or_rounds` is set.
+/// True if the list contains "swarm", or if `or_rounds` is set and it contains "rounds".
 [[nodiscard]] bool names_swarm(std::string_view list, bool or_rounds = true);
 
-/// Whether the word is no fault, and every swarm's list takes it. It has no effect on a subject that does not offer it.
+/// True for the words, such as "rounds", that a swarm's fault list always accepts, whatever faults the system under test supports. If the
+/// system does not support such a word, it has no effect.
 [[nodiscard]] bool is_word_of_swarm(std::string_view word);
 
-/// Reads such a list, whose times are in microseconds. Members with values go into `fixed` unchecked. The error says what was expected.
+/// Parses a swarm's fault list. Times in the list must be in microseconds. Parameters are stored in `fixed` without being validated. The
+/// error says what was expected.
 [[nodiscard]] Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<Swarm::Kind>& offered);
 
 }  // namespace clio::run

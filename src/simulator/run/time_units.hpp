@@ -6,13 +6,13 @@
 
 namespace clio {
 
-/// "1250 ms", rounded down.
+/// Formats a time as "1250 ms", rounded down.
 [[nodiscard]] inline std::string milliseconds_text(std::int64_t microseconds) { return std::to_string(microseconds / 1000) + " ms"; }
 
-/// "60s" as "60000000". Any text that is no duration with a unit stays as it is.
+/// Converts a duration such as "60s" to "60000000". Returns the text unchanged if it is not a duration with a unit.
 [[nodiscard]] std::string in_microseconds(std::string_view text);
 
-/// The same for each time in a list of faults, such as "crash,crash_for=2s".
+/// Applies in_microseconds() to each time in a fault list, such as "crash,crash_for=2s".
 [[nodiscard]] std::string faults_in_microseconds(std::string_view list);
 
 }  // namespace clio

@@ -13,12 +13,12 @@ namespace clio::run {
 enum class RollBack : std::uint8_t { never, while_mixed, always };
 [[nodiscard]] std::string_view name_of(RollBack roll_back);
 
-/// Which version each node runs, and which moves are allowed (docs/changes.md). Versions count from 0, the oldest. At most two run at a
-/// time, and they are neighbours.
+/// Tracks which version each node runs, and which version changes are allowed (docs/changes.md). Version 0 is the oldest. At most two
+/// versions run at a time, and they are consecutive.
 class Versions {
  public:
   struct Rules {
-    NodeSet nodes = {};  ///< those that have versions
+    NodeSet nodes = {};  ///< the nodes that can change their version
     std::size_t count = 0;
     RollBack roll_back = RollBack::never;
     bool finalizes = false;
@@ -28,30 +28,32 @@ class Versions {
   explicit Versions(const Rules& rules) : rules_(rules) {}
 
   [[nodiscard]] NodeSet nodes() const { return rules_.nodes; }
-  /// The version of its next start.
+  /// Returns the version that the node runs at its next start.
   [[nodiscard]] std::size_t of(Node node) const { return next_[index(node)]; }
   [[nodiscard]] bool have_been_mixed() const { return have_been_mixed_; }
-  /// Whether all nodes ran the newest version at some moment.
+  /// True if all nodes have run the newest version at the same time.
   [[nodiscard]] bool have_been_newest() const { return have_been_newest_; }
 
-  /// Empty if the upgrade, rollback or finalize may begin now. The last one has no node.
+  /// Returns the reason why this upgrade, rollback or finalize is not allowed now, or an empty string if it is. A finalize needs no `node`.
   [[nodiscard]] std::string_view why_not(Fault::Kind kind, Node node = kNobody) const;
-  /// An allowed upgrade or rollback. While an upgrade `lingers`, nodes also go back, and the last old node stays unless all may return.
+  /// Chooses an allowed upgrade or rollback of the node, if there is one. If `lingers` is set, the function tries to keep the nodes on
+  /// different versions: it also chooses rollbacks, and it upgrades the last node on the old version only if that upgrade could still be
+  /// rolled back.
   [[nodiscard]] std::optional<Fault::Kind> some_move(Node node, bool lingers, Random& random) const;
 
-  /// Precondition: it is allowed. Returns the version that the node gets, or that is finalized.
+  /// Begins a change, and returns the node's new version or the version being finalized. Precondition: the change is allowed.
   std::size_t begin(Fault::Kind kind, Node node = kNobody);
   void finalized(std::size_t version);
-  /// Returns whether it last ran another version.
+  /// Records that the node has started. Returns true if its version differs from that of its previous start.
   bool started(Node node);
 
  private:
-  /// The nodes that run this version, or will at their next start.
+  /// Returns the nodes that run this version, or that will run it when they are next started.
   [[nodiscard]] NodeSet nodes_with(std::size_t version) const;
 
   Rules rules_;
   std::array<std::size_t, kNodesMax> next_{}, last_started_{};
-  std::size_t lowest_ = 0;  ///< no node goes back from here, because its finalize was tried
+  std::size_t lowest_ = 0;  ///< no node is rolled back below this version, because Clio has tried to finalize it
   std::size_t finalized_ = 0;
   bool have_been_mixed_ = false;
   bool have_been_newest_ = false;

@@ -9,7 +9,7 @@
 
 namespace clio {
 
-/// One call at a later time of a runtime. Setting the alarm again, or destroying it, cancels the call.
+/// Schedules one callback on a runtime. Setting the alarm again, or destroying it, cancels the callback.
 class Alarm {
  public:
   explicit Alarm(Runtime& runtime) : runtime_(runtime) {}
@@ -18,7 +18,7 @@ class Alarm {
   Alarm& operator=(const Alarm&) = delete;
 
   void at(run::Time when, std::function<void()> then) { runtime_.at(when, unless_cancelled(std::move(then))); }
-  /// As Runtime::planned_at().
+  /// Like at(), for an operation or a fault of the scenario; see Runtime::planned_at().
   void planned_at(run::Time when, std::uint32_t rank, std::function<void()> then) {
     runtime_.planned_at(when, rank, unless_cancelled(std::move(then)));
   }
@@ -33,7 +33,7 @@ class Alarm {
   }
 
   Runtime& runtime_;
-  std::shared_ptr<std::uint64_t> newest_ = std::make_shared<std::uint64_t>(0);  ///< shared with calls that outlive the alarm
+  std::shared_ptr<std::uint64_t> newest_ = std::make_shared<std::uint64_t>(0);  ///< shared with callbacks that outlive the alarm
 };
 
 }  // namespace clio

@@ -16,22 +16,22 @@ namespace tracer {
 struct Packet;
 }
 
-/// The packets of a simulated run, for a pcapng file (docs/formats/trace.md). It holds them in memory.
+/// Collects the packets of a simulated run in memory and writes them as a pcapng file (docs/formats/trace.md).
 class Capture {
  public:
   static constexpr std::size_t kBytesMax = std::size_t{256} << 20;
 
-  /// Takes a packet that has arrived. Times are microseconds of the runtime.
+  /// Records a packet that has arrived. Times are in microseconds on the runtime's clock.
   void add(const tracer::Packet& packet, run::Time at);
-  /// The file's clock shows midnight at this time.
+  /// Sets the time at which the history of client operations begins. The file's timestamps show this time as midnight.
   void begin_history(run::Time at) { began_ = at; }
-  /// Whether packets were left out, because it had kBytesMax.
+  /// True if the capture has reached kBytesMax. Later packets are not recorded.
   [[nodiscard]] bool is_full() const { return bytes_ >= kBytesMax; }
-  /// `nodes` are the names of the first hosts. The others are clients.
+  /// Writes the pcapng file. `nodes` contains the names of hosts 0, 1, ...; all further hosts are clients.
   void write(std::ostream& out, const std::vector<std::string>& nodes) const;
 
  private:
-  /// One direction between two sockets.
+  /// One direction of the traffic between two sockets.
   struct Flow {
     std::uint32_t from = 0, to = 0;
     std::uint16_t from_port = 0, to_port = 0;
@@ -44,7 +44,7 @@ class Capture {
   void add_ip(const Flow& flow, run::Time at, std::uint8_t protocol, std::string_view rest);
 
   std::vector<std::pair<run::Time, std::string>> packets_;  ///< each begins with its IP header
-  std::map<Flow, std::uint32_t> next_;                      ///< TCP's sequence numbers
+  std::map<Flow, std::uint32_t> next_;                      ///< the next TCP sequence number of each flow
   std::uint32_t hosts_ = 0;
   std::size_t bytes_ = 0;
   run::Time began_ = 0;

@@ -13,69 +13,75 @@
 
 namespace clio {
 
-/// Why a program has ended, as its own output says: a panic, a failed assertion, an uncaught exception or a signal.
+/// Why a program exited, according to its own output: a panic, a failed assertion, an uncaught exception or a signal.
 struct CrashReason {
-  std::string line;                             ///< "panic: runtime error: index out of range [3] with length 0"
-  std::string place = {};                       ///< its innermost frame outside the language's runtime: "raft.go:212"; empty: unknown
-  std::vector<std::string> lines;               ///< what it wrote about that, with the first frames
-  std::vector<run::Frame> frames = {};          ///< as in run::Finding
-  std::string heading = {}, detail = {};        ///< stand before and after `line`, if an exception's text or cause is on other lines
-  run::Time at = 0;                             ///< of its first line
-  bool is_uncaught = false;                     ///< the language's runtime has written it. A program may also log what it has caught
-  bool only_names_signal = false;               ///< a handler may have written it, or a parent of its child
-  bool is_failed_check = false;                 ///< it is an assertion, not an exception
-  std::size_t number = 0;                       ///< among the reports of its CrashFinder
-  std::vector<InstalledFrame> installed = {};   ///< the frames of Python packages, the innermost first; `frames` and `place` omit them
-  std::vector<std::string> errors = {};         ///< all final error lines; see add_final_errors()
-  std::vector<run::Frame> further_frames = {};  ///< the frames of their stacks
+  std::string line;                       ///< "panic: runtime error: index out of range [3] with length 0"
+  std::string place = {};                 ///< the innermost frame outside the language runtime ("raft.go:212"); empty if unknown
+  std::vector<std::string> lines;         ///< the program's output about the crash, including the first frames
+  std::vector<run::Frame> frames = {};    ///< the stack frames that identify the crash; see run::Finding
+  std::string heading = {}, detail = {};  ///< parts of a multi-line exception that are shown before and after `line`
+  run::Time at = 0;                       ///< when the program printed the first line about the crash
+  bool is_uncaught = false;  ///< true if the language runtime reported the error; false if the program may have caught it and logged it
+  /// True if the line only names a signal; it may come from a signal handler, or from a parent process that reports its child's death.
+  bool only_names_signal = false;
+  bool is_failed_check = false;  ///< true for an assertion, false for an exception
+  std::size_t number = 0;        ///< the sequence number of this crash report among those that its CrashFinder has found
+  /// The stack frames in installed Python packages, innermost first; `frames` and `place` omit these frames.
+  std::vector<InstalledFrame> installed = {};
+  std::vector<std::string> errors = {};         ///< all error lines at the end of the log; see add_final_errors()
+  std::vector<run::Frame> further_frames = {};  ///< the stack frames that belong to `errors`
 
   [[nodiscard]] std::string whole_line() const { return heading + line + detail; }
-  /// All final error lines, or else the line.
+  /// Returns `errors` joined into one line, or `line` if `errors` is empty.
   [[nodiscard]] std::string fatal_line() const;
-  /// The line, and the place unless the line has it.
+  /// Returns `line`, followed by `place` unless the line already contains it.
   [[nodiscard]] std::string text() const;
-  /// The fatal line with its function and place: "Segmentation fault in apply (store.c:12)".
+  /// Returns the error message with the function and source location of the crash: "Segmentation fault in apply (store.c:12)".
   [[nodiscard]] std::string headline() const;
-  /// The same for two crashes that differ only in numbers, ids and quoted data, but not in their frames or places in the source.
+  /// Returns a string that identifies this kind of crash. It depends on stack frames and source locations, and ignores other numbers, ids
+  /// and quoted data.
   [[nodiscard]] std::string code() const;
 };
 
-/// Whether a fatal line only names a deadly signal, because the program gave no reason.
+/// True if `line`, a result of CrashReason::fatal_line(), is only the name of a signal. That happens when the program gave no reason.
 [[nodiscard]] bool is_name_of_signal(const std::string& line);
 
-/// `code` with each place in a source file that `line` names, such as " (store.c:120)", unless it has that already.
+/// Appends the source locations in `line`, such as " (store.c:120)", to `code` (see CrashReason::code()), and returns the result. Locations
+/// that `code` already contains are skipped.
 [[nodiscard]] std::string with_places(std::string code, std::string_view line);
 
-/// A program that goes on for longer after a report has survived it.
+/// If a program keeps running for longer than this after a crash report, it is assumed to have survived the error.
 inline constexpr run::Time kCrashWithin = 2 * run::kSecond;
-/// After more lines, a program has survived an exception.
+/// If a program prints more than this many lines after an exception, it is assumed to have survived the exception.
 inline constexpr std::size_t kLinesAfterException = 4;
-/// After this time, a program's lines are no longer part of its panic.
+/// Lines printed more than this long after a panic are not part of the panic's report.
 inline constexpr run::Time kSurvivedAfter = 500 * run::kMillisecond;
-/// Lines within these times belong together: surely, and probably.
+/// Two log lines certainly belong together if they are written within kWithoutPause of each other, and probably belong together if they are
+/// written within kInOneGo.
 inline constexpr run::Time kWithoutPause = 10 * run::kMillisecond, kInOneGo = 100 * run::kMillisecond;
 
-/// Looks for the latest report of a crash in the lines of one life of a program. It keeps only a few of them.
+/// Finds the latest crash report in the output that a program prints between its start and its exit. Only a few lines are kept in memory.
 class CrashFinder {
  public:
-  /// Precondition: the line is not empty.
+  /// Processes the next line of output. Precondition: the line is not empty.
   void take(const std::string& line, run::Time now);
-  /// The program is dying of a signal, so the stack that follows belongs to the report under way.
+  /// Call this when a signal is killing the program. The stack trace that follows is then added to the current report.
   void expect_stack(run::Time now);
+  /// Returns the latest crash report, or nullopt if there is none or if the program seems to have survived it (kLinesAfterException).
   [[nodiscard]] std::optional<CrashReason> reason() const;
   /// The latest report, whether or not the program has survived it.
   [[nodiscard]] const std::optional<CrashReason>& latest() const { return found_; }
-  /// How many lines that are not indented it has had, from the one that says its reason on.
+  /// Returns how many unindented lines the program has printed since the error message of the latest crash report.
   [[nodiscard]] std::size_t lines_since() const { return plain_lines_since_; }
-  /// Whether the last line has begun a panic of Rust, whose message is the next line.
+  /// True if the last line started a Rust panic whose message is on the next line.
   [[nodiscard]] bool awaits_message() const { return awaits_message_; }
 
  private:
   enum class Form : std::uint8_t {
-    fatal,     ///< programs write such a line only when they end
-    signal,    ///< a line that names a deadly signal; any other report says more
-    stack,     ///< an exception as Java, JavaScript and .NET print it, or a signal as the simulator does
-    traceback  ///< one of Python, which has its reason last
+    fatal,     ///< a line that programs write only when they are about to exit
+    signal,    ///< a line that names a fatal signal; reports of other forms are preferred because they say more
+    stack,     ///< an exception as printed by Java, JavaScript and .NET, or a signal as printed by the simulator
+    traceback  ///< a Python traceback, which states the reason last
   };
 
   void begin(Form form, const std::string& line);
@@ -90,10 +96,10 @@ class CrashFinder {
   std::size_t reports_ = 0;
   bool awaits_message_ = false, expects_stack_ = false, has_whole_stack_ = false;
   Form form_ = Form::fatal;
-  std::size_t plain_lines_since_ = 0;  ///< that are not indented
-  bool in_library_ = false;            ///< whether the present frame of a traceback is of the standard library
+  std::size_t plain_lines_since_ = 0;  ///< see lines_since()
+  bool in_library_ = false;            ///< whether the current frame of a traceback is in the standard library
   std::string previous_, before_previous_;
-  std::string heading_;  ///< Java's "Exception in thread", until its first frame
+  std::string heading_;  ///< Java's "Exception in thread" line, kept until the first frame arrives
 };
 
 }  // namespace clio

@@ -8,20 +8,21 @@
 
 namespace clio {
 
-/// Lines of a log with their times, the earliest first. None is empty.
+/// Log lines with their times, earliest first. No line is empty.
 using TimedLines = std::deque<std::pair<run::Time, std::string>>;
 
-/// Whether the line has a word such as "error" or "cannot".
+/// True if the line contains a word such as "error" or "cannot".
 [[nodiscard]] bool sounds_fatal(const std::string& line);
 
-/// Whether one of the last few lines closes an exception group of Python, not earlier than `since`.
+/// True if one of the last few lines ends the traceback of a Python ExceptionGroup and was written at or after `since`.
 [[nodiscard]] bool ends_with_exception_group(const TimedLines& log, run::Time since);
 
-/// Appends the frames of the report that count for an identity, with those of installed packages.
+/// Appends the stack frames that identify the crash in `report`, including frames of installed Python packages.
 void add_frames(std::vector<run::Frame>& frames, const CrashReason& report);
 
-/// Sets `reason.errors` to all error lines with which `log` ends, and `reason.further_frames` to the frames of their stacks. `reason` has
-/// the last report or line, and its time. Lines before `survived_until` do not count.
+/// Sets `reason.errors` to all error lines at the end of `log`, and `reason.further_frames` to the frames of their stack traces. Lines
+/// before `survived_until` are ignored. Precondition: `reason` already describes the last crash report or the last log line, and
+/// `reason.at` is set.
 void add_final_errors(CrashReason& reason, const TimedLines& log, run::Time survived_until);
 
 }  // namespace clio

@@ -10,23 +10,23 @@
 
 namespace clio {
 
-/// Notices programs that send or write without end. Each message takes real time and next to no virtual time, so such a run would never
-/// be over. It only counts, so the same run ends at the same point on any machine.
+/// Detects programs that send or write endlessly. Each message takes real time but almost no virtual time, so such a run would never
+/// finish. Detection depends only on message counts and virtual time, so the same run stops at the same point on any machine.
 class Flood {
  public:
   static constexpr std::int64_t kUsualLimit = 100'000;
-  /// A run may have so many messages without counting towards the limit.
+  /// How many messages are allowed for each virtual second, and for each completed operation. Only the excess counts towards the limit.
   static constexpr std::int64_t kForEachSecond = 20'000, kForEachOperation = 1'000;
 
   explicit Flood(std::int64_t limit) : limit_(limit) {}
 
-  /// `what` says who has done what, such as "n0 has sent to n1". It is only called when the limit is near.
+  /// Counts a message. `what` returns its description, such as "n0 sends to n1", and is called only when the count is near the limit.
   template <class What>
   void count(run::Time now, const What& what, std::string_view bytes) {
     if (add(now)) take_sample(what(), bytes);
   }
   void operation_ended();
-  /// Once the limit is reached: who repeats what.
+  /// Returns the error message once the limit is reached. It names the most frequent sender and what it sends.
   [[nodiscard]] const std::optional<std::string>& complaint() const { return complaint_; }
 
  private:
@@ -35,7 +35,7 @@ class Flood {
     std::string last;
   };
 
-  /// Whether the limit is near.
+  /// Counts a message. Returns true if the count is near the limit.
   [[nodiscard]] bool add(run::Time now);
   void take_sample(const std::string& what, std::string_view bytes);
 

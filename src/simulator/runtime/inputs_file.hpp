@@ -6,7 +6,9 @@
 
 namespace clio {
 
-/// The file that CLIO_INPUTS names (docs/runs.md). If it exists, the run is held to it. Otherwise it is written when this goes.
+/// Manages the file named by the environment variable CLIO_INPUTS (docs/runs.md). That file records a run's inputs: the files, directory
+/// listings and environment variables that its programs read. If the file exists, the run replays the recorded inputs. Otherwise the run's
+/// inputs are recorded, and the destructor writes them to the file.
 class InputsFile {
  public:
   /// Throws tracer::Error if the file is damaged.
@@ -15,7 +17,7 @@ class InputsFile {
   InputsFile(const InputsFile&) = delete;
   InputsFile& operator=(const InputsFile&) = delete;
 
-  /// The options borrow from this.
+  /// Configures `options` to record or replay the inputs. `options` then points into this object, so this object must outlive the run.
   void apply_to(tracer::Options& options);
 
  private:

@@ -12,28 +12,30 @@
 
 namespace clio {
 
-/// Follows one life of a program, to say why it has ended. All times are those of the runtime.
+/// Collects a program's output in order to explain why the program exited. All times are on the runtime's clock.
 class LastWords {
  public:
-  /// Precondition: the line is not empty.
+  /// Processes the next line of output. Precondition: the line is not empty.
   void take(const std::string& line, run::Time now);
   void take(const tracer::DeadlySignal& signal, run::Time now);
-  /// The program has served since then, so its earlier lines were harmless.
+  /// Records that the program served requests after `until`, so lines logged before that time cannot explain its exit.
   void survived(run::Time until) { survived_until_ = std::max(survived_until_, until); }
 
-  /// The final error lines and the frames of an exit that happens now. Nothing if the program gave no reason.
+  /// Returns the last error lines and stack frames of a program that exited at `now`, or nullopt if the program gave no reason.
   [[nodiscard]] std::optional<CrashReason> reason(const run::Ending& how, run::Time now) const;
-  /// As run::Finding::line.
+  /// Returns the logged error that explains the exit, with its source location, or "" if there is none. Used for run::Finding::line.
   [[nodiscard]] std::string logged_reason(const run::Ending& how, run::Time now) const;
-  /// Whether a program that has been allowed to exit `since` then has crashed instead (docs/runs.md has the rule).
+  /// True if the program crashed, false if it exited normally. Use this for a program that was allowed to exit at any time after `since`.
+  /// docs/runs.md describes the rule.
   [[nodiscard]] bool is_crash(const run::Ending& how, run::Time since, run::Time now) const;
   [[nodiscard]] std::optional<CrashReason> report() const { return finder_.reason(); }
 
  private:
-  /// Whether a last line that does not sound like an error may be the reason.
+  /// Whether the last log line can count as the reason for an exit even if it does not look like an error.
   enum class Plain : std::uint8_t { counts, ignored };
 
-  /// An error that comes more than `report_lasts` after a logged exception or a failed check takes its place.
+  /// Searches `lines` for the reason for an exit. A logged exception or failed assertion takes precedence over error lines that follow it
+  /// within `report_lasts`.
   [[nodiscard]] std::optional<CrashReason> in_lines(const TimedLines& lines, run::Time since, run::Time now, Plain plain,
                                                     run::Time report_lasts = kWithoutPause) const;
   [[nodiscard]] std::optional<CrashReason> before_signal(int signal, run::Time now) const;
@@ -41,10 +43,10 @@ class LastWords {
   CrashFinder finder_;
   TimedLines lines_;
   run::Time survived_until_ = 0;
-  std::optional<run::Time> failed_check_at_;             ///< of the latest
-  std::optional<CrashReason> uncaught_;                  ///< the latest; a logged exception may have come since
-  std::optional<CrashReason> death_;                     ///< by a signal that the simulator has seen
-  std::map<std::uint64_t, CrashReason> before_signals_;  ///< by their ids
+  std::optional<run::Time> failed_check_at_;             ///< the time of the latest failed assertion
+  std::optional<CrashReason> uncaught_;                  ///< the latest uncaught error; a logged exception may have followed it
+  std::optional<CrashReason> death_;                     ///< set if the simulator saw a signal kill the program
+  std::map<std::uint64_t, CrashReason> before_signals_;  ///< the reason logged before each signal, by DeadlySignal::id
 };
 
 }  // namespace clio

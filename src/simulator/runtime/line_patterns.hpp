@@ -9,36 +9,39 @@
 
 namespace clio {
 
-/// The patterns of "fail_on". Each is plain text, or an extended regular expression between slashes.
+/// Patterns for searching log lines, such as those of the `fail_on` setting. Each pattern is plain text, or an extended regular expression
+/// between slashes.
 class LinePatterns {
  public:
   /// Matches nothing.
   LinePatterns() = default;
-  /// The error names the pattern, and says what was expected.
+  /// Compiles the patterns. On failure, the error quotes the invalid pattern and says what was expected.
   [[nodiscard]] static Result<LinePatterns, std::string> of(const std::vector<std::string>& patterns);
 
-  /// The line from its first match on, if there is one.
+  /// Returns the rest of the line from the start of the first match, or nullopt if no pattern matches.
   [[nodiscard]] std::optional<std::string> match(const std::string& line) const;
 
  private:
-  std::vector<std::function<std::size_t(const std::string&)>> searches_;  ///< each returns a place in the line, or npos
+  std::vector<std::function<std::size_t(const std::string&)>> searches_;  ///< each returns a position in the line, or npos
 };
 
-/// Why LinePatterns refuses a pattern that may be left empty.
+/// Returns the error of LinePatterns::of() for this pattern, or nullopt if the pattern is valid or empty.
 [[nodiscard]] std::optional<std::string> wrong_pattern(const std::string& pattern);
 
-/// An extended regular expression that matches the text. A dot stands for each character that would mean something.
+/// Returns an extended regular expression that matches the text. Each special character is replaced by a dot.
 [[nodiscard]] std::string plain_pattern(std::string text);
-/// The same, but other numbers and ids match too. Places in a program stay as they are.
+/// Like plain_pattern(), but numbers and ids in the line become wildcards. Source locations and offsets in machine code must still match
+/// exactly.
 [[nodiscard]] std::string pattern_of_line(const std::string& line);
 
-/// An extended regular expression between slashes, with one or two groups.
+/// An extended regular expression between slashes, with one or two capture groups.
 class LineGroups {
  public:
-  /// The error names the pattern, and says what was expected.
+  /// On failure, the error quotes the pattern and says what was expected.
   [[nodiscard]] static Result<LineGroups, std::string> of(const std::string& pattern);
 
-  /// What each group has captured in the first match. Empty if there is none, or if a group takes no part in it.
+  /// Returns the text captured by each group in the first match. The result is empty if there is no match, or if one of the groups is not
+  /// part of the match.
   [[nodiscard]] std::vector<std::string> in(const std::string& line) const { return search_(line); }
 
  private:

@@ -17,58 +17,63 @@
 
 namespace clio {
 
-/// What must hold over the lines that all servers log (docs/assertions.md). Each pattern is one for LineGroups.
+/// Invariants over the log lines of all servers (docs/assertions.md). Each pattern is a regular expression between slashes, with one or two
+/// capture groups (see LineGroups).
 struct LogRules {
-  /// The first group decides the second. If there is only one, it decides the node.
+  /// Patterns that check agreement: if two lines capture the same text in group 1, they must also capture the same text in group 2. If a
+  /// pattern has only one group, two lines that capture the same text must come from the same node.
   std::vector<std::string> agree = {};
-  /// The last group is a number that never falls while a process lives. A group before it tells several such numbers apart.
+  /// Patterns that check monotonicity: the last group captures a number that must never decrease while a process runs. If a pattern has two
+  /// groups, a separate number is tracked for each value of group 1.
   std::vector<std::string> never_falls = {};
 
   void add(const LogRules& more);
   friend bool operator==(const LogRules&, const LogRules&) = default;
 };
-/// The kinds of rules, by the names that files give them.
+/// The kinds of rules, with the names that they have in configuration files.
 inline constexpr std::pair<std::string_view, std::vector<std::string> LogRules::*> kLogRuleKinds[] = {
     {"agree", &LogRules::agree}, {"never_falls", &LogRules::never_falls}};
 
-/// The first pattern that is wrong: the name of its kind, and why.
+/// Returns the kind of rule and the error for the first invalid pattern, or nullopt if all patterns are valid.
 [[nodiscard]] std::optional<std::pair<std::string, std::string>> wrong_rule_in(const LogRules& rules);
 
-/// Holds the lines of one run to the rules.
+/// Checks the log lines of one run against the rules.
 class RuleWatch {
  public:
-  /// So many values of the first group are remembered for each rule. Then the oldest are forgotten, which can only hide a breach.
+  /// Each rule remembers at most this many values of its first capture group. Forgetting older values can hide a violation, but cannot
+  /// cause a false alarm.
   static constexpr std::size_t kKeysMax = 100'000;
 
   struct Line {
     std::string node, process;  ///< `process` is unique in the run: "server of n1"
     std::string text;
-    std::optional<run::Time> at;    ///< nothing: before the first operation
-    std::string with_secrets = {};  ///< what is compared instead, if `text` hides something
+    std::optional<run::Time> at;    ///< when the line was logged; nullopt if that was before the first client operation
+    std::string with_secrets = {};  ///< the original line, if `text` has its secrets masked; the rules then check the original
   };
   struct Breach {
     std::string rule;  ///< "agree /leads term ([0-9]+)/"
-    Line earlier;      ///< what the new line contradicts
+    Line earlier;      ///< the line that the new line contradicts
   };
 
-  /// Precondition: no rule is wrong.
+  /// Precondition: all rules are valid.
   explicit RuleWatch(const LogRules& rules);
 
-  /// The process is about to start, perhaps again.
+  /// Call this before the process starts or restarts.
   void begin_life(const std::string& process) { ++lives_[process]; }
-  /// The line must be whole, because a part of it may have another value.
+  /// Checks a line, and returns the violation if it breaks a rule. The line must be complete, because a pattern could capture a truncated
+  /// value from a partial line.
   [[nodiscard]] std::optional<Breach> take(const Line& line);
-  /// How many lines each rule has judged, by its name.
+  /// Returns the number of lines that each rule has checked, by rule name.
   [[nodiscard]] std::map<std::string, std::uint64_t, std::less<>> matches() const;
-  /// A line has come that is too long to be judged. `piece` is a part of it.
+  /// Records that a line was too long to be checked. `piece` is a part of that line.
   void skip(const std::string& piece);
-  /// What the rules have not judged, although it concerns them.
+  /// Returns warnings about lines that matched a rule but could not be fully checked.
   [[nodiscard]] std::vector<Warning> remarks() const;
 
  private:
   struct Seen {
     std::size_t value = 0;   ///< a hash
-    long double number = 0;  ///< it holds every integer of 64 bits
+    long double number = 0;  ///< represents every 64-bit integer exactly
     Line line;
   };
   struct Rule {
@@ -84,7 +89,7 @@ class RuleWatch {
   [[nodiscard]] const Line* contradicted_by(const Line& line, Rule& rule);
 
   std::vector<Rule> rules_;
-  std::map<std::string, std::uint64_t> lives_;  ///< by process
+  std::map<std::string, std::uint64_t> lives_;  ///< the number of times that each process has started
 };
 
 }  // namespace clio

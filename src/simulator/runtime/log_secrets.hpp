@@ -4,7 +4,8 @@
 
 namespace clio {
 
-/// Hides passwords and tokens (docs/deployments.md), but not a lock's "token: 17". A line in which it hides one loses its colours.
+/// Returns the line with passwords and access tokens hidden (docs/deployments.md). A lock's fencing token, as in "token: 17", stays
+/// visible. If anything is hidden, colour codes are removed too.
 [[nodiscard]] std::string log_line_without_passwords(const std::string& line);
 
 }  // namespace clio

@@ -10,33 +10,34 @@
 
 namespace clio {
 
-// What /proc tells of processes on this machine.
+// Reads information about this machine's processes from /proc.
 
-/// The processes that one has started and that still run; not what these have started.
+/// Returns the process's direct children, except those that have exited.
 [[nodiscard]] std::vector<pid_t> children_of(pid_t process);
-/// Sends a signal to everything that a process has started, and to what that has started in turn; parents first, so that a stopped one
-/// starts nothing more meanwhile.
+/// Sends a signal to all descendants of a process. Parents are signalled before their children, so that they cannot start new children in
+/// the meantime.
 void signal_descendants(pid_t process, int number);
 
-/// What these have used, with their threads and the children that they have waited for. A process that ends meanwhile may be missed.
+/// Returns the descendants' CPU time, including their threads and reaped children. A process that exits during the call may be missed.
 [[nodiscard]] std::chrono::milliseconds cpu_time_of_descendants(pid_t process);
 
-/// The descendants that get the SIGTERM of a clean stop (src/simulator/tracer/stop_targets.hpp).
+/// Returns the descendants that receive SIGTERM in a graceful shutdown (src/simulator/tracer/stop_targets.hpp).
 [[nodiscard]] std::vector<pid_t> stop_targets_below(pid_t process);
 
-/// The connection between two ports of this machine, seen from the side of the first, as /proc calls it; 0 if there is none.
+/// Finds the connection between two local ports. Returns the id under which /proc lists the socket on port `from`, or 0 if there is no such
+/// connection.
 [[nodiscard]] std::uint64_t connection_between(std::uint16_t from, std::uint16_t to);
 /// Whether a TCP socket listens on the port, or a UDP socket is bound to it.
 [[nodiscard]] bool somebody_listens(std::uint16_t port);
-/// The sockets that anything holds which a process has started, named as by connection_between().
+/// Returns the sockets that the descendants of a process have open, with the same ids as connection_between().
 [[nodiscard]] std::vector<std::uint64_t> sockets_of_descendants(pid_t process);
 
-/// A program of one group has connected to a port on which a program of another group listens.
+/// A TCP connection between two groups of programs: a program in group `from` has connected to `port`, on which group `to` listens.
 struct Crossing {
   std::size_t from = 0, to = 0;
   std::uint16_t port = 0;
 };
-/// The TCP connections that are open now between groups. `groups` says to which group each socket belongs.
+/// Returns the TCP connections that are currently open between groups. `groups` maps each socket to its group.
 [[nodiscard]] std::vector<Crossing> crossings(const std::map<std::uint64_t, std::size_t>& groups);
 
 }  // namespace clio

@@ -5,7 +5,7 @@
 
 namespace clio {
 
-/// Ports of the loopback address that no other run of Clio takes, even while the server that has one is down.
+/// Reserves loopback ports, so that no other run of Clio takes a server's port, even while that server is down.
 class ReservedPorts {
  public:
   ReservedPorts() = default;
@@ -13,7 +13,7 @@ class ReservedPorts {
   ReservedPorts(const ReservedPorts&) = delete;
   ReservedPorts& operator=(const ReservedPorts&) = delete;
 
-  /// Reserves a port that is free for TCP and UDP, until this object or this process goes. Throws std::runtime_error if there is none.
+  /// Reserves a port that is free for TCP and UDP, for the lifetime of this object or process. Throws std::runtime_error if none is free.
   [[nodiscard]] std::uint16_t another();
 
  private:

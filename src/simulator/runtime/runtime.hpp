@@ -30,139 +30,155 @@ enum class RuntimeKind : std::uint8_t {
   sim   ///< the same programs in the simulator (src/simulator/tracer)
 };
 
-/// Where other people's servers and clients run. Whatever drives a run is written against this, once for both kinds. One thread uses it.
-/// Callbacks run inside run_until(), never inside another member, and may call everything but run_until().
+/// Runs the user's servers and clients, either in real time or in the simulator. The code that drives a run uses only this interface, and
+/// so works with both. Only one thread may use a Runtime. Callbacks run inside run_until(), never inside another member function, and may
+/// call anything except run_until().
 class Runtime {
  public:
-  /// A command for /bin/sh. When its first process ends, all that it started are killed.
+  /// A command for /bin/sh. When its first process exits, all processes that it started are killed.
   struct Command {
     std::string name;  ///< for messages: "server of n1"
     std::string line;
     std::vector<std::pair<std::string, std::string>> environment;
-    bool inherits_all = false;          ///< as in tracer::Command; real programs always do
-    std::optional<std::size_t> node;    ///< it pauses and is cut off with this node; nothing: a client
-    std::optional<std::size_t> beside;  ///< of a client: its own node
+    bool inherits_all = false;  ///< see tracer::Command; in real time, programs always inherit all environment variables
+    /// The node that the command runs on, and whose pauses and partitions affect it; nullopt for a client.
+    std::optional<std::size_t> node;
+    std::optional<std::size_t> beside;  ///< for a client: the node whose side it is on in a partition that includes clients
     std::function<void(std::string_view bytes)> output, errors;
     bool errors_with_output = false;                             ///< both streams go to `output`, in the order in which they were written
-    bool by_lines = false;                                       ///< in the simulator, as in tracer::Command
-    std::function<void(const run::Ending&)> ended;               ///< after its last output
-    std::function<void(const run::Ending&)> child_crashed = {};  ///< in the simulator, as in tracer::Command
-    std::function<void(const tracer::DeadlySignal&)> signalled = {};  ///< likewise
-    std::function<void(const run::Ending&)> part_ended = {};          ///< likewise
-    bool has_traps = false;                                           ///< likewise
+    bool by_lines = false;                                       ///< simulator only; see tracer::Command
+    std::function<void(const run::Ending&)> ended;               ///< called after the last output
+    std::function<void(const run::Ending&)> child_crashed = {};  ///< simulator only; see tracer::Command
+    std::function<void(const tracer::DeadlySignal&)> signalled = {};  ///< simulator only; see tracer::Command
+    std::function<void(const run::Ending&)> part_ended = {};          ///< simulator only; see tracer::Command
+    bool has_traps = false;                                           ///< simulator only; see tracer::Command
   };
 
-  /// A command that runs. It must go before its runtime, and may go inside its own callbacks.
+  /// A running command. It must be destroyed before its runtime, and may be destroyed inside its own callbacks.
   class Program {
    public:
-    /// Kills all its processes. No callback comes any more.
+    /// Kills all its processes. No more callbacks are called.
     virtual ~Program() = default;
-    /// Writes to its standard input without waiting, and without limit. False if it is known that nobody reads it.
+    /// Writes to its standard input without blocking and without a size limit. Returns false if it is known that no process reads the input
+    /// any more.
     virtual bool send(std::string_view bytes) = 0;
     virtual void close_input() = 0;
-    /// Sends SIGTERM as src/simulator/tracer/stop_targets.hpp says. From now on it lasts as long as any of its processes.
+    /// Sends SIGTERM as described in src/simulator/tracer/stop_targets.hpp. The program then runs until its last process exits.
     virtual void ask_to_end() = 0;
-    /// In real time after a signal, its destructor waits a moment for it to end, as after ask_to_end().
+    /// Gives the program time to exit, as ask_to_end() does, but sends no signal: if a signal has stopped the run, the destructor waits
+    /// briefly before it kills the program. This has no effect in the simulator.
     virtual void allow_time_to_end() {}
-    /// Kills all its processes. Only here do callbacks run inside a member: `output` and `errors` get what it had written.
+    /// Kills all its processes and passes pending output to `output` and `errors`. This is the only function that runs callbacks outside
+    /// run_until().
     virtual void kill() = 0;
-    /// Of a client: the nodes that it has talked to since the last call. Only the simulator knows.
+    /// For a client, returns the nodes that it has talked to since the last call. Only the simulator tracks them.
     [[nodiscard]] virtual run::Contacts take_contacts() { return {}; }
-    /// Call it when the program is not ready in time, or in `ended` if it should have gone on. If the simulator has refused system calls
-    /// that may be the cause, remarks() names them.
+    /// Adds a warning to remarks() if the simulator rejected system calls that may explain the program's failure. Call this when the
+    /// program is not ready in time, or from `ended` if the program exited unexpectedly.
     virtual void remark_on_refusals() {}
   };
 
-  /// What goes between nodes.
+  /// Controls and observes the traffic between nodes.
   struct Links {
+    /// Decides whether a message between two nodes is delivered, delayed or dropped.
     std::function<run::Network::Fate(run::Endpoint from, run::Endpoint to)> fate;
-    /// The same between a node and a client; empty: without faults. Only the simulator knows Command::beside.
+    /// Like `fate`, but for traffic between a node and a client. If empty, client traffic has no faults. `beside` is the client's
+    /// Command::beside in the simulator, and nullopt in real time.
     std::function<run::Network::Fate(run::Endpoint node, bool to_node, std::optional<std::size_t> beside)> client_fate;
-    /// As Network::lets_in(), in the simulator; may be empty. The arrival's time is on the runtime's clock.
+    /// Simulator only. Decides whether a packet that has arrived is delivered now or queued; see Network::lets_in(). May be empty. The
+    /// arrival time is on the runtime's clock.
     std::function<std::optional<run::Time>(run::Arrival)> lets_in;
-    /// Likewise told of data that one node has got from another.
+    /// Simulator only. Called when a node has received data from another node. May be empty.
     std::function<void(run::Arrival)> taken;
-    /// Told when a node begins a sync in the simulator. It says how long that takes; may be empty.
+    /// Simulator only. Called when a node begins a disk sync, and returns the sync's duration. May be empty.
     std::function<run::Time(run::Node node)> syncs;
-    /// As Network::split_at(), for what a connection carries to a node; may be empty.
+    /// Decides where to split the data that a TCP connection carries to a node, so that it arrives in two parts; see Network::split_at().
+    /// May be empty.
     std::function<std::size_t(run::Endpoint from, run::Endpoint to, const run::Network::Fate& fate, std::size_t bytes)> split;
-    /// Gets sent, delivered and dropped for what goes between nodes, with `at` on the runtime's clock; may be empty.
+    /// Receives a trace event whenever a message between nodes is sent, delivered or dropped. Times are on the runtime's clock. May be
+    /// empty.
     std::function<void(run::TraceEvent)> trace;
-    /// Names of ports. In what is sent to such a port, a node's own address of that name becomes the one that leads there.
+    /// The names of the ports whose traffic is rewritten. In data sent to these ports, each node's listening address (own_port()) is
+    /// replaced by the address at which other programs reach that node (reached_port()).
     std::vector<std::string> translated;
-    /// Whether faults act on the links, so that remarks() shall name traffic which goes past them.
+    /// True if faults are injected on the links. remarks() then warns about traffic that bypasses them.
     bool has_faults = false;
   };
 
   virtual ~Runtime() = default;
 
   [[nodiscard]] virtual RuntimeKind kind() const = 0;
-  /// Microseconds since the runtime was made.
+  /// Returns the microseconds since the runtime was created.
   [[nodiscard]] virtual run::Time now() const = 0;
-  /// When a program wrote the output that is being handed over.
+  /// Returns the time at which a program wrote the output that is currently being delivered.
   [[nodiscard]] virtual run::Time time_of_output() const { return now(); }
-  /// Calls that are still due when their caller goes must be harmless: nothing is cancelled.
+  /// Schedules a callback. It cannot be cancelled, so it must be safe to run after the object that scheduled it has been destroyed.
   virtual void at(run::Time when, std::function<void()> then) = 0;
-  /// The same for a call or a fault of the scenario. In the simulator, those for one time come first, by their rank, however late they were
-  /// asked for. So a branch that gets a scenario late makes the same run as one that had it from the beginning.
+  /// Like at(), for an operation or a fault of the scenario. In the simulator, these callbacks run before other callbacks that are due at
+  /// the same time, and in order of rank. The order of the calls to planned_at() does not matter. A run may therefore receive its scenario
+  /// after resuming from a snapshot, and still behave as if it had known the scenario from the start.
   virtual void planned_at(run::Time when, std::uint32_t /*rank*/, std::function<void()> then) { at(when, std::move(then)); }
-  /// No further one of these comes.
+  /// Cancels all remaining callbacks of planned_at().
   virtual void drop_planned() {}
-  /// Runs until `done` holds. Otherwise it returns why it stopped: "stopped by signal 2", or what the simulator cannot go on with. Every
-  /// later call then returns the same at once.
+  /// Runs until `done` returns true. If the run stops earlier, returns the reason: "stopped by signal 2", or an error of the simulator.
+  /// Every later call then returns the same reason immediately.
   [[nodiscard]] virtual std::optional<std::string> run_until(const std::function<bool()>& done) = 0;
-  /// Call it whenever an operation has ended. The simulator stops a run with far more messages than its operations account for.
+  /// Call this whenever an operation has ended. The simulator counts operations in order to detect endless message loops (flood.hpp).
   virtual void operation_ended() {}
   /// The signal that has stopped run_until(), or 0.
   [[nodiscard]] virtual int stop_signal() const { return 0; }
-  /// Whether a limit has stopped it: one of the simulator, or that of the Clio which has asked for the run.
+  /// True if the run was stopped by one of the simulator's limits, or by the time limit of the Clio process that requested the run.
   [[nodiscard]] virtual bool reached_limit() const { return stop_signal() == kLimitSignal; }
-  /// The error says why the system refuses another process.
+  /// On failure, the error says why the system could not start another process.
   [[nodiscard]] virtual Result<std::unique_ptr<Program>, std::string> start(Command command) = 0;
 
-  // Ports and folders of servers. `name` tells a node's ports apart.
-  /// Where the node listens.
+  // Ports and directories of servers. `name` distinguishes the ports of one node.
+  /// Returns the port on which the node listens.
   [[nodiscard]] virtual std::uint16_t own_port(const std::string& name, std::size_t node) = 0;
-  /// What leads there through the network of the run.
+  /// Returns the port that other programs connect to in order to reach the node's own_port(). In real time, this is the port of a proxy.
   [[nodiscard]] virtual std::uint16_t reached_port(const std::string& name, std::size_t node) = 0;
   [[nodiscard]] virtual bool listening(std::uint16_t own_port) const = 0;
-  /// Nothing unless the node is a host with ports of its own.
+  /// Returns the node's listening sockets. Returns nullopt unless each node runs on a simulated host with its own name, address and ports.
   [[nodiscard]] virtual std::optional<std::vector<tracer::Listener>> listeners(std::size_t /*node*/) const { return std::nullopt; }
-  /// The folder that the runtime was made with, as programs see it. Each node keeps its data below it, under its name.
+  /// Returns the path under which programs see the run's data directory. Each node keeps its data in a subdirectory named after the node.
   [[nodiscard]] virtual std::string seen_folder() const = 0;
-  /// A program's text with real paths in place of those that programs see.
+  /// Returns `text`, which is a program's output, with the paths that programs see replaced by real paths.
   [[nodiscard]] virtual std::string with_real_paths(std::string_view text) const = 0;
 
   // Faults.
-  /// Call it before the first server starts, and with empty functions before what they use goes.
+  /// Installs the network callbacks. Call this before the first server starts. Before destroying anything that the callbacks use, call it
+  /// again with an empty Links.
   virtual void set_links(Links links) = 0;
   virtual void set_paused(std::size_t node, bool paused) = 0;
   virtual void reset_connections(std::size_t node) = 0;
-  // The rest is the simulator's alone.
-  /// Resets the connections between two nodes, and drops the datagrams that wait between them.
+  // Only the simulator implements the remaining faults.
+  /// Resets the connections between two nodes, and drops the datagrams that are queued between them.
   virtual void reset_link(std::size_t /*one*/, std::size_t /*other*/) {}
-  /// Adds every packet that reaches another host from now on. The capture is borrowed.
+  /// Starts recording in `capture` every packet that is delivered between hosts. The runtime does not own the capture.
   virtual void capture_into(Capture& /*capture*/) {}
-  /// Asks Links::lets_in again about the packets that wait, after all calls that are due now.
+  /// Calls Links::lets_in again for the queued packets, after all callbacks that are due now.
   virtual void ask_again() {}
   /// Moves the node's wall clock, forward or back.
   virtual void move_clock(std::size_t node, run::Time by) = 0;
-  /// Null in real time.
+  /// These give access to the simulator's disks and power, thread pauses, and snapshots. They return null in a real-time run.
   [[nodiscard]] virtual tracer::Machines* machines() { return nullptr; }
   [[nodiscard]] virtual tracer::Traps* traps() { return nullptr; }
   [[nodiscard]] virtual tracer::Snapshots* snapshots() { return nullptr; }
 
-  /// What programs did that may keep the run from being repeated, that was refused, or that faults missed.
+  /// Returns warnings about nondeterministic behaviour of programs, rejected system calls, and traffic that bypassed the faults.
   [[nodiscard]] virtual std::vector<Warning> remarks() const = 0;
 };
 
-/// The first ranks of Runtime::planned_at().
+/// Ranks for Runtime::planned_at(). Faults use the ranks from kRanksOfFaults upwards, and client sessions use those from kRanksOfSessions
+/// upwards.
 inline constexpr std::uint32_t kRankOfVisit = 0, kRankOfReseed = 1, kRanksOfFaults = 2, kRanksOfSessions = 1U << 30;
 
-/// `folder` is for the servers' data; it may be empty if there are no servers. SIGINT and SIGTERM stop the run.
+/// Creates a runtime that runs programs in real time. `folder` is the directory for the servers' data, and may be empty if there are no
+/// servers. SIGINT and SIGTERM stop the run.
 [[nodiscard]] std::unique_ptr<Runtime> real_runtime(const std::string& folder, const run::Roles& roles = {});
-/// The same in virtual time. Of `scenario` the start's seed, the date, the cores, the nodes and the faults of clocks and disks count. The
-/// error says why this machine cannot simulate. Whenever the simulator gives up, its message offers `real_time_option`.
+/// Like real_runtime(), but in virtual time. `scenario` provides the seed for the servers' start-up, the date, the number of cores, the
+/// nodes, and the clock and disk faults. On failure, the error says why the simulator cannot run here. The simulator's error messages
+/// suggest `real_time_option` as a workaround.
 [[nodiscard]] Result<std::unique_ptr<Runtime>, std::string> simulated_runtime(const std::string& folder, const run::Scenario& scenario,
                                                                               const std::string& real_time_option = "--runtime tcp");
 

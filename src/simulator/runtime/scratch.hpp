@@ -8,8 +8,9 @@
 
 namespace clio {
 
-/// While it lives, the temporary files of this process and of the Clios that it starts lie in one folder. That is removed even if this
-/// process is killed. Make it before any thread. Where no such folder can be made, it does nothing.
+/// A temporary directory for this process and the Clio processes that it starts. They keep all their temporary files there while this
+/// object exists. The directory is removed even if this process is killed. Create the object before starting any thread. If the directory
+/// cannot be created, the object has no effect.
 class Scratch {
  public:
   Scratch();
@@ -20,7 +21,7 @@ class Scratch {
  private:
   std::optional<TemporaryFolder> folder_;
   pid_t cleaner_ = 0;
-  int lifeline_ = -1;  ///< the cleaner waits for the end of this pipe
+  int lifeline_ = -1;  ///< when this pipe closes, the process `cleaner_` removes the directory
 };
 
 }  // namespace clio

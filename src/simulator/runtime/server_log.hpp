@@ -13,41 +13,43 @@
 
 namespace clio {
 
-/// The output of a process over all its restarts, line by line.
+/// The log of a server process: its output, line by line, across all its restarts.
 class ServerLog {
  public:
-  static constexpr std::size_t kBytesMax = std::size_t{16} << 20;  ///< then only Clio's marks and the last lines of each life are kept
-  static constexpr std::size_t kLineBytesMax = 4096;               ///< a longer line is split
+  /// Once a log has this size, only lines from mark() and the last lines before each exit are added.
+  static constexpr std::size_t kBytesMax = std::size_t{16} << 20;
+  static constexpr std::size_t kLineBytesMax = 4096;  ///< a longer line is split
   static constexpr std::size_t kLastLines = 10;
 
-  /// Without a `file` only the last lines are kept. `logged` gets each line of the output that is written there, as valid UTF-8 without
-  /// colours.
+  /// Writes the log to `file`. If that path is empty, only the last lines are kept, in memory. `logged` receives each line of output that
+  /// is written to the log, as valid UTF-8 without colour codes.
   explicit ServerLog(const std::filesystem::path& file = {}, std::function<void(const std::string& line)> logged = {});
 
-  /// Gets each line, also once the log is full. `written` is for searching: it has its passwords, and a piece of a long line begins with
-  /// the end of the one before. `shown` is as `logged` gets it. A line `is_whole` unless it is split, or the process has not finished it.
+  /// A callback that receives each line, even when the log is full. `written` is the text to search: its passwords are not hidden, and the
+  /// pieces of a split line overlap. `shown` is the text to display, as passed to `logged`. `is_whole` is false for a split or unfinished
+  /// line.
   using Watcher = std::function<void(const std::string& written, const std::string& shown, bool is_whole)>;
   void watch(Watcher watcher) { watcher_ = std::move(watcher); }
 
-  /// `now` is the runtime's time.
+  /// Adds output of the process. `now` is the time on the runtime's clock.
   void take(std::string_view bytes, run::Time now = 0);
   void take(const tracer::DeadlySignal& signal, run::Time now);
-  /// Writes a line of Clio's own, after whatever the process has left unfinished.
+  /// Writes a line from Clio itself, after any line that the process has left unfinished.
   void mark(const std::string& text);
-  /// Writes what is still held back: an unfinished line, and the last lines of a full log.
+  /// Writes the text that is still buffered: an unfinished line, and, if the log has reached kBytesMax, the last lines of output.
   void end();
-  /// Forgets the last lines: the process starts again.
+  /// Call this when the process restarts. Forgets the last lines.
   void begin_life();
-  /// The last lines of this life that are not empty, each after a line break and two spaces.
+  /// Returns the last non-empty lines since the process started, each preceded by a line break and `indent`.
   [[nodiscard]] std::string last_lines(const std::string& indent = "  ") const;
   [[nodiscard]] std::string last_line() const { return last_.empty() ? "" : last_.back(); }
-  /// The last line of this life that looks like an error, or nothing.
+  /// Returns the last line since the process started that looks like an error, or "".
   [[nodiscard]] const std::string& last_error() const { return last_error_; }
-  /// Of this life.
+  /// Returns the object that explains the process's exit. It has seen only the output since the process last started.
   [[nodiscard]] LastWords& last_words() { return last_words_; }
-  /// As last_lines(), but those of the reason if it has any.
+  /// Like last_lines(), but returns the lines of `reason` if it has any.
   [[nodiscard]] std::string lines_of(const std::optional<CrashReason>& reason, const std::string& indent = "  ") const;
-  /// The same for the latest report of a crash.
+  /// Like lines_of(), for the latest crash report.
   [[nodiscard]] std::string lines_of_end() const { return lines_of(last_words_.report()); }
 
  private:
@@ -61,7 +63,7 @@ class ServerLog {
   LastWords last_words_;
   run::Time now_ = 0;
   std::size_t written_ = 0;
-  std::size_t left_out_ = 0;  ///< lines since the last mark
+  std::size_t left_out_ = 0;  ///< the number of lines omitted since the last call to mark()
 };
 
 }  // namespace clio

@@ -6,15 +6,16 @@
 
 namespace clio {
 
-/// Tells a run that its time is over, so that it hands over what it has. Shells and servers get it too, and ignore it by default.
+/// The signal that tells a run to stop and return partial results because its time is up. Shells and servers receive the signal too, but
+/// ignore SIGURG by default.
 inline constexpr int kLimitSignal = SIGURG;
 
-/// Why a run has ended that this signal has stopped.
+/// Returns the reason to report for a run that this signal stopped.
 [[nodiscard]] std::string stop_text(int signal);
 
-/// While it lives, SIGINT, SIGTERM and kLimitSignal only ask to stop; another one, a second or more later, ends the program at once.
-/// (Signals often come twice at once: `timeout` sends them to the program and then to its group.) One that is made while another lives in
-/// the same process changes nothing, so no signal is forgotten between the runs of a series.
+/// While this object exists, SIGINT, SIGTERM and kLimitSignal request a graceful stop. A second signal kills the program immediately,
+/// unless it arrives within a second of the first. (`timeout`, for example, signals both the program and its process group.) Nested
+/// instances have no effect, so an outer instance can catch signals that arrive between two runs.
 class StopOnSignal {
  public:
   StopOnSignal();
@@ -22,9 +23,9 @@ class StopOnSignal {
   StopOnSignal(const StopOnSignal&) = delete;
   StopOnSignal& operator=(const StopOnSignal&) = delete;
 
-  /// The signal that came, or 0.
+  /// The signal that was received, or 0.
   [[nodiscard]] static const std::atomic<int>& number();
-  /// Whether one came.
+  /// True once a signal has been received.
   [[nodiscard]] static const std::atomic<bool>& asked();
 };
 

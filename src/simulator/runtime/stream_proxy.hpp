@@ -14,27 +14,27 @@
 
 namespace clio {
 
-/// Stands before a port of somebody else's server and treats what others send there, and its answers, as the network of the run says. The
-/// bytes are a stream in whatever protocol: none is lost or overtakes another. What a cut network holds back arrives once it has healed.
+/// A TCP proxy in front of a server's port that applies the run's network faults to requests and responses. It treats the bytes as an
+/// opaque stream and never loses or reorders them. Bytes blocked by a partition are delivered once the partition has healed.
 class StreamProxy {
  public:
-  /// Stands for an opener that has closed its connection before anybody could tell who it is.
+  /// The endpoint that stands for a peer whose connection closed before the proxy could identify the peer.
   static constexpr run::Endpoint kUnknown = ~run::Endpoint{0};
 
   struct Ways {
     std::uint16_t target = 0;  ///< the server's port
     run::Endpoint node = 0;    ///< the server's node
-    /// The node that connects from this port; nothing: a client.
+    /// Given the source port of a connection, returns the node that opened the connection, or nullopt if a client opened it.
     std::function<std::optional<run::Endpoint>(std::uint16_t port)> who;
     std::function<run::Network::Fate(run::Endpoint from, run::Endpoint to)> fate;
-    std::function<run::Network::Fate(bool to_node)> client_fate = {};  ///< empty: clients are served at once
-    std::function<void(run::TraceEvent)> trace = {};                   ///< of what goes between nodes, without its time; may be empty
-    std::function<void(std::span<char> bytes)> translate = {};         ///< may change what is sent to the server; may be empty
+    std::function<run::Network::Fate(bool to_node)> client_fate = {};  ///< if empty, client traffic is not delayed
+    std::function<void(run::TraceEvent)> trace = {};  ///< receives trace events of traffic between nodes, with no time set; may be empty
+    std::function<void(std::span<char> bytes)> translate = {};  ///< may change what is sent to the server; may be empty
   };
-  /// Listens on `port`; 0: on any.
+  /// Listens on `port`, or on any free port if `port` is 0.
   StreamProxy(boost::asio::io_context& io, Ways ways, std::uint16_t port = 0);
   [[nodiscard]] std::uint16_t port() const { return port_; }
-  /// While it is closed, connecting is refused, as by a server that is down. Open connections stay.
+  /// While the proxy is closed, new connections are refused as if the server were down. Existing connections stay open.
   void set_open(bool open);
   /// Resets the connections between this node and others, at both ends.
   void reset_connections(run::Endpoint node);

@@ -10,36 +10,38 @@
 
 namespace clio {
 
-/// What `clio debug` wants done at a moment of a simulated run. It hands this to the run's process in the variable kVariable.
+/// A request from `clio debug` to stop a simulated run at a given time and inspect it. The request is passed to the run's process in the
+/// environment variable kVariable.
 struct Visit {
   static constexpr const char* kVariable = "CLIO_VISIT";
-  static constexpr run::Time kLineTakes = 2 * run::kMillisecond;  ///< at most
+  /// `line` is recognised only if the node writes it at most this long before `at`.
+  static constexpr run::Time kLineTakes = 2 * run::kMillisecond;
 
-  run::Time at = 0;  ///< on the history's clock
+  run::Time at = 0;  ///< when to stop the run, measured from the start of the history
   std::size_t node = 0;
-  std::string line = {};     ///< if given, the moment is when the node writes this line, shortly before `at`
-  std::string files = {};    ///< the folder for copies of the nodes' folders
-  std::string command = {};  ///< runs in the simulation
-  std::string core = {};     ///< the path of a core file
+  std::string line = {};     ///< if set, the visit happens when the node logs this line, shortly before `at`
+  std::string files = {};    ///< the directory that receives copies of the nodes' directories
+  std::string command = {};  ///< a command to run inside the simulation
+  std::string core = {};     ///< if set, a core dump is written to this path
   bool gdb = false;
-  std::string done = {};  ///< a file that gets the exit status of `clio debug`; it stays missing if the run ends before the moment
+  std::string done = {};  ///< a file that receives the exit status of `clio debug`; not created if the run ends before the visit
 
   [[nodiscard]] std::string text() const;
 };
 
-/// The run that is visited.
+/// The run that a Visit inspects.
 struct Visited {
   Runtime& runtime;
-  run::Time origin;  ///< of the history's clock, on the runtime's
+  run::Time origin;  ///< time 0 of the history, on the runtime's clock
   std::vector<std::string> nodes;
-  std::filesystem::path data;  ///< has "n0", "n1", ..., or with roles the names of the nodes
+  std::filesystem::path data;  ///< contains the directories "n0", "n1", ..., or the nodes' names if there are roles
   /// Fills in a command's placeholders for a node. Throws std::runtime_error.
   std::function<std::string(const std::string& command, std::size_t node)> fill;
   run::Roles roles = {};
 };
 
-/// Does nothing unless a visit is asked for. Otherwise the visit happens at its moment, and then ends this process. What it prints goes to
-/// the descriptors 3 and 4, in the place of standard output and standard error.
+/// If the environment variable Visit::kVariable requests a visit, schedules that visit. This process exits after the visit. The visit
+/// prints to file descriptors 3 and 4 instead of standard output and standard error.
 void plan_asked_visit(const Visited& visited);
 
 }  // namespace clio

@@ -15,33 +15,35 @@
 
 namespace clio {
 
-/// What the servers of a run assert, in their logs and through the Antithesis SDK. A process is known by its title.
+/// Collects the failed assertions that servers report in their logs or through the Antithesis SDK. Each process is identified by its title,
+/// such as "server of n1".
 class Assertions {
  public:
-  /// Gives nothing before the history has begun.
+  /// Returns the time since the start of the history, or `nullopt` before the history has begun.
   using Clock = std::function<std::optional<run::Time>()>;
 
-  /// The SDK's files are in `folder`, which programs see as `seen_folder`. Throws std::runtime_error for a wrong pattern of `fail_on`.
+  /// The SDK's files are stored in `folder`, which the servers see under the path `seen_folder`. Throws std::runtime_error for an invalid
+  /// `fail_on` pattern.
   Assertions(const std::vector<std::string>& fail_on, const LogRules& rules, std::filesystem::path folder, std::string seen_folder,
              Clock now);
 
-  /// Call it before each start of a process. Returns the value of kSdkOutputVariable for it.
+  /// Call this before each start of a process. Returns the value of the environment variable kSdkOutputVariable for that process.
   [[nodiscard]] std::string prepare(const std::string& title);
-  /// As ServerLog::Watcher.
+  /// Processes a log line. See ServerLog::Watcher for the arguments.
   void logged(const std::string& title, const std::string& written, const std::string& shown);
-  /// Holds a whole line to the rules.
+  /// Checks a complete log line against the log rules.
   void hold_to_rules(const std::string& node, const std::string& title, const std::string& written, const std::string& shown);
-  /// As RuleWatch::skip().
+  /// See RuleWatch::skip().
   void skip_in_rules(const std::string& shown) { rules_.skip(shown); }
-  /// Reads what the SDK has written meanwhile.
+  /// Reads the assertions that the Antithesis SDK has written since the last call.
   void look();
-  /// Call it once, when all processes have ended. It reads the rest, and says what was heard.
+  /// Call this once, after all processes have exited. Reads the remaining output, and adds the counts to `coverage`.
   void finish(run::Coverage& coverage);
-  /// Whether the lines of logs are judged.
+  /// True if log lines are checked against patterns or rules.
   [[nodiscard]] bool searches_logs() const { return searches_logs_; }
 
   [[nodiscard]] bool has_failed() const { return !report_.empty(); }
-  /// The first of each code, the earliest first.
+  /// Returns the failed assertions in order of time. Of those with the same FailedAssertion::code, only the first is listed.
   [[nodiscard]] std::vector<FailedAssertion> failed() const;
   [[nodiscard]] const RuleWatch& rules() const { return rules_; }
 
@@ -58,11 +60,11 @@ class Assertions {
   const std::string seen_folder_;
   const Clock now_;
   std::map<std::string, SdkOutput> outputs_;    ///< by title
-  std::map<std::string, CrashFinder> finders_;  ///< likewise
+  std::map<std::string, CrashFinder> finders_;  ///< by title
   std::vector<FailedAssertion> earlier_;
-  std::vector<FailedAssertion> report_;  ///< the latest, and the matching lines that came at once after it
-  int lines_to_search_ = 0;              ///< for the place of the report's first line
-  run::Coverage heard_;                  ///< only its goals, and what it says of logs and the SDK
+  std::vector<FailedAssertion> report_;  ///< the latest failure, and the matching lines that immediately followed it
+  int lines_to_search_ = 0;              ///< how many more lines to search for the code location of the first entry of `report_`
+  run::Coverage heard_;                  ///< coverage counts; only the fields about "sometimes" assertions, logs and the SDK are used
 };
 
 }  // namespace clio

@@ -13,30 +13,31 @@
 
 namespace clio {
 
-/// Runs the commands that add and remove members and finalize versions, and keeps track of what they have settled.
+/// Runs the user's commands that add a node to the cluster, remove a node, or finalize a version upgrade, and tracks their outcomes.
 class ChangeCommands {
  public:
   struct Hooks {
-    /// The node is about to be added, or has been. It must run, and with `empties` on a new folder.
+    /// Must start the node unless it is running. If `empties` is true, must first empty the node's directory. Called before the node is
+    /// added to the cluster, and after each change that leaves the node a member.
     std::function<void(run::Node node, bool empties)> returns;
     std::function<bool(run::Node node)> listens;
     FaultCommands::Told tell;
-    std::function<void(run::Node node)> ended;  ///< a change of members
-    std::function<void(run::Node)> changed;     ///< what is known of its membership may have
+    std::function<void(run::Node node)> ended;  ///< called when a membership change has ended
+    std::function<void(run::Node)> changed;     ///< called when the node's membership state may have changed
   };
 
-  /// It borrows all but the hooks.
+  /// Borrows all arguments except the hooks.
   ChangeCommands(Runtime& runtime, const Launch& launch, const run::Scenario& config, run::Changes& changes, FaultCommands& commands,
                  Hooks hooks);
 
-  /// An add, remove or finalize that is allowed now.
+  /// Starts an `add`, `remove` or `finalize` command. Precondition: the change is allowed now.
   void begin(const run::Fault& fault);
-  /// Call it again and again after the faults. It repeats doubtful changes, and then adds the nodes that are out. True once all are
-  /// members, or it has given up.
+  /// Restores full membership; call it repeatedly after the faults have healed. It first retries the changes whose outcome is unknown, and
+  /// then adds the removed nodes. Returns true once all nodes are members, or when it gives up.
   [[nodiscard]] bool make_whole();
-  /// Why it has given up. Empty if it has not.
+  /// Returns why make_whole() gave up, or an empty string.
   [[nodiscard]] const std::string& failure() const { return failure_; }
-  /// Says that the shell cannot run one of the commands. Empty if it can.
+  /// Returns an error message if the shell cannot run one of the commands, or else an empty string.
   [[nodiscard]] const std::string& mistake() const { return mistake_; }
   void add_to(run::Coverage& coverage) const;
 
@@ -50,11 +51,11 @@ class ChangeCommands {
     std::function<void(End)> settle;
     bool is_scheduled = true;
   };
-  /// Of a node whose change must succeed.
+  /// Tracks the retries of one node's membership change. After the faults have healed, the change must eventually succeed.
   struct Insisting {
     run::Time since = 0, next = 0;
     std::string last_end = {};
-    bool was_refused = false;  ///< the last time
+    bool was_refused = false;  ///< true if the last attempt was rejected
   };
 
   UnderWay& change_members(const run::Fault& fault);
@@ -72,7 +73,7 @@ class ChangeCommands {
   std::list<UnderWay> under_way_;
   std::optional<run::Time> calm_from_;
   std::map<run::Node, Insisting> insisting_;
-  std::set<std::string> refused_;  ///< the commands that have refused a change
+  std::set<std::string> refused_;  ///< the commands that have rejected a change
   std::string failure_, mistake_;
   run::FaultEffects effects_;
   run::Coverage::Share of_members_;

@@ -6,14 +6,15 @@
 #include "src/simulator/servers/launch.hpp"
 #include "src/support/json/members.hpp"
 
-// Reads `members` and `versions` of a server file (docs/changes.md). All functions throw WrongMember.
+// Reads the fields `members` and `versions` of a server file (docs/changes.md). All functions throw WrongMember.
 namespace clio {
 
-/// Adds "members" and "versions" to the names of the file's own faults, if it has them.
+/// Appends "members" and "versions" to `faults`, each only if the file has that field. `faults` lists the names of the file's user-defined
+/// faults.
 void add_names_of_changes(Members& file, std::vector<std::string>& faults);
-/// The launch has its nodes and roles.
+/// Reads the fields `members` and `versions` into `launch`. Precondition: `launch.nodes` and `launch.roles` are set.
 void add_changes(Launch& launch, Members& file);
-/// Once the launch has its processes: each start of a process must use {version} if one does.
+/// Checks that either all start commands of a process use {version} or none does. Precondition: the processes of `launch` are set.
 void expect_version_in_each_start(const Launch& launch, Members& file);
 
 }  // namespace clio

@@ -12,31 +12,31 @@
 
 namespace clio {
 
-/// How the processes of a run, or their children, have ended by themselves. Two ends are alike if they have one identity.
+/// Records the unexpected exits of a run's processes and their children. Exits that count as the same failure are grouped.
 class ServerExits {
  public:
-  /// Gives the time in the history, or nothing before it has begun.
+  /// Returns the time since the start of the history, or `nullopt` before the history has begun.
   using Clock = std::function<std::optional<run::Time>()>;
 
-  /// It borrows the runtime.
+  /// Borrows the runtime.
   ServerExits(const Runtime& runtime, Clock now) : runtime_(runtime), now_(std::move(now)) {}
 
   void begin_life(const ServerProcess& process) { processes_[process.title].child.reset(); }
-  /// Returns how often the process has ended in a row.
+  /// Records an exit, and returns how many times the process has exited in quick succession.
   std::size_t ended(ServerProcess& process, const run::Ending& how);
   void child_crashed(ServerProcess& process, const run::Ending& how);
 
   [[nodiscard]] bool empty() const { return all_.empty(); }
-  /// The first of each kind, the earliest first.
+  /// Returns the first exit of each group, in order of time.
   [[nodiscard]] const std::vector<ServerExit>& all() const { return all_; }
-  /// The title of a process that has ended too often in a row. Empty if there is none.
+  /// Returns the title ("server of n1") of a process that has exited too many times in quick succession, or an empty string.
   [[nodiscard]] const std::string& keeps_ending() const { return keeps_ending_; }
 
  private:
   struct OfProcess {
     run::Time last_end = 0;
     std::size_t ends_in_a_row = 0;
-    std::optional<std::pair<run::Time, ServerExit>> child;  ///< the last one that has crashed in this life
+    std::optional<std::pair<run::Time, ServerExit>> child;  ///< the last child that crashed since the process started
   };
 
   [[nodiscard]] ServerExit exit_of(ServerProcess& process, const run::Ending& how);

@@ -13,27 +13,28 @@
 
 namespace clio {
 
-/// Runs the commands that a server file has for its faults and changes. They run beside the nodes, as clients do, and may overlap.
+/// Runs the commands that a server file defines for faults, membership changes and upgrades. Like clients, the commands run outside the
+/// nodes. Several may run at once.
 class FaultCommands {
  public:
   using Id = std::size_t;
-  /// Takes a line that is about the node.
+  /// A callback that receives a line of text, and the node that the line concerns.
   using Told = std::function<void(run::Node node, const std::string& line)>;
   using Ended = std::function<void(const run::Ending&, const std::string& last_line)>;
 
   static constexpr std::size_t kRunningMax = 16;
-  static constexpr run::Time kRepeatAfter = 500 * run::kMillisecond;  ///< for a command that must succeed
+  static constexpr run::Time kRepeatAfter = 500 * run::kMillisecond;  ///< the retry interval for a command that must succeed
 
-  /// It borrows the first three. `logged` gets the commands' output.
+  /// Borrows the first three arguments. `logged` receives the commands' output.
   FaultCommands(Runtime& runtime, const Launch& launch, const run::Changes& changes, std::filesystem::path logs, Told logged);
 
-  /// Fills in the node's placeholders, and writes to fault-NAME.log. `ended` comes later, never from within this call.
+  /// Starts a command with the node's placeholders filled in, and logs its output to fault-NAME.log. `ended` is called asynchronously.
   Id start(const std::string& name, run::Node node, const std::string& text, Ended ended);
-  /// Its `ended` does not come.
+  /// Kills a command. Its `ended` callback is not called.
   void kill(Id id, const std::string& why);
   [[nodiscard]] bool runs(Id id) const { return running_.contains(id); }
   [[nodiscard]] bool is_full() const { return running_.size() >= kRunningMax; }
-  /// As Runtime::Program::allow_time_to_end(), for all.
+  /// Calls Runtime::Program::allow_time_to_end() for all running commands.
   void allow_time_to_end();
 
  private:
@@ -43,13 +44,13 @@ class FaultCommands {
     ServerLog* log = nullptr;
     run::Node node = run::kNobody;
     std::string title, last_line;
-    std::string unfinished;  ///< a line, which must not mix with those of other commands
+    std::string unfinished;  ///< an incomplete line, buffered so that it does not mix with other commands' output
     std::unique_ptr<Runtime::Program> program;
-    Alarm failure;  ///< to start
+    Alarm failure;  ///< reports a failure to start
   };
 
   void take(Running& command, std::string_view bytes);
-  /// Returns its last line.
+  /// Removes a command, and returns its last output line.
   std::string forget(Id id, const std::string& why);
 
   Runtime& runtime_;
@@ -58,7 +59,7 @@ class FaultCommands {
   const std::filesystem::path folder_;
   const Told logged_;
   std::map<std::string, ServerLog> logs_;  ///< by name
-  run::Node writing_ = run::kNobody;       ///< whose command's lines go into a log just now
+  run::Node writing_ = run::kNobody;       ///< the node whose command's output is being logged right now
   std::map<Id, Running> running_;
   Id last_id_ = 0;
 };

@@ -7,8 +7,9 @@
 
 namespace clio {
 
-/// A remark for each reason why faults that were asked for cannot test anything, whatever the seed. With a given schedule, they name the
-/// faults that did not happen in full. `has_data` and `in_tmp` are what have_data() and data_in_tmp() say.
+/// Returns warnings about enabled faults that cannot have any effect, whatever the seed. If the scenario has an explicit fault schedule,
+/// the warnings instead name the faults that were skipped or ended early. `has_data` and `in_tmp` are the results of have_data() and
+/// data_in_tmp().
 [[nodiscard]] std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has_data, const std::string& in_tmp = {});
 
 }  // namespace clio

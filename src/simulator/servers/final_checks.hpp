@@ -8,15 +8,16 @@ namespace clio {
 
 struct ClientRunResult;
 
-/// The commands of `finally`. They run side by side in passes, until all succeed in the same one or the time is over.
+/// Runs the `finally` commands, which check the cluster after the faults. Each pass runs all commands concurrently. Passes are repeated
+/// until all commands succeed (in two consecutive passes, if there are several commands) or the timeout expires.
 class FinalChecks {
  public:
-  /// It borrows the runtime and the launch. Throws std::runtime_error for a wrong placeholder.
+  /// Borrows the runtime and the launch. Throws std::runtime_error for an invalid placeholder.
   FinalChecks(Runtime& runtime, const Launch& launch, run::Time timeout);
 
-  /// Call it after each event of the runtime. The first call begins the first pass.
+  /// Returns true once the checks have finished. Call this after each event of the runtime. The first call starts the first pass.
   [[nodiscard]] bool are_over();
-  /// Ends the commands. If they have not had their time, they neither pass nor fail.
+  /// Stops the commands, and stores their outcomes in `result`. Checks that were interrupted neither pass nor fail.
   void finish(ClientRunResult& result);
 
  private:
@@ -28,7 +29,7 @@ class FinalChecks {
   run::Time timeout_;
   std::deque<Readiness> checks_;
   Alarm next_pass_{runtime_};
-  std::optional<run::Time> began_, pass_began_;  ///< the second only while a pass runs
+  std::optional<run::Time> began_, pass_began_;  ///< `pass_began_` is set only during a pass
   bool is_confirming_ = false, is_over_ = false;
 };
 

@@ -11,10 +11,11 @@
 
 namespace clio {
 
-/// The fault threads. It carries out the holds of a scenario, or else draws them while the run goes on.
+/// Implements the `threads` fault, which pauses individual threads of a server to expose race conditions. Replays the thread pauses of a
+/// scenario, or generates them at random during the run.
 class HeldThreads {
  public:
-  /// It borrows the first three. `is_apart` says whether a node is paused or cut off.
+  /// Borrows the first three arguments. `is_apart` returns whether a node is paused or partitioned.
   HeldThreads(Runtime& runtime, const run::Scenario& config, RunEvents& events, std::function<bool(run::Node)> is_apart)
       : traps_(config.faults.preempts != 0 ? runtime.traps() : nullptr),
         config_(config),
@@ -22,31 +23,32 @@ class HeldThreads {
         is_apart_(std::move(is_apart)),
         alarm_(runtime) {}
 
-  /// When the history begins, and whenever the scenario gets another schedule with the same past.
+  /// Call this when the history begins, and whenever the future part of the scenario's schedule changes.
   void plan();
-  /// Releases all threads, and holds no more.
+  /// Resumes all paused threads, and stops pausing threads.
   void heal();
-  /// Call it before RunEvents::hand_over().
+  /// Call this before RunEvents::hand_over().
   void finish(ClientRunResult& result);
 
  private:
-  /// A fault that has begun.
+  /// A fault whose breakpoint (tracer::Trap) has been set.
   struct Armed {
     run::Fault fault;
     tracer::Traps::Id trap = 0;
     run::Time length = 0;  ///< How long a generated fault pauses its thread.
 
-    /// True if the fault was drawn during this run, and false if it is replayed from a schedule.
+    /// True if the fault was generated during this run, and false if it is replayed from a schedule.
     [[nodiscard]] bool is_generated() const { return length > 0; }
   };
   struct Hold : Armed {
     run::HeldThread told;
     bool is_over = false;
   };
-  /// One kind of site on one node.
+  /// Controls how many sites (code locations where a thread can be paused) get a trap. Each node has one Share for the sites at locks, and
+  /// one for all other sites.
   struct Share {
-    std::uint64_t one_in = 8;    ///< of its sites gets a trap
-    std::uint64_t arrivals = 0;  ///< in this epoch
+    std::uint64_t one_in = 8;    ///< one in this many sites gets a trap
+    std::uint64_t arrivals = 0;  ///< how often threads have reached a trap since traps were last chosen
   };
 
   void advance_to(run::Time now);
@@ -58,17 +60,17 @@ class HeldThreads {
   void trace(const Hold& hold);
   void add_sites(run::Coverage& coverage) const;
 
-  tracer::Traps* traps_;  ///< null without the fault
+  tracer::Traps* traps_;  ///< null if the fault is disabled
   const run::Scenario& config_;
   RunEvents& events_;
   std::function<bool(run::Node)> is_apart_;
   Alarm alarm_;
   bool is_healed_ = false;
   std::vector<run::Fault> planned_;
-  std::size_t begun_ = 0;  ///< faults are numbered as they begin
+  std::size_t begun_ = 0;  ///< the number of faults that have begun; also the key of the next one in `armed_`
   std::map<std::size_t, Armed> armed_;
   std::map<std::size_t, Hold> holds_;
-  std::vector<Hold*> in_order_, holding_;  ///< All holds, and the active ones, in arrival order.
+  std::vector<Hold*> in_order_, holding_;  ///< all thread pauses, and the active pauses, in the order in which they began
   run::Random random_{0};
   std::optional<run::Time> next_epoch_;
   std::map<std::pair<run::Node, bool>, Share> shares_;

@@ -15,32 +15,33 @@
 
 namespace clio {
 
-/// What the set-up command is called in messages and in the name of its log.
+/// How messages and log file names refer to the set-up command (Launch::setup).
 inline constexpr const char* kSetupName = "setup";
 
-/// What it takes to start a store and to ask it (docs/formats/server-file.md). Its texts still hold their placeholders.
+/// Describes how to start a store and its clients (docs/formats/server-file.md). Its strings still contain their placeholders.
 struct Launch {
-  using Texts = std::vector<std::pair<std::string, std::string>>;  ///< by name
+  using Texts = std::vector<std::pair<std::string, std::string>>;  ///< pairs of name and text
 
   struct Process {
-    std::size_t node = 0;  ///< `nodes` stands for a process beside the nodes, which no fault hits
+    /// The node's index, or Launch::nodes for an auxiliary process, which belongs to no node and is exempt from faults.
+    std::size_t node = 0;
     std::string name, command;
-    Texts files = {};               ///< written into the node's folder while that is new
-    bool fenced = false;            ///< a supervisor may end it with SIGKILL, which is then no failure
-    std::string first_start = {};   ///< replaces `command` when it is started for the first time
-    std::string join_command = {};  ///< replaces `command` once the node has been emptied to be added
+    Texts files = {};     ///< the names and contents of files that are written into the node's directory whenever it is created or emptied
+    bool fenced = false;  ///< if true, being killed by SIGKILL is not a failure, because the user's supervisor may do that
+    std::string first_start = {};   ///< replaces `command` at the first start
+    std::string join_command = {};  ///< replaces `command` after the node has been removed and its data erased
   };
-  /// A placeholder that stands for one entry for each node.
+  /// A user-defined placeholder that expands to a list: `each` is filled in for every node, and the results are joined by `separator`.
   struct List {
     std::string name, each, separator;
   };
 
-  /// A fault of the user's.
+  /// A user-defined fault.
   struct OwnFault {
     std::string name, command;
-    std::string undo = {};  ///< is repeated until it succeeds, once the fault's time is over
+    std::string undo = {};  ///< a command that runs when the fault ends, and is retried until it succeeds
   };
-  /// How the members of all nodes, or of a role, are changed.
+  /// The commands that add a node to the cluster and remove a node from it. They apply either to all nodes or to the nodes of one role.
   struct MemberCommands {
     run::Membership::Rules rules;
     std::string add, remove;
@@ -50,20 +51,21 @@ struct Launch {
     std::vector<std::string> order = {};  ///< the values of {version}
     std::string finalize = {};
   };
-  /// A placeholder whose value each run draws.
+  /// A placeholder whose value is chosen for each run.
   struct Choice {
     std::string name;
     std::vector<std::string> values;
     std::size_t chosen = 0;
   };
 
-  /// What a role has beside its processes.
+  /// The settings of a role (a group of nodes that run the same programs), apart from its processes.
   struct OfRole {
     enum class Listens : std::uint8_t { on_its_port, on_any_port, nowhere };
 
-    std::string setup = {};                                              ///< replaces that of the launch
-    Texts environment = {};                                              ///< beside that of the launch
-    std::map<std::string, std::uint16_t, std::less<>> fixed_ports = {};  ///< in the simulator, by name; {port} has the empty one
+    std::string setup = {};  ///< replaces Launch::setup
+    Texts environment = {};  ///< in addition to Launch::environment
+    /// The port numbers in the simulator, by port name; the name of {port} is "".
+    std::map<std::string, std::uint16_t, std::less<>> fixed_ports = {};
     Listens listens = Listens::on_its_port;
   };
 
@@ -71,59 +73,66 @@ struct Launch {
   run::Roles roles = {};
   std::vector<OfRole> of_roles = {};  ///< one for each of `roles`
   std::vector<Process> processes = {};
-  std::vector<std::string> ports = {};             ///< the names of further ports
-  std::vector<std::string> translated_ports = {};  ///< Runtime::Links::translated
+  std::vector<std::string> ports = {};             ///< the names of additional ports
+  std::vector<std::string> translated_ports = {};  ///< see Runtime::Links::translated
   std::vector<List> lists = {};
   Texts environment = {};
-  std::string setup = {};  ///< runs for a node whose folder is new, before its processes
-  std::string init = {};   ///< is repeated until it has succeeded once, as soon as every node listens
-  std::string ready = {};  ///< succeeds once all servers take part; empty: every node listens on its port
+  /// A command that runs before a node's processes start, whenever the node's directory is new or has been emptied.
+  std::string setup = {};
+  std::string init = {};  ///< a command that runs as soon as every node listens on its port, and is retried until it succeeds
+  /// A command that succeeds once all servers are ready; if it is empty, Clio waits until every node listens on its port.
+  std::string ready = {};
   std::string client = {};
   std::vector<OwnFault> faults = {};
   std::vector<Choice> choices = {};
-  std::vector<std::string> fail_on = {};  ///< as LinePatterns takes them
+  std::vector<std::string> fail_on = {};  ///< a log line that matches one of these fails the run; see LinePatterns
   LogRules rules = {};
-  std::string leader = {};  ///< as in ServersToRun
+  std::string leader = {};  ///< the pattern of the log line that announces a new leader; see LinePatterns
   std::vector<MemberCommands> members = {};
   Versions versions = {};
   Texts finally = {};  ///< commands that must succeed after the faults
   StartOptions start = {};
 
-  /// As they are at the start of a run.
+  /// Returns the membership and versions at the start of a run.
   [[nodiscard]] run::Changes changes() const;
-  /// Of an add, remove or finalize. Precondition: there is one.
+  /// Returns the `add`, `remove` or `finalize` command that carries out the change. Precondition: the launch has such a command.
   [[nodiscard]] const std::string& command_of(const run::Fault& change) const;
   [[nodiscard]] run::Cluster cluster() const { return {nodes, roles}; }
-  /// Without roles, it has only defaults.
+  /// Returns the settings of the node's role, or the defaults if there are no roles.
   [[nodiscard]] const OfRole& of_node(std::size_t node) const;
-  /// The session's own node of each role that the client's command names. If that names none, it is of every role.
+  /// Returns the nodes that are assigned to a client session, one per role. If the client command has placeholders for particular roles,
+  /// such as {ROLE.addresses}, only those roles are included.
   [[nodiscard]] run::NodeSet homes_of(std::size_t session) const;
 
-  /// Makes VALUE the only value of a choice, given NAME=VALUE. Returns what is wrong with that. ROLE.nodes=N has been applied before.
+  /// Applies an assignment NAME=VALUE, so that the Choice named NAME has this value in every run. Returns an error if the assignment is
+  /// invalid. Ignores ROLE.nodes=N, which is applied when the server file is read.
   [[nodiscard]] std::optional<std::string> fix(const std::string& assignment);
-  /// Takes the scenario's choices, or deals them out over the starts. Returns those that have not their first value. The error names one
-  /// that it lacks.
+  /// Selects the value of each Choice for a run. Uses the scenario's values if it has any; otherwise the values depend on
+  /// Scenario::seed_of_start(). Returns the choices whose selected value is not the first in their list. Fails if the scenario has a choice
+  /// that the server file does not define.
   [[nodiscard]] Result<run::Choices, std::string> choose(const run::Scenario& scenario);
 };
 
-/// The program of a system as a shell calls it: "redis --wait 1" is clio-redis beside this program or on the PATH. What follows the name is
-/// left to `arguments`. The error says what was expected.
+/// The shell command that runs Clio's adapter program for a particular store (a "system"). For "redis --wait 1", the program is clio-redis,
+/// found next to Clio or on the PATH, and `arguments` is "--wait 1". If named() fails, its error says what was expected.
 struct SystemProgram {
   std::string command;    ///< quoted for a shell
-  std::string arguments;  ///< the system's own settings
+  std::string arguments;  ///< the settings that follow the system's name
 
   [[nodiscard]] static Result<SystemProgram, std::string> named(const std::string& system);
-  /// Whether it reads arguments from CLIO_ARGUMENT_1, ... as Clio's own programs do. It runs the program with --help.
+  /// True if the program can read arguments from the environment variables CLIO_ARGUMENT_1, ..., as Clio's own adapters can. Runs the
+  /// program with --help to find out.
   [[nodiscard]] bool takes_hidden_arguments() const;
-  /// `action` is one of adapters/systems/system.hpp: servers, ready, client.
+  /// Returns a command line. `action` is "servers", "ready" or "client" (see adapters/systems/system.hpp).
   [[nodiscard]] std::string line(const std::string& action, const std::string& more) const {
     return command + " " + action + " " + arguments + " " + more;
   }
 };
 
-/// One process for each node, named "server". It has no client yet.
+/// Returns a launch with one process per node, named "server". Its client is not set.
 [[nodiscard]] Launch launch_of_command(const std::string& server, std::size_t nodes);
-/// Asks the system's program, outside any runtime. All its actions are told `settings` and the number of nodes.
+/// Asks the adapter program how to start its store: runs the program directly, not in a Runtime, and parses its output as a Launch. Every
+/// invocation of the program ("servers", "ready" and "client") receives `settings` and the number of nodes.
 [[nodiscard]] Result<Launch, std::string> launch_of_system(const SystemProgram& program, const std::string& settings, std::size_t nodes);
 
 }  // namespace clio

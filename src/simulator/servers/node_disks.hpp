@@ -12,45 +12,47 @@
 
 namespace clio {
 
-/// What faults do to the power and the disks of servers, and what a server may do about it.
+/// Injects power failures and disk faults into servers, and decides whether a disk fault justifies a server's exit.
 class NodeDisks {
  public:
-  /// Kills the programs of the node in question. The caller starts them again.
+  /// Kills the programs of the affected node. The caller restarts them.
   using Kill = std::function<void()>;
 
-  /// Both are borrowed. Without `machines`, as in real time, a crash is a kill and there are no other faults.
+  /// Borrows both arguments. If `machines` is null, as in a real-time run, a crash only kills the processes and there are no disk faults.
   NodeDisks(tracer::Machines* machines, const run::Scenario& config) : machines_(machines), config_(config), nodes_(config.nodes) {}
 
-  /// After Clio has written files into the node's folder.
+  /// Call this after Clio has written files into the node's directory.
   void adopt_files(std::size_t node);
-  /// After the command `setup` has written its files.
+  /// Call this after the `setup` command has written its files.
   void end_setup(std::size_t node);
   void make_durable();
 
   [[nodiscard]] bool loses_power(const run::Fault& crash) const { return config_.faults.forgets != 0 && !crash.kill; }
-  /// What a crash has taken from the disk, such as "the rename of a to b (as XFS can)"; mostly nothing.
+  /// Describes what the disk lost in a crash, such as "the rename of a to b (as XFS can)". All fields are empty if nothing was lost, which
+  /// is the usual case.
   struct Lost {
     std::string in_short = {}, at_length = {};
-    std::string files = {};  ///< the `body` of the trace's event (docs/formats/trace.md)
+    std::string files = {};  ///< the affected files as JSON, for the `body` of the trace event (docs/formats/trace.md)
   };
-  /// `began` is the start of the history on the runtime's clock.
+  /// Crashes the node, with a power failure if loses_power() is true. `began` is the start of the history on the runtime's clock.
   [[nodiscard]] Lost crash(std::size_t node, const run::Fault& fault, run::Time began, const Kill& kill);
-  /// For corrupt, io-error and full. A server reads damaged files only when it starts, and need not recover from an error by itself, so
-  /// both may kill it. Returns which part of which file was damaged, if any.
+  /// Begins a `corrupt`, `io-error` or `full` fault. Returns a description of the damaged part of a file, or an empty string.
+  /// begin() and end() may kill the server, because a server reads damaged files only at start-up, and may need a restart after an error.
   [[nodiscard]] std::string begin(const run::Fault& fault, const Kill& kill);
   void end(const run::Fault& fault, const Kill& kill);
-  /// Call it when a program has ended by itself. To stop is a right answer to a broken disk, but a bad access to memory is not. If it
-  /// stops after the fault corrupt has ended, the damage is undone, as an operator would restore the file.
+  /// Call this when a program has exited by itself. Returns true if a disk fault justifies the exit, which is never the case for an invalid
+  /// memory access. If a file is still damaged although the `corrupt` fault has ended, this function also repairs the damaged file, as an
+  /// operator would.
   [[nodiscard]] bool excuses_exit(std::size_t node, const run::Ending& how);
 
   void add_effects(run::FaultEffects& effects) const;
 
  private:
   struct OfNode {
-    std::vector<const run::Fault*> troubles;  ///< io-error and full that are under way; the last one counts
-    std::uint64_t hits = 0;                   ///< by them
-    int corruptions = 0;                      ///< that are under way
-    bool damaged = false;                     ///< by one of them
+    std::vector<const run::Fault*> troubles;  ///< the active io-error and full faults; the last one applies
+    std::uint64_t hits = 0;                   ///< the number of system calls that failed because of these faults
+    int corruptions = 0;                      ///< the number of active corrupt faults
+    bool damaged = false;                     ///< true if an active corrupt fault has damaged a file
     bool has_refused = false;
   };
 

@@ -15,45 +15,48 @@
 
 namespace clio {
 
-/// Keeps the nodes' processes running, takes them down as faults ask, and judges those that end by themselves.
+/// Keeps the nodes' processes running, stops them for faults, and decides whether an unexpected exit is a failure.
 class NodeProcesses {
  public:
   struct Hooks {
-    /// As WatchedRounds::logged().
+    /// Returns true if a log line says that the node has become the leader; see WatchedRounds::logged().
     std::function<bool(run::Node node, const std::string& written, const std::string& shown)> claims_lead;
-    std::function<void()> failed;  ///< a process has ended although it should not have
+    std::function<void()> failed;  ///< called when a process has exited although it should not have
   };
 
-  /// It borrows all but the folder and the hooks. Throws std::runtime_error for a wrong placeholder.
+  /// Borrows all arguments except `folder` and `hooks`. Throws std::runtime_error for an invalid placeholder.
   NodeProcesses(Runtime& runtime, const Launch& launch, const run::Scenario& config, const std::filesystem::path& folder,
                 run::Changes& changes, NodeDisks& disks, Assertions& assertions, RunEvents& events, Hooks hooks);
 
-  /// Starts the first `count` nodes, unless they run already.
+  /// Starts the first `count` nodes, unless they are already running.
   void start(std::size_t count);
-  /// Until then, a process that ends is a failure of the start.
+  /// Marks the start-up as complete. Before this call, any unexpected exit is a start-up failure.
   void set_started();
-  /// These nodes have served a request that was sent at this time of the runtime.
+  /// Records that these nodes have served a request that was sent at `since`, on the runtime's clock.
   void note_service(run::NodeSet nodes, run::Time since);
-  /// Real servers are asked first, so that they can clean up. Precondition: the events are over.
+  /// Stops all processes. In a real-time run they get SIGTERM first, so that they can clean up. Precondition: RunEvents::end() has been
+  /// called.
   void end_all();
 
-  // As in run::FaultRunner::Nodes.
+  // These implement run::FaultRunner::Nodes.
   void crash(run::Node which, const run::Fault& fault);
   void stop(run::Node which, const run::Fault& fault);
   void restart(run::Node which);
   void break_disk(run::Node which, const run::Fault& fault, bool begins);
   void set_paused(run::Node which, bool paused);
-  /// As ChangeCommands::Hooks::returns. A node that is down is emptied at once too, because the command may look into its folder.
+  /// Starts a node that joins the cluster again (ChangeCommands::Hooks::returns). If `empties` is true, the node's directory is emptied
+  /// immediately even if the node is down, because the `add` command may read the directory.
   void bring_back(run::Node which, bool empties);
 
-  /// Whether too many nodes would be down with this one, because some are still shutting down after the end of their restart.
+  /// True if stopping the node `next` would exceed the limit on nodes that are down, but only because of slow shutdowns: other nodes are
+  /// still shutting down although their `restart` fault has already ended.
   [[nodiscard]] bool is_limit_used_by_slow_stop(run::Node next) const;
   [[nodiscard]] std::deque<ServerNode>& nodes() { return nodes_; }
   [[nodiscard]] const ServerExits& exits() const { return exits_; }
   [[nodiscard]] const std::optional<std::string>& start_failure() const { return start_failure_; }
-  /// Whether an exit was excused by a broken disk.
+  /// True if an exit was tolerated because of a broken disk.
   [[nodiscard]] bool has_excused() const { return has_excused_; }
-  /// Whether a node had to be killed after SIGTERM.
+  /// Whether a node had to be killed because it did not exit in time after SIGTERM.
   [[nodiscard]] bool had_slow_stop() const { return had_slow_stop_; }
 
  private:
@@ -61,11 +64,11 @@ class NodeProcesses {
   using Process = ServerProcess;
   using Node = ServerNode;
 
-  static constexpr run::Time kRestartAfter = 200 * run::kMillisecond;   // of a process that has ended by itself
-  static constexpr std::size_t kQuickRestarts = 5;                      // in a row; later ones come once a second
-  static constexpr run::Time kDoubtfulRestartAfter = 5 * run::kSecond;  // it will probably exit again
-  static constexpr run::Time kStoppingMax = 10 * run::kSecond;          // after SIGTERM
-  static constexpr run::Time kEndingMax = 2 * run::kSecond;             // the same at the end of a run in real time
+  static constexpr run::Time kRestartAfter = 200 * run::kMillisecond;   // the delay before a restart after an unexpected exit
+  static constexpr std::size_t kQuickRestarts = 5;                      // after this many exits in a row, the delay is one second
+  static constexpr run::Time kDoubtfulRestartAfter = 5 * run::kSecond;  // the delay if the node may be a non-member, and may exit again
+  static constexpr run::Time kStoppingMax = 10 * run::kSecond;          // the time allowed for a graceful shutdown after SIGTERM
+  static constexpr run::Time kEndingMax = 2 * run::kSecond;             // like kStoppingMax, for the end of a real-time run
 
   void watch_log(const Node& node, Process& process);
   void run_node(Node& node);
@@ -76,7 +79,8 @@ class NodeProcesses {
   void child_crashed(const Node& node, Process& process, const run::Ending& how);
   void strike(Node& node);
   void tell_end(Node& node, const std::string& what);
-  /// `how` is for an exit that is a failure, and `label` for an end that is neither that nor a crash.
+  /// Records in the trace that the node has stopped. `how` describes the exit if it is a failure. `label` describes the stop if it is
+  /// neither a failure nor an injected crash.
   void trace_stop(Node& node, std::string how, std::string label = {});
 
   Runtime& runtime_;
@@ -91,7 +95,7 @@ class NodeProcesses {
   std::deque<Node> nodes_;
   std::optional<std::string> start_failure_;
   bool started_ = false, has_excused_ = false, had_slow_stop_ = false;
-  bool line_claims_lead_ = false;  ///< the line that was watched last, which is traced next
+  bool line_claims_lead_ = false;  ///< true if the log line that is about to be traced announces a new leader
 };
 
 }  // namespace clio

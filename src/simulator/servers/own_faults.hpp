@@ -9,23 +9,24 @@
 
 namespace clio {
 
-/// Carries out the faults that a server file has as commands, and undoes them.
+/// Runs and undoes the user-defined faults, which a server file defines as commands.
 class OwnFaults {
  public:
-  /// It borrows the first three. `tell` gets what the user must know.
+  /// Borrows the first three arguments. `tell` receives messages for the user.
   OwnFaults(Runtime& runtime, const Launch& launch, FaultCommands& commands, FaultCommands::Told tell);
 
-  /// Precondition: the launch has a fault of its name.
+  /// Precondition: the launch defines a fault with this name.
   void begin(const run::Fault& fault);
-  /// A command with an undo is killed if it still runs.
+  /// Kills the fault's command if it is still running, and starts the undo command. Both happen only if the fault has an undo command.
   void end(const run::Fault& fault);
-  /// Whether no command runs, and none waits to be undone.
+  /// True if no command is running and no fault is waiting to be undone.
   [[nodiscard]] bool idle() const { return under_way_.empty(); }
-  /// After a signal: starts the undo of each fault under way. give_up() then gives it a moment.
+  /// Call this when Clio has received a signal. Starts the undo command of each active fault, and allows it a short time to finish.
   void undo_all();
-  /// Kills what still runs. Returns a remark for each undo that has not succeeded.
+  /// Kills the commands that are still running. Returns a warning for each undo that has not succeeded.
   [[nodiscard]] std::vector<Warning> give_up();
-  /// A command has an effect if it succeeds.
+  /// Stores in `effects` how often each fault occurred and how often it had an effect. A command counts as having had an effect if it
+  /// succeeded.
   void set_effects(run::FaultEffects& effects) const;
 
  private:

@@ -12,38 +12,41 @@
 
 namespace clio {
 
-/// A text names a node's own port, but is filled in for a process beside the nodes.
+/// Thrown if a text uses a placeholder for the node's own port, but the process does not belong to any node.
 struct NoOwnPort : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
 class Runtime;
 
-/// Whose text is filled in.
+/// The node or client for which placeholders such as {id} and {port} are filled in.
 struct PointOfView {
   std::size_t id = 0;    ///< {id}
-  std::size_t node = 0;  ///< whose {port} and {folder} are meant; Launch::nodes for nobody's
-  /// The node that gets its own port, not the one that leads there through the network. Nothing for clients.
+  std::size_t node = 0;  ///< the node to which {port} and {folder} refer; Launch::nodes if there is none
+  /// The node that runs the command; not set for clients. Placeholders for this node's ports expand to the ports on which it listens. Those
+  /// for other nodes expand to ports that lead through Clio's network, where faults apply.
   std::optional<std::size_t> at_home = {};
-  const run::Changes* changes = &run::kNoChanges;  ///< so far
-  bool is_client = false;                          ///< `id` is a session, so Launch::start does not shift it
+  const run::Changes* changes = &run::kNoChanges;  ///< the current membership and versions
+  bool is_client = false;                          ///< if true, `id` is a session number, and StartOptions::first_id is not added to it
 };
 
-/// For a command that is about the node. Its own processes also set `at_home`.
+/// Returns the view for a command that concerns the node. If the command is one of the node's own processes, the caller must also set
+/// `at_home`.
 [[nodiscard]] PointOfView view_of_node(const Launch& launch, std::size_t node, const run::Changes& changes = run::kNoChanges);
-/// With roles, a client has no node of its own, but one of each role. `ready` and `init` get the view of session 0.
+/// Returns the view for a client. If the nodes have roles, the client is assigned one node of each role. The commands `ready` and `init`
+/// use the view of session 0.
 [[nodiscard]] PointOfView view_of_client(const Launch& launch, std::size_t session);
 
-/// Where the node listens. `name` is empty for {port}.
+/// Returns the port on which the node listens. `name` is the port's name, which is empty for the main port, {port}.
 [[nodiscard]] std::uint16_t own_port_of(const Launch& launch, Runtime& runtime, const std::string& name, std::size_t node);
 
 /// The names of all placeholders that a launch has, without braces.
 [[nodiscard]] std::vector<std::string> placeholder_names(const Launch& launch);
 
-/// The text with values in place of its placeholders (docs/formats/server-file.md). Other braces stay as they are. Throws
-/// std::runtime_error for what looks like a misspelt placeholder, and if no port is free.
+/// Replaces the placeholders in `text` (docs/formats/server-file.md), and leaves other braces unchanged. Throws std::runtime_error if a
+/// placeholder seems to be misspelt, or if no port is free.
 [[nodiscard]] std::string filled_in(std::string_view text, const Launch& launch, Runtime& runtime, const PointOfView& view);
-/// What filled_in() would throw for one of the launch's texts.
+/// Returns the error that filled_in() would throw for any of the launch's texts, or `nullopt`.
 [[nodiscard]] std::optional<std::string> wrong_placeholder(const Launch& launch);
 
 }  // namespace clio

@@ -14,35 +14,35 @@
 
 namespace clio {
 
-/// Finds out whether all servers take part: a command is run until it succeeds, or without one every node must listen on its port.
+/// Waits until all servers are ready. If a command is given, retries it until it succeeds. Otherwise, waits until every node listens.
 class Readiness {
  public:
-  /// It borrows the launch. `name` is the command's in a server file. Throws std::runtime_error for a wrong placeholder.
+  /// Borrows the launch. `name` is the command's field name in a server file. Throws std::runtime_error for an invalid placeholder.
   Readiness(Runtime& runtime, const Launch& launch, const std::string& name, const std::string& command, run::Time timeout);
 
   /// From now on, await() runs the command only once.
   void try_once() { tries_once_ = true; }
-  /// Begins to probe. Nothing is ready while `all_run` is false.
+  /// Starts checking repeatedly whether the servers are ready. The servers are not ready while `all_run` returns false.
   void await(std::function<bool()> all_run);
-  /// Stops probing.
+  /// Stops the checks that await() started.
   void cancel();
 
-  /// False while it probes.
+  /// False from await() until the servers are ready, the timeout expires, or the checks are stopped.
   [[nodiscard]] bool decided() const { return !probing_; }
   [[nodiscard]] bool ready() const { return ready_; }
-  /// What the last probe missed. The command's last lines follow on further lines.
+  /// Returns why the last readiness check failed, followed by the command's last output lines.
   [[nodiscard]] std::string missing() const;
-  /// Of the command's last run that has ended, or else of its first.
+  /// Describes how the command last exited, or says that its first run has not finished.
   [[nodiscard]] std::string ending() const { return ending_ ? ending_->text() : "has not ended"; }
   [[nodiscard]] bool cannot_run() const { return ending_ && (ending_->has_status(126) || ending_->has_status(127)); }
   [[nodiscard]] const ServerLog& output() const { return ending_ ? output_ : running_output_; }
-  /// What the user can do about that, after a line break.
+  /// Returns advice for the user, starting with a line break.
   [[nodiscard]] std::string advice() const;
   /// The first node of the group that does not listen on its port.
   [[nodiscard]] std::optional<std::size_t> silent_node(const run::Cluster::Group& group) const;
 
  private:
-  /// Nothing if it listens as it should.
+  /// Describes why the node is not listening as expected, or returns `nullopt` if it is.
   [[nodiscard]] std::optional<std::string> silence_of(std::size_t node) const;
   void probe();
   void probe_after(run::Time delay);
@@ -50,7 +50,7 @@ class Readiness {
 
   Runtime& runtime_;
   const Launch& launch_;
-  std::vector<std::uint16_t> ports_;  ///< by node; 0: any
+  std::vector<std::uint16_t> ports_;  ///< by node; 0 means any port
   const std::string title_, command_;
   const run::Time timeout_;
   std::function<bool()> all_run_;

@@ -14,51 +14,54 @@
 
 namespace clio {
 
-/// The clock of a run's history, and what has happened to its servers by that clock: as lines for people, as annotations and as a trace.
+/// Provides the clock of a run's history, and records server events with their times. Events are recorded in three forms: as lines for the
+/// user, as annotations of the history, and as a trace.
 class RunEvents {
  public:
-  /// It borrows both.
+  /// Borrows both arguments.
   RunEvents(Runtime& runtime, const run::Scenario& config) : runtime_(runtime), config_(config) {}
 
   /// The history begins now.
   void begin() { began_ = runtime_.now(); }
-  /// From now on nothing is told or traced, and no guarded call comes.
+  /// Ends the run. After this, events are neither reported nor traced, and callbacks wrapped by guarded() do nothing.
   void end() { is_over_ = true; }
   [[nodiscard]] bool is_over() const { return is_over_; }
-  /// On the runtime's clock.
+  /// Returns the start of the history on the runtime's clock.
   [[nodiscard]] std::optional<run::Time> began() const { return began_; }
   [[nodiscard]] std::optional<run::Time> time_in_history() const { return began_ ? std::optional(now()) : std::nullopt; }
-  /// On the history's clock; 0 before it has begun.
+  /// Returns the time since the start of the history, or 0 before the history has begun.
   [[nodiscard]] run::Time now() const { return began_ ? runtime_.now() - *began_ : 0; }
-  /// " at 120 ms", or nothing before the history.
+  /// Returns a text such as " at 120 ms", or an empty string before the history has begun.
   [[nodiscard]] std::string at_time() const;
 
-  /// It does nothing once the run is over.
+  /// Wraps a callback so that it does nothing once the run is over.
   [[nodiscard]] std::function<void()> guarded(std::function<void()> then);
-  /// `when` is on the runtime's clock.
+  /// Schedules a callback that does nothing once the run is over. `when` is on the runtime's clock.
   void at(run::Time when, std::function<void()> then) { runtime_.at(when, guarded(std::move(then))); }
 
-  /// Returns the line's place. An empty line is left out, unless fill_in() gives it a text.
+  /// Adds a line to the list of events that the user sees, and returns the line's index. An empty line is omitted, unless fill_in() later
+  /// sets its text.
   std::size_t list(std::string line);
   void fill_in(std::size_t place, std::string line) { lines_[place] = std::move(line); }
   void annotate(Annotation annotation) { annotations_.push_back(std::move(annotation)); }
-  /// Lists something that has come of a fault, and traces it as one that takes no time.
+  /// Reports the outcome of a fault to the user, and adds it to the trace as a fault event without duration.
   void tell(run::Node node, const std::string& what) { tell_as("outcome", node, what); }
-  /// The same for why a node's process has ended.
+  /// Like tell(), for the reason why a node's process exited.
   void tell_end(run::Node node, const std::string& what) { tell_as("end", node, what); }
 
   void trace(run::TraceEvent event);
   void log(run::Node node, const std::string& line, bool claims_lead);
-  /// A line of a fault's command, which says nothing of the node's role.
+  /// Logs an output line of a fault's command. Such a line never indicates a change of leader.
   void log_command(run::Node node, const std::string& line) { add_line({.node = node, .text = line}); }
-  /// `id` is the same at its beginning and its end.
+  /// Adds the beginning or the end of a fault to the trace. The two calls for one fault must pass the same `id`.
   void trace_fault(const run::Fault& fault, bool begins, std::size_t id, std::size_t round);
-  /// A fault of a closing check, which has no planned end. `because` is a constant.
+  /// Like trace_fault(), for a fault that a check at the end of the run injects, and whose end time is not known in advance. `because`
+  /// gives the reason for the fault, and must have static lifetime.
   void trace_check(const run::Fault& fault, bool begins, std::string_view because);
-  /// Traces whether the node is a "member", or its "version", if that has changed.
+  /// Adds a node's membership state or version to the trace, if it has changed. `kind` is "member" or "version".
   void trace_state(run::Node node, std::string_view kind, const std::string& value);
 
-  /// Gives the result its events, losses and trace.
+  /// Stores the lines for the user in `result.events`, the annotations in `result.losses`, and the trace events in the result's trace.
   void hand_over(ClientRunResult& result);
 
  private:
@@ -73,7 +76,7 @@ class RunEvents {
   std::vector<std::string> lines_;
   std::vector<Annotation> annotations_;
   TracedEvents traced_;
-  std::map<run::Node, std::string> claims_;  ///< the lines by which nodes took the lead
+  std::map<run::Node, std::string> claims_;  ///< the log line by which each node announced its leadership
   std::map<std::pair<run::Node, std::string_view>, std::string> states_;
 };
 

@@ -10,22 +10,23 @@
 
 namespace clio {
 
-/// Where the servers of a run keep their data (by the names of the nodes) and Clio keeps their logs ("logs").
+/// The directory of a run. It contains one data directory for each node, named after the node, and the directory "logs" for the servers'
+/// logs.
 class RunFolder {
  public:
-  /// The folder in it to which the Antithesis SDK writes.
+  /// The subdirectory to which the Antithesis SDK writes.
   static constexpr const char* kAssertions = ".clio-assertions";
 
-  /// Makes these folders, empty. What an earlier run of Clio made in `given` is deleted; nothing else is. Without `given` the folder is
-  /// temporary. Throws std::runtime_error if something is in the way, or if another run uses the folder.
+  /// Creates empty subdirectories in `given`, or in a temporary directory if `given` is empty. Deletes only files that an earlier Clio run
+  /// left there. Throws std::runtime_error if any other file is in the way, or if another run is using the directory.
   RunFolder(const std::string& given, const std::vector<std::string>& data_folders);
   ~RunFolder();
   RunFolder(const RunFolder&) = delete;
   RunFolder& operator=(const RunFolder&) = delete;
 
-  /// Absolute.
+  /// Returns the absolute path.
   [[nodiscard]] const std::filesystem::path& path() const { return path_; }
-  /// Moves the logs out of a temporary folder. Returns where they stay.
+  /// Moves the logs out of the directory if it is temporary. Returns their final location.
   [[nodiscard]] std::string keep_logs();
 
  private:

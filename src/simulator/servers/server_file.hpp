@@ -11,23 +11,24 @@
 // Reads server files (docs/formats/server-file.md).
 namespace clio {
 
-/// What must be known of a server file before a run is drawn.
+/// The parts of a server file that are needed before a run is generated.
 struct ServerFileOutline {
-  std::vector<std::string> faults = {};               ///< the names of its own
-  run::Roles roles = {};                              ///< each with its first count
-  std::vector<std::vector<std::size_t>> counts = {};  ///< for each role, those of which a seed takes one
-  bool has_checks = false;                            ///< finally, fail_on or a rule over logs
+  std::vector<std::string> faults = {};               ///< the names of its user-defined faults
+  run::Roles roles = {};                              ///< the roles; the size of each is the first entry of its list in `counts`
+  std::vector<std::vector<std::size_t>> counts = {};  ///< for each role, the possible numbers of nodes; the seed chooses one
+  bool has_checks = false;                            ///< true if the file has `finally`, `fail_on` or a log rule
 };
-/// `choose` may fix counts, as in "volume.nodes=4". The error names the file and the member.
+/// Reads the outline. `choose` may fix node counts, as in "volume.nodes=4". The error names the file and the field.
 [[nodiscard]] Result<ServerFileOutline, std::string> outline_of_file(const std::string& path, const std::vector<std::string>& choose = {});
 
-/// `roles` are those of the outline, with the counts of this run; then there are `nodes` in all. The error is as above.
+/// Reads the whole file. `roles` are the outline's roles with this run's node counts, which sum to `nodes`. The error names the file and
+/// the field.
 [[nodiscard]] Result<Launch, std::string> launch_of_file(const std::string& path, std::size_t nodes, const run::Roles& roles = {});
-/// The same for the members of a file. Throws WrongMember.
+/// Like launch_of_file(), for a file that is already parsed. Throws WrongMember.
 [[nodiscard]] Launch launch_in(Members& file, std::size_t nodes, const run::Roles& roles = {});
-/// The members `first_id`, `start_in_order` and `own_directory` of a server file or a subject. Throws WrongMember.
+/// Reads the fields `first_id`, `start_in_order` and `own_directory` of a server file, or of a subject in a gate file. Throws WrongMember.
 [[nodiscard]] StartOptions start_options_in(Members& members);
-/// The member `finally` of a server file or a subject. Throws WrongMember.
+/// Reads the field `finally` of a server file, or of a subject in a gate file. Throws WrongMember.
 [[nodiscard]] Launch::Texts final_checks_in(Members& members);
 
 }  // namespace clio

@@ -14,58 +14,60 @@
 
 namespace clio {
 
-/// One of a node's commands. Its placeholders are filled in at each start.
+/// One of a node's commands. Its placeholders are filled in each time the process starts.
 struct ServerProcess {
   std::string name, title, command;
-  std::string first_start = {};  ///< empty once it is used
+  std::string first_start = {};  ///< replaces `command` at the first start, and is then cleared
   std::string join_command = {};
   ServerLog log;
   bool is_setup = false, fenced = false;
-  std::unique_ptr<Runtime::Program> program = {};  ///< null while it does not run
+  std::unique_ptr<Runtime::Program> program = {};  ///< null while the process is not running
 };
 
-/// A node of a run, or what runs beside the nodes.
+/// A node of a run, or the group of auxiliary processes outside the nodes.
 struct ServerNode {
   std::size_t number = 0;
   std::string name;
   std::filesystem::path folder;
   Launch::Texts environment, files;
-  std::function<std::string(const std::string& text)> fill;  ///< puts in the placeholders' present values
+  std::function<std::string(const std::string& text)> fill;  ///< replaces placeholders with their current values
   std::deque<ServerProcess> processes;                       ///< the set-up command comes first, if there is one
-  int down = 0, paused = 0;                                  ///< how many faults say so
-  bool set_up = false;                                       ///< false while its folder is new
-  bool runs_in_folder = false;                               ///< as StartOptions::own_directory
+  int down = 0, paused = 0;                                  ///< the number of active faults that keep the node down, or paused
+  bool set_up = false;                                       ///< false until its directory has been set up
+  bool runs_in_folder = false;                               ///< as in StartOptions::own_directory
   bool traced_as_running = true;
-  bool has_left = false;              ///< it has exited while it was out, and stays down until it is added
-  std::optional<run::Time> stopping;  ///< since when its processes are asked to end
-  const run::Fault* aimed = nullptr;  ///< a crash that waits for a sync
-  const run::Fault* stall = nullptr;  ///< which waits for a sync
+  bool has_left = false;              ///< true if the node exited while it was not a cluster member; it stays down until it is added again
+  std::optional<run::Time> stopping;  ///< when its processes were sent SIGTERM
+  const run::Fault* aimed = nullptr;  ///< a crash fault that is waiting for the node to sync its disk
+  const run::Fault* stall = nullptr;  ///< a stall fault that will slow down the node's next disk sync
 
   [[nodiscard]] bool runs_any() const;
-  /// What starts the process now. `has_returned`: the node has been emptied to be added.
+  /// Returns the command that starts the process now. `has_returned` means that the node's data was erased so that the node could join the
+  /// cluster again.
   [[nodiscard]] Runtime::Command next_start(ServerProcess& process, bool has_returned) const;
-  /// Empties its folder, and writes its files there. Says why that has failed.
+  /// Empties the node's directory, and writes `files` into it. Returns an error if that fails.
   [[nodiscard]] std::optional<std::string> renew_folder() const;
-  /// `why` goes into the logs.
+  /// Kills all processes of the node, and writes `why` to their logs.
   void kill(const std::string& why);
 };
 
 [[nodiscard]] bool all_run(const std::deque<ServerNode>& nodes);
-/// Whether any keeps a file in its folder, other than those that Clio has put there.
+/// True if any node has a file in its directory, other than those that Clio put there.
 [[nodiscard]] bool have_data(const std::deque<ServerNode>& nodes);
-/// "/tmp/log of n0": the largest file there of a node that keeps more in its own /tmp than in its folder. Empty if there is none.
+/// Finds a node that stores more data in its /tmp than in its data directory. Returns that node's largest file in /tmp, such as "/tmp/log
+/// of n0", or an empty string if there is no such node.
 [[nodiscard]] std::string data_in_tmp(const std::deque<ServerNode>& nodes, tracer::Machines& machines);
-/// Warns of a file that a node has written outside its folder, because all nodes and runs share that file.
+/// Warns about a file that a node has written outside its directory, because such a file is shared by all nodes and all runs.
 [[nodiscard]] std::optional<Warning> data_outside(const std::deque<ServerNode>& nodes, tracer::Machines& machines);
-/// As Runtime::Program::remark_on_refusals(), for all that run.
+/// Calls Runtime::Program::remark_on_refusals() for all running processes.
 void remark_on_refusals(std::deque<ServerNode>& nodes);
-/// "server of n1 keeps ending", with its last lines. Nothing if all run.
+/// Describes a process that is not running, with its last output lines. Returns `nullopt` if all processes are running.
 [[nodiscard]] std::optional<std::string> missing_process(const std::deque<ServerNode>& nodes);
-/// A line for each process that has logged an error, each after a line break. An error is cut to `length_max`.
+/// Returns the last logged error of each process, each preceded by a line break and truncated to `length_max`.
 [[nodiscard]] std::string last_errors(const std::deque<ServerNode>& nodes, std::size_t length_max);
 
-/// The nodes of a launch, none of which runs yet. `logged` gets what their logs keep, with the process's name if a node has several.
-/// They borrow the first three arguments. Throws std::runtime_error for a wrong placeholder.
+/// Creates the nodes of a launch without starting them. `logged` receives their log lines, prefixed by the process name if a node has
+/// several processes. The nodes borrow the first three arguments. Throws std::runtime_error for an invalid placeholder.
 [[nodiscard]] std::deque<ServerNode> nodes_of_launch(const Launch& launch, const run::Changes& changes, Runtime& runtime,
                                                      const std::filesystem::path& folder,
                                                      const std::function<void(run::Node, const std::string& line)>& logged);

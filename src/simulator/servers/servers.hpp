@@ -15,38 +15,40 @@ class Runtime;
 struct ClientRunHooks;
 struct ClientRunResult;
 
-/// The servers of a run: it starts them as the launch says, breaks them as the schedule says, and keeps their logs. Everything happens
-/// while somebody runs the runtime. No process outlives this object.
+/// Starts the servers of a run as the launch describes, injects the scheduled faults, and stores the servers' logs. This class does its
+/// work only while the runtime's event loop is running. No server process outlives this object.
 class Servers {
  public:
-  /// Borrows its arguments. `folder` is the real path of the runtime's folder, made by RunFolder. Of `config` the nodes, faults,
-  /// schedule, seed, duration, liveness and trace count. Throws std::runtime_error for a wrong placeholder.
+  /// Borrows its arguments. `folder` is the real path of the runtime's directory, which RunFolder creates. Of `config`, only the fields
+  /// `nodes`, `faults`, `schedule`, `seed`, `duration`, `liveness` and `trace` are used. Throws std::runtime_error for an invalid
+  /// placeholder.
   [[nodiscard]] static std::unique_ptr<Servers> make(Runtime& runtime, const Launch& launch, const std::filesystem::path& folder,
                                                      const run::Scenario& config);
   virtual ~Servers();
 
-  /// Starts them and runs the runtime until they are ready. Otherwise it says why not, with the end of their output and advice.
+  /// Starts the servers and runs the runtime until they are ready. On failure, returns the reason, their last output lines and advice.
   [[nodiscard]] virtual std::optional<std::string> start() = 0;
   [[nodiscard]] virtual std::string client_command(std::size_t session) = 0;
-  /// The history begins now, and with it the schedule.
+  /// Call this when the history begins. Starts injecting the scheduled faults.
   virtual void begin() = 0;
-  /// Takes the scenario's schedule, which may have changed in what is still to come.
+  /// Reloads the scenario's fault schedule. Precondition: only the future part of the schedule has changed.
   virtual void reschedule() = 0;
-  /// Fills in the hooks that rounds need. They borrow this object.
+  /// Sets the fields of `hooks` that are needed if the run is divided into rounds (docs/swarm.md). The hooks borrow this object.
   virtual void connect_rounds(ClientRunHooks& hooks) = 0;
-  /// As ClientRunHooks::cut_minority. The cut lasts until healed() is asked.
+  /// Ends the faults and disconnects a minority of the nodes; see ClientRunHooks::cut_minority. The partition lasts until healed() is
+  /// called.
   [[nodiscard]] virtual std::optional<run::NodeSet> cut_minority() = 0;
-  /// Ends all faults when it is first asked. True once all servers take part again, or do not within `liveness`.
+  /// The first call heals all faults. Returns true once all servers are ready again, or once the timeout Scenario::liveness has expired.
   [[nodiscard]] virtual bool healed() = 0;
-  /// Whether all servers take part again. Call it once healed() is true.
+  /// True if all servers are ready again. Call this only after healed() has returned true.
   [[nodiscard]] virtual bool recovered() const = 0;
-  /// Whether a server has ended by itself, or broken an assertion.
+  /// True if a server has exited unexpectedly, or an assertion has failed.
   [[nodiscard]] virtual bool has_failed() const = 0;
-  /// Whether a server keeps ending, so that the rest of the run would show nothing new.
+  /// True if a server keeps exiting, so that the rest of the run would show nothing new.
   [[nodiscard]] virtual bool has_failed_for_good() const = 0;
-  /// As ClientRunHooks::pause.
+  /// From now on, exactly these nodes are paused. Implements ClientRunHooks::pause.
   virtual void keep_paused(run::NodeSet nodes) = 0;
-  /// Ends the servers. Adds their events, faults, exits and trace to the result, and whether they recovered.
+  /// Stops the servers. Stores their events, faults, exits and trace in `result`, and records whether they recovered.
   virtual void finish(ClientRunResult& result) = 0;
 };
 

@@ -11,41 +11,42 @@
 
 namespace clio {
 
-/// How a run of servers is made.
+/// The options for a run of servers.
 struct SystemRun {
   ServersToRun servers;
-  // The rest is about servers that are started for the run.
+  // The other options apply only to servers that Clio starts.
   RuntimeKind runtime = RuntimeKind::tcp;
-  std::string folder = {};                ///< for their data ("n0", ...) and logs ("logs"); empty: a temporary one
-  bool stops_at_exit = false;             ///< the run ends when a server has ended by itself, or broken an assertion
-  bool skips_checks = false;              ///< those of `finally`
-  std::vector<std::string> fail_on = {};  ///< beside those of the server file
-  LogRules rules = {};                    ///< as well; none is wrong
-  Capture* capture = nullptr;             ///< gets the packets of a simulated run; borrowed
-  /// As ClientRunHooks::at_moment, in the simulator.
+  std::string folder = {};                ///< the directory for data ("n0", ...) and logs ("logs"); if empty, a temporary directory
+  bool stops_at_exit = false;             ///< if true, the run ends at the first unexpected exit or failed assertion
+  bool skips_checks = false;              ///< if true, the `finally` checks are skipped
+  std::vector<std::string> fail_on = {};  ///< in addition to those of the server file
+  LogRules rules = {};                    ///< in addition to those of the server file; must be valid
+  Capture* capture = nullptr;             ///< receives the packets of a simulated run; borrowed
+  /// Like ClientRunHooks::at_moment: called just before the history begins, and then at each time that it returns. Used only in the
+  /// simulator.
   std::function<std::optional<run::Time>(tracer::Snapshots&, std::optional<run::Time> now)> at_moment = {};
 };
 
-/// The value of PATH with these folders in front. The error names one that cannot be there.
+/// Returns the value of PATH with these directories prepended. The error names a directory that cannot be added.
 [[nodiscard]] Result<std::string, std::string> path_with(const std::vector<std::string>& folders);
 
-/// What is wrong with the user's server file or commands, as far as that shows without a run.
+/// Checks the user's server file and commands without running them. Returns an error message if they contain a mistake.
 [[nodiscard]] std::optional<std::string> mistake_in(const ServersToRun& servers, const run::Scenario& config);
 
-/// What a command has printed while the servers ran.
+/// The result of run_client_once().
 struct CommandBesideServers {
   std::string output;
-  std::vector<Warning> remarks;  ///< of the simulator, and on servers that have exited
-  std::string logs;              ///< the folder of the servers' logs, if they were kept
+  std::vector<Warning> remarks;  ///< warnings from the simulator, and about servers that exited
+  std::string logs;              ///< the directory of the servers' logs, if they were kept
 };
 
-/// Starts the user's servers without faults, and runs the client's command once with further arguments. The logs are kept unless that
-/// succeeds. The error says why the servers could not be started, or why the run has stopped.
+/// Starts the user's servers without faults, and runs the client command once with additional arguments. The logs are kept unless the
+/// command succeeds. The error says why the servers could not be started, or why the run stopped.
 [[nodiscard]] Result<CommandBesideServers, std::string> run_client_once(const run::Scenario& config, const SystemRun& run,
                                                                         const std::string& arguments);
 
-/// run_clients() with the system's own client. Servers that it started are gone when this returns. The error also says why these could not
-/// be started.
+/// Runs the scenario against `run.servers`, by calling run_clients() with their client. Any servers that this function starts are stopped
+/// before it returns. The error is that of run_clients(), or says why the servers could not be started.
 [[nodiscard]] Result<ClientRunResult, std::string> run_system(const run::Scenario& config, const SystemRun& run, ClientRunHooks hooks);
 
 }  // namespace clio

@@ -11,20 +11,20 @@
 
 namespace clio {
 
-/// Keeps what the servers of a run do: the events of its trace, and a sample of their logs.
+/// Stores the trace events of a run's servers, and a sample of their log lines.
 class TracedEvents {
  public:
-  /// Events come in the order of their times, but a log line may come a little late.
+  /// Adds an event. Events must be added in order of time, except that log lines may be slightly out of order.
   void add(run::TraceEvent event);
-  /// Takes every line, whether the run is traced or not.
+  /// Offers a log line for the sample. Call this for every log line, whether or not the run is traced.
   void sample(run::Node node, const std::string& line);
-  /// Merges the events with those that the result has.
+  /// Merges the events into the result's trace.
   void hand_over(ClientRunResult& result);
 
  private:
   std::vector<run::TraceEvent> events_;
   std::size_t message_bytes_ = 0;
-  std::map<std::uint64_t, std::string> samples_;  ///< by pattern
+  std::map<std::uint64_t, std::string> samples_;  ///< the first log line of each pattern, by pattern_hash()
   NumberedLines numbered_;
 };
 

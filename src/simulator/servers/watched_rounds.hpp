@@ -15,37 +15,40 @@
 
 namespace clio {
 
-/// Watches the servers of a run in rounds. It keeps the account of each round, and tells the adversary what happens if there is one. A
-/// scenario with rounds in its schedule has none.
+/// Observes the servers in a run that is divided into rounds, in each of which only some nodes can communicate (docs/swarm.md). Records
+/// what happens in each round, and forwards events to the adversary (run::Rounds), which plans the rounds during the run. There is no
+/// adversary if the scenario's schedule already lists the rounds.
 class WatchedRounds {
  public:
-  /// The runtime and the scenario are borrowed. `leader` is a valid pattern for LinePatterns; empty: the usual words;
-  /// "none": only the traffic counts.
+  /// Borrows the runtime and the scenario. `leader` is a valid LinePatterns pattern for the log line that announces a new leader. If
+  /// `leader` is empty, common phrases are recognised. If it is "none", the leader is inferred from the traffic alone.
   WatchedRounds(Runtime& runtime, const run::Scenario& config, std::string leader);
 
-  /// The history begins now. `sessions` may be null; they, the runner and the changes are borrowed.
+  /// Call this when the history begins. Borrows `runner`, `changes` and `sessions`. `sessions` may be null.
   void begin(run::FaultRunner& runner, const run::Changes& changes, run::RoundFaults::Due due, CallsOnDemand* sessions);
 
-  // Call these from the start of the servers on.
-  /// The texts are as ServerLog::Watcher gets them. Returns whether the line says that the node has become the leader.
+  // Call these as soon as the servers have started, even before begin().
+  /// Returns true if the log line says that the node has become the leader. See ServerLog::Watcher for the arguments.
   bool logged(run::Node node, const std::string& written, const std::string& shown);
   void syncs(run::Node node, run::Time takes);
-  /// The arrival's time is that of the history.
+  /// Reports a delivered packet. Its arrival time is measured from the start of the history.
   void taken(const run::Arrival& arrival);
   void call_ended(const EndedCall& ended);
   void change_ended(run::Node node);
-  /// Returns the number of the round that begins, or 0.
+  /// Reports that a fault begins or ends. If the fault begins a round, returns the round's number; otherwise returns 0.
   std::size_t announce(const run::Fault& fault, bool begins);
 
-  /// The last node whose log has said that it leads.
+  /// Returns the last node that logged that it is the leader.
   [[nodiscard]] run::Node said_leader() const { return said_leader_; }
-  /// The last of these nodes that has said so. If none has, the one with the most recent traffic, because a leader talks to all.
+  /// Returns the node in `nodes` that most recently logged that it is the leader. If none did, returns the node with the most recent
+  /// traffic, because a leader communicates with all other nodes.
   [[nodiscard]] run::Node likely_leader(run::NodeSet nodes) const;
-  /// As ClientRunHooks::had_round.
+  /// True if a round was in progress at any time after `since`, on the runtime's clock. Implements ClientRunHooks::had_round.
   [[nodiscard]] bool had_round(run::Time since) const { return under_way_ > 0 || last_end_ > since; }
-  /// Adds the accounts to the result, and corrects its count of rounds. The result has its faults.
+  /// Adds the records of the rounds to the result, and corrects the number of rounds in the result's coverage. Precondition: the result's
+  /// faults are set.
   void finish(ClientRunResult& result);
-  /// After finish(): whether the accounts stand for the fault, so that it needs no line of its own.
+  /// True if the descriptions of the rounds already mention the fault, so that it need not be listed separately. Call this after finish().
   [[nodiscard]] bool tells_of(const run::Fault& fault) const;
 
  private:
@@ -65,12 +68,12 @@ class WatchedRounds {
   run::IdleTraffic traffic_;
   run::FollowedNode followed_;
   run::Node said_leader_ = run::kNobody;
-  std::vector<run::Node> claimants_;  ///< each node that has said so, the latest first
-  std::deque<run::Node> talkers_;     ///< both ends of the latest packets
-  run::Coverage heard_;               ///< only its leader_lines
+  std::vector<run::Node> claimants_;  ///< the nodes that logged that they are the leader, the latest first
+  std::deque<run::Node> talkers_;     ///< the senders and receivers of the most recent packets
+  run::Coverage heard_;               ///< only its leader_lines are used
   run::Observed observed_;
   bool had_fault_ = false;
-  std::map<std::pair<run::Node, run::Node>, run::Time> last_data_;  ///< between two nodes of one role, before the first fault
+  std::map<std::pair<run::Node, run::Node>, run::Time> last_data_;  ///< for each pair of peers, its last packet before the first fault
   std::vector<run::RoundAccount> accounts_;
   std::size_t under_way_ = 0;
   run::Time last_end_ = 0;  ///< on the runtime's clock

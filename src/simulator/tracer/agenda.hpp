@@ -13,7 +13,7 @@ namespace clio::tracer {
 
 inline constexpr Nanos kNever = std::numeric_limits<Nanos>::max();
 
-/// Virtual time, and what is due when. Hosts read it through their own clocks (host.hpp).
+/// The simulator's event queue, which also keeps the virtual time. Programs see this time only through their host's clocks (host.hpp).
 class Agenda {
  public:
   using Key = std::pair<Nanos, std::uint64_t>;
@@ -22,13 +22,13 @@ class Agenda {
   void advance(Nanos by) { now_ += by; }
   Key at(Nanos when, std::function<void()> then) { return due_.emplace(Key{std::max(when, now_), ++made_}, std::move(then)).first->first; }
   void at_rank(Nanos when, std::uint32_t rank, std::function<void()> then) { due_[{when, rank}] = std::move(then); }
-  void cancel(const Key& key) { const auto entry = due_.extract(key); }  // its destructor may use the agenda
+  void cancel(const Key& key) { const auto entry = due_.extract(key); }  // the entry's destructor may use this queue
   void clear() {
     while (!due_.empty()) cancel(due_.begin()->first);
   }
 
   [[nodiscard]] Nanos next() const { return due_.empty() ? kNever : due_.begin()->first.first; }
-  /// Precondition: something is due at some time.
+  /// Precondition: at least one callback is scheduled.
   void run_next() {
     const auto entry = due_.extract(due_.begin());
     now_ = std::max(now_, entry.key().first);
@@ -37,11 +37,13 @@ class Agenda {
 
  private:
   Nanos now_ = 0;
-  std::uint64_t made_ = std::numeric_limits<std::uint32_t>::max();  ///< above all ranks
+  /// The last sequence number that at() used; it starts above all ranks, so that callbacks from at_rank() run before others that are due at
+  /// the same time.
+  std::uint64_t made_ = std::numeric_limits<std::uint32_t>::max();
   std::map<Key, std::function<void()>> due_;
 };
 
-/// At most one entry of the agenda, which goes with this object.
+/// Schedules at most one callback on the event queue, and cancels the callback when the timer is destroyed.
 class Timer {
  public:
   explicit Timer(Agenda& agenda) : agenda_(agenda) {}
@@ -49,7 +51,7 @@ class Timer {
   Timer(const Timer&) = delete;
   Timer& operator=(const Timer&) = delete;
 
-  /// Replaces what was set before. kNever only cancels.
+  /// Cancels the previous callback and, unless `when` is kNever, schedules `then`.
   void set(Nanos when, std::function<void()> then) {
     cancel();
     if (when != kNever) key_ = agenda_.at(when, std::move(then));

@@ -20,43 +20,44 @@ class Kernel;
 struct Process;
 struct Thread;
 
-using Address = std::uint64_t;  ///< in a program's memory
+using Address = std::uint64_t;  ///< an address in a simulated program's memory
 
-/// What a handler does with a system call.
+/// What the simulator's handler for a system call has decided: to return `value`, to pass the call to the real kernel, or to wait.
 struct Outcome {
   enum class Kind : std::uint8_t { answered, passed, waits };
   Kind kind = Kind::answered;
   long value = 0;
 };
-/// The call returns this; a negative errno is a failure.
+/// Makes the system call return `value`. A negative errno means failure.
 [[nodiscard]] inline Outcome answer(long value) { return {Outcome::Kind::answered, value}; }
 [[nodiscard]] inline Outcome fail(int error) { return answer(-error); }
-/// The real kernel makes the call. Only for what can neither block nor differ between runs.
+/// Lets the real kernel execute the call. Use it only for calls that cannot block and that behave the same in every run.
 [[nodiscard]] inline Outcome pass() { return {Outcome::Kind::passed, 0}; }
 
-/// Thrown by a handler, or by Call where the program's pointer is bad: the call fails with this errno.
+/// Makes the system call fail with this errno. Thrown by handlers, and by Call if the program passed a bad pointer.
 struct Failure {
   int error;
 };
 
-/// A system call at which a thread stands. A handler that cannot answer yet says what to watch and returns wait(). It is run again from
-/// its beginning, with the same Call, whenever something that it watched has changed or its deadline has come.
+/// The system call at which a thread is stopped. To block the call, a handler calls watch() and returns wait(). The handler is then run
+/// again from the start, with the same Call, whenever a watched object changes or the deadline is reached.
 class Call {
  public:
-  /// What a signal with a handler does to a waiting call.
+  /// What happens to a waiting call when a signal arrives for which the program has a signal handler.
   enum class Signals : std::uint8_t {
     interrupt,  ///< EINTR
-    restart,    ///< EINTR, unless the handler has SA_RESTART
-    stay        ///< nothing until the call is over
+    restart,    ///< the call fails with EINTR, or restarts if the signal handler has SA_RESTART
+    stay        ///< no effect until the call has finished
   };
 
   Call(Kernel& kernel, Thread& thread);
 
   [[nodiscard]] long number() const { return number_; }
   [[nodiscard]] std::uint64_t argument(std::size_t index) const { return arguments_[index]; }
-  /// An argument of type int: the upper half of its register means nothing.
+  /// Returns an argument of type int, ignoring the upper half of its register.
   [[nodiscard]] int integer(std::size_t index) const { return static_cast<int>(arguments_[index]); }
-  /// Equal for two calls with the same path, or else the same descriptor. Call it after the handler.
+  /// Returns a value that identifies the call's path argument or, if the call has no path, its descriptor argument. Valid only after the
+  /// handler has run.
   [[nodiscard]] std::size_t target() const;
   [[nodiscard]] Kernel& kernel() const { return kernel_; }
   [[nodiscard]] Thread& thread() const { return thread_; }
@@ -68,8 +69,8 @@ class Call {
   // The program's memory. A bad address throws Failure{EFAULT}.
   [[nodiscard]] std::string bytes(Address from, std::size_t count) const;
   void copy(Address from, void* into, std::size_t count) const;
-  /// From now on, a small read fetches its whole page, and further reads use that copy. Writes discard it, and so does a wait during which
-  /// another thread can run. Only for handlers that do not call execute().
+  /// Enables caching of the program's memory: a small read fetches its whole page, and later reads use that copy. The copy is discarded by
+  /// a write, and by a wait during which another thread can run. Do not use this in handlers that call execute().
   void cache_reads() { caches_reads_ = true; }
   void put_bytes(Address to, std::string_view bytes) const;
   template <class T>
@@ -78,68 +79,72 @@ class Call {
     copy(from, &value, sizeof value);
     return value;
   }
-  /// Does nothing if `to` is null. Padding is copied too, so clear it.
+  /// Copies `value` to the program's memory, unless `to` is null. Padding bytes are copied too, so the caller must zero them.
   template <class T>
   void put(Address to, const T& value) const {
     if (to != 0) put_bytes(to, {reinterpret_cast<const char*>(&value), sizeof value});
   }
-  /// A C string of at most PATH_MAX bytes.
+  /// Reads a C string of at most PATH_MAX bytes.
   [[nodiscard]] std::string text(Address from) const;
-  /// An array of iovec in the program's memory.
+  /// Reads an array of iovec from the program's memory.
   [[nodiscard]] Buffers buffers(Address array, std::size_t count) const;
-  /// At most `most` bytes of the buffers, after their first `skip`.
+  /// Reads at most `most` bytes from the buffers, skipping their first `skip` bytes.
   [[nodiscard]] std::string gather(const Buffers& from, std::size_t skip, std::size_t most) const;
-  /// Fills the buffers after their first `skip` bytes. Returns how much fitted.
+  /// Fills the buffers, skipping their first `skip` bytes. Returns the number of bytes copied.
   std::size_t scatter(const Buffers& into, std::size_t skip, std::string_view bytes) const;
 
   // Descriptors.
   [[nodiscard]] Descriptors& descriptors() const;
-  /// Null if the descriptor is the kernel's, or is not open.
+  /// Returns the descriptor's open file description. Returns null if the descriptor is not open, or if the simulator does not track it.
   [[nodiscard]] std::shared_ptr<Description> description(int descriptor) const;
-  /// The same for the first argument. A waiting call keeps it, even if another thread closes the descriptor.
+  /// Like description(), for the first argument. A waiting call keeps using the same description, even if another thread closes the
+  /// descriptor.
   [[nodiscard]] const std::shared_ptr<Description>& file();
   /// Gives the program a new descriptor, and returns its number. Throws Failure{EMFILE}.
   int install(std::shared_ptr<Description> description, bool close_on_exec);
-  /// A path at which the tracer finds what a real descriptor, or AT_FDCWD, stands for.
+  /// Returns a path through which the tracer can reach the file behind one of the program's real descriptors. `descriptor` may also be
+  /// AT_FDCWD.
   [[nodiscard]] std::string path_of(int descriptor) const;
 
-  // The real kernel. Each returns the result or a negative errno. Do not return pass() afterwards.
-  /// Makes the call as it was asked.
+  // Calls into the real kernel. Each returns the result or a negative errno. A handler that has used one of them must not return pass().
+  /// Executes the call with its original arguments.
   long execute();
-  /// Makes any call in the program, any number of times. The program's registers stay as they are.
+  /// Executes any system call in the program, and may be used repeatedly. The program's registers are preserved.
   long execute(long number, const std::array<std::uint64_t, 6>& arguments);
   [[nodiscard]] const std::array<std::uint64_t, 6>& arguments() const { return arguments_; }
-  /// Copies bytes and a closing zero into the program for execute(). They last until the handler returns; all together may have 16 KiB.
+  /// Copies `bytes` and a terminating zero into the program's memory, for use as an argument of execute(). The returned address is valid
+  /// until the handler returns. A handler may copy at most 16 KiB in total.
   [[nodiscard]] Address scratch(std::string_view bytes);
 
   // Waiting.
-  /// Sets the deadline, on the host's clocks, unless an earlier run of the handler has set it. Says whether it has come.
-  /// kNever waits for ever.
+  /// Sets the call's deadline to `duration` from now on the host's clocks, unless an earlier run of the handler has already set a deadline.
+  /// Returns true if the deadline has been reached. A duration of kNever means no timeout.
   [[nodiscard]] bool times_out_after(Nanos duration);
-  /// The same for a reading of a clock. It follows the wall clock when that jumps.
+  /// Like times_out_after(), for an absolute time on `clock`. The deadline follows jumps of the wall clock.
   [[nodiscard]] bool times_out_at(clockid_t clock, Nanos reading);
-  /// What remains until the deadline.
+  /// Returns the time remaining until the deadline.
   [[nodiscard]] Nanos time_left() const;
   void watch(WaitList& list);
-  /// The signal mask while the call waits, as ppoll(2) takes it: a pointer, which may be null.
+  /// Sets the signal mask that applies while the call waits. As in ppoll(2), `mask` is a pointer and may be null.
   void wait_with_mask(Address mask) { mask_ = mask; }
   [[nodiscard]] Outcome wait(Signals signals);
-  /// Whether the handler has waited for this call before.
+  /// True if the handler has already waited during this call.
   [[nodiscard]] bool has_waited() const { return has_waited_; }
-  /// What a call has transferred before it had to wait. If that is not 0, a signal makes the call return it.
+  /// How much the call transferred before it had to wait. If it is not 0, an interrupting signal makes the call return this value.
   std::size_t progress = 0;
-  /// Run before a signal makes the call fail with EINTR.
+  /// Called before a signal makes the call fail with EINTR.
   std::function<void()> interrupted;
 
   /// Sends a signal to the calling thread.
   void raise(int signal) const;
-  /// Tells the user once: "uses io_uring, which the simulator does not have". The program's name is put before it.
+  /// Warns the user once. `what` follows the program's name, as in "uses io_uring, which the simulator does not support".
   void remark(const std::string& what) const;
-  /// remark() and fail().
+  /// Calls remark() and returns fail(error).
   [[nodiscard]] Outcome refuse(int error, const std::string& what) const;
-  /// The same without a remark, for what libraries have a fallback for. The call is named only if the program fails.
+  /// Like refuse(), but without a warning. Use this for calls that libraries do not depend on. The rejected call is reported only if the
+  /// program fails.
   [[nodiscard]] Outcome refuse_silently(int error) const;
-  /// Whether one of these three was called.
+  /// True if remark(), refuse() or refuse_silently() was called.
   [[nodiscard]] bool is_unsupported() const { return is_unsupported_; }
 
  private:
@@ -154,9 +159,9 @@ class Call {
   std::array<std::uint64_t, 6> arguments_;
   std::optional<std::shared_ptr<Description>> file_;
   std::optional<Nanos> deadline_;
-  std::optional<long> real_result_;  ///< of a passed call, for the log
+  std::optional<long> real_result_;  ///< the real kernel's result after pass(), for the call log
   std::shared_ptr<Watcher> watcher_;
-  mutable std::string path_;  ///< what text() has read last
+  mutable std::string path_;  ///< the last string that text() read
   Address mask_ = 0;
   std::size_t scratch_used_ = 0;
   Signals signals_ = Signals::stay;
@@ -170,26 +175,26 @@ class Call {
 [[nodiscard]] Buffers single_buffer(Address address, std::size_t size);
 [[nodiscard]] std::size_t size_of(const Buffers& buffers);
 
-/// Who handles which system call. A call that is not here fails with ENOSYS, and the user is told its name.
+/// Maps system calls to their handlers. A call without an entry fails with ENOSYS, and a warning reports its name.
 class CallTable {
  public:
   using Handler = std::function<Outcome(Call&)>;
   struct Row {
     Handler handler;
-    bool untraced = false;  ///< the program does not even stop, unless the argument below has one of the bits
+    bool untraced = false;  ///< if true, the handler runs only when the argument with index `argument` has one of `bits` set
     unsigned argument = 0;
     std::uint64_t bits = 0;
   };
 
   void handle(std::initializer_list<long> numbers, const Handler& handler);
-  /// Handles the call only where an argument has one of these bits set; else it is untraced.
+  /// Handles the call only if the argument has one of these bits set. Otherwise the call is not traced.
   void handle_if(long number, unsigned argument, std::uint64_t bits, const Handler& handler);
-  /// Calls that can neither block nor differ between runs.
+  /// Lets these calls run untraced. They must not block, and must behave the same in every run.
   void leave_untraced(std::initializer_list<long> numbers);
-  /// Calls that fail with ENOSYS without a remark, because libraries then use older ones.
+  /// Makes these calls fail with ENOSYS without a warning, because libraries then fall back to older calls.
   void leave_out(std::initializer_list<long> numbers);
 
-  /// By number. Each number may be entered once.
+  /// Indexed by system call number. Each number may be registered only once.
   [[nodiscard]] const std::vector<Row>& rows() const { return rows_; }
 
  private:

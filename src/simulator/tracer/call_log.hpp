@@ -4,14 +4,14 @@
 
 #include "src/simulator/tracer/call.hpp"
 
-// The lines of Options::call_log.
+// Formats the lines of Options::call_log.
 namespace clio::tracer {
 
 /// `1200 server of n0 5000001 openat(AT_FDCWD, "/etc/hosts", 0x80000)`: the time, the program, the thread and the call.
 [[nodiscard]] std::string call_in_words(const Call& call);
-/// "3", "ENOENT", "waits" or "passed".
+/// Formats the outcome of a call as in "3", "ENOENT", "waits" or "passed".
 [[nodiscard]] std::string outcome_in_words(Outcome outcome);
-/// Whether the log has the real kernel's answer to such a call, in place of "passed".
+/// True if the log shows the real kernel's result for this system call instead of "passed".
 [[nodiscard]] bool shows_real_result(long number);
 
 }  // namespace clio::tracer

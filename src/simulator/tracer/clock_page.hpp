@@ -6,8 +6,8 @@
 
 namespace clio::tracer {
 
-/// The pages that the simulator adds to each program: code that stands in for the vDSO, the clocks that it reads, and scratch memory.
-/// Most system calls of a server would otherwise be reads of the clock.
+/// The memory pages that the simulator maps into each program, so that the program can read clocks without a system call. They contain code
+/// that replaces the vDSO, the clock values, and scratch memory. Without them, most system calls of a server would be clock reads.
 class ClockPage {
  public:
   static constexpr Address kCode = 0x70000000;
@@ -16,22 +16,23 @@ class ClockPage {
 
   explicit ClockPage(bool has_slow_reads);
 
-  /// Right after execve(2): leads the vDSO here, and replaces the kernel's random bytes on the stack.
+  /// Call this right after execve(2). Redirects the vDSO to these pages, and replaces the random bytes that the kernel put on the stack
+  /// (AT_RANDOM) with deterministic ones.
   static void prepare(Tracee& tracee, Host& host);
-  /// At a new program's first system call. Throws Error.
+  /// Maps the pages. Call this at a new program's first system call. Throws Error.
   void map(Tracee& tracee) const;
 
-  /// Where each program has a `syscall` instruction, once the pages are mapped.
+  /// Returns the address of a `syscall` instruction that exists in every program once the pages are mapped.
   [[nodiscard]] static Address system_call();
-  /// Adds code to the program that calls the function, but first yields if the thread has made thousands of such calls and no system call.
-  /// Returns its address, or the function's if there is no room. Precondition: the pages are mapped.
+  /// Adds a wrapper for `function` to the program. The wrapper yields if the thread has called wrapped functions thousands of times without
+  /// making a system call. Returns the wrapper's address, or `function` if there is no room. Precondition: the pages are mapped.
   [[nodiscard]] static Address yielding_stub(const Tracee& tracee, Address function);
-  /// Forks of the tracer get the clocks too.
+  /// Makes processes that the tracer forks inherit the mapping of the clock values.
   void share_with_forks() const;
 
-  /// Before a thread of the host runs.
+  /// Writes the host's current time to the clock page. Call this before a thread of the host runs.
   void show(const Host& host, Nanos now);
-  /// Afterwards: how far its reads have moved the host's clocks.
+  /// Returns the virtual time that the thread's clock reads have consumed since show(). Call this after the thread has run.
   [[nodiscard]] Nanos passed() const;
 
  private:

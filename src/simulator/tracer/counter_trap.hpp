@@ -6,11 +6,13 @@
 
 namespace clio::tracer {
 
-/// Programs may not read the time stamp counter. While a trap is set, the tracer may not either, nor any real clock. In a virtual machine
-/// a stop then costs a third less, because no switch between them has to change a control register. Sanitizers read the clock.
+/// An optimisation that forbids the tracer itself to read the time stamp counter (PR_SET_TSC). Simulated programs are never allowed to read
+/// the counter. If the tracer has the same setting, a context switch between the two does not change a control register, which makes a
+/// ptrace stop a third cheaper in a virtual machine. While this trap is enabled, the tracer must not read any real clock. Sanitizers read
+/// the clock, so the trap is disabled in sanitizer builds.
 class CounterTrap {
  public:
-  /// Sets the trap or lifts it, for as long as this lives. They nest only as one that lifts inside one that sets.
+  /// Enables or disables the trap for the lifetime of this object. The only valid nesting is CounterTrap(false) inside CounterTrap(true).
   explicit CounterTrap(bool sets) : sets_(sets) { set(sets_); }
   ~CounterTrap() { set(!sets_); }
   CounterTrap(const CounterTrap&) = delete;

@@ -17,19 +17,20 @@ namespace clio::tracer {
   return signal == SIGSEGV || signal == SIGBUS || signal == SIGFPE || signal == SIGILL || signal == SIGABRT || signal == SIGTRAP;
 }
 
-/// What to write to the standard error of a program whose real `thread` has stopped at a signal that is about to end it: a line that
-/// names the signal, and one for each of its first frames. Empty if the signal is no crash, or if libdw is missing.
+/// Returns a crash report to write to the program's standard error: one line that names the signal, and one for each of the innermost stack
+/// frames. `thread` is the real id of a thread that is stopped at the fatal signal. Returns "" if the signal does not indicate a crash, or
+/// if libdw is missing.
 [[nodiscard]] std::string crash_report(pid_t thread, int signal);
 
-/// As DeadlySignal::frames, from the instruction at `address` on, where a signal has interrupted the stopped thread. Nothing if the thread
-/// has since gone on from there, or if libdw is missing. `caller` is as in TakenSignal.
+/// Returns the stopped thread's stack for DeadlySignal::frames, starting at the instruction at `address`, which a signal interrupted.
+/// Returns nullopt if that address is no longer on the stack, or if libdw is missing. For `caller`, see TakenSignal.
 [[nodiscard]] std::optional<std::vector<SignalFrame>> frames_below(pid_t thread, std::uint64_t address, std::uint64_t caller);
 
-/// By file and offset. Looking one up in the debug information of a large program takes a tenth of a second.
+/// Caches source locations by file and offset. One lookup in the debug information of a large program takes a tenth of a second.
 using KnownPlaces = std::map<std::pair<std::string, std::uint64_t>, std::string>;
 
-/// Where the stopped thread stands, outside of the standard library: "store.cpp:98 (called from main.cpp:20)". Without debug information it
-/// has functions or offsets. It needs libdw.
+/// Returns the source location of the stopped thread, skipping stack frames in the standard library: "store.cpp:98 (called from
+/// main.cpp:20)". Without debug information it shows functions or offsets instead. Requires libdw.
 [[nodiscard]] std::string place_in_source(pid_t thread, KnownPlaces& known);
 
 }  // namespace clio::tracer

@@ -2,13 +2,14 @@
 
 #include "src/simulator/tracer/process.hpp"
 
-// Tells Command::signalled of deadly signals.
+// Reports fatal signals to Command::signalled.
 namespace clio::tracer {
 
-/// The stopped thread is about to take this signal, with or without a handler.
+/// Call this when the stopped thread is about to receive a potentially fatal signal, whether or not the program has a handler for it.
 void note_deadly_signal(Kernel& kernel, Thread& thread, int signal);
 
-/// The process is about to exit, or to die of `signal` if that is not 0. Tells of the first deadly signal that it has not survived.
+/// Reports the earliest signal that the process did not recover from, if any. Call this just before the process terminates. `signal` is the
+/// signal that is killing the process, or 0 if it exits normally.
 void tell_cause_of_death(Kernel& kernel, Process& process, int signal);
 
 }  // namespace clio::tracer

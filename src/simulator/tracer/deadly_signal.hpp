@@ -9,12 +9,13 @@ namespace clio::tracer {
 
 struct SignalFrame {
   std::string function, place;    ///< as in run::Frame
-  bool has_indexed_line = false;  ///< libdw has found the line by itself, mostly through .debug_aranges
+  bool has_indexed_line = false;  ///< true if libdw's standard lookup (usually through .debug_aranges) found the source line
 };
 
-/// A signal such as SIGSEGV or SIGABRT. It is told when it comes, and again with its stack if the process does not survive it.
+/// A potentially fatal signal, such as SIGSEGV or SIGABRT. The signal is reported when it arrives. If it kills the process, it is reported
+/// a second time, with a stack trace.
 struct DeadlySignal {
-  /// A process dies of one of its last so many signals. A handler may crash in turn.
+  /// The number of recent signals to keep as possible causes of death. One is not enough, because a signal handler may itself crash.
   static constexpr std::size_t kKeptMax = 4;
 
   std::uint64_t id = 0;  ///< unique within a program

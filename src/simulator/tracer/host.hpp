@@ -9,7 +9,7 @@
 
 namespace clio::tracer {
 
-/// A simulated machine: its clocks and its randomness. "Virtual time" is the agenda's; a host's clocks may run faster or slower.
+/// A simulated machine, with its own clocks and random numbers. Its clocks may run faster or slower than the global virtual time.
 struct Host {
   static constexpr Nanos kUptime = 1'000 * kSecond;       ///< the monotonic clock when a run begins
   static constexpr Nanos kClockTick = 10 * kMillisecond;  ///< the unit of times(2) and of times in /proc
@@ -17,24 +17,25 @@ struct Host {
 
   Host(HostId number, std::uint64_t seed);
 
-  /// What a clock of clock_gettime(2) shows at a virtual time. It has no clocks of CPU time.
+  /// Returns the value of a clock of clock_gettime(2) at virtual time `now`. CPU-time clocks are not supported.
   [[nodiscard]] Nanos reading(clockid_t clock, Nanos now) const;
-  /// The virtual time at which so much will have passed on this host's clocks; kNever from kLongest on.
+  /// Returns the virtual time at which `duration` will have passed on this host's clocks. Returns kNever if `duration` is kLongest or more.
   [[nodiscard]] Nanos after(Nanos duration, Nanos now) const;
   [[nodiscard]] std::string random_bytes(std::size_t count);
 
   HostId id;
-  std::mt19937_64 random;  ///< the standard fixes its numbers
+  std::mt19937_64 random;  ///< portable, because the C++ standard specifies this engine's output
   std::int64_t drift_ppm = 0;
-  Nanos wall_at_start = 0;  ///< Options::date, and how far this host's wall clock is ahead
+  Nanos wall_at_start = 0;  ///< Options::date plus the offset of this host's wall clock
   bool paused = false;
-  int ids_given = 0;  ///< to processes and threads
+  int ids_given = 0;  ///< the number of process and thread ids assigned so far
 };
 
-/// As sched_getaffinity(2) has it. Precondition: `count` is from 1 to 64.
+/// Returns the CPU mask for sched_getaffinity(2). Precondition: `count` is from 1 to 64.
 [[nodiscard]] inline std::uint64_t mask_of_cores(std::size_t count) { return ~std::uint64_t{0} >> (64 - count); }
 
-/// kNever for what lies decades ahead; negative where the kernel would say EINVAL.
+/// Converts a time to nanoseconds. Returns kNever if the time is decades in the future, and a negative number if the kernel would reject it
+/// with EINVAL.
 [[nodiscard]] Nanos nanos_of(const timespec& time);
 [[nodiscard]] Nanos nanos_of(const timeval& time);
 [[nodiscard]] timespec timespec_of(Nanos time);

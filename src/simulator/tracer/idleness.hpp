@@ -11,26 +11,28 @@ namespace clio::tracer {
 
 inline constexpr Nanos kLongestRest = kMillisecond;
 
-/// Whether such a call, if it succeeds, moves data or makes something.
+/// True if this system call, when it succeeds, transfers data or creates something.
 [[nodiscard]] bool is_work(long number);
-/// How long a thread rests after so many polls in a row.
+/// Returns how long a thread is suspended after it has polled `polls` times in a row without making progress.
 [[nodiscard]] Nanos rest_after_polls(std::int64_t polls);
 
-/// What a thread has done since it last waited or got something done. Computing takes no virtual time, and a system call a microsecond, so
-/// a thread that polls for ever would make a run crawl. It is made to rest, but so little that a loop with an end is not late.
+/// Detects a thread that busy-polls, by tracking what it has done since it last waited or made progress. Such a thread would slow a run
+/// down, because computation takes no virtual time and a system call takes only a microsecond. The thread is therefore suspended from time
+/// to time. The pauses are short, so a finite loop is hardly delayed.
 class Idleness {
  public:
-  /// Each returns how long the thread rests now; mostly not at all.
+  /// Each returns how long to suspend the thread now, which is usually 0.
   [[nodiscard]] Nanos after_call(long number, Outcome outcome);
   [[nodiscard]] Nanos after_reading_counter() { return add(1); }
-  /// It was found in a cycle of so many instructions.
+  /// Call this when the thread was found spinning in a loop of this many instructions.
   [[nodiscard]] Nanos after_spin(std::size_t instructions);
 
-  /// Of the cycle in which it stands; 0 if there is none.
+  /// Returns the number of instructions in the loop in which the thread is spinning, or 0.
   [[nodiscard]] std::size_t cycle() const { return cycle_; }
-  /// True now and then while it polls: time to look at its CPU time.
+  /// Returns true periodically while the thread polls. The caller should then check the thread's CPU time.
   [[nodiscard]] bool is_due_for_a_look() { return std::exchange(due_for_a_look_, false); }
-  /// Whether it has used `limit` of CPU time, while virtual time has hardly moved. `cpu` is all that it has ever used.
+  /// True if the thread has used `limit` of real CPU time while virtual time has barely advanced. `cpu` is the thread's total CPU time so
+  /// far.
   [[nodiscard]] bool has_used_up(std::chrono::milliseconds limit, std::chrono::milliseconds cpu, Nanos now);
 
  private:

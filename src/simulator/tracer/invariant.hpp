@@ -6,7 +6,7 @@
 
 namespace clio::tracer {
 
-/// An assertion that stays on in release builds. A broken one ends the run without a verdict, so no program is blamed for it.
+/// An assertion that is also checked in release builds. A failure ends the run without a verdict, so the tested program is not blamed.
 inline void invariant(bool holds, const char* rule) {
   if (!holds) throw Error(std::string("internal error of the simulator, which expects that ") + rule);
 }

@@ -17,7 +17,7 @@
 
 namespace clio::tracer {
 
-/// The simulator: it owns the parts, and keeps the programs of its caller.
+/// Implements Simulator. It owns the simulator's components and the programs that the caller has started.
 class Kernel final : public Simulator {
  public:
   explicit Kernel(Options options);
@@ -74,14 +74,14 @@ class Kernel final : public Simulator {
   /// Throws Error if programs cannot be traced here.
   void try_tracing();
 
-  // For the parts.
+  // For the simulator's components.
   [[nodiscard]] const Options& options() const { return options_; }
   [[nodiscard]] Agenda& agenda() { return agenda_; }
   [[nodiscard]] Host& host(HostId id);
   [[nodiscard]] bool has_named_hosts() const { return !options_.host_names.empty(); }
-  /// The name that gethostname(2) gives on a host.
+  /// Returns the name that gethostname(2) reports on a host.
   [[nodiscard]] std::string host_name(HostId id) const;
-  /// One more than the highest host that exists so far.
+  /// Returns the highest HostId so far, plus one.
   [[nodiscard]] HostId host_count() const;
   [[nodiscard]] Files& files() { return *files_; }
   [[nodiscard]] const CallTable& calls() const { return calls_; }
@@ -91,18 +91,20 @@ class Kernel final : public Simulator {
   [[nodiscard]] Scheduler& scheduler() { return scheduler_; }
   [[nodiscard]] SignalSender& signals() { return signals_; }
   [[nodiscard]] ProcessTable& processes() { return processes_; }
-  /// `what` is told once, of the first program that does it.
+  /// Adds a warning. `what` follows the program's name in the message. Each distinct `what` is reported once, for the first program that
+  /// causes it.
   void remark(const Program& program, const std::string& what);
   void add_output(Program& program, Program::Output output);
-  /// A process other than its first one dies of this signal, by its own fault.
+  /// Reports that a child process of the program is crashing with this signal. Signals sent by other processes do not count as crashes.
   void child_crashed(const Program& program, int signal);
-  /// As Command::part_ended.
+  /// See Command::part_ended.
   void part_ended(const Program& program, int status);
-  /// Its first process has ended, or after ask_to_end() its last one.
+  /// Reports that the program has ended. Normally this means that its first process has exited; after ask_to_end(), it means that all its
+  /// processes have exited.
   void program_ended(const Program& program, int status);
 
  private:
-  /// Calls back after the program's output so far.
+  /// Schedules a call to one of the callbacks in the program's Command. The program's pending output is delivered first.
   void tell_caller(const Program& program, std::function<void(int)> Command::*callback, int number);
   template <class Result, class... Parameters, class... Arguments>
   Result on_disk(HostId id, Result (Disk::*act)(Parameters...), Arguments... arguments) try {
@@ -111,11 +113,12 @@ class Kernel final : public Simulator {
     agenda_.at(now(), [why = std::string(error.what())] { throw Error(why); });
     return Result();
   }
-  /// Notes the inherited variables, unless Options::inputs has them, and remarks on the files that have changed.
+  /// Records the inherited environment variables in Options::inputs, unless they are already there, and warns about input files that have
+  /// changed.
   void hold_to_inputs();
-  /// What programs have done that no snapshot can take back. Empty if there is nothing.
+  /// If programs have made a change that restoring a snapshot cannot undo, describes that change. Otherwise returns "".
   [[nodiscard]] std::string lasting_change() const;
-  /// As programs get it.
+  /// Returns the value that simulated programs inherit for this environment variable.
   [[nodiscard]] std::optional<std::string> inherited_variable(const char* name) const;
   [[nodiscard]] CallTable all_calls() const;
   [[nodiscard]] std::vector<std::string> environment_of(const Command& command) const;
@@ -138,13 +141,13 @@ class Kernel final : public Simulator {
   ProcessTable processes_{*this};
   std::map<ProgramId, std::shared_ptr<Program>> programs_;
   ProgramId started_ = 0;
-  std::function<void()> due_callback_;  ///< the caller's, with which step() ends
+  std::function<void()> due_callback_;  ///< the caller's callback to run at the end of the current step()
   std::vector<std::string> remarks_;
-  std::unique_ptr<Snapshot> snapshot_;  ///< the one that this process holds, or is a branch of
+  std::unique_ptr<Snapshot> snapshot_;  ///< the snapshot that this process has taken or was forked from
   std::string why_not_frozen_;
   std::function<void(HostId, std::string_view)> output_watcher_;
-  std::optional<Nanos> written_at_;  ///< of the output that is being handed over
-  const Program* writer_ = nullptr;  ///< while that is called
+  std::optional<Nanos> written_at_;  ///< when the output that is being delivered was written
+  const Program* writer_ = nullptr;  ///< the program that is writing, while `output_watcher_` runs
 };
 
 }  // namespace clio::tracer

@@ -8,14 +8,14 @@
 
 namespace clio::tracer {
 
-/// A simulated machine, numbered from 0. It exists once a call mentions it, or if Options::host_names has it.
+/// The number of a simulated machine, counted from 0. Hosts are created on first use, or by listing them in Options::host_names.
 using HostId = std::uint32_t;
 
-/// A socket that takes connections or datagrams.
+/// A socket that accepts connections or datagrams.
 struct Listener {
   std::uint16_t port = 0;
   bool is_stream = true;
-  bool is_local = false;  ///< it is bound to a loopback address, so other named hosts do not reach it
+  bool is_local = false;  ///< bound to a loopback address, so other hosts cannot reach it if Options::host_names is set
 
   friend bool operator==(const Listener&, const Listener&) = default;
 };
@@ -26,69 +26,70 @@ enum class DiskTrouble : std::uint8_t {
   full     ///< files cannot grow
 };
 
-/// Something that a power failure has taken back. Names are relative to the host's folder.
+/// A change that a power failure has undone. File names are relative to the host's data directory.
 struct Loss {
   enum class Kind : std::uint8_t { creation, rename, removal, resizing, bytes };
   Kind kind = Kind::bytes;
   std::string file;
-  std::string old_name = {};  ///< of a rename
+  std::string old_name = {};  ///< set only for a rename
   std::uint64_t bytes = 0;
 };
 
-/// A file system, with its default options.
+/// The file system whose behaviour is simulated, with its default options.
 enum class DiskFormat : std::uint8_t { ext4, xfs };
 
-/// How a power failure hits a disk.
+/// How a power failure affects a disk.
 struct Outage {
-  bool torn = false;                      ///< whether any part of what is not durable may survive
-  double garbage = 0;                     ///< the chance that a torn one leaves random bytes in appends, which no DiskFormat does
-  std::optional<DiskFormat> format = {};  ///< drawn if it is empty
+  bool torn = false;   ///< whether some changes that are not durable may survive
+  double garbage = 0;  ///< the probability that a torn write leaves random bytes in appended data; ext4 and XFS never do that
+  std::optional<DiskFormat> format = {};  ///< chosen at random if nullopt
 };
 
-/// A file that has lost bytes or a change of its size. The times are in nanoseconds on the simulator's clock.
+/// A file in which a power failure has undone writes or a resize. The times are in nanoseconds on the simulator's clock.
 struct FileWithLoss {
   std::string name;
-  std::optional<std::int64_t> written;  ///< the last write; empty if there was none, or if the file is mapped
-  std::optional<std::int64_t> synced;   ///< the end of the last successful sync
+  std::optional<std::int64_t> written;  ///< when the last write happened; nullopt if there was none, or if the file is memory-mapped
+  std::optional<std::int64_t> synced;   ///< when the last successful sync ended
 };
 
 /// What a power failure has done to a disk.
 struct Aftermath {
   std::vector<Loss> losses;
-  std::optional<DiskFormat> format;  ///< the file system that can leave this; empty if garbage was allowed
+  std::optional<DiskFormat> format;  ///< the file system whose rules were applied; nullopt if random bytes (Outage::garbage) were allowed
   std::vector<FileWithLoss> files = {};
 };
 
-/// The power, the restarts and the disks of simulated hosts. A fault that cannot be carried out makes the next Simulator::step() throw
-/// Error.
+/// Controls the power, restarts and disks of simulated hosts. If a fault cannot be injected, the next Simulator::step() throws Error.
 class Machines {
  public:
-  /// A power failure begins with this, before the host's programs are killed. Its peers hear nothing, until a program starts there again.
+  /// Begins a power failure: the host sends no packets until a program starts on it again. Call this before killing the host's programs.
   virtual void go_silent(HostId host) = 0;
-  /// Call it when the host restarts. Soon after, it gets copies of some datagrams that were sent to it before.
+  /// Call this when the host restarts. Soon afterwards, the host receives duplicates of some datagrams that were sent to it earlier.
   virtual void repeat_old_datagrams(HostId host) = 0;
-  /// A power failure ends with this: the host's folder loses what was not durable, or a part of that.
+  /// Completes a power failure: the host's directory loses some or all of the changes that were not durable.
   virtual Aftermath forget_unsynced(HostId host, Outage outage) = 0;
-  /// As Simulator::at(), in the middle of one of the host's next few syncs. It replaces such a call that is still to come.
+  /// Schedules `then`, like Simulator::at(), to run in the middle of one of the host's next few syncs. If the callback of an earlier call
+  /// has not run yet, `then` replaces it.
   virtual void during_sync(HostId host, std::function<void()> then) = 0;
-  /// Makes everything in the host's folder durable.
+  /// Makes everything in the host's directory durable.
   virtual void sync_disk(HostId host) = 0;
-  /// Returns how many calls the trouble until now has hit.
+  /// Starts or ends a disk fault. Returns the number of system calls that the previous fault affected.
   virtual std::uint64_t set_disk_trouble(HostId host, DiskTrouble trouble) = 0;
-  /// Damages one bit, or a sector, of a file that programs have written in the host's folder. A file with a hard link from elsewhere is
-  /// spared. Says where; empty if no such file holds anything.
+  /// Corrupts one bit or one sector of a file that programs have written in the host's directory. Files that also have a hard link outside
+  /// that directory are skipped. Returns a description of the corrupted location, or "" if there is no data to corrupt.
   virtual std::string corrupt_file(HostId host, bool whole_sector) = 0;
-  /// Whether a file still holds such damage.
+  /// True if a file still contains damage from corrupt_file().
   virtual bool is_damaged(HostId host) = 0;
-  /// Puts back what corrupt_file() has damaged, unless programs have replaced it.
+  /// Restores the bytes that corrupt_file() damaged, unless programs have replaced them.
   virtual void repair_files(HostId host) = 0;
-  /// Call it after you have written the host's folder yourself. Its files count as new and synced.
+  /// Call this after you have written to the host's directory yourself. Its files are then treated as new and synced.
   virtual void adopt_files(HostId host) = 0;
-  /// The real path of the host's own /tmp, which no fault hits. Empty if it has none.
+  /// Returns the real path of the host's own /tmp, which faults do not affect. Empty if the host has none.
   [[nodiscard]] virtual std::string temporary_folder(HostId host) = 0;
-  /// The real path of a file with content that the host has written outside the run's folders. Empty if there is none.
+  /// Returns the real path of a non-empty file that the host has written outside the run's directories, or "" if there is none.
   [[nodiscard]] virtual std::string file_written_outside(HostId host) = 0;
-  /// What programs have written so far becomes durable, and corrupt_file() spares it unless they write it again.
+  /// Marks the end of the host's setup. All files written so far become durable, and corrupt_file() skips them until they are written
+  /// again.
   virtual void end_setup(HostId host) = 0;
 
  protected:

@@ -18,42 +18,43 @@
 
 namespace clio::tracer {
 
-// Programs, processes and threads as the simulator keeps them. An `id` is what programs see; real ones never reach them.
+// The simulator's records of programs, processes and threads. A field named `id` is the simulated id that programs see. Programs never see
+// real process or thread ids.
 
-/// A Command that runs.
+/// A running Command.
 struct Program {
   struct Output {
     bool errors = false;
     std::string bytes = {};
-    std::optional<DeadlySignal> signal = {};  ///< in place of bytes
+    std::optional<DeadlySignal> signal = {};  ///< if set, this entry reports a signal instead of bytes
     Nanos at = 0;
   };
 
   ProgramId id = 0;
   Command command;
-  pid_t group = 0;  ///< the real id of its first process, and of the real process group of all
+  pid_t group = 0;  ///< the real id of its first process, which is also the real process group of all its processes
   std::unique_ptr<InputPipe> input;
   std::deque<Output> undelivered;
   Refusals refusals = {};
   std::uint64_t deadly_signals = 0;
-  std::vector<int> asked_to_end = {};  ///< the processes that got the SIGTERM of a clean stop
-  int stop_status = 0;                 ///< of the last of them that has ended, or of the first that has failed
+  std::vector<int> asked_to_end = {};  ///< the processes that were sent SIGTERM for a graceful shutdown
+  int stop_status = 0;  ///< the wait status of the first process in `asked_to_end` that failed; if none failed, of the last one that exited
 };
 
 struct FutexWait {
   Address address = 0;
   std::uint32_t bits = ~0U;
-  bool shared = false;  ///< the word may lie in memory that other processes map
+  bool shared = false;  ///< the futex word may lie in memory that other processes map
   Nanos since = 0, timeout = kNever;
   bool woken = false;
 };
 
 struct Thread {
   enum class State : std::uint8_t {
-    ready,    ///< also while it runs
-    waiting,  ///< for what its call watches, or for its timer
-    held,     ///< by a trap; neither signals nor timers wake it
-    parked,   ///< a first thread that has ended before the others: it really ends with the last of them
+    ready,    ///< runnable or running
+    waiting,  ///< blocked until an object that its system call watches changes, or its timer expires
+    held,     ///< paused at a breakpoint (traps.hpp); neither signals nor timers wake it
+    parked,   ///< a main thread that has exited early; its real thread is kept until all other threads have exited
     ended
   };
 
@@ -63,22 +64,23 @@ struct Thread {
   Tracee tracee;
   int id;
   State state = State::waiting;
-  std::optional<Call> call;  ///< the one at which it stands
+  std::optional<Call> call;  ///< the system call at which the thread is stopped
   Timer timer;
   std::optional<FutexWait> futex;
-  Address cleared_at_exit = 0;                ///< set_tid_address(2)
-  std::optional<siginfo_t> delivering;        ///< really sent, and about to stop the thread
-  std::optional<std::uint64_t> mask_of_wait;  ///< of a call such as sigsuspend(2) that this signal has ended
+  Address cleared_at_exit = 0;          ///< the address passed to set_tid_address(2)
+  std::optional<siginfo_t> delivering;  ///< a signal that was sent to the real thread and is about to stop it
+  /// If the signal in `delivering` interrupted a call with a temporary signal mask, such as sigsuspend(2), this is that mask.
+  std::optional<std::uint64_t> mask_of_wait;
   long last_call = -1;
   Idleness idleness;
   Retries retries;
-  Address robust_list = 0;  ///< set_robust_list(2)
+  Address robust_list = 0;  ///< the address passed to set_robust_list(2)
 };
 
 struct PendingSignal {
   siginfo_t info;
-  int thread = 0;           ///< who is to take it; 0: whoever unblocks it first
-  bool for_thread = false;  ///< no other thread may take it
+  int thread = 0;           ///< the thread that will receive the signal; 0 means the first thread that unblocks it
+  bool for_thread = false;  ///< no other thread may receive it
 };
 
 /// A timer that sends a signal.
@@ -86,28 +88,28 @@ struct SignalTimer {
   explicit SignalTimer(Agenda& agenda) : timer(agenda) {}
   Timer timer;
   clockid_t clock = CLOCK_MONOTONIC;
-  siginfo_t signal{};  ///< number 0: none is sent
+  siginfo_t signal{};  ///< no signal is sent if the signal number is 0
   int thread = 0;
-  int overrun = 0;  ///< of its last signal that was taken
+  int overrun = 0;  ///< the overrun count of the last signal that was delivered
   Nanos due = kNever, interval = 0;
 };
 
-/// A deadly signal that a thread has taken.
+/// A fatal signal that a thread has received.
 struct TakenSignal {
   DeadlySignal signal;
   int thread = 0;
-  Address address = 0;  ///< of the instruction that it has interrupted
-  Address caller = 0;   ///< the return address, if the thread has called a null pointer
+  Address address = 0;  ///< the address of the interrupted instruction
+  Address caller = 0;   ///< the return address, if the thread crashed by calling a null function pointer
 };
 
 struct AioContext;
 struct FoundSites;
 
-/// The code of a file in a process.
+/// Where a file's code is mapped in a process, and the file's sites: the instructions at which a trap can pause a thread.
 struct MappedSites {
   const FoundSites* sites = nullptr;
   Address begin = 0, end = 0;
-  Address shift = 0;  ///< added to the address of a site
+  Address shift = 0;  ///< add this to a site's address in the file to get its address in the process
 };
 
 struct Process : std::enable_shared_from_this<Process> {
@@ -120,7 +122,7 @@ struct Process : std::enable_shared_from_this<Process> {
     std::uint64_t mask = 0;
   };
   static constexpr int kSignalMax = 64;
-  static constexpr int kAlarm = -1;  ///< in `timers`: that of alarm(2) and setitimer(2)
+  static constexpr int kAlarm = -1;  ///< the key in `timers` for the timer of alarm(2) and setitimer(2)
 
   Process(std::shared_ptr<Program> of, Host& on) : program(std::move(of)), host(on) {}
 
@@ -137,22 +139,23 @@ struct Process : std::enable_shared_from_this<Process> {
   std::vector<TakenSignal> deadly_signals;  ///< the last few, the oldest first
   std::map<int, SignalTimer> timers;
   int exit_signal = SIGCHLD, parent_death_signal = 0;
-  WaitList signals, children;  ///< woken when a signal comes; when a child ends, or gives its memory back
+  /// `signals` is woken when a signal arrives; `children` is woken when a child exits, or calls execve(2) after vfork(2).
+  WaitList signals, children;
 
   std::map<Address, std::shared_ptr<AioContext>> aio_contexts;
   std::vector<MappedSites> mapped_sites;
-  std::shared_ptr<Breakpoints> breakpoints = std::make_shared<Breakpoints>();  ///< shared like its memory
-  std::optional<Traps::Id> planted_until;                                      ///< it has the breakpoints of the traps up to this one
-  Nanos started = 0;                                                           ///< on its host's monotonic clock
-  Nanos cpu_time = 0;                                                          ///< what its calls and its reads of the clock have taken
+  std::shared_ptr<Breakpoints> breakpoints = std::make_shared<Breakpoints>();  ///< shared by processes that share memory
+  std::optional<Traps::Id> planted_until;  ///< the breakpoints of all traps up to this id have been inserted
+  Nanos started = 0;                       ///< the start time on its host's monotonic clock
+  Nanos cpu_time = 0;                      ///< the virtual time taken by its system calls and clock reads
 
   bool adopts_orphans = false;  ///< PR_SET_CHILD_SUBREAPER
-  bool fresh = false;           ///< it has made no call since execve(2)
-  bool borrows_memory = false;  ///< after vfork(2)
+  bool fresh = false;           ///< it has made no system call since execve(2)
+  bool borrows_memory = false;  ///< it uses its parent's memory after vfork(2)
   bool blocks_in_io = false;    ///< a thread has waited in a call such as read(2)
   bool stopped = false;
-  std::optional<int> change;  ///< the wait status of a stop or a continuation that nobody has waited for
-  std::optional<int> status;  ///< of a process that has ended and that nobody has waited for
+  std::optional<int> change;  ///< the wait status after being stopped or continued, until the parent collects it
+  std::optional<int> status;  ///< the wait status after the process has exited, until the parent collects it
 };
 
 }  // namespace clio::tracer

@@ -8,37 +8,38 @@
 
 namespace clio::tracer {
 
-/// The simulated processes, from their birth until somebody has waited for them.
+/// The simulated processes, from their creation until they have been waited for.
 class ProcessTable {
  public:
   explicit ProcessTable(Kernel& kernel) : kernel_(kernel) {}
 
-  /// A program's first process, right after execve(2).
+  /// Adds a program's first process. Call this right after execve(2).
   Process& add_first(const std::shared_ptr<Program>& program, const Tracee& tracee);
-  /// What clone(2) has really made: a thread or a process, as its flags say.
+  /// Adds the thread or process (depending on `flags`) that a real clone(2) has created.
   Thread& add_clone(Thread& parent, pid_t real_id, std::uint64_t flags);
-  /// The thread's execve(2) has succeeded.
+  /// Call this when the thread's execve(2) has succeeded.
   void executed(Thread& thread);
 
-  /// Makes the thread's exit(2).
+  /// Executes exit(2) for the thread.
   void exit(Thread& thread, int code);
-  /// The thread has really ended, and its process with it.
+  /// Call this when the real thread has died together with its whole process.
   void died(Thread& thread, int status);
   void kill(Process& process);
-  /// As Simulator::ask_to_end().
+  /// See Simulator::ask_to_end().
   void ask_to_end(Program& program);
-  /// Ends all processes of a program without telling anybody.
+  /// Kills all processes of a program without notifying their parents or calling the Command's callbacks.
   void kill_all(const Program& program);
-  /// Its parent has waited for it.
+  /// Removes a process that its parent has waited for.
   void remove(Process& process);
-  /// Frees what has ended. Handlers may still hold it, so this is done between turns.
+  /// Frees the threads and processes that have been removed. System call handlers may still refer to them, so never call this during
+  /// Scheduler::run_turn().
   void sweep();
 
-  /// Those of a host, oldest first, also the ones that have ended. A copy, so that the caller may end them.
+  /// Returns a host's processes, oldest first, including those that have exited. The list is a copy, so the caller may kill them.
   [[nodiscard]] std::vector<Process*> of(const Host& host) const;
-  /// Those that have not ended, oldest first.
+  /// Returns the processes that have not exited, oldest first.
   [[nodiscard]] std::vector<Process*> running() const;
-  /// On any host; null if there is none.
+  /// Finds a process on any host. Returns null if there is none.
   [[nodiscard]] Process* with_id(int id) const;
 
  private:
@@ -46,7 +47,7 @@ class ProcessTable {
   Thread& add_thread(Process& process, const Tracee& tracee, int id);
   void retire(Thread& thread);
   void bury(Process& process, int status);
-  /// Tells the caller what the end of this process means for its program. True if that is over.
+  /// Calls Command::ended or Command::part_ended if this process's exit requires it. Returns true if the whole program has ended.
   bool ends_program(const Process& process);
   void tell_relatives(Process& process);
   void tell_parent(Process& process);
@@ -56,7 +57,7 @@ class ProcessTable {
   std::vector<std::unique_ptr<Thread>> retired_;
 };
 
-/// What SIGCHLD and waitid(2) tell of a process with this wait status.
+/// Returns the siginfo that SIGCHLD and waitid(2) report for a process with this wait status.
 [[nodiscard]] siginfo_t news_of_child(const Process& child, int status);
 
 }  // namespace clio::tracer

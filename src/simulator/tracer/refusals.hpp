@@ -7,16 +7,18 @@
 
 namespace clio::tracer {
 
-/// The calls of a program that the simulator has refused, except those that the program evidently does without.
+/// Records the system calls that the simulator rejected, to help explain a program's failure. A call is forgotten once the program has
+/// shown that it works without that call.
 class Refusals {
  public:
-  /// `previous` is the number of the thread's call before this one.
+  /// `previous` is the system call number of the thread's previous call.
   void before_call(const Call& call, long previous);
   void after_call(const Call& call, Outcome outcome);
-  /// The program takes a new request, so it has survived the refusals before `time`.
+  /// Forgets the calls that were rejected before `time`. Call this when the program accepts a new request, which shows that the program has
+  /// survived those rejections.
   void forget_before(Nanos time);
 
-  /// In the order of their numbers.
+  /// Returns the rejected calls, ordered by system call number.
   [[nodiscard]] std::vector<RefusedCall> list() const;
 
  private:

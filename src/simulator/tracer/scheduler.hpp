@@ -10,21 +10,22 @@
 
 namespace clio::tracer {
 
-/// Decides by the seed which thread runs, and takes it from one system call to the next.
+/// Uses the seed to choose which thread runs, and runs that thread from one system call to the next.
 ///
-/// At most one real thread runs, and only inside of run_turn(). A thread is runnable if it is ready, its process is not stopped, and its
-/// host is not paused. Only the running thread begins to wait or is held. A wait may end for no reason, so a woken call is handled again.
+/// At most one real thread runs at a time, and only inside run_turn(). A thread is runnable if it is ready, its process is not stopped, and
+/// its host is not paused. A thread can start waiting, or be paused by a trap, only while it is the running thread. Wake-ups may be
+/// spurious, so the handler of a woken call is run again.
 class Scheduler {
  public:
   Scheduler(Kernel& kernel, const Options& options);
 
-  /// Ends a thread's wait. Its call, if it has one, is handled again.
+  /// Ends a thread's wait. If the thread is in a system call, the call's handler runs again.
   void wake(Thread& thread);
-  /// After the thread's state changed, its process was stopped or continued, or its host paused.
+  /// Call this after the thread's state has changed, its process was stopped or continued, or its host was paused or resumed.
   void reconsider(Thread& thread);
 
   [[nodiscard]] bool has_work() const { return !runnable_.empty(); }
-  /// Runs one thread for some calls. Precondition: has_work(). Throws Error.
+  /// Runs one thread for one turn, which may span several system calls. Precondition: has_work(). Throws Error.
   void run_turn();
   void reseed(std::uint64_t seed) { random_.seed(seed); }
 

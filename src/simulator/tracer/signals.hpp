@@ -9,36 +9,39 @@
 namespace clio::tracer {
 
 [[nodiscard]] inline std::uint64_t bit_of_signal(int number) { return std::uint64_t{1} << (number - 1); }
-/// `sender` is the id of a simulated process, or 0.
+/// Builds the siginfo for a signal. `sender` is the id of a simulated process, or 0.
 [[nodiscard]] siginfo_t signal_from(int sender, int number, int code);
 
-/// Call it when the thread goes on with this signal. It carries out SA_RESETHAND, and returns the mask that the thread will have.
+/// Call this when the thread resumes with this signal. Applies SA_RESETHAND, and returns the signal mask that the thread will have.
 [[nodiscard]] std::uint64_t enter_handler(Thread& thread, int signal);
-/// At a breakpoint or a step, Linux unblocks SIGTRAP, and resets its action if it was blocked or ignored. This undoes both.
-/// `mask` is the thread's from before. `stop` is the wait status of a later stop. If that must not be lost, the action stays reset.
+/// Restores the program's SIGTRAP settings after a breakpoint or a single step. At such a stop, Linux unblocks SIGTRAP and, if it was
+/// blocked or ignored, resets its action to the default. `mask` is the thread's previous signal mask. `stop` is the wait status if the
+/// thread has since stopped for another reason. In that case only the mask is restored, not the action. The exception is a SIGSTOP from the
+/// watchdog: that stop is discarded, and the action is restored.
 void restore_sigtrap(Thread& thread, std::uint64_t mask, std::optional<int>& stop);
 
-/// Signals wait here, not in the real kernel. One is really sent only at the moment when a thread is about to take it.
+/// Delivers signals to simulated processes. Pending signals are queued in the simulator, not in the real kernel. A real signal is sent only
+/// when a thread is about to receive it.
 class SignalSender {
  public:
   explicit SignalSender(Kernel& kernel) : kernel_(kernel) {}
 
-  /// To the process, or to the one of its threads that has this id. SIGKILL ends it at once.
+  /// Sends a signal to the process or, if `thread` is not 0, to the thread with that id. SIGKILL kills the process immediately.
   void send(Process& process, const siginfo_t& signal, int thread = 0);
-  /// Before a thread runs: has it take a signal that it does not block.
+  /// Call this before a thread runs. Delivers a pending signal that the thread does not block.
   void deliver(Thread& thread);
-  /// Ends a waiting call if a signal is to be handled now, and sets its result.
+  /// If a signal must be handled now, interrupts the waiting system call, sets the call's result, and returns true.
   [[nodiscard]] bool interrupt(Call& call);
 
-  /// Removes the first waiting signal of the set that the thread may take.
+  /// Removes and returns the first pending signal in `set` that the thread may receive.
   [[nodiscard]] static std::optional<siginfo_t> take(Thread& thread, std::uint64_t set);
-  /// The set of waiting signals; without those for other threads, if `thread` is given.
+  /// Returns the set of pending signals. If `thread` is not 0, signals directed at other threads are excluded.
   [[nodiscard]] static std::uint64_t waiting(const Process& process, int thread = 0);
 
  private:
   std::optional<siginfo_t> next_handled(Thread& thread, std::uint64_t blocked);
   void choose_thread(Process& process, PendingSignal& signal);
-  /// SIGCONT continues it; any other signal stops it.
+  /// SIGCONT continues the process; any other signal stops it.
   void stop_or_continue(Process& process, int number);
 
   Kernel& kernel_;

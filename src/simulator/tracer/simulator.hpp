@@ -19,21 +19,22 @@
 
 namespace clio::tracer {
 
-// Runs unmodified programs in virtual time, one thread at a time (docs/simulator.md). This header and those that it includes are all
-// that users of the library see.
+// Runs unmodified programs in virtual time, one thread at a time (docs/simulator.md). This header and those that it includes are the
+// library's whole public interface.
 
 using Nanos = std::int64_t;
 inline constexpr Nanos kMicrosecond = 1'000, kMillisecond = 1'000'000, kSecond = 1'000'000'000;
 
 using ProgramId = std::uint32_t;
 
-/// Where programs see Options::data_folder. A host's folder in it has its name from Options::host_names, or else "n<host>".
+/// The path at which programs see Options::data_folder. Each host's subdirectory is named as in Options::host_names, or "n<host>" if that
+/// list is empty.
 inline constexpr std::string_view kDataFolder = "/clio/data";
 
 /// The IPv4 address of a host in a run with Options::host_names: "10.0.0.1" for host 0.
 [[nodiscard]] std::string address_of(HostId host);
 
-/// What travels from one host to another.
+/// A packet that travels from one host to another.
 struct Packet {
   enum class Kind : std::uint8_t { connect, accept, data, close, reset, datagram };
   Kind kind = Kind::data;
@@ -42,14 +43,15 @@ struct Packet {
   std::string_view bytes;
 };
 
-/// What the network does with a packet. A connection sends a lost packet again, and delivers its packets once and in order.
+/// What the network does with a packet. A connection retransmits lost packets, and delivers each packet once and in order.
 struct Fate {
   bool lost = false;
   Nanos delay = 100 * kMicrosecond;
-  Nanos second_delay = 0;       ///< of a datagram's duplicate; 0: none
-  std::size_t split_at = 0;     ///< if a connection's data has more bytes than this, the rest is a packet of its own; 0: never
-  std::uint64_t number = 0;     ///< the caller's name for the packet, for Options::arrived
-  bool may_come_again = false;  ///< of a datagram: see Machines::repeat_old_datagrams()
+  Nanos second_delay = 0;    ///< the delay of a datagram's duplicate; 0 means no duplicate
+  std::size_t split_at = 0;  ///< a connection's data beyond this many bytes is sent as a separate packet; 0 means no split
+  std::uint64_t number = 0;  ///< the caller's id for the packet, passed back to Options::arrived
+  /// If true, this datagram may be duplicated after its receiver restarts; see Machines::repeat_old_datagrams().
+  bool may_come_again = false;
 };
 
 /// A packet that has reached another host.
@@ -61,142 +63,151 @@ struct Arrival {
   Nanos at = 0;
 };
 
-/// What a run has read outside its data folder, by the paths that programs see.
+/// Records what a run read from outside its data directory, so that a replay can detect changes. Paths are those that programs see.
 struct Inputs {
   using Listing = std::map<std::string, unsigned char>;  ///< names, with their types as in readdir(3)
   std::map<std::string, Listing> folders;
-  std::map<std::string, std::string> files;      ///< with a fingerprint, which is empty for one that was missing
-  std::map<std::string, std::string> variables;  ///< those that every program inherits, in quotes; they hold no secrets
-  std::string processor = {};                    ///< as uname(2) has it
+  std::map<std::string, std::string> files;  ///< the fingerprint of each file; empty for a missing file
+  /// Inherited environment variables, with their values in quotes; secrets are never recorded.
+  std::map<std::string, std::string> variables;
+  std::string processor = {};  ///< the name that uname(2) reports
 };
 
 struct Options {
   std::uint64_t seed = 1;
   std::string data_folder;               ///< an absolute path; it must exist
-  Nanos date = 1'700'000'000 * kSecond;  ///< the wall clock when the run begins; before 2050
-  std::size_t cores = 1;                 ///< how many each host reports, at most 64. Threads still run one at a time
-  bool has_old_timing = false;           ///< as in version 0.6: all reads of the clock take equally long, and locks never yield
-  /// Asked whenever a packet leaves for another host, also when it is sent again. Neither callback may read a real clock, start a
-  /// thread or process, or call the simulator, except now() and at().
+  Nanos date = 1'700'000'000 * kSecond;  ///< the wall clock time when the run begins; it must be before 2050
+  std::size_t cores = 1;                 ///< the number of cores that each host reports, at most 64. Threads still run one at a time
+  bool has_old_timing = false;  ///< behave like version 0.6: all clock reads take the same time, and a thread never yields at a lock
+  /// `fate` decides what happens to a packet. It is called whenever a packet leaves for another host, including retransmissions. Neither
+  /// `fate` nor `arrived` may read a real clock, start a thread or process, or call the simulator, except for now() and at().
   std::function<Fate(const Packet&)> fate;
   std::function<void(const Packet&, const Fate&)> arrived;
-  std::function<void(const Packet&)> stays = {};  ///< likewise told of data that a host sends to itself
-  bool tracks_syncs = false;                      ///< needed by all faults of disks
+  std::function<void(const Packet&)> stays = {};  ///< called for data that a host sends to itself, with the same restrictions as `fate`
+  bool tracks_syncs = false;                      ///< track which writes are durable; all disk faults require this
   Nanos sync_time = 100 * kMicrosecond;
-  /// Told when a sync begins, with the same limits. It says how long the sync takes, instead of `sync_time`.
+  /// Called when a sync begins, with the same restrictions as `fate`. Returns the sync's duration, which overrides `sync_time`.
   std::function<Nanos(HostId)> syncs = {};
-  /// Names that listings of the working folder leave out, so that the caller's own output does not change the next run.
+  /// Returns true for names to omit from listings of the working directory, so that the caller's own output does not affect the next run.
   std::function<bool(std::string_view name)> unlisted;
-  std::chrono::milliseconds spin_limit{10'000};  ///< the CPU time that a thread may use without waiting or any input or output
-  std::function<bool()> interrupted;             ///< once it says so, a step() that takes long throws Error
-  /// Borrowed; may be null. The run fills it, unless it `replays`: then folders are listed as they were, and remarks name changed files.
+  std::chrono::milliseconds spin_limit{10'000};  ///< the CPU time that a thread may use without waiting or doing I/O
+  std::function<bool()> interrupted;             ///< once this returns true, a long step() throws Error
+  /// Normally the run records its inputs here. If `replays` is true, the run reads them instead: programs see the recorded directory
+  /// listings, and changed files cause warnings. Not owned; may be null.
   Inputs* inputs = nullptr;
   bool replays = false;
-  std::string call_log;  ///< a file for every traced call and its answer; empty: none
-  /// The names of hosts 0, 1, ..., which must be distinct labels of DNS. Later hosts are called "client-<host>". Each host then has its own
-  /// address, ports and /tmp. Without names, all hosts are called "localhost" and share the ports of one loopback interface.
+  std::string call_log;  ///< the path of a log of every traced system call and its result; empty means no log
+  /// The names of hosts 0, 1, ..., which must be distinct DNS labels. Further hosts are called "client-<host>". If the list is not empty,
+  /// each host has its own address, ports and /tmp. If the list is empty, all hosts are called "localhost" and share the ports of one
+  /// loopback interface.
   std::vector<std::string> host_names = {};
-  /// Asked before a packet is delivered, with the same limits as `fate`. If it gives nothing, the packet waits for ask_again(), and so does
-  /// the rest of its connection. Else it gives the pause between packets that have waited. Empty: none waits.
+  /// Decides whether a packet may be delivered now. Return nullopt to queue the packet, and all later packets of its connection, until
+  /// ask_again(). Return a duration to deliver the packet; the duration is the pause between deliveries of packets that were queued. If the
+  /// function is empty, packets are never queued. The function has the same restrictions as `fate`.
   std::function<std::optional<Nanos>(const Arrival&)> lets_in = {};
-  std::function<void(const Arrival&)> taken = {};  ///< likewise told of data that a socket has got from another host
+  /// Called when a socket receives data from another host, with the same restrictions as `fate`.
+  std::function<void(const Arrival&)> taken = {};
 };
 
-/// A command for /bin/sh. Its standard streams are pipes to the caller. When its first process ends, all that it started are killed.
+/// A command for /bin/sh. Its standard streams are pipes to the caller. When its first process exits, all its descendants are killed.
 struct Command {
   HostId host = 0;
   std::string name;  ///< for messages: "server of n1"
   std::string line;
-  std::string folder;  ///< where it starts, as programs see it; empty: the caller's working folder
-  /// On top of the few variables that are passed on, such as PATH.
+  std::string folder;  ///< its initial working directory, as programs see it; empty means the caller's working directory
+  /// Environment variables to set in addition to the few that are inherited, such as PATH.
   std::vector<std::pair<std::string, std::string>> environment;
-  bool inherits_all = false;  ///< also the caller's other variables are passed on, unless they describe its terminal or session
-  /// fstat(2) takes its output for a terminal, so glibc flushes each line. isatty(3) does not, so logs keep their form.
+  bool inherits_all = false;  ///< also inherit the caller's other environment variables, except those that describe its terminal or session
+  /// Makes fstat(2) report the output as a terminal, so glibc flushes each line. isatty(3) stays false, so logs keep their format.
   bool by_lines = false;
   std::function<void(std::string_view bytes)> output, errors;
-  std::function<void(int wait_status)> ended;  ///< after its last output; never after kill()
-  /// Another process than its first has died of a signal such as SIGSEGV or SIGABRT, which no other process has sent.
+  std::function<void(int wait_status)> ended;  ///< called after the last output, and never after kill()
+  /// Called when a child process crashes with a signal such as SIGSEGV or SIGABRT. Signals sent by other processes do not count.
   std::function<void(int signal)> child_crashed = {};
-  std::function<void(const DeadlySignal&)> signalled = {};  ///< in order with its output
-  /// After ask_to_end(): a process that got the signal has ended, and others still run.
+  std::function<void(const DeadlySignal&)> signalled = {};  ///< reports fatal signals, in order with the program's output
+  /// Called after ask_to_end() when one of the processes that received SIGTERM exits while other processes are still running.
   std::function<void(int wait_status)> part_ended = {};
-  /// Traps can hold its threads. Go then gets at least three processors, unless GOMAXPROCS is set, because a held thread keeps its own.
+  /// Lets traps (traps.hpp) pause the command's threads. GOMAXPROCS then defaults to at least 3, because a paused Go thread still counts
+  /// against that limit.
   bool has_traps = false;
 };
 
-/// A system call that has failed because the simulator lacks something.
+/// A system call that failed because the simulator does not support something.
 struct RefusedCall {
   std::string name, error;  ///< "io_uring_setup" and "ENOSYS"
-  Nanos at = 0;             ///< of the last time
+  Nanos at = 0;             ///< the time of the latest failure
 };
 
-/// The run cannot begin or cannot go on. The message names the cause and says what to do.
+/// The run cannot start or continue. The message names the cause and says what to do.
 class Error : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
 };
 
-/// The run would take too long. That need not be the fault of a program.
+/// Thrown when a run would take too long. This does not necessarily mean that a program has a bug.
 class LimitReached : public Error {
  public:
   using Error::Error;
 };
 
-/// The same seed, files and calls give the same run. Use it from the thread that made it. Callbacks run inside step(), between two system
-/// calls, and may call everything but step(). No process outlives this object or this process.
+/// The deterministic simulator: the same seed, files and function calls produce the same run. Use the object only from the thread that
+/// created it. Callbacks run inside step(), between two system calls, and may call anything except step(). No simulated process outlives
+/// this object or this process.
 class Simulator : public Machines, public Snapshots {
  public:
-  /// Throws Error where this machine or this build cannot trace programs.
+  /// Throws Error if this machine or this build cannot trace programs.
   [[nodiscard]] static std::unique_ptr<Simulator> make(Options options);
   virtual ~Simulator() = default;
 
   [[nodiscard]] virtual Nanos now() const = 0;
-  /// Output is handed over after its thread's turn. While that happens, this is when it was written, and otherwise now().
+  /// Inside an output callback, returns the time at which the program wrote the output, which may be before now(). Elsewhere returns now().
   [[nodiscard]] virtual Nanos time_of_output() const = 0;
-  /// Calls for the same time run in the order in which they were made.
+  /// Schedules a callback. Callbacks for the same time run in the order in which they were scheduled.
   virtual void at(Nanos when, std::function<void()> then) = 0;
-  /// These run before the other calls for the same time, the lowest rank first. So it does not matter when they are made. A call replaces
-  /// one with the same time and rank.
+  /// Like at(), but with a defined order among callbacks that are due at the same time: those from at_rank() run before those from at(),
+  /// lowest rank first. The order of scheduling does not matter. An existing callback with the same time and rank is replaced.
   virtual void at_rank(Nanos when, std::uint32_t rank, std::function<void()> then) = 0;
-  /// Runs threads for a while, and at most one callback that is due. False if nothing will ever happen again. Throws Error if a thread
-  /// spins or hangs. Much virtual time may pass in one step, so use at() to look at the state at a certain time.
+  /// Advances the simulation: runs threads for a while, and then at most one callback. Returns false if nothing will ever happen again.
+  /// Throws Error if a thread spins or hangs. One step may cover a lot of virtual time, so use at() to inspect the state at a specific
+  /// time.
   virtual bool step() = 0;
 
   [[nodiscard]] virtual ProgramId start(Command command) = 0;
-  /// Writes to its standard input, without limit. False if nobody can read it any more.
+  /// Writes to the program's standard input, without a size limit. Returns false if the input no longer has a reader.
   virtual bool send(ProgramId program, std::string_view bytes) = 0;
   virtual void close_input(ProgramId program) = 0;
-  /// Sends SIGTERM as stop_targets.hpp says. From now on the program lasts as long as any of its processes.
+  /// Sends SIGTERM as described in stop_targets.hpp. The program then runs until its last process exits.
   virtual void ask_to_end(ProgramId program) = 0;
-  /// Ends all its processes at once. What it has written is delivered first; no callback comes after this returns.
+  /// Kills all the program's processes immediately. Its pending output is delivered first; no callback is called after this returns.
   virtual void kill(ProgramId program) = 0;
 
   [[nodiscard]] virtual Traps& traps() = 0;
-  /// The threads of a paused host stand still. Its clocks and its network go on.
+  /// The threads of a paused host do not run. Its clocks and its network continue.
   virtual void set_paused(HostId host, bool paused) = 0;
-  /// Call it before the host's first program starts.
+  /// Makes the host's clocks run faster or slower than virtual time. Call this before the host's first program starts.
   virtual void set_drift(HostId host, std::int64_t parts_per_million) = 0;
-  /// Sets how far the host's wall clock is ahead. Its monotonic clock never jumps.
+  /// Sets how far the host's wall clock is ahead of the true time. The host's monotonic clock is not affected.
   virtual void set_clock_offset(HostId host, Nanos offset) = 0;
   /// Resets the host's open connections to other hosts, at both ends.
   virtual void reset_connections(HostId host) = 0;
-  /// The same between two hosts. Datagrams that wait between them are lost.
+  /// Resets the connections between two hosts, at both ends. Datagrams that are queued between them are lost.
   virtual void reset_link(HostId one, HostId other) = 0;
-  /// Asks Options::lets_in again about the packets that wait, after all other calls that are due now.
+  /// Calls Options::lets_in again for the queued packets, after all other callbacks that are due now.
   virtual void ask_again() = 0;
 
-  /// Says whose port this is, also while nothing listens there. It has no effect in a run with Options::host_names.
+  /// Routes packets for this port to the host, even while nothing listens on the port. Has no effect if Options::host_names is set.
   virtual void assign_port(std::uint16_t port, HostId host) = 0;
   /// Whether a socket listens on the port, or a datagram socket is bound to it.
   [[nodiscard]] virtual bool listening(std::uint16_t port) const = 0;
-  /// Those of one host: stream sockets first, and each kind by port.
+  /// Returns a host's listening sockets: stream sockets first, and each kind sorted by port.
   [[nodiscard]] virtual std::vector<Listener> listeners(HostId host) const = 0;
 
-  /// What programs asked for that the simulator refused or cannot repeat: one sentence for each kind, in order of appearance.
+  /// Returns warnings about program behaviour that is unsupported or not reproducible: one sentence for each kind, in order of appearance.
   [[nodiscard]] virtual std::vector<std::string> remarks() const = 0;
-  /// The refusals that the program may not have got over. Call it while the program runs, or in its Command::ended.
+  /// Returns the system calls that the simulator rejected and from which the program may not have recovered. Call this while the program
+  /// runs, or from Command::ended.
   [[nodiscard]] virtual std::vector<RefusedCall> refused_calls(ProgramId program) const = 0;
-  /// A program's text with real paths in place of those that programs see.
+  /// Returns `text`, which is a program's output, with the paths that programs see replaced by real paths.
   [[nodiscard]] virtual std::string with_real_paths(std::string_view text) const = 0;
 };
 

@@ -10,24 +10,26 @@
 
 namespace clio::tracer {
 
-/// Goes on from one moment of a run many times. Call these between two steps, in a process that has no other threads.
+/// Lets a run continue many times from the same point. Each continuation is called a branch. Call these functions only between calls to
+/// Simulator::step(), and only in a process that has no other threads.
 class Snapshots {
  public:
-  /// Takes a snapshot. This process can then only branch(), and must end with _exit(2). False if that is not possible; the run is then
-  /// unchanged. Throws Error if it has failed halfway.
+  /// Takes a snapshot. After that, the calling process cannot continue the run itself: it can only call branch(), and must exit with
+  /// _exit(2). Returns false, and leaves the run unchanged, if a snapshot is not possible. Throws Error if it fails halfway.
   [[nodiscard]] virtual bool freeze() = 0;
-  /// Forks this process, and the run goes on in the child, which gets nothing. The caller gets the child's wait status once that has ended.
-  /// The data folder stays as the child has left it, until the next call. Throws Error if the snapshot is no longer usable,
-  /// or the child's run does not count.
+  /// Starts a branch by forking this process. In the child, returns nullopt, and the run continues. In the parent, waits for the child to
+  /// exit and returns its wait status. The data directory stays as the child left it until the next call. Throws Error if the snapshot is
+  /// no longer usable, or if the child's run is invalid.
   [[nodiscard]] virtual std::optional<int> branch() = 0;
-  /// Why freeze() has failed for more than an instant, or why this branch is the last of its snapshot. Mostly empty.
+  /// Returns the reason why snapshots do not work for this run, or "" (the usual case). Outside a branch, a reason means that freeze() will
+  /// never succeed. In a branch, it means that no further branch can be started from the same snapshot.
   [[nodiscard]] virtual std::string obstacle() const = 0;
-  /// From now on this seed decides the order of threads, and the chance of hosts and disks.
+  /// From now on, this seed determines the order of threads and the random choices of hosts and disks.
   virtual void reseed(std::uint64_t seed) = 0;
-  /// `watcher` is called while a program writes to its standard output or error, or gets a deadly signal. It may call hand_over().
+  /// `watcher` is called during each write of a program to its standard output or standard error. It may call hand_over().
   virtual void watch_output(std::function<void(HostId, std::string_view bytes)> watcher) = 0;
-  /// Stops the host's busiest process and no longer traces it, so that a debugger can. Returns its real id, or 0 if the host has no
-  /// process. The run cannot go on.
+  /// Stops the process that has used the most CPU time on the host, and detaches from it, so that a debugger can attach. Returns its real
+  /// process id, or 0 if the host has no process. The run cannot continue afterwards.
   [[nodiscard]] virtual int hand_over(HostId host) = 0;
 
  protected:

@@ -11,8 +11,8 @@
 
 namespace clio::tracer {
 
-/// Starts shells under the tracer. While it lives, its thread and all that it starts share one core, which makes a stop several times
-/// cheaper, and orphans become children of this process.
+/// Starts shells under the tracer. While this object exists, the calling thread and all processes that it starts are pinned to one core,
+/// which makes ptrace stops several times cheaper. This process also adopts orphaned processes during that time.
 class Spawner {
  public:
   /// Throws Error.
@@ -21,11 +21,12 @@ class Spawner {
   Spawner(const Spawner&) = delete;
   Spawner& operator=(const Spawner&) = delete;
 
-  /// Runs `/bin/sh -c line` up to its first instruction. Its standard streams are placeholders. Throws Error.
+  /// Starts `/bin/sh -c line` and stops it at its first instruction. The shell's real standard streams only reserve the descriptor numbers.
+  /// Throws Error.
   [[nodiscard]] Tracee spawn(std::string line, const std::string& folder, std::vector<std::string> environment);
-  /// False where the system does not let it turn address randomization off.
+  /// False if the system does not allow disabling address randomization.
   [[nodiscard]] static bool fixes_addresses();
-  /// A snapshot leaves its core to others while no branch runs.
+  /// These pin the calling thread to a core, and unpin it. A snapshot releases its core while no branch is running.
   void take_core();
   void leave_core();
 
@@ -37,7 +38,7 @@ class Spawner {
   int subreaper_before_ = 0;
 };
 
-/// "epoll_wait", or the number of a call that libseccomp does not know.
+/// Returns the name of a system call, such as "epoll_wait", or its number if libseccomp does not know the call.
 [[nodiscard]] std::string name_of_call(long number);
 
 }  // namespace clio::tracer

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-// Which processes of a command get the SIGTERM of a clean stop. The simulator and real runs share the rule.
+// Decides which processes of a command receive SIGTERM in a graceful shutdown. Simulated and real-time runs use the same rule.
 //
 // Tested by tests/testing/gate/clean_restart_test.cpp.
 namespace clio::tracer {
@@ -16,7 +16,7 @@ struct ProcessTree {
   int id = 0;
   bool is_shell = false;
   bool handles_sigterm = false;  ///< it catches or blocks the signal
-  bool is_filter = false;        ///< its standard input is a pipe, and not that of its parent
+  bool is_filter = false;        ///< its input is a pipe and differs from its parent's input, like `tee` in `server | tee log`
   std::vector<ProcessTree> children = {};
 
   [[nodiscard]] bool has_handler_below() const {
@@ -30,12 +30,13 @@ struct ProcessTree {
   return std::ranges::count(kShells, program) > 0;
 }
 
-/// The server is the topmost process that handles the signal, and it stops its workers itself. A process without a handler cannot pass
-/// the signal on, so its children get it too. Parents come first, so that a script starts nothing new.
+/// Appends the processes that should receive SIGTERM. The topmost process that handles the signal is assumed to be the server, which stops
+/// its own workers. A process without a handler cannot forward the signal, so its children are included too. Parents are listed before
+/// their children, so that a script cannot start a new command when a child exits.
 inline void add_stop_targets(const ProcessTree& process, std::vector<int>& targets) {
-  // In `server | tee log`, the filter must outlive the server. It ends with its input.
+  // In `server | tee log`, the filter must outlive the server. It exits at the end of its input.
   if (process.is_filter && !process.handles_sigterm && !process.has_handler_below()) return;
-  // A script's trap may pass the signal on, and many servers take a second one as an order to exit at once.
+  // A script's trap may forward the signal. Avoid sending it twice, because many servers exit immediately on a second SIGTERM.
   const bool may_forward = process.is_shell && process.handles_sigterm && process.has_handler_below();
   if (!may_forward) targets.push_back(process.id);
   if (process.handles_sigterm && !process.is_shell) return;
@@ -44,7 +45,7 @@ inline void add_stop_targets(const ProcessTree& process, std::vector<int>& targe
   }
 }
 
-/// Whether the status says nothing more than that the process has obeyed. Shells and the JVM exit with 143.
+/// True if the status is a normal result of SIGTERM: killed by SIGTERM, exit status 0, or exit status 143 (which shells and the JVM use).
 [[nodiscard]] inline bool is_usual_after_sigterm(int wait_status) {
   return WIFSIGNALED(wait_status) ? WTERMSIG(wait_status) == SIGTERM : wait_status == 0 || WEXITSTATUS(wait_status) == 128 + SIGTERM;
 }

@@ -13,72 +13,72 @@
 
 namespace clio::tracer {
 
-/// The code that each has replaced, by address.
+/// Maps the address of each breakpoint to the code that it replaced.
 using Breakpoints = std::map<std::uint64_t, std::string>;
 
-/// A real thread under ptrace(2). It stands still, except inside run() and execute().
+/// A real thread under ptrace(2). It is stopped, except inside run() and execute().
 class Tracee {
  public:
   using Arguments = processor::Arguments;
-  /// Thrown where the thread sleeps in the real kernel.
+  /// Thrown if the thread is stuck waiting in the real kernel.
   struct Stuck {};
-  /// Thrown where the thread has died in a call that the tracer made in it.
+  /// Thrown if the thread dies during a system call that the tracer executes in it.
   struct Died {
     int status;
   };
 
-  /// `group` is the real process group, which no simulated program can leave.
+  /// `group` is the real process group; simulated programs cannot leave it.
   Tracee(Watchdog& watchdog, pid_t thread, pid_t process, pid_t group)
       : watchdog_(watchdog), id_(thread), process_(process), group_(group) {}
 
   [[nodiscard]] pid_t id() const { return id_; }
   [[nodiscard]] const processor::Registers& registers() const { return registers_; }
-  /// For changes, which take effect when the thread runs again.
+  /// Returns the registers for modification. Changes take effect when the thread runs again.
   [[nodiscard]] processor::Registers& changed_registers() { return changed_ = true, registers_; }
   [[nodiscard]] std::uint64_t program_counter() const { return processor::Registers(registers_).program_counter(); }
   [[nodiscard]] std::uint64_t stack_pointer() const { return processor::Registers(registers_).stack_pointer(); }
   /// The code at the program counter.
   [[nodiscard]] processor::Code instruction() const;
-  /// Whether the kernel has yet to make or skip a call.
+  /// True if the thread is stopped before a system call that the kernel has yet to execute or skip.
   [[nodiscard]] bool is_before_call() const { return before_call_; }
   [[nodiscard]] Arguments arguments() const;
   void set_arguments(const Arguments& arguments);
-  /// The signals that it blocks: bit 0 is signal 1.
+  /// Returns the blocked signals. Bit 0 is signal 1.
   [[nodiscard]] std::uint64_t signal_mask() const;
   void set_signal_mask(std::uint64_t mask) const;
 
   [[nodiscard]] bool read(std::uint64_t address, void* into, std::size_t count) const;
-  /// The next page may be missing.
+  /// Like read(), but if the next page is not mapped, reads only to the end of the current page.
   void read_what_is_there(std::uint64_t address, void* into, std::size_t count) const;
   [[nodiscard]] bool write(std::uint64_t address, const void* from, std::size_t count) const;
-  /// Also writes to code.
+  /// Unlike write(), this can also write to read-only code pages.
   [[nodiscard]] bool write_word(std::uint64_t address, std::uint64_t word) const;
-  /// Unlike write(), it also updates the cache of instructions. Throws Error.
+  /// Unlike write(), this also updates the instruction cache. Throws Error.
   void write_code(std::uint64_t address, std::string_view code) const;
-  /// It takes effect at once, so an unwinder sees it.
+  /// Sets the program counter immediately, so that an unwinder sees the change.
   void jump_to(std::uint64_t address);
 
-  /// Makes the kernel report its calls and its children, and kill it if the tracer dies.
+  /// Sets the ptrace options: the kernel reports the thread's system calls and children, and kills the thread if the tracer dies.
   void set_options() const;
-  /// Waits for the first stop of a thread that was just made.
+  /// Waits for the first stop of a newly created thread.
   void await_birth();
-  /// Lets it run, with a signal if it stands at one, until it stops or ends. Returns the status of waitpid(2). If it is
-  /// `nudged`, the watchdog may stop it with SIGSTOP.
+  /// Runs the thread until it stops or exits, and returns the wait status. If the thread is stopped at a signal, `signal` is delivered. If
+  /// `nudged` is true, the watchdog may interrupt a long computation with SIGSTOP.
   int run(int signal, bool nudged = false);
-  /// The same for one instruction.
+  /// Like run(), but executes only one instruction.
   int step();
   [[nodiscard]] siginfo_t stopping_signal() const;
   void set_stopping_signal(const siginfo_t& signal) const;
 
-  // At a system call.
+  // For a thread that is stopped at a system call.
   void set_result(long result);
   void repeat_call(long number);
-  /// Makes a call in the thread, and keeps its registers. The call is made again if a real signal interrupts it.
+  /// Executes a system call in the thread and preserves its registers. The call is retried if a real signal interrupts it.
   long execute(long number, const Arguments& arguments);
   long execute_once(long number, const Arguments& arguments);
-  /// Lets the kernel make the call at which the thread stands, and takes the registers that this leaves.
+  /// Lets the kernel execute the call at which the thread is stopped, and loads the resulting registers.
   void finish_call();
-  /// Takes the kernel's registers, after execve(2).
+  /// Reloads the registers from the kernel, as is necessary after execve(2).
   void load_registers();
 
   // For snapshots and debuggers.
@@ -88,17 +88,19 @@ class Tracee {
     std::uint64_t signal_mask = 0;
   };
   [[nodiscard]] State state() const;
-  /// Gives up what the thread was doing, so that execute() works wherever it has stopped. `instruction` is a `syscall` in its memory.
+  /// Discards the thread's current state, so that execute() works no matter where the thread has stopped. `instruction` is the address of a
+  /// `syscall` instruction in the thread's memory.
   void park(std::uint64_t instruction);
-  /// Puts a parked thread into the state of another one.
+  /// Loads the saved state of another thread into this thread. Precondition: park() has been called.
   void restore(const State& state);
-  /// From now on this object stands for another thread.
+  /// Makes this object refer to a different thread.
   void become(pid_t thread, pid_t process, pid_t group);
-  /// Lets this process's children trace the parked thread's process, which then dies with its parent.
+  /// Prepares for release(): allows the tracer's children to trace this thread's process, and makes that process die with its parent.
+  /// Precondition: park() has been called.
   void prepare_release();
-  /// No longer traces the thread. It stays stopped.
+  /// Detaches from the thread, which stays stopped.
   void release(processor::Registers registers) const;
-  /// Traces a released process that has one thread, and stands for that. Throws Error.
+  /// Attaches to a single-threaded process that release() has detached, and makes this object refer to that thread. Throws Error.
   void attach(pid_t process, pid_t group);
 
   bool has_siblings = false;  ///< whether its process has other threads
@@ -113,7 +115,7 @@ class Tracee {
   processor::Registers registers_{};
   bool changed_ = false;
   bool before_call_ = false;
-  bool executes_ = false;  ///< it is in execve(2)
+  bool executes_ = false;  ///< the thread is inside execve(2)
 };
 
 /// Waits until a killed thread is gone, and returns its status.

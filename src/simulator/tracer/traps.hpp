@@ -9,35 +9,39 @@
 
 namespace clio::tracer {
 
-/// The instructions of a program or library at which a thread can be held. Addresses are sorted, and are those that addr2line takes.
+/// The sites of a program or library: the instructions at which a trap can pause a thread. Addresses are sorted, and are the addresses that
+/// addr2line expects.
 struct Sites {
-  std::string file;                        ///< without its folder
-  std::vector<std::uint64_t> locks = {};   ///< at locks, channels and atomic instructions
-  std::vector<std::uint64_t> others = {};  ///< the beginnings of other lines, or else of functions
+  std::string file;                       ///< the file name without its directory
+  std::vector<std::uint64_t> locks = {};  ///< the sites at locks, channel operations and atomic instructions
+  /// The first instruction of each other source line, or of each function if there is no line information.
+  std::vector<std::uint64_t> others = {};
 };
 
-/// Waits for one thread of a host at a site. Until it holds one, it changes nothing in the run.
-/// Its callbacks have the limits of Options::fate.
+/// A breakpoint that can pause one thread of a host when the thread reaches a site. A trap has no effect on the run until it pauses a
+/// thread. Its callbacks have the same restrictions as Options::fate.
 struct Trap {
   HostId host = 0;
   std::string file;
   std::uint64_t address = 0;
-  std::uint32_t skip = 0;  ///< so many arrivals pass first
-  /// Asked once whether to hold the thread. `place` gives "kv.go:212", a function, or nothing, and may take milliseconds.
+  std::uint32_t skip = 0;  ///< the number of hits to ignore before the trap fires
+  /// Called once, when the trap fires. Return true to pause the thread. `place` returns the thread's location: "kv.go:212", a function
+  /// name, or "". Calling `place` may take milliseconds.
   std::function<bool(const std::function<std::string()>& place)> reached = {};
-  std::function<void()> ended = {};  ///< the held thread was released, or has died
+  std::function<void()> ended = {};  ///< called when the paused thread is released or dies
 };
 
-/// Holds single threads while the others run (docs/races.md). Only processes with several threads and Command::has_traps take part.
+/// Pauses individual threads while the others run (docs/races.md). Traps affect only multithreaded processes with Command::has_traps.
 class Traps {
  public:
   using Id = std::uint64_t;
 
-  /// Of the files that such processes have run on the host so far. They live as long as the simulator.
+  /// Returns the sites of the programs and libraries loaded on this host so far. Only processes that traps can affect are considered. The
+  /// pointers are valid for the lifetime of the simulator.
   [[nodiscard]] virtual std::vector<const Sites*> sites(HostId host) const = 0;
-  /// A trap at an address that is no site is never reached.
+  /// Sets a trap. If its address is not one of the sites, the trap never fires.
   [[nodiscard]] virtual Id set(Trap trap) = 0;
-  /// Also releases its thread. It does nothing if the trap is gone.
+  /// Removes the trap, and resumes the thread that it has paused, if any. Does nothing if the trap no longer exists.
   virtual void remove(Id trap) = 0;
 
  protected:

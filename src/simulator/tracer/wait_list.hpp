@@ -5,15 +5,15 @@
 
 namespace clio::tracer {
 
-/// Somebody who wants to hear of changes: a waiting thread, or an entry of an epoll set.
+/// An object that is notified of changes: a waiting thread, or an entry of an epoll set.
 class Watcher {
  public:
   virtual ~Watcher() = default;
-  /// `events` are those of poll(2) that may have become true. It must not run a system call's handler.
+  /// `events` are the poll(2) events that may have become true. This function must not run a system call handler.
   virtual void notice(unsigned events) = 0;
 };
 
-/// A watcher stays on the list for as long as it lives.
+/// The watchers to notify when an object changes. A watcher stays on the list until the watcher is destroyed.
 class WaitList {
  public:
   static constexpr unsigned kAnything = ~0U;

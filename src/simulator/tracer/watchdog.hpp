@@ -11,8 +11,9 @@
 
 namespace clio::tracer {
 
-/// Sends SIGSTOP to a thread that does not come back to the tracer: every few milliseconds once it has computed for a while, and if it
-/// has slept in the real kernel for ten seconds.
+/// Interrupts a thread with SIGSTOP if the thread runs or blocks for too long without stopping for the tracer. Once a thread has been
+/// computing for a long time, it is interrupted every few milliseconds. A thread that is blocked in the real kernel is interrupted after
+/// ten seconds.
 class Watchdog {
  public:
   Watchdog() { start(); }
@@ -20,13 +21,13 @@ class Watchdog {
   Watchdog(const Watchdog&) = delete;
   Watchdog& operator=(const Watchdog&) = delete;
 
-  /// Precondition: it is stopped.
+  /// Precondition: the watchdog is stopped.
   void start();
   void stop();
 
-  /// The tracer waits for this thread from now on; 0: for none. Unless it is `nudged`, it may compute undisturbed.
+  /// Sets the thread that the tracer is now waiting for, or 0 for none. The thread's computations are interrupted only if `nudged` is true.
   void expect(pid_t thread, pid_t process = 0, bool nudged = false);
-  /// A program that has spun will probably spin again, so from now on a computing thread gets its first SIGSTOP sooner.
+  /// Records that a thread was found spinning. That is likely to happen again, so the watchdog interrupts computations sooner from now on.
   void note_spin() { has_seen_spin_ = true; }
   [[nodiscard]] bool has_found_a_hang() const { return hang_.load(); }
 
@@ -34,7 +35,7 @@ class Watchdog {
   void watch();
 
   std::uint64_t waits_ = 0;
-  std::atomic<std::uint64_t> awaited_ = 0;  ///< the number of the wait, and the arguments of expect()
+  std::atomic<std::uint64_t> awaited_ = 0;  ///< packs the sequence number of the wait and the arguments of expect()
   std::atomic<bool> hang_ = false, has_seen_spin_ = false;
   std::mutex mutex_;
   std::condition_variable wake_;
@@ -42,7 +43,7 @@ class Watchdog {
   std::thread thread_;
 };
 
-/// What a real thread has used so far. Unlike the time on a clock, it does not grow with the machine's load.
+/// Returns the CPU time that a real thread has used so far. Unlike elapsed time, CPU time does not grow when the machine is busy.
 [[nodiscard]] std::chrono::milliseconds cpu_time_of(pid_t thread);
 
 }  // namespace clio::tracer

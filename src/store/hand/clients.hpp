@@ -11,27 +11,29 @@
 
 namespace clio::store {
 
-/// The clients of a run by hand, and what they have seen. A client asks one node, once.
+/// The clients of a step-by-step run, and their operations. A client sends each request to one node and never retries it.
 class HandClients {
  public:
   HandClients(std::size_t count, Reads reads) : clients_(count), reads_(reads) {}
 
-  /// Begins the operation of a write, propose or read. Precondition: its client does not wait.
+  /// Begins the operation for a write, propose or read step. Precondition: the step's client has no pending operation.
   [[nodiscard]] ClientRequest begin(const Step& step, Time now);
-  /// Ends the operation that the reply is about. False if its client no longer waits for it.
+  /// Completes the operation that `reply` responds to. Returns false if the client is no longer waiting for that response.
   bool hear(Node from, const Reply& reply, Time now);
-  /// Precondition: the client waits.
+  /// Completes the client's pending operation with an unknown outcome. Precondition: the client has a pending operation.
   void give_up(Session client, Time now);
 
-  /// The operation that a client waits for, as a place in operations().
+  /// Returns the index in operations() of the client's pending operation, if it has one.
   [[nodiscard]] std::optional<std::size_t> waiting(Session client) const { return clients_[index(client)].operation; }
   [[nodiscard]] std::vector<Session> waiting_at(Node node) const;
-  /// The nodes that some client waits for.
+  /// Returns the nodes that have a pending request from some client.
   [[nodiscard]] NodeSet awaited() const;
-  /// The token of a client's latest operation; its request counts them.
+  /// Returns the idempotence token of the client's latest operation. The token's `request` is the number of operations that the client has
+  /// begun.
   [[nodiscard]] Token token(Session client) const { return {client, clients_[index(client)].requests}; }
   [[nodiscard]] const std::vector<Recorded>& operations() const { return operations_; }
-  /// Equal for clients that have asked and heard the same, wait at the same nodes, and saw the same operations end before each began.
+  /// Returns a string that identifies the clients' state, so that explore() can recognise states that it has visited. The string covers
+  /// their requests and responses, the nodes that they are waiting for, and which operations had completed when each operation began.
   [[nodiscard]] std::string fingerprint() const;
 
  private:
@@ -47,7 +49,7 @@ class HandClients {
   std::vector<Recorded> operations_;
 };
 
-/// What clients of this protocol do to store a value: propose where a value is decided once, else write.
+/// Returns the kind of step that stores a value: `propose` if the protocol decides a value only once, and otherwise `write`.
 [[nodiscard]] Step::What storing_step(const Entry& protocol);
 
 }  // namespace clio::store

@@ -12,14 +12,15 @@
 
 namespace clio::store {
 
-/// The nodes of a run by hand, with their disks and timers, as a value: copies are cheap and share the nodes that have not changed.
-/// The network and the clients are the caller's. HandRun and explore() both step through this class, so they follow the same rules.
+/// The nodes of a step-by-step run, with their disks and timers. This is a value type: copies are cheap and share unchanged nodes. The
+/// caller provides the network and the clients. HandRun and explore() both use this class, so they follow the same rules.
 ///
-/// A node's step is atomic. The manager is the real one, but its traffic needs no steps: heartbeats and their answers arrive at once,
-/// and time passes for it only in wait(). Without a manager, a node's clock advances when its timer fires.
+/// A node's step is atomic. Some protocols have a manager, an extra node that decides the membership (the view). The manager runs its real
+/// code, but messages to and from the manager are not separate steps: heartbeats and their responses arrive immediately. The manager's
+/// clock advances only in wait(). Without a manager, a node's clock advances when its timer fires.
 class Cluster {
  public:
-  /// Hears what nodes do. Traffic with the manager is not reported.
+  /// Receives a call for each action of a node. Messages to and from the manager are not reported.
   class Listener {
    public:
     virtual ~Listener() = default;
@@ -27,51 +28,52 @@ class Cluster {
     virtual void replied(Node from, const Reply& reply) = 0;
     virtual void noted(Node /*node*/, const Note& /*note*/) {}
     virtual void stepped(Node /*node*/) {}
-    /// Effects::explanation for the next step.
+    /// Returns the string to use as Effects::explanation in the next step, or null if no explanation is wanted.
     virtual std::string* explanation() { return nullptr; }
   };
 
-  /// One machine.
+  /// The machine that one node runs on.
   struct Host {
-    std::shared_ptr<const Protocol> protocol;  ///< null while it is down
+    std::shared_ptr<const Protocol> protocol;  ///< null while the node is down
     Durable durable;
-    std::vector<Effect> unsynced;  ///< becomes durable with the next sync; a crash loses it
-    std::map<Timer, Time> timers;  ///< when each is due, without jitter
+    std::vector<Effect> unsynced;  ///< disk writes that the next sync makes durable; a crash loses them
+    std::map<Timer, Time> timers;  ///< when each timer is due, without jitter
     Time clock = 0;
     std::uint64_t life = 0;
-    bool isolated = false;  ///< from the manager
+    bool isolated = false;  ///< true while the node is disconnected from the manager
 
     [[nodiscard]] std::string fingerprint(bool with_clock) const;
   };
 
-  /// All nodes run, and the first view serves. `entry` must outlive the cluster and its copies.
+  /// Starts all nodes and waits until the first view is active. `entry` must outlive the cluster and its copies.
   Cluster(const Entry& entry, const Options& options);
 
-  /// Hands a message or a client's request to a node that runs.
+  /// Delivers a message or a client's request. Precondition: the node is running.
   void hand(Node node, const Input& input, Listener& listener);
-  /// Whether a step of the kinds timer, crash, restart, isolate, reconnect and wait is possible.
+  /// True if the step is possible now. `what` is timer, crash, restart, isolate, reconnect or wait.
   [[nodiscard]] bool allows(Step::What what, Node node) const;
-  /// Takes such a step. Precondition: allows(what, node).
+  /// Takes a timer, crash, restart, isolate, reconnect or wait step. Precondition: allows(what, node).
   void take(Step::What what, Node node, Listener& listener);
 
-  /// Whether clients that wait at these nodes are never answered although a majority runs and nothing more is lost: rounds in which all
-  /// timers fire and all new messages arrive lead back to a state that an earlier round had. Always false with a manager, which may wait
-  /// for a particular node by design.
+  /// True if clients that are waiting for `nodes` are stuck: they would never get a response, even though a majority of the nodes is
+  /// running and no more messages are lost. To find out, the function repeatedly fires all timers and delivers all new messages, until a
+  /// state repeats. It always returns false for a protocol with a manager, because such a protocol may wait for a particular node by
+  /// design.
   [[nodiscard]] bool waits_for_ever(NodeSet nodes) const;
 
-  /// A copy after a step of the kinds above and after the messages that follow from it have arrived, in order.
+  /// Returns a copy of the cluster in which take(what, node) was called and all resulting messages were delivered in order.
   [[nodiscard]] Cluster after(Step::What what, Node node) const;
-  /// Host::fingerprint() of all hosts, without their clocks.
+  /// Returns the combined Host::fingerprint() of all hosts, without their clocks.
   [[nodiscard]] std::string fingerprint() const;
 
-  /// The replicas, then the manager if there is one.
+  /// The number of hosts. The replicas come first, followed by the manager if there is one.
   [[nodiscard]] std::size_t size() const { return hosts_.size(); }
   [[nodiscard]] std::size_t replicas() const { return options_->nodes; }
   [[nodiscard]] const Host& host(Node node) const { return *hosts_[index(node)]; }
   [[nodiscard]] bool runs(Node node) const { return host(node).protocol != nullptr; }
-  /// The manager's newest view; number 0 without a manager.
+  /// Returns the manager's newest view. Without a manager, the view's number is 0.
   [[nodiscard]] View view() const;
-  /// For a search that keeps equal hosts once.
+  /// Exposes the hosts so that a search can store equal hosts only once.
   [[nodiscard]] std::vector<std::shared_ptr<const Host>>& shared_hosts() { return hosts_; }
 
  private:

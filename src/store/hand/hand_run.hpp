@@ -14,54 +14,55 @@
 
 namespace clio::store {
 
-/// A run of the store in which nothing happens by itself: a person or a scenario chooses each step. To step back, take fewer steps anew.
+/// A step-by-step run of the store: a person or a scenario chooses every step. To undo a step, replay the earlier ones in a new run.
 ///
-/// There is one key. A client's request and its answer take no time and are never lost. A client that is turned away does not ask again.
-/// In the history and the trace, step i (from 1) happens in the millisecond that begins at i ms. Where the protocol has a manager, the run
-/// begins with a first view that serves.
+/// The store has a single key. Client requests and responses take no time and are never lost. A client does not retry a rejected request.
+/// In the history and the trace, step i (counting from 1) happens between i and i + 1 ms. If the protocol has a membership manager, the
+/// manager's first view is already active when the run begins.
 class HandRun {
  public:
-  /// Uses `protocol`, `options`, `reads`, `workload.sessions` and `watch_nodes` of the configuration; the trace is always kept.
+  /// Uses only these fields of `config`: `protocol`, `options`, `reads`, `workload.sessions` and `watch_nodes`. A trace is always recorded.
   /// Precondition: refusal(config) is empty.
   explicit HandRun(RunConfig config);
   HandRun(const HandRun&) = delete;
   HandRun& operator=(const HandRun&) = delete;
-  /// Why this configuration cannot be run by hand; empty if it can.
+  /// Returns why this configuration cannot run step by step, or an empty string if it can.
   [[nodiscard]] static std::string refusal(const RunConfig& config);
 
-  /// Takes a step. If it is not possible now, nothing changes and the result says why: "no prepare from n0 to n1 is in flight".
+  /// Takes a step and returns an empty string. If the step is not possible now, changes nothing and returns the reason, such as "no prepare
+  /// from n0 to n1 is in flight".
   [[nodiscard]] std::string take(const Step& step);
-  /// Every step that take() would accept. Writes and proposals offer the smallest positive value that no earlier one has had.
+  /// Returns every step that take() would accept. Writes and proposals use the smallest positive value that has not been used yet.
   [[nodiscard]] std::vector<Step> possible() const;
-  /// What happens next if nobody interferes: the oldest message arrives; without one, a timer fires, or time passes for the manager.
-  /// Empty once none of this changes anything.
+  /// Returns the default next step, which is to deliver the oldest message. If no message is in flight, the step fires a timer or lets time
+  /// pass for the manager. Returns `nullopt` if none of these steps would change anything.
   [[nodiscard]] std::optional<Step> next() const;
-  /// The clients that wait for ever although a majority runs, as Cluster::waits_for_ever() finds, in a sentence; else empty.
+  /// Returns a sentence that lists the stuck clients (see Cluster::waits_for_ever()), or an empty string if no client is stuck.
   [[nodiscard]] std::string stuck() const;
 
   struct Message {
     Node from{}, to{};
-    std::uint64_t number = 0;  ///< on its link, as in the trace; a duplicate has a number of its own
+    std::uint64_t number = 0;  ///< its sequence number on the link, as in the trace; a duplicate gets a new number
     std::string bytes;
-    std::string name;  ///< "prepare"
-    std::string gist;  ///< Protocol::gist()
-    std::string text;  ///< Protocol::describe()
+    std::string name;  ///< such as "prepare"
+    std::string gist;  ///< a short summary, from Protocol::gist()
+    std::string text;  ///< the full description, from Protocol::describe()
   };
-  /// The oldest first. Heartbeats and the manager's answers are never in flight.
+  /// The messages in flight, oldest first. Heartbeats and the manager's responses are never in flight.
   [[nodiscard]] const std::vector<Message>& in_flight() const { return in_flight_; }
-  /// The step that delivers, drops or duplicates in_flight()[position].
+  /// Returns the step that delivers, drops or duplicates in_flight()[position].
   [[nodiscard]] Step step_on(std::size_t position, Step::What what) const;
 
   [[nodiscard]] const RunConfig& config() const { return config_; }
   [[nodiscard]] const Cluster& cluster() const { return cluster_; }
   [[nodiscard]] const std::vector<Step>& steps() const { return steps_; }
-  /// The run so far, for history_of(). An operation that still waits has the status unknown. `schedule` has the crashes, and `broken` the
-  /// first invariant that broke. `unavailable` stays empty: ask stuck().
+  /// The run so far, which can be passed to history_of(). A pending operation has the status unknown. In the result, `schedule` lists the
+  /// crashes, and `broken` is the first invariant that was violated. `unavailable` stays empty; call stuck() instead.
   [[nodiscard]] const RunResult& result() const { return result_; }
-  /// The operation that a client waits for, as a place in result().operations.
+  /// Returns the index in result().operations of the client's pending operation, if it has one.
   [[nodiscard]] std::optional<std::size_t> waiting(Session client) const { return clients_.waiting(client); }
   [[nodiscard]] const HandClients& clients() const { return clients_; }
-  /// For each step so far, what happened and why: "n1 receives prepare (ProposalSN 1.0) from n0. n1 promises ..."
+  /// Describes what happened in each step so far, and why: "n1 receives prepare (ProposalSN 1.0) from n0. n1 promises ..."
   [[nodiscard]] const std::vector<std::string>& story() const { return story_; }
 
  private:

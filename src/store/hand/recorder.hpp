@@ -6,10 +6,11 @@
 
 namespace clio::store {
 
-/// Keeps the books of one step of a run by hand: messages in flight, the clients' operations, the trace, and the step's sentence.
+/// Records the effects of one step of a HandRun: the messages in flight, the clients' operations, the trace, and the sentences that
+/// describe the step (its story).
 class HandRun::Recorder final : public Cluster::Listener {
  public:
-  /// Precondition: the step is the last of run.steps(), or there is none yet.
+  /// Precondition: the step to record is the last of run.steps(), or the run has no steps yet.
   explicit Recorder(HandRun& run);
 
   void sent(Node from, const Send& message) override;
@@ -27,7 +28,7 @@ class HandRun::Recorder final : public Cluster::Listener {
   void started(Node node);
   /// Adds a sentence to the step's story.
   void tell(const std::string& sentence);
-  /// Hands what the step has come to over to the run.
+  /// Stores the step's results and its story in the run.
   void finish();
 
  private:
@@ -39,9 +40,9 @@ class HandRun::Recorder final : public Cluster::Listener {
   std::string story_;
 };
 
-/// "prepare (ProposalSN 1.0)"
+/// Describes a message: "prepare (ProposalSN 1.0)".
 [[nodiscard]] std::string message_words(const HandRun::Message& message);
-/// "c0"
+/// Returns a name such as "c0".
 [[nodiscard]] std::string client_name(Session client);
 
 }  // namespace clio::store

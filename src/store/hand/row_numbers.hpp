@@ -12,13 +12,13 @@
 
 namespace clio::store {
 
-/// Numbers rows of words from 0, in the order in which they first appear, and keeps each once. A search has millions of short rows, so
-/// they lie side by side in large blocks and never move.
+/// Interns sequences ("rows") of 32-bit words: stores each distinct row once, and numbers the rows from 0 in order of first appearance. A
+/// state-space search has millions of short rows, so they are packed into large blocks and never move.
 class RowNumbers {
  public:
   using Row = std::span<const std::uint32_t>;
 
-  /// The row's number, and whether it is new.
+  /// Returns the row's number, and whether the row is new.
   std::pair<std::uint32_t, bool> add(const std::vector<std::uint32_t>& row) {
     if (2 * rows_.size() >= slots_.size()) grow();
     const auto hash = static_cast<std::uint32_t>(
@@ -42,7 +42,7 @@ class RowNumbers {
 
   [[nodiscard]] Row operator[](std::uint32_t number) const { return {rows_[number] + 1, *rows_[number]}; }
   [[nodiscard]] std::size_t size() const { return rows_.size(); }
-  /// With the room that the next growth of the table takes.
+  /// Returns the memory use, including the space that the next growth of the hash table needs.
   [[nodiscard]] std::size_t bytes() const {
     return blocks_.size() * kBlock * sizeof(std::uint32_t) + rows_.size() * sizeof(void*) + 3 * slots_.size() * sizeof(Slot);
   }
@@ -64,7 +64,7 @@ class RowNumbers {
   }
 
   std::deque<std::vector<std::uint32_t>> blocks_;
-  std::deque<const std::uint32_t*> rows_;  ///< each row's length, which its words follow
+  std::deque<const std::uint32_t*> rows_;  ///< points to each row's length, which is followed by its words
   std::vector<Slot> slots_;
 };
 

@@ -10,43 +10,43 @@
 
 namespace clio::store {
 
-/// A run by hand has at most this many replicas, clients and steps.
+/// A step-by-step run has at most this many replicas, clients and steps.
 inline constexpr std::size_t kHandNodesMax = 7, kHandClientsMax = 9, kHandStepsMax = 2000;
 
-/// One thing that happens in a run by hand. Scenarios and links hold steps as text (docs/formats/scenario.md):
+/// One event of a step-by-step run. Scenario files and the playground's URLs contain steps as text (docs/formats/scenario.md):
 ///
 ///     write c0 n0 7      propose c0 n0 7     read c1 n2      give-up c1
 ///     deliver prepare n0 n1      drop accept n0 n2 2      duplicate held n1 n0
 ///     timer n0      crash n0      restart n0      isolate n0      reconnect n0      wait
 struct Step {
   enum class What : std::uint8_t {
-    write,      ///< `client` asks `node` to store `value`
-    propose,    ///< the same where a value is decided once: a compare-and-set from nothing
-    read,       ///< `client` asks `node`
+    write,      ///< `client` sends `node` a request to store `value`
+    propose,    ///< like `write`, for protocols that decide a value once: a compare-and-set from null
+    read,       ///< `client` sends `node` a read request
     give_up,    ///< `client` stops waiting; the outcome is unknown
-    deliver,    ///< a message reaches `to`; it is lost if that node is down
-    drop,       ///< it is lost
-    duplicate,  ///< it is in flight once more
+    deliver,    ///< a message reaches the node `to`, or is lost if that node is down
+    drop,       ///< a message is lost
+    duplicate,  ///< a copy of a message is put in flight
     timer,      ///< the earliest timer of `node` fires
-    crash,      ///< `node` loses all but what it has synced, and the clients that wait for it give up
+    crash,      ///< `node` loses everything that it has not synced, and the clients that are waiting for it give up
     restart,
-    isolate,  ///< `node` and the manager no longer hear each other
+    isolate,  ///< `node` is disconnected from the membership manager
     reconnect,
-    wait  ///< time passes until the manager makes a new view, or has had ample time to
+    wait  ///< time passes until the manager creates a new view, or a generous timeout expires
   };
   What what = What::wait;
-  Node node{};  ///< of a message: its sender
+  Node node{};  ///< for deliver, drop and duplicate, the message's sender
   Node to{};
   Session client{};
   std::int64_t value = 0;
   std::string message = {};  ///< the message's name, as in traces
-  std::size_t nth = 1;       ///< among the messages in flight with this name, sender and receiver; 1 is the oldest
+  std::size_t nth = 1;       ///< selects among the messages in flight with this name, sender and receiver; 1 is the oldest
 
   friend bool operator==(const Step&, const Step&) = default;
 };
 
 [[nodiscard]] std::string text_of(const Step& step);
-/// Empty if the text is no step; kStepForms then helps.
+/// Parses a step. Returns `nullopt` if the text is not a valid step. kStepForms lists the valid forms, for use in an error message.
 [[nodiscard]] std::optional<Step> step_in(std::string_view text);
 inline constexpr std::string_view kStepForms =
     "write c0 n0 7, propose c0 n0 7, read c0 n0, give-up c0, deliver NAME n0 n1, drop NAME n0 n1, duplicate NAME n0 n1, timer n0, "

@@ -15,17 +15,18 @@
 
 namespace clio::store {
 
-/// A Cluster for a search: hosts and messages are numbers, and the protocol's code runs once for each input to each state.
-/// A search has millions of states, but they combine only thousands of hosts.
+/// Caches the results of a Cluster's steps for the state-space search in explore(). Each distinct host state and message gets a number, and
+/// the protocol's code runs only once for each pair of host state and input. A search has millions of states, but they are combinations of
+/// only thousands of host states.
 class Transitions {
  public:
-  /// The number of each host of a cluster.
+  /// The state of a cluster, represented by the number of each host's state.
   using Hosts = RowNumbers::Row;
   struct Message {
     Node from{}, to{};
     std::string bytes;
   };
-  /// A step. `item` is the number of the message that it delivers, or of the client's request.
+  /// A step in compact form. `item` is the number of the message or client request that the step delivers.
   struct Move {
     Step::What what = Step::What::wait;
     std::uint8_t node = 0;
@@ -33,30 +34,30 @@ class Transitions {
   };
   struct Outcome {
     std::uint32_t number = 0;
-    std::vector<std::pair<Node, std::uint32_t>> changed;  ///< the hosts that are others now
-    bool only_clocks = true;                              ///< nothing else has changed in them
+    std::vector<std::pair<Node, std::uint32_t>> changed;  ///< the hosts that changed, with the numbers of their new states
+    bool only_clocks = true;                              ///< true if only the hosts' clocks changed
     std::vector<std::uint32_t> sent;
     std::vector<std::pair<Node, Reply>> replies;
-    Value decided;  ///< what a node that has changed knows to be decided
+    Value decided;  ///< the decided value, if one of the changed nodes knows it
   };
 
-  /// `entry` and `options` must outlive it.
+  /// `entry` and `options` must outlive this object.
   Transitions(const Entry& entry, const Options& options);
 
   [[nodiscard]] const std::vector<std::uint32_t>& first() const { return first_; }
   [[nodiscard]] bool runs(Hosts hosts, Node node) const { return hosts_[hosts[index(node)]]->protocol != nullptr; }
-  /// The cluster of these hosts, until the next call of any function here.
+  /// Returns the cluster that consists of these hosts. It is valid until the next call of any member function.
   [[nodiscard]] const Cluster& cluster(Hosts hosts);
   /// Precondition: the move is possible.
   [[nodiscard]] const Outcome& outcome(Hosts hosts, Move move);
-  /// Whether its receiver will ignore the message for good.
+  /// True if the receiver will ignore this message from now on, so that the search can discard the message.
   [[nodiscard]] bool is_spent(Hosts hosts, std::uint32_t message);
-  /// Cluster::waits_for_ever().
+  /// Like Cluster::waits_for_ever(), but cached.
   [[nodiscard]] bool waits_for_ever(Hosts hosts, NodeSet nodes);
 
   [[nodiscard]] std::uint32_t number_of(const ClientRequest& request);
   [[nodiscard]] const Message& message(std::uint32_t number) const { return messages_[number]; }
-  /// About how much memory it holds.
+  /// Returns the approximate memory use.
   [[nodiscard]] std::size_t bytes() const;
 
  private:
@@ -69,13 +70,13 @@ class Transitions {
   Cluster cluster_;
   std::vector<std::uint32_t> first_, key_;
   std::vector<std::shared_ptr<const Cluster::Host>> hosts_;
-  std::vector<std::vector<std::optional<bool>>> spent_;  ///< by host and message
+  std::vector<std::vector<std::optional<bool>>> spent_;  ///< indexed by host and message
   std::deque<Message> messages_;
   std::vector<ClientRequest> requests_;
   std::unordered_map<std::string, std::uint32_t> host_numbers_, message_numbers_, request_numbers_;
   RowNumbers moves_, waits_;
-  std::deque<Outcome> outcomes_;  ///< by the numbers of moves_
-  std::vector<bool> for_ever_;    ///< by the numbers of waits_
+  std::deque<Outcome> outcomes_;  ///< indexed by the row numbers of moves_
+  std::vector<bool> for_ever_;    ///< indexed by the row numbers of waits_
 };
 
 }  // namespace clio::store

@@ -10,16 +10,18 @@
 
 namespace clio::store {
 
-/// Finds the moment in which a value is chosen. No node of Paxos knows it then, so this watches all acceptors.
+/// Detects when a consensus protocol has chosen a value, which happens once a majority of the nodes has accepted the value. No single node
+/// can see that, so this class watches all nodes.
 class ChosenValues {
  public:
   explicit ChosenValues(const RunConfig& config);
 
-  /// Takes the notes of a run in their order. If this one completes a majority, a sentence about that is added to `story`.
+  /// Call this with each Note that a node adds to the run's trace, in order. If the note shows that a majority has now accepted a value,
+  /// adds a sentence to `story`.
   void watch(Node node, const Note& note, std::string& story);
 
  private:
-  using Proposal = std::tuple<Key, Token, Ballot>;  ///< the bad approaches have the same ballot in all notes
+  using Proposal = std::tuple<Key, Token, Ballot>;  ///< the Ballot varies only with Approach::paxos
 
   const bool consensus_;
   const Approach approach_;

@@ -8,10 +8,12 @@
 #include "src/store/protocols/ballot.hpp"
 #include "src/store/protocols/fact_words.hpp"
 
-/// A protocol says why it acts in the branch that acts, so its sentences are true of the run, also of a mutant's.
+/// Builds the sentences in which a node explains its actions. A protocol calls explain() in the same code branch that performs the action,
+/// so the explanations stay accurate even if a deliberate bug is enabled.
 namespace clio::store {
 
-/// The nodes that a protocol takes for a majority of `all`. With a deliberate bug, they may be fewer.
+/// A set of nodes that a protocol treats as a majority; `all` is the total number of nodes. With a deliberate bug, the set may be smaller
+/// than a real majority.
 struct Majority {
   NodeSet nodes;
   std::size_t all = 0;
@@ -29,7 +31,7 @@ struct Majority {
 /// "a majority (n0, n1)"
 [[nodiscard]] std::string words_of(const Majority& some);
 
-/// Adds a sentence to the explanation of a step. If nobody wants one, no text is made.
+/// Adds a sentence to the explanation of a step. No text is built unless an explanation was requested.
 template <class... Parts>
 void explain(Effects& effects, const Parts&... parts) {
   if (effects.explanation != nullptr) add_sentence(*effects.explanation, (words_of(parts) + ...));

@@ -7,7 +7,7 @@
 
 namespace clio::store {
 
-/// The parts in their wire encoding, one after the other, for Protocol::fingerprint().
+/// Returns the concatenated wire encodings of the parts, for Protocol::fingerprint().
 template <class... Parts>
 [[nodiscard]] std::string bytes_of(const Parts&... parts) {
   std::string bytes;
@@ -16,7 +16,8 @@ template <class... Parts>
   return bytes;
 }
 
-/// Whether a node will ignore a message from now on, also after a restart, so that a search can forget it. False where in doubt.
+/// True if `receiver` will ignore the message from now on, even after a restart, so that a state-space search can discard the message.
+/// Returns false if this is not certain.
 [[nodiscard]] bool ignores_for_good(const Protocol& receiver, const Received& message);
 
 }  // namespace clio::store

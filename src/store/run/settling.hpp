@@ -4,16 +4,18 @@
 
 namespace clio::store {
 
-/// Whether replicas answer reads from their own state, so that a client can choose which replica it reads.
+/// True if replicas serve reads from their own state, so that a client can choose the replica that it reads from.
 [[nodiscard]] inline bool reads_are_local(Reads reads) { return reads == Reads::sticky || reads == Reads::any; }
 
-/// How long a correct replica may go on showing an old value after the last write, once all faults have healed. 0 unless reads are local.
+/// Returns how long a correct replica may serve a stale value after the last write, once all faults have healed. Returns 0 unless
+/// reads_are_local() is true.
 [[nodiscard]] Time settling_time(const RunConfig& config);
 
-/// Whether the run ends with reads that wait at least settling_time(). Only such reads are marked final in its history.
+/// True if the run waits for at least settling_time() before its last reads. Only then does the history mark these reads as final.
 [[nodiscard]] bool has_final_reads(const RunConfig& config);
 
-/// What the protocol promises for this run. Without final reads that excludes `eventual`, which could not be judged.
+/// Returns the consistency models that the protocol guarantees for this run. Eventual consistency is omitted if the run has no final reads,
+/// because it cannot be checked without them.
 [[nodiscard]] Promise promise_of(const RunConfig& config);
 
 }  // namespace clio::store

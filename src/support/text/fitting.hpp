@@ -5,21 +5,22 @@
 #include <string>
 #include <string_view>
 
-// Text that has to fit into a given room. Widths are columns of a terminal, and all text is valid UTF-8.
+// Functions that fit text into a given width. Widths are terminal columns, and all text must be valid UTF-8.
 namespace clio {
 
-/// The text if it fits; otherwise its beginning and an ellipsis. Precondition: width > 0.
+/// Returns the text if it fits, otherwise its beginning and an ellipsis. Precondition: width > 0.
 [[nodiscard]] std::string clipped(std::string_view text, std::size_t width);
 
-/// The text if it fits; otherwise the parts that matter, with ellipses between them: "R(k)[1,…,63,…,63,…,90]". These are, in this order:
-/// its beginning, the places where one of `words` stands, the place where it first differs from the most similar of `others`, and its end.
+/// Returns the text if it fits, otherwise its important parts with ellipses between them: "R(k)[1,…,63,…,63,…,90]". In order of priority,
+/// it keeps the beginning, the occurrences of `words`, the first place where the text differs from the most similar text in `others`, and
+/// the end.
 [[nodiscard]] std::string abridged(std::string_view text, std::size_t width, std::span<const std::string> others,
                                    std::span<const std::string> words = {});
 
-/// "a, b and c" if that fits; otherwise "a and 2 more". The first item is always named.
+/// Returns "a, b and c" if that fits, otherwise "a and 2 more". The first item is always included.
 [[nodiscard]] std::string listed_within(std::span<const std::string> items, std::size_t width);
 
-/// Like wrapped(), but a word that is longer than a line loses its middle, and an ellipsis stands for what follows line `lines_max`.
+/// Like wrapped(), but a word longer than a line is shortened in the middle, and an ellipsis replaces everything after line `lines_max`.
 /// Preconditions: lines_max > 0, and `width` exceeds the indent.
 [[nodiscard]] std::string wrapped_within(std::string_view text, std::size_t width, std::string_view indent, std::size_t lines_max);
 

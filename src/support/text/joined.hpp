@@ -6,7 +6,7 @@
 
 namespace clio {
 
-/// The items' texts with `between` between them. `text_of`: the member or function that answers an item's text.
+/// Joins the items' texts, separated by `between`. `text_of` is the member or function that returns an item's text.
 template <class Items, class TextOf = std::identity>
 [[nodiscard]] std::string joined(const Items& items, std::string_view between, const TextOf& text_of = {}) {
   std::string text;

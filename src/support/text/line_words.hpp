@@ -5,12 +5,12 @@
 
 namespace clio {
 
-/// Goes over the words of a log line or a message. A decimal, a date and a time of day are one word each. It borrows the text.
+/// Iterates over the words of a log line or a message. A decimal number, a date and a time of day are one word each. Borrows the text.
 class LineWords {
  public:
   explicit LineWords(std::string_view text) : text_(text) {}
 
-  /// False at the end.
+  /// Advances to the next word. Returns false at the end of the text.
   bool next() {
     last_end_ = begin_ = end_;
     while (begin_ < text_.size() && !is_in_word(text_[begin_])) ++begin_;
@@ -22,7 +22,7 @@ class LineWords {
 
   [[nodiscard]] std::size_t begin() const { return begin_; }
   [[nodiscard]] std::string_view word() const { return text_.substr(begin_, end_ - begin_); }
-  /// What stands between the word before and this one.
+  /// The text between the previous word and this one.
   [[nodiscard]] std::string_view gap() const { return text_.substr(last_end_, begin_ - last_end_); }
   [[nodiscard]] std::string_view rest() const { return text_.substr(end_); }
   [[nodiscard]] bool has_digit() const { return digits_ > 0; }

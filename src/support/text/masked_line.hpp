@@ -6,14 +6,15 @@
 
 namespace clio {
 
-/// A line of a log with # in place of its numbers and ids: "# became leader in term #". Numbers with only punctuation between them become
-/// one #, so a date or a list of any length does too. Users' known failures quote such lines, so a change here can break their gates.
+/// Returns a log line with its numbers and ids replaced by #: "# became leader in term #". Numbers separated only by punctuation, such as a
+/// date or a list of any length, become a single #. Users quote masked lines in their lists of known failures (the setting `known`), so a
+/// change to the masking can make their CI tests fail.
 [[nodiscard]] std::string masked_line(std::string_view line);
 
-/// The line with # in place of each single word in quotes, which is mostly data: "KeyError: #".
+/// Replaces each single word in quotes by #, because such words are usually data: "KeyError: 'x'" becomes "KeyError: #".
 [[nodiscard]] std::string masked_quotes(std::string_view line);
 
-/// The same for all lines that are alike once they are masked.
+/// Returns a hash that is equal for all lines that are equal after masking.
 [[nodiscard]] std::uint64_t pattern_hash(std::string_view line);
 
 }  // namespace clio

@@ -8,22 +8,22 @@
 
 namespace clio {
 
-/// The colours of figures: readable on light and dark ground, and apart from each other for the colour-blind.
+/// The colours of figures. They are readable on light and dark backgrounds, and colour-blind readers can distinguish them.
 inline constexpr std::string_view kBlue = "#2f81d6", kOrange = "#d55e00", kGreen = "#009e73", kPurple = "#a06ac2", kYellow = "#b58900",
                                   kPink = "#c9568f", kGrey = "#7d8590";
 inline constexpr std::string_view kFaultColour = kOrange;
-/// Of the i-th of several series.
+/// Returns the colour of the i-th data series.
 [[nodiscard]] constexpr std::string_view series_colour(std::size_t i) {
   constexpr std::array kColours{kBlue, kOrange, kGreen, kPurple, kYellow, kPink, kGrey};
   return kColours[i % kColours.size()];
 }
 
-/// The colours of a relation of the cycle: what was read is good, what was missed is bad, what was overwritten and what merely came before
-/// stand between.
+/// The colours in which an edge of a cycle is drawn. Reads-from is green, anti-dependency is red or orange, and the other relations have
+/// neutral colours.
 struct RelationColours {
-  std::string_view terminal;  ///< the code of an escape sequence
+  std::string_view terminal;  ///< the colour code in an ANSI escape sequence
   std::string_view figure;
-  std::string_view graph;  ///< by its name in Graphviz, where the graph is the counterexample alone
+  std::string_view graph;  ///< a Graphviz colour name, for a graph that shows only the counterexample
 };
 [[nodiscard]] constexpr RelationColours colours_of(Relation relation) {
   switch (relation) {
@@ -37,7 +37,7 @@ struct RelationColours {
   return {};
 }
 
-/// The few colours that the text reports use; without colour every function answers its text unchanged.
+/// The few colours that the text reports use. If colour is disabled, every function returns its text unchanged.
 class Palette {
  public:
   explicit Palette(bool coloured = false) : coloured_(coloured) {}
@@ -47,13 +47,13 @@ class Palette {
   [[nodiscard]] std::string doubtful(std::string_view text) const { return in("33", text); }
   [[nodiscard]] std::string strong(std::string_view text) const { return in("1", text); }
   [[nodiscard]] std::string faint(std::string_view text) const { return in("2", text); }
-  /// What belongs to a relation of the cycle.
+  /// Returns the text in the colour of a relation in a cycle.
   [[nodiscard]] std::string of(Relation relation, std::string_view text) const { return in(colours_of(relation).terminal, text); }
-  /// What belongs to an answer.
+  /// Returns the text in the colour of a verdict.
   [[nodiscard]] std::string of(Answer answer, std::string_view text) const {
     return answer == Answer::satisfied ? good(text) : answer == Answer::violated ? bad(text) : doubtful(text);
   }
-  /// An answer as a sign: ✓, ✗ or ?.
+  /// Returns the symbol for a verdict: ✓, ✗ or ?.
   [[nodiscard]] std::string sign(Answer answer) const {
     return of(answer, answer == Answer::satisfied ? "✓" : answer == Answer::violated ? "✗" : "?");
   }

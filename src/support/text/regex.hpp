@@ -6,8 +6,8 @@
 
 namespace clio {
 
-/// An ECMAScript regular expression that is part of Clio's source. LinePatterns handles the patterns that users write.
-/// Use it instead of <regex>, which adds seconds to the compile time of every library that uses it.
+/// An ECMAScript regular expression for patterns in Clio's own source. Use this class instead of <regex>, which adds seconds to the compile
+/// time of every library that includes it. For patterns that users write, use LinePatterns.
 class Regex {
  public:
   explicit Regex(const std::string& pattern);

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-// What Clio itself must know of --at. The system's program reads and checks it (adapters/systems/access.hpp), so these functions take any
-// text.
+// Extracts the few things that Clio itself needs from the server URLs in the option --at. These functions accept any text, because the
+// client program for the system under test parses and validates the option (adapters/systems/access.hpp).
 
 namespace clio {
 
@@ -14,17 +14,18 @@ struct PasswordPlace {
   std::size_t begin, end;
 };
 
-/// In redis://WORD@host the word is the password, as for redis-cli. But it is the user if a password comes from a file, a variable or
-/// another URL, since released versions took it so. Returns `at` with a colon after each such user.
+/// Resolves the ambiguous form redis://WORD@host. Normally WORD is the password, as in redis-cli, and `at` is returned unchanged. If a
+/// file, an environment variable or another URL supplies a password, WORD is the user name, as in released versions of Clio. The URL is
+/// then rewritten to redis://WORD:@host.
 [[nodiscard]] std::string with_users_marked(std::string_view at, bool has_password_file);
-/// Where passwords stand: between the user and the last @ of each URL, in redis://WORD@host, and after `password=` in a query. Places may
-/// overlap.
+/// Returns the positions of passwords: between the user and the last @ of each URL, in redis://WORD@host, and after `password=` in a query.
+/// The ranges may overlap.
 [[nodiscard]] std::vector<PasswordPlace> passwords_in_urls(std::string_view at);
-/// The text with *** in these places.
+/// Returns `at` with each password replaced by ***.
 [[nodiscard]] std::string urls_without_passwords(std::string_view at);
-/// 3 for "a:1,b:2,c:3", and for "redis://:x,y@a,b/0,redis://c/0".
+/// Returns the number of servers: 3 for "a:1,b:2,c:3", and also for "redis://:x,y@a,b/0,redis://c/0".
 [[nodiscard]] std::size_t servers_in_urls(std::string_view at);
-/// "redis" or "postgres" if the scheme says so, else empty.
+/// Returns "redis" or "postgres" if the URL scheme identifies the system. Otherwise returns an empty string.
 [[nodiscard]] std::string system_of_urls(std::string_view at);
 
 }  // namespace clio

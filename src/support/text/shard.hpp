@@ -11,20 +11,20 @@
 
 namespace clio {
 
-/// One of several shares of some work, each done by another process or machine.
+/// One of several parts of a job, each of which runs in a different process or on a different machine.
 struct Shard {
-  std::uint64_t number = 1, of = 1;  ///< 1/8 to 8/8
+  std::uint64_t number = 1, of = 1;  ///< shard `number` out of `of`, counting from 1
   bool operator==(const Shard&) const = default;
 };
 
 [[nodiscard]] std::string text_of(const Shard& shard);
-/// Reads "3/8". The error says what was expected.
+/// Parses a shard such as "3/8". The error says what was expected.
 [[nodiscard]] Result<Shard, std::string> shard_named(std::string_view text);
-/// Whether the shard judges this key: the same answer on every machine.
+/// True if this key of a history is assigned to the shard. The result is the same on every machine.
 [[nodiscard]] bool has_key(const Shard& shard, const Value& key);
 
-/// What keeps shards, each with the place where it was found, from making a whole: one that is missing or there twice; empty: nothing.
-/// Precondition: they are of one number.
+/// Returns an error message if a shard is missing or duplicated, otherwise an empty string. Each shard is paired with the place where it
+/// was found, for use in the message. Precondition: all shards have the same `of`.
 [[nodiscard]] std::string gap_in(std::vector<std::pair<Shard, std::string>> shards);
 
 }  // namespace clio

@@ -12,19 +12,19 @@
 
 namespace clio {
 
-/// Bad usage that CLI11 does not find: a message for people, exit status 2.
+/// A usage error that CLI11 does not detect. The message is shown to the user, and the exit status is 2.
 class UsageError : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
 };
-/// What was read. Throws UsageError with what is wrong of it, after `where`.
+/// Returns the value in `read`. If `read` is an error, throws UsageError with `where` followed by the error's text.
 template <class T>
 [[nodiscard]] T usable(Result<T, std::string> read, const std::string& where = "") {
   if (!read) throw UsageError(where + read.error());
   return std::move(read).value();
 }
 
-/// What to say of a word that is none of those which may stand there: "did you mean csv?", or all of them where nothing is near.
+/// Returns a hint for a word that is not in `known`: "did you mean csv?", or a list of all known words if none is similar.
 [[nodiscard]] inline std::string expected_word(std::string_view word, const std::vector<std::string_view>& known) {
   const std::string hint = did_you_mean(word, known);
   return hint.empty() ? "expected " + listed(known, "or") : hint;

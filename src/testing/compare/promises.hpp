@@ -7,18 +7,19 @@
 
 namespace clio {
 
-/// What a store's own documentation promises, as far as Clio can judge it. Each promise names its source.
+/// The checkable part of the guarantee that a store's documentation gives, with a link to that documentation.
 struct StorePromise {
   const Model* model = nullptr;
-  bool durable = false;     ///< the final reads show the last acknowledged writes; only for models that do not imply it
+  /// True if the final reads must return the last acknowledged writes. Set only if `model` does not already imply this.
+  bool durable = false;
   const char* source = "";  ///< a URL
 
   [[nodiscard]] bool empty() const { return model == nullptr; }
-  /// "sequential, durable", or "nothing".
+  /// Returns a text such as "sequential, durable", or "nothing".
   [[nodiscard]] std::string text() const;
 };
 
-/// A row of `clio compare systems`.
+/// One store with one way of reading from it. Each is a row in the table that `clio compare systems` prints.
 struct SystemWay {
   const char* system;
   const char* reads;
@@ -29,10 +30,10 @@ struct SystemWay {
 
 struct PromiseVerdict {
   Answer answer = Answer::unknown;
-  std::string why;  ///< violated: the part of the promise and the anomaly; unknown: the reason
+  std::string why;  ///< the violated part of the guarantee and the anomaly, or the reason why the verdict is unknown
 };
 
-/// Judges a run over registers. Precondition: the promise is not empty.
+/// Checks a history of registers against the guarantee. Precondition: `promise` is not empty.
 [[nodiscard]] PromiseVerdict judge_promise(const History& history, const StorePromise& promise, const Limits& limits);
 
 }  // namespace clio

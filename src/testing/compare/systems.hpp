@@ -12,13 +12,14 @@
 
 namespace clio {
 
-/// Makes the subject of a row.
+/// Creates the system under test for one row of the table that `clio compare systems` prints.
 using SubjectOfWay = std::function<std::unique_ptr<run::Subject>(const SystemWay&)>;
 
-/// The table of compare_systems(), with these subjects. `rows` chooses among system_ways(), counting from 1; empty: all.
+/// Returns the same table as compare_systems(), but tests the subjects that `subject_of` creates. `rows` selects entries of system_ways(),
+/// counting from 1. An empty list selects all entries.
 [[nodiscard]] Table compare_subjects(std::uint64_t seed, std::size_t seeds, const SubjectOfWay& subject_of,
                                      std::vector<std::size_t> rows = {});
-/// The same with real runs.
+/// Like compare_subjects(), but runs the real stores.
 [[nodiscard]] Table compare_some_systems(std::uint64_t seed, std::size_t seeds, std::vector<std::size_t> rows);
 
 }  // namespace clio

@@ -7,16 +7,17 @@
 
 namespace clio::gate {
 
-/// A run's history that is to be judged again by hand.
+/// Describes a `clio check` command with which the user can check a run's history again.
 struct CheckLine {
-  std::vector<const Model*> models{};  ///< empty: all that apply
-  std::string history{};               ///< its path, as a word of the shell
-  std::string object{};                ///< the path or name of the case's object, if it has one
-  bool as_the_subject_wrote = false;   ///< false: the gate has kept it in the native format
-  const TestLimits* limits = nullptr;  ///< null: the command sets none
+  std::vector<const Model*> models{};  ///< if empty, all applicable models are checked
+  std::string history{};               ///< the path of the history, quoted for the shell
+  std::string object{};                ///< the name or script path of the object type that the case tests, if it has one
+  /// True if the history is still in the subject's own format; false if the gate has converted it to Clio's native format.
+  bool as_the_subject_wrote = false;
+  const TestLimits* limits = nullptr;  ///< if null, the command sets no limits
 };
 
-/// "check -m ... FILE": the arguments with which clio judges the history as the gate does, quoted for the shell.
+/// Returns the arguments ("check -m ... FILE", quoted for the shell) that make clio check the history as the gate does.
 [[nodiscard]] std::string check_arguments(const Case& one, const CheckLine& line);
 
 }  // namespace clio::gate

@@ -5,13 +5,15 @@
 
 #include "checker/history/history.hpp"
 
-// A violation can also come from a client that misreads the store's responses.
+// Notes for violations that may be caused by a client that misinterprets the store's responses, rather than by the store.
 namespace clio::gate {
 
-/// Quotes the rules of the built-in client on which these operations rely, and says how to override them. `api` is as in ServersToRun.
+/// The built-in client uses rules to decide what a response means. Returns a note that quotes the rules that were applied to `operations`,
+/// and explains how to override them. `api` has the format of ServersToRun::api.
 [[nodiscard]] std::string remark_on_rules(const std::string& api, const History& history, std::span<const OpId> operations);
 
-/// A sentence if every read of a register that found something returned a text around a written number. Otherwise it is empty.
+/// Returns a note if the client apparently does not parse responses: every non-null read of a register returned a written number inside a
+/// string or a list. Otherwise returns an empty string.
 [[nodiscard]] std::string remark_on_wrapped_values(const History& history);
 
 }  // namespace clio::gate

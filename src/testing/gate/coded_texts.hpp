@@ -6,7 +6,7 @@
 
 #include "checker/history/warning.hpp"
 
-// In JSON, the sentences of warnings are an array, such as "warnings". Their codes are a second one, such as "warning_codes".
+// In JSON, warnings are stored as two parallel arrays: their texts, such as "warnings", and their codes, such as "warning_codes".
 namespace clio::gate {
 
 inline void add_coded_texts(nlohmann::ordered_json& object, const std::string& singular, const std::vector<Warning>& all) {
@@ -14,7 +14,7 @@ inline void add_coded_texts(nlohmann::ordered_json& object, const std::string& s
   for (const Warning& one : all) object[singular + "_codes"].push_back(one.code);
 }
 
-/// Files of earlier versions have no codes.
+/// Pairs each text with its code. Files written by earlier versions have no codes, so their codes are left empty.
 [[nodiscard]] inline std::vector<Warning> with_codes(const std::vector<std::string>& texts, const std::vector<std::string>& codes) {
   std::vector<Warning> all;
   for (const std::string& text : texts) all.push_back({all.size() < codes.size() ? codes[all.size()] : "", text});

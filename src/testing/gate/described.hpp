@@ -8,15 +8,17 @@
 
 namespace clio::gate {
 
-/// The parts of a test by name, such as "ops" or "server_file/processes/0/command". It holds no password. Results and shards keep it.
+/// A test's configuration as a flat map from names, such as "ops" or "server_file/processes/0/command", to values. It is stored in results
+/// and shards, so it contains no passwords.
 using Described = std::map<std::string, std::string>;
 
-/// Everything that decides the runs and their reading, but not what they promise. It reads the server file.
+/// Returns all settings that affect how the test's runs are executed and how their histories are parsed. The guarantees that the runs must
+/// satisfy are not included. This function reads the server file.
 [[nodiscard]] Described described_test(const TestDescription& test);
 
 struct Difference {
-  std::string name, before, now;  ///< a side that lacks the part is empty
-  /// Whether clients or faults ask something else of the store, so that figures are bound to differ.
+  std::string name, before, now;  ///< an empty value means that the setting was absent before, or is absent now
+  /// True if the change affects the workload or the faults, so that performance figures are expected to differ.
   [[nodiscard]] bool changes_the_load() const;
 };
 [[nodiscard]] std::vector<Difference> differences(const Described& before, const Described& now);

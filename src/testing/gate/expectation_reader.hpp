@@ -5,8 +5,9 @@
 
 namespace clio::gate {
 
-/// Reads what a subject must be into `one.expect`; a protocol's promise where nothing is said. The rest of the case is read, and its
-/// subject has no member that it does not take. Throws WrongMember.
+/// Reads a subject's expectations, such as `keeps` and `caught`, into `one.expect`. For a protocol of the included store, the expectations
+/// default to that protocol's guarantees. Throws WrongMember. Preconditions: the rest of the case has been read, and all fields of
+/// `subject` are valid for its kind of subject.
 void read_expectation(Members& subject, Case& one);
 
 }  // namespace clio::gate

@@ -7,17 +7,18 @@
 
 namespace clio::gate {
 
-/// A line for each entry that would make the failure a known one.
+/// Returns one line for each proposed `known` entry that would suppress the failure.
 [[nodiscard]] std::string entry_lines(const Failure& failure, std::size_t width, const std::string& indent);
 [[nodiscard]] std::string timeline_text(const Failure& failure, const std::string& indent);
 
-/// For a terminal: what happened in each bug of a case that has not passed, and what to open. Each bug follows an empty line.
+/// Returns the terminal output for the bugs of a case that did not pass. Each bug gets an empty line, a description, and the files to open.
 [[nodiscard]] std::string bugs_text(const GateResult& result, const CaseResult& one, const Rerun& rerun, std::size_t width,
                                     const Palette& palette);
-/// How many bugs such a case has, and what else is wrong with it. Empty if its bugs and the gate's last line say it all.
+/// Returns a summary of a case that did not pass: its number of bugs and any other problems. Returns an empty string if the summary would
+/// only repeat bugs_text() and the last line of the gate's output.
 [[nodiscard]] std::string case_summary_text(const GateResult& result, const CaseResult& one, std::size_t width, const Palette& palette);
 
-/// "pauses and a change of versions". Empty if no kind is known to be needed.
+/// Lists the kinds of fault that the failure is known to need, such as "pauses and a change of versions". Empty if there are none.
 [[nodiscard]] std::string needed_kinds_text(const Failure& failure);
 
 }  // namespace clio::gate

@@ -7,11 +7,12 @@ namespace clio::gate {
 struct FigureComparison {
   const CaseResult &before, &now;
   bool has_same_seeds = true;
-  bool has_same_load = true;  ///< else no figure is a weakening
+  bool has_same_load = true;  ///< false if the workload or the faults differ; worse figures then do not fail the gate
 };
 
-/// Compares availability, latencies and messages over the seeds that both have run, and adds to the weakenings and changes of `result`.
-/// A figure is a weakening if it is worse by more than its margins, and by more than the spread of the runs explains.
+/// Compares availability, latencies and message counts with those of the earlier gate (--base), using the seeds that both gates ran. A
+/// figure is added to `result.weakenings` if it got worse by more than its tolerance, and also by more than the random variation between
+/// runs. Other notable differences are added to `result.changes`.
 void compare_figures(const FigureComparison& cases, const Tolerances& tolerances, GateResult& result);
 
 }  // namespace clio::gate

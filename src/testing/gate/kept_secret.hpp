@@ -5,9 +5,10 @@
 
 namespace clio::gate {
 
-// A gate's evidence is published by CI systems, so it holds no password of a subject's command (src/support/text/secrets.hpp).
+// CI systems publish the files that a gate saves, so these files must not contain passwords from a subject's command
+// (src/support/text/secrets.hpp).
 
-/// The text of a configuration with *** for the passwords in its commands. Everything else stays on its line.
+/// Returns the configuration text with the passwords in its commands replaced by ***. Line numbers do not change.
 [[nodiscard]] std::string configuration_without_secrets(std::string_view configuration);
 
 }  // namespace clio::gate

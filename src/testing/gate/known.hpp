@@ -6,12 +6,12 @@
 
 namespace clio::gate {
 
-/// A finding of this run, or the violation of one of its violated models.
+/// Builds the Symptom for `finding`, which is either one of the run's findings or the violation of a model in `run.violated`.
 [[nodiscard]] Symptom symptom_of(const run::Finding& finding, const Run& run, const Case& one, const Config& config);
 
-/// Sorts what is wrong with a run whose models are decided. What a known failure matches is taken out, and noted in `run.known` and
-/// `run.excused`. The rest becomes `run.symptoms`. Returns a sentence about the first known one, or an empty one, and
-/// sets `run.quoted` to go with it.
+/// Separates a run's known failures from its new failures. Call it after the run's models have been checked. Findings and violations that
+/// match a `known` entry are moved to `run.known` and `run.excused`, and the rest become `run.symptoms`. Returns a sentence that describes
+/// the first known failure, and stores that failure's finding in `run.quoted`. Returns an empty string if no entry matches.
 std::string set_known_aside(Run& run, const run::RunRecord& record, const Case& one, const Config& config, const Origin* origin);
 
 }  // namespace clio::gate

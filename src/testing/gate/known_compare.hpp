@@ -4,8 +4,9 @@
 
 namespace clio::gate {
 
-/// Adds a weakening for each known failure that has become clearly more frequent, and a change for each entry that is new or gone.
-/// Precondition: both cases have runs.
+/// Compares a case's known failures with those in the earlier gate (--base). A known failure that has become clearly more frequent, or
+/// whose `known` entry now matches more failures, is added to `result.weakenings`. Added and removed entries are listed in
+/// `result.changes`. Precondition: both cases have runs.
 void compare_known(const CaseResult& before, const CaseResult& now, GateResult& result);
 
 }  // namespace clio::gate

@@ -6,23 +6,25 @@
 
 #include "src/testing/gate/run.hpp"
 
-// Whether an entry of `known` matches a symptom (docs/known.md). Nothing here changes a run.
+// Decides whether a `known` entry matches a symptom (docs/known.md). None of these functions modifies a run.
 namespace clio::gate {
 
-/// "exited with status 1, reason: WORDS" for an exit, and else the words. Released entries have another form, which matches a single line.
-/// So an entry in this form does not match an exit that has further error lines.
+/// Returns the text that a proposed entry's `log` pattern is matched against. If a process exited, the text is "exited with status 1,
+/// reason: WORDS"; otherwise it is just `words`. An entry that quotes this whole text does not match a process that logged additional error
+/// lines before it exited. Entries that earlier releases proposed match only a single line, so they do match such a process.
 [[nodiscard]] std::string whole_text(const run::Finding& finding, const std::string& words);
-/// The finding's line. Where a log has none, Clio's own words stand in.
+/// Returns the finding's log line, or Clio's own description of the finding if there is no such line.
 [[nodiscard]] std::string logged_line(const run::Finding& finding);
 
-/// Whether the symptom meets the entry's `as`, `stack` and `log`. For a hang, any line in the folder `logs` counts.
+/// True if the symptom matches the entry's `as`, `stack` and `log` fields. For a hang, `log` may match any line of the files in `logs`.
 [[nodiscard]] bool looks_like(const KnownFailure& entry, const Symptom& symptom, const std::filesystem::path& logs = {});
 
-/// What a replay must show to fail like the symptom. A violation must keep its anomaly.
+/// Returns the finding that a replay must produce to count as the same failure. A violation must have the same anomaly.
 [[nodiscard]] run::Finding wanted_for(const Symptom& symptom);
 
-/// The names of the case's entries that match a symptom of this record. It makes replays only if no other entry matches, and then returns
-/// at most one name. Without `origin`, entries that need logs or replays do not match.
+/// Returns the names of the case's `known` entries that match `symptom`, which comes from `record`. Entries that require replays are tried
+/// only if no other entry matches; in that case at most one name is returned. If `origin` is null, entries that require logs or replays
+/// never match.
 [[nodiscard]] std::vector<std::string> matches_of(const Symptom& symptom, const run::RunRecord& record, const Case& one,
                                                   const Config& config, const Origin* origin);
 

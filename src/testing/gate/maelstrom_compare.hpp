@@ -2,10 +2,10 @@
 
 #include "src/testing/gate/result.hpp"
 
-// What --base does differently for maelstrom subjects (docs/maelstrom.md).
+// The part of the --base comparison that is specific to maelstrom subjects (docs/maelstrom.md).
 namespace clio::gate {
 
-/// A weaker --consistency-models or --availability is added to the weakenings of `result`.
+/// Adds to `result.weakenings` if --consistency-models or --availability is less strict than it was in the earlier gate.
 void compare_maelstrom_promises(const CaseResult& before, const CaseResult& now, GateResult& result);
 
 }  // namespace clio::gate

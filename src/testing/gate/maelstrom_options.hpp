@@ -8,22 +8,24 @@
 
 namespace clio::gate {
 
-/// Options of `clio maelstrom test` as a configuration has them: words for a shell.
+/// Options of `clio maelstrom test` as they are written in a configuration: a string that a shell will split.
 struct MaelstromOptions {
   std::string text;
-  std::string where;  ///< the member, for messages
+  std::string where;  ///< the JSON path of the configuration field, for error messages
 
-  /// Whether the option, such as "--nemesis", stands before the node's arguments.
+  /// True if the option, such as "--nemesis", appears in `text`, not counting the arguments that are passed on to the node.
   [[nodiscard]] bool has(std::string_view option) const;
-  /// Its last value, without quotes. Variables of the shell stay as they are.
+  /// Returns the last value of the option, without quotes. Shell variables are not expanded.
   [[nodiscard]] std::optional<std::string> value(std::string_view option) const;
 };
 
-/// The --nemesis of a fault set. "none", "all" and "crash" mean what they mean for other subjects. Throws WrongMember.
+/// Converts a gate's fault set to a --nemesis option. "none", "all" and "crash" have the same meaning as for other kinds of subject. Throws
+/// WrongMember.
 [[nodiscard]] std::string nemesis_option(std::string_view faults, RuntimeKind runtime, const std::string& where);
 
-/// The options of one case. Throws WrongMember if one of them is the gate's to set, or stands in both parts. `clio maelstrom test`
-/// checks the rest, because only the shell knows what the words come to.
+/// Combines the subject's options, the workload's options and `nemesis` into the options of one case. Throws WrongMember if an option is
+/// reserved for the gate, or if both the subject and the workload set it. All other validation is left to `clio maelstrom test`, because
+/// the final arguments are known only after shell expansion.
 [[nodiscard]] std::string options_of_case(const MaelstromOptions& subject, const MaelstromOptions& workload, const std::string& nemesis);
 
 }  // namespace clio::gate

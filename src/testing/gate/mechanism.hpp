@@ -9,26 +9,28 @@
 #include "src/support/json/members.hpp"
 #include "src/testing/gate/run.hpp"
 
-// The mechanism of a failure: as which anomaly it shows, and by which kinds of fault. Canaries and known failures may name one.
+// A failure's mechanism consists of its anomaly and the kinds of fault that cause it. A canary or a `known` entry may specify a mechanism.
 namespace clio::gate {
 
-/// The ids of the anomalies that a member lists, or those of `others` that it has. Throws WrongMember.
+/// Reads a field that lists anomalies, and returns their ids. The field may also contain the values in `others`. Throws WrongMember.
 [[nodiscard]] std::vector<std::string> read_anomalies(Members& members, const std::string& name,
                                                       std::span<const std::string_view> others = {});
-/// The kinds of fault that a member lists. Throws WrongMember.
+/// Reads a field that lists kinds of fault. Throws WrongMember.
 [[nodiscard]] std::vector<std::string> read_kinds_of_faults(Members& members, const std::string& name, const Case& one);
 
-/// Finds out which kinds of fault a finding of a run needs. It shrinks the run at most once, and borrows all its arguments.
+/// Determines which kinds of fault are needed to reproduce a run's finding. It shrinks the run at most once. The constructor's arguments
+/// must outlive this object.
 class NeededFaults {
  public:
   struct Answer {
     bool all = false;
-    std::string not_needed = {};  ///< a kind without which the run fails too; empty if that is not known of any
+    std::string not_needed = {};  ///< a kind of fault that was found not to be needed; empty if none was found
   };
 
   NeededFaults(const run::Subject& subject, const run::Scenario& drawn, const run::RunRecord& record, const run::ShrinkOptions& options)
       : subject_(subject), drawn_(drawn), record_(record), options_(options) {}
-  /// Whether the smallest run that shows `wanted` passes without each of these kinds.
+  /// Tests whether all of `kinds` are needed. To do so, it takes the smallest run that produces `wanted`. A kind of fault is needed if that
+  /// run passes once those faults are removed.
   [[nodiscard]] Answer includes(const run::Finding& wanted, const std::vector<std::string>& kinds);
   /// Null until the run is shrunk.
   [[nodiscard]] const std::shared_ptr<const run::Shrunk>& shrunk() const { return shrunk_; }
@@ -41,16 +43,18 @@ class NeededFaults {
   std::shared_ptr<const run::Shrunk> shrunk_;
 };
 
-/// Adds `caught_as` and `caught_by` to what the case expects. Throws WrongMember.
+/// Reads `caught_as` and `caught_by` into the case's expectation. Throws WrongMember.
 void read_mechanism(Members& subject, Case& one);
 
-/// "as lost write, by power failure".
+/// Returns a phrase such as "as lost write, by power failure".
 [[nodiscard]] std::string mechanism_text(const Expectation& expect);
 
-/// Sets `run.has_mechanism` as far as the history tells. A run that fails as another anomaly gets that as its finding.
+/// The first step in checking that a canary fails in the expected way. Sets `run.has_mechanism` if the run fails with the anomaly in
+/// `caught_as`. This step does not replay the run. A different anomaly is reported as an ordinary failure of the run.
 void match_anomaly(Run& run, const Case& one, const Config& config);
 
-/// Shrinks a run that has the mechanism so far, and takes that back unless the smallest run needs every kind of fault in `caught_by`.
+/// Second step, for a run whose `has_mechanism` is set: shrinks the run, and keeps the flag only if the smallest run needs every kind of
+/// fault in `caught_by`.
 void match_faults(Run& run, const run::RunRecord& record, const Case& one, const run::ShrinkOptions& options);
 
 }  // namespace clio::gate

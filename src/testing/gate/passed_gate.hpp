@@ -7,7 +7,7 @@
 
 namespace clio::gate {
 
-/// For a terminal: the verdict of a gate that has passed, what it has tested and what not, and what to do next.
+/// Returns terminal output for a passing gate: the verdict, what was and was not tested, and what to do next.
 [[nodiscard]] std::string passed_gate_text(const GateResult& result, const Rerun& rerun, std::size_t width, const Palette& palette);
 
 }  // namespace clio::gate

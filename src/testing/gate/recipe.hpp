@@ -9,17 +9,18 @@
 
 namespace clio::gate {
 
-/// A folder with all that it takes to test one store (docs/recipes.md).
+/// A directory that contains everything needed to test one store (docs/recipes.md).
 struct Recipe {
   static constexpr const char* kFile = "recipe.json";
   static constexpr const char* kPromises = "gate.json";
-  static constexpr const char* kLosses = "losses.json";  ///< a gate of canaries; a recipe need not have one
+  static constexpr const char* kLosses = "losses.json";  ///< an optional gate whose canaries reproduce the store's known issues
 
   struct Need {
     std::string name;
-    std::string check;           ///< a shell command that succeeds if it is installed; its first line of output tells the version
-    std::string debian, conda;   ///< its packages; empty: there are none
-    std::string otherwise = {};  ///< a command that installs it, if there is no package
+    /// A shell command that succeeds if the dependency is installed. The first line of its output is the version.
+    std::string check;
+    std::string debian, conda;   ///< its Debian and conda packages; empty if there are none
+    std::string otherwise = {};  ///< a command that installs the dependency if it has no Debian or conda package
   };
 
   std::filesystem::path folder;
@@ -29,26 +30,27 @@ struct Recipe {
   [[nodiscard]] std::string name() const { return folder.filename().string(); }
 };
 
-/// The error names the file and the member.
+/// Reads the recipe in `folder`. An error message includes the file and the field.
 [[nodiscard]] Result<Recipe, std::string> read_recipe(const std::filesystem::path& folder);
 
-/// How a machine meets the needs of a recipe.
+/// Describes which of a recipe's dependencies are installed on this machine.
 struct Provision {
-  std::optional<std::string> folder;                 ///< must come before the user's PATH
-  std::string server;                                ///< where PATH has a program with the name of the first need; empty: nowhere
-  std::vector<std::optional<std::string>> versions;  ///< one for each need; nothing: it is missing
+  std::optional<std::string> folder;                 ///< a directory to prepend to PATH so that the dependencies are found
+  std::string server;                                ///< the path of the program named by the first dependency; empty if not found
+  std::vector<std::optional<std::string>> versions;  ///< the version of each dependency; `nullopt` if it is missing
 
   [[nodiscard]] std::size_t missing() const;
 };
 
-/// Runs the checks, with the folders of `path` first on PATH. `program` is clio itself. Throws UsageError if one of these is no folder.
+/// Runs each dependency's `check` command, with the directories in `path` at the front of PATH. `program` is the path of clio itself.
+/// Throws UsageError if an element of `path` is not a directory.
 [[nodiscard]] Provision provision_of(const Recipe& recipe, std::vector<std::string> path, const std::filesystem::path& program);
 
-/// The configuration with `path` before its own, and the provision's folder after that. So replays and `clio debug` find the same programs.
-/// Precondition: read_config() accepts it.
+/// Extends the "path" field of a configuration, so that replays and `clio debug` find the same programs as the gate. The directories in
+/// `path` are prepended, and `provision.folder` is appended. Precondition: read_config() accepts the configuration.
 [[nodiscard]] std::string with_path(const std::string& configuration, std::vector<std::string> path, const Provision& provision);
 
-/// Names what is missing, with the commands that install it. Precondition: something is.
+/// Returns a message that lists the missing dependencies and the commands that install them. Precondition: at least one is missing.
 [[nodiscard]] std::string how_to_install(const Recipe& recipe, const Provision& provision);
 
 }  // namespace clio::gate

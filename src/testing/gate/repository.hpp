@@ -5,11 +5,11 @@
 
 namespace clio::gate {
 
-/// The root of the repository that a file is in, absolute and without links: the nearest folder above it that has a .git. Where there is
-/// none, as in a CI job that was given the files alone, the current folder.
+/// Returns the root of the repository that contains `file`: the nearest parent directory with a .git entry, as an absolute path with
+/// symbolic links resolved. Returns the current directory if there is no .git, for example in a CI job that did not clone the repository.
 [[nodiscard]] std::filesystem::path repository_root(const std::string& file);
 
-/// A file's path as the repository names it ("ci/gate.json"), wherever the program runs; absolute, where it is not in the repository.
+/// Returns the path of `file` relative to the repository root ("ci/gate.json"), or its absolute path if it is outside the repository.
 [[nodiscard]] std::string path_in_repository(const std::filesystem::path& root, const std::string& file);
 
 }  // namespace clio::gate

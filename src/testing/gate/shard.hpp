@@ -15,61 +15,63 @@
 
 namespace clio::gate {
 
-/// The shard's share of a gate's seeds, which follow each other; perhaps none.
+/// Returns the consecutive range of a gate's seeds that this shard runs. The range may be empty.
 [[nodiscard]] Seeds seeds_of(const Shard& shard, const Seeds& all);
 
-/// What the gate counts of a run. A shard's file has a line for each; whoever merges shards reads them as if it had made the runs itself.
+/// The data that the gate records for one run. A shard file stores one such record per line. When shards are merged, each record is
+/// processed as if its run had been executed locally.
 struct Made {
-  std::size_t which = 0;            ///< the case
-  bool skipped = false;             ///< its case needs no more runs, or a signal came
-  bool twice = false;               ///< it was made again and compared
-  std::string folder;               ///< of a real run: where its files are, below the gate's folder
-  std::filesystem::path elsewhere;  ///< or below a shard's
-  std::vector<Warning> warnings;    ///< of the history that a command wrote, or the remarks of the simulator
+  std::size_t which = 0;            ///< the index of the case
+  bool skipped = false;             ///< true if the case needs no more runs, or a signal arrived
+  bool twice = false;               ///< true if the run was executed twice to check that it is deterministic
+  std::string folder;               ///< the run's directory, relative to the gate's directory; empty for an in-memory run
+  std::filesystem::path elsewhere;  ///< for a run that comes from a shard, the directory in which the shard left the run's files
+  std::vector<Warning> warnings;    ///< warnings from the simulator, or from parsing the history that a command wrote
   Distribution latency;
   Run run;
 };
 [[nodiscard]] std::string line_of(const Made& made, const Config& config);
-/// Whether the run could not be simulated, or `clio maelstrom test` could not make it. Later seeds would only repeat the message, so its
-/// case ends with it.
+/// True if the case should stop after this run, because later seeds would only repeat the same error. That is so if the run could not be
+/// simulated, if `clio maelstrom test` could not execute it, or if no operation succeeded during calibration.
 [[nodiscard]] inline bool ends_its_case(const Case& one, const Made& made) {
   return ((one.simulated_servers() || one.runs->traits().validates) && made.run.grade == Grade::not_run) ||
          std::ranges::count(made.warnings, run::kSurveyUnanswered, &Warning::code) > 0;
 }
 
-/// A shard's file (FOLDER/shard.jsonl): a header, a line for each run, and an end.
+/// A shard's file (FOLDER/shard.jsonl), which consists of a header line, one line for each run, and an end line.
 class ShardFile {
  public:
-  /// Where a gate's folder has it.
+  /// The name of the file within a gate's directory.
   static constexpr std::string_view kName = "shard.jsonl";
-  /// The first line: what all shards of a gate have in common, and which one it is.
+  /// Returns the first line, which identifies the shard and contains the settings that all shards of the gate must share.
   [[nodiscard]] static std::string header(const Shard& shard, const Config& config, const std::string& path, std::string_view program);
   [[nodiscard]] static std::string end(std::uint64_t elapsed_ms, const std::string& interruption);
 
-  /// Looks at the file in a gate's folder: header and end.
+  /// Opens the file in a gate's directory, and validates its header and end lines.
   [[nodiscard]] static Result<ShardFile, std::string> open(const std::filesystem::path& folder);
 
   [[nodiscard]] const Shard& shard() const { return shard_; }
   [[nodiscard]] const std::filesystem::path& folder() const { return folder_; }
   [[nodiscard]] std::uint64_t elapsed_ms() const { return elapsed_ms_; }
-  /// What the two would have in common if they were of one gate, in the plural; empty: they are.
+  /// Returns what differs between the two shards as a plural noun phrase, such as "seeds". Empty if both belong to the same gate.
   [[nodiscard]] std::string difference(const ShardFile& other) const;
-  /// The gate's whole configuration, as all shards had it; with its text and its path.
+  /// Returns the parsed configuration of the whole gate, which all shards share. configuration() returns the text of that configuration,
+  /// and path() returns the path of its file.
   [[nodiscard]] Result<Config, std::string> config() const;
   [[nodiscard]] const std::string& configuration() const { return configuration_; }
-  /// By case; empty in shards of earlier versions.
+  /// One description for each case. Empty for shards written by earlier versions.
   [[nodiscard]] const std::vector<Described>& descriptions() const { return descriptions_; }
   [[nodiscard]] const std::string& path() const { return path_; }
 
-  /// Calls `take` with each run in order. Throws UnwritableEvidence where a line is damaged, missing, doubled or out of order.
+  /// Calls `take` with each run in order. Throws UnwritableEvidence if a line is damaged, missing, duplicated or out of order.
   void each_run(const Config& config, const std::function<void(Made)>& take) const;
 
  private:
   std::filesystem::path folder_;
   Shard shard_;
   std::string configuration_, path_, program_;
-  std::string objects_;               ///< a hash of the scripts of the subjects' objects; empty in shards of earlier versions
-  bool asynchronous_models_ = false;  ///< whether the program that made it knew them
+  std::string objects_;               ///< a hash of the scripts that define the subjects' objects; empty in shards of earlier versions
+  bool asynchronous_models_ = false;  ///< true if the version that wrote the shard supported asynchronous models
   std::vector<Described> descriptions_;
   Seeds seeds_;
   std::int64_t timeout_ms_ = 0;
@@ -77,7 +79,8 @@ class ShardFile {
   std::uint64_t elapsed_ms_ = 0;
 };
 
-/// The shards below some folders, in order; the error names what is missing, there twice, unfinished, or of another gate.
+/// Finds the shards below these directories and returns them in order. Returns an error if a shard is missing, duplicated, unfinished, or
+/// belongs to a different gate.
 [[nodiscard]] Result<std::vector<ShardFile>, std::string> shards_below(const std::vector<std::string>& folders);
 
 }  // namespace clio::gate

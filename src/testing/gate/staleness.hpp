@@ -10,41 +10,41 @@
 
 namespace clio::gate {
 
-/// The least bound with which a run, or every run of a case, satisfies bounded-staleness.
+/// The smallest staleness bound with which a run, or every run of a case, satisfies the consistency model bounded-staleness.
 struct LeastBound {
   enum class Kind : std::uint8_t {
     exact,
-    at_least,  ///< a limit ended the measuring of some run, or it had scans
-    none,      ///< no bound holds
+    at_least,  ///< the true bound may be larger, because the measurement reached a limit or a run contained scan operations
+    none,      ///< no bound is large enough
   };
   Kind kind = Kind::exact;
-  std::string bound = "0";  ///< as duration_of() reads it; "0" where none holds
-  std::uint64_t seed = 0;   ///< of the first run that needs it
-  std::string read = {};    ///< the read of that run that needs it, in words; empty: there is none, or it is not known
+  std::string bound = "0";  ///< in the syntax that duration_of() parses; "0" if `kind` is Kind::none
+  std::uint64_t seed = 0;   ///< the seed of the first run that needed this bound
+  std::string read = {};    ///< the stalest read, which determines the bound; empty if there is none or it is unknown
 
   bool operator==(const LeastBound&) const = default;
 };
 
-/// Measures a run that is not linearizable. Nothing where bounded-staleness does not apply.
+/// Measures the smallest staleness bound of a run that is not linearizable. Returns `nullopt` if bounded-staleness does not apply.
 [[nodiscard]] std::optional<LeastBound> least_bound(const History& history, std::uint64_t seed, const Limits& limits);
 
-/// Makes `all` hold for one more run. Runs are added in seed order.
+/// Merges the bound of one run into `all`, the bound of all runs so far. Runs must be added in seed order.
 void add_run(std::optional<LeastBound>& all, const LeastBound& run);
 
-/// `now` divided by `before`: 1 if they are equal, infinite if only `before` is 0. Nothing if only one of them has a unit.
-/// Precondition: duration_of() reads both.
+/// Returns the duration `now` divided by the duration `before`. The result is 1 if they are equal, infinity if only `before` is 0, and
+/// `nullopt` if only one of them has a unit. Precondition: duration_of() accepts both.
 [[nodiscard]] std::optional<double> bound_ratio(const std::string& before, const std::string& now);
 
-/// "12.5ms", "at least 12.5ms" or "no bound".
+/// Returns a text such as "12.5ms", "at least 12.5ms" or "no bound".
 [[nodiscard]] std::string bound_text(const LeastBound& least);
-/// The same with its source: "12.5ms (seed 7, P2 R(k0)5, op 31)". A bound of 0 has none.
+/// Like bound_text(), but a bound other than 0 is followed by the stalest read: "12.5ms (seed 7, P2 R(k0)5, op 31)".
 [[nodiscard]] std::string bound_and_read_text(const LeastBound& least);
 
-/// As results and shards hold it, and back. Reading throws WrongMember.
+/// Convert a bound to and from the JSON form used in results and shards. read_least_bound() throws WrongMember.
 [[nodiscard]] nlohmann::ordered_json least_bound_json(const LeastBound& least);
 [[nodiscard]] LeastBound read_least_bound(const nlohmann::ordered_json& json, const std::string& where);
 
-/// The text of a duration in a configuration or result, which JSON may give as a number. Throws WrongMember.
+/// Validates a duration in a configuration or result and returns it as text. The JSON value may also be a number. Throws WrongMember.
 [[nodiscard]] std::string read_duration(const nlohmann::ordered_json& json, const std::string& where);
 
 }  // namespace clio::gate

@@ -11,20 +11,22 @@
 
 namespace clio::gate {
 
-/// The members of an object whose names are the user's, in the file's order.
+/// The fields of a JSON object whose keys the user chooses, such as "workloads", in file order.
 using NamedValues = std::vector<std::pair<std::string, nlohmann::ordered_json>>;
-/// Empty if `json` is null. Throws WrongMember.
+/// Returns the fields of `json`, or an empty list if `json` is null. Throws WrongMember.
 [[nodiscard]] NamedValues named_values(const nlohmann::ordered_json* json, const std::string& where);
 
-/// What a configuration says for all of its subjects.
+/// The settings of a configuration that apply to all of its subjects.
 struct SharedBySubjects {
   NamedValues workloads = {}, faults = {};
   std::vector<std::string> path = {};
   TestLimits limits = {};
-  std::chrono::milliseconds shrink_of_processes{300'000};  ///< replaces limits.shrink where one try takes a second
+  /// The time limit for shrinking that replaces limits.shrink for every subject other than a protocol of the included store. Such a subject
+  /// needs its own limit because each of its runs takes about a second.
+  std::chrono::milliseconds shrink_of_processes{300'000};
 };
 
-/// The gate's reader of tests: a case for each workload and fault set of the subject. Throws WrongMember.
+/// Reads a subject and returns one case for each combination of its workloads and fault sets. Throws WrongMember.
 [[nodiscard]] std::vector<Case> cases_of_subject(Members& subject, const std::string& where, const SharedBySubjects& shared);
 
 }  // namespace clio::gate

@@ -8,14 +8,16 @@
 
 namespace clio::gate {
 
-/// A finding or a violation that fails a run unless it is known. Grouping, known failures and reports all work on these.
+/// A finding or violation that fails a run unless a `known` entry matches it. Symptoms are used to group runs by bug, to match `known`
+/// entries, and to write reports.
 struct Symptom {
   run::Finding finding;
-  std::string kind;      ///< as KnownFailure::as has it; empty for a violation whose anomaly was not found
-  std::string identity;  ///< the same for all symptoms of one bug, and fit for reports
+  /// The value that the field `as` of a matching `known` entry must contain; empty for a violation with no identified anomaly.
+  std::string kind;
+  std::string identity;  ///< identifies the bug: all symptoms of one bug have the same text, which reports also print
 };
 
-/// As a shard passes them on, and back. Throws if the JSON is damaged.
+/// Convert symptoms to and from the JSON form used in shards. symptoms_in() throws if the JSON is damaged.
 [[nodiscard]] nlohmann::ordered_json symptoms_json(const std::vector<Symptom>& symptoms);
 [[nodiscard]] std::vector<Symptom> symptoms_in(const nlohmann::ordered_json& json);
 

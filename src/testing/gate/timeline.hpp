@@ -9,22 +9,23 @@
 
 namespace clio::gate {
 
-/// What a run that Clio has timed adds to its history.
+/// The details of a run that its history does not contain. They are available if Clio recorded the run's times itself.
 struct Course {
   std::vector<run::Fault> faults = {};
   std::vector<run::Contacts> contacts = {};  ///< as in RunRecord
   run::Roles roles = {};
-  bool has_power_failures = false;  ///< each crash is one, unless it is only a kill
+  bool has_power_failures = false;  ///< if true, every crash is a power failure unless its Fault::kill is set
 };
 
-/// A line for each of these operations, with its times, its client, the nodes that responded, and its line in `file`. The faults are
-/// between them, if there are few. Empty if the history has no times with a unit, or there are too many operations.
+/// Returns a timeline with one line per operation: its times, its client, the nodes that responded, and its line number in `file`. The
+/// faults are listed among the operations if there are only a few. The result is empty if there are too many operations, or if the history
+/// has no times or their unit is unknown.
 [[nodiscard]] std::vector<std::string> timeline_of(const History& history, std::span<const OpId> operations, const Course& course,
                                                    const std::string& file);
 
-/// The checker says "process 4", which reads like a server beside the names of nodes. This says "client 4".
+/// Replaces the checker's "process 4" by "client 4", because "process" suggests a server when it appears next to node names.
 [[nodiscard]] std::string with_clients(std::string_view explanation);
-/// Turns each "(line 7)" of the checker into "(FILE:7)". Without a file, it removes them.
+/// Replaces each "(line 7)" in the checker's text by "(FILE:7)", or removes it if `file` is empty.
 [[nodiscard]] std::string with_file(std::string_view explanation, const std::string& file);
 
 }  // namespace clio::gate

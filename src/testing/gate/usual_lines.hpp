@@ -11,13 +11,15 @@ struct Trace;
 
 namespace clio::gate {
 
-/// The patterns of the lines that servers have logged in a gate's survey and in its passing runs.
+/// Remembers the patterns of the lines that servers logged in a gate's calibration runs and passing runs, so that the report of a failing
+/// run can highlight unusual lines.
 class UsualLines {
  public:
-  /// Adds the patterns of a run, and leaves only the new ones in the list. Several threads may call it at once.
+  /// Adds the log patterns of a run. On return, `patterns` contains only the patterns that were new. Thread-safe.
   void add(std::vector<std::uint64_t>& patterns, bool of_survey);
-  /// Marks the other lines of a trace as unusual, and lines that disagree although their pattern never did. It marks none if it has seen no
-  /// run, or more patterns than it keeps.
+  /// Marks the log lines of a trace that match no stored pattern as unusual. Also marks a pair of lines in which two nodes report
+  /// conflicting values, provided that lines of that pattern always agreed in the runs passed to add(). Marks nothing if no run has been
+  /// added, or if the limit on stored patterns was reached.
   void mark_others(Trace& trace) const;
 
  private:

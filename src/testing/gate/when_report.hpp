@@ -9,18 +9,20 @@
 
 namespace clio::gate {
 
-/// The moments worth a branch: the beginning, right after faults and answers up to `end`, and that end.
+/// Returns the times from which `clio debug --when` tries random continuations of the run: the start of the run, the time `end`, and the
+/// time just after each fault or response in between. If there are too many, it returns an evenly spaced selection.
 [[nodiscard]] std::vector<run::Time> moments_to_branch(const std::vector<RunStep>& steps, run::Time end);
 
-/// What `clio debug --when` has found. All times are on the history's clock.
+/// The result of `clio debug --when`. All times are on the history's clock.
 struct WhenReport {
-  std::string run;  ///< "the smallest run of seed 7"
+  std::string run;  ///< a name such as "the smallest run of seed 7"
   run::When when;
   std::vector<RunStep> steps;
 
   [[nodiscard]] std::string text() const;
   [[nodiscard]] std::string json() const;
-  /// Puts the plot at the top of a report.html, in the place of an earlier one. False if there is no such page. Throws std::runtime_error.
+  /// Inserts the plot at the top of the report.html file `page`, replacing any earlier plot. Returns false if the file is missing or is not
+  /// a report. Throws std::runtime_error.
   [[nodiscard]] bool add_to_page(const std::filesystem::path& page) const;
 };
 

@@ -8,7 +8,7 @@
 
 namespace clio::gate {
 
-/// One sentence for each part of a configuration that no run depends on. `cases` are those that were read from it.
+/// Returns a warning for each part of a configuration that has no effect on any run. `cases` must have been read from `configuration`.
 [[nodiscard]] std::vector<std::string> parts_without_effect(const nlohmann::ordered_json& configuration, const std::vector<Case>& cases);
 
 }  // namespace clio::gate

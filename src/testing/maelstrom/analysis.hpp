@@ -17,40 +17,45 @@ enum class Validity : std::uint8_t { valid, invalid, unknown };
 
 /// One reason why a run is not valid.
 struct Finding {
-  std::string part;  ///< of the results: "workload", "stats", "availability", "nodes"
-  /// A fixed word: a model's id, a mistake's kind, "never-succeeded". Two runs fail in the same way if part and kind are the same.
+  std::string part;  ///< where it is listed in the results map: "workload", "stats", "availability" or "nodes"
+  /// A stable identifier, such as a model's id, a Mistake::kind or "never-succeeded". Two runs fail in the same way if their findings have
+  /// the same `part` and `kind`.
   std::string kind;
   Validity validity = Validity::invalid;
-  std::string text;                          ///< one sentence
-  std::string stricter = {};                 ///< why Maelstrom's own checker would let this pass; empty: it would not, or may not
-  std::string_view model = {};               ///< the id of Clio's model whose verdict this is; empty: none
-  std::vector<std::size_t> operations = {};  ///< those that the explanation is about, as places among the history's invocations
-  std::optional<Micros> at = {};             ///< when it showed, on the clock of the history
-  std::optional<std::size_t> mistake = {};   ///< the place in Run::mistakes of the one that it reports
+  std::string text;  ///< one sentence
+  /// Explains why Clio is stricter than Maelstrom here. It is set only if Maelstrom's own checker would certainly accept the run.
+  std::string stricter = {};
+  std::string_view model = {};               ///< the id of the violated Clio model; empty for other findings
+  std::vector<std::size_t> operations = {};  ///< the operations involved, as indices into the history's invocations
+  std::optional<Micros> at = {};             ///< when the problem appeared, on the history's clock
+  std::optional<std::size_t> mistake = {};   ///< if it reports a Mistake, the index in Run::mistakes
 };
 
 struct Analysis {
   Validity validity = Validity::unknown;
-  std::vector<Finding> findings;       ///< the most telling first; empty exactly if the run is valid
-  std::optional<Judgement> judgement;  ///< of Clio's checkers, on the history; nothing for echo or where there is no history
-  std::string results_edn;             ///< Maelstrom's map, as it prints it
-  /// The same as JSON, with "findings": [{"part", "kind", "valid", "text", "stricter"}], "seed" and "runtime".
+  std::vector<Finding> findings;       ///< the most informative first; empty if and only if the run is valid
+  std::optional<Judgement> judgement;  ///< the verdicts of Clio's checkers; `nullopt` for the echo workload or without a history
+  std::string results_edn;             ///< the results map, formatted as Maelstrom prints it
+  /// The results as JSON, with the extra fields "findings": [{"part", "kind", "valid", "text", "stricter"}], "seed" and "runtime".
   std::string results_json;
 };
 
 enum class Depth : std::uint8_t {
-  findings,   ///< only `validity` and `findings`, as quickly as possible: for shrinking
-  everything  ///< also explanations and figures
+  findings,   ///< computes only `validity` and `findings`, as quickly as possible; used for shrinking
+  everything  ///< also computes explanations and statistics
 };
 
-/// Judges a run. It reads only the history for what clients saw, so it also judges Maelstrom's stored runs. `path` names the history in
-/// explanations. Precondition: !models_refusal(test.consistency_models).
+/// Checks a run. The clients' operations and results are taken only from the history, so this also works for runs that Maelstrom itself
+/// stored. `path` is the file name that explanations use for the history. Precondition: models_refusal(test.consistency_models) is
+/// `nullopt`.
 [[nodiscard]] Analysis analyze(const Test& test, const Run& run, Depth depth, const std::string& path = "history.edn");
 
-/// Names a model that Elle does not know or that Clio cannot decide, and says what to type.
+/// Validates --consistency-models. Returns an error message with a suggestion if `names` is empty, or if it contains a name that is not an
+/// Elle model that Clio can check.
 [[nodiscard]] std::optional<std::string> models_refusal(const std::vector<std::string>& names);
 
-/// For people: the mistakes, each finding with Clio's explanation, where Clio is stricter than Maelstrom, hints and remarks.
+/// Prints the nodes' protocol violations (Mistake), the findings with Clio's explanations, and the hints and notes. It also points out each
+/// finding that Maelstrom would not have reported.
 void print_findings(std::ostream& out, const Analysis& analysis, const Run& run, bool coloured);
 
 }  // namespace clio::maelstrom

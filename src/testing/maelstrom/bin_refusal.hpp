@@ -5,7 +5,7 @@
 
 namespace clio::maelstrom {
 
-/// Why the system could not start the file `bin` as a node, and what to do about it. The text begins with the path.
+/// If the file `bin` cannot be started as a node, returns the reason and how to fix it. The text begins with the path.
 [[nodiscard]] std::optional<std::string> bin_refusal(const std::string& bin);
 
 }  // namespace clio::maelstrom

@@ -11,7 +11,8 @@
 
 namespace clio::maelstrom {
 
-/// The members of a JSON object. Values stay the text that was written, so numbers of any size pass unchanged. It borrows the text.
+/// The fields of a JSON object. Values are kept as their original text, so numbers of any size are preserved. The parsed text must outlive
+/// this object.
 class Fields {
  public:
   struct Field {
@@ -19,13 +20,13 @@ class Fields {
     std::string_view value;
   };
 
-  /// The error says what stands where the object goes wrong. Precondition: `text` is UTF-8.
+  /// Parses a JSON object. On failure, the error message quotes the unexpected text. Precondition: `text` is UTF-8.
   [[nodiscard]] static Result<Fields, std::string> of(std::string_view text);
 
   [[nodiscard]] const std::vector<Field>& all() const { return all_; }
-  /// Of a name that stands twice the last counts.
+  /// Returns the JSON text of a field. If the name appears more than once, the last value is used.
   [[nodiscard]] std::optional<std::string_view> text(std::string_view name) const;
-  /// Nothing if the member is missing or of another type.
+  /// string() and integer() return `nullopt` if the field is missing or has a different type.
   [[nodiscard]] std::optional<std::string> string(std::string_view name) const;
   [[nodiscard]] std::optional<std::int64_t> integer(std::string_view name) const;
 
@@ -33,18 +34,18 @@ class Fields {
   std::vector<Field> all_;
 };
 
-// These take one well-formed JSON value, as Fields gives it.
+// The following four functions take one well-formed JSON value, such as a value from Fields.
 
-/// Whether it is an integer of any size. 1.0 is none.
+/// True if the value is an integer of any size. 1.0 is not an integer.
 [[nodiscard]] bool is_integer(std::string_view json);
-/// Nothing unless it is an integer of 64 bits with a sign.
+/// Returns the value as a signed 64-bit integer, or `nullopt` if it is not an integer or is out of range.
 [[nodiscard]] std::optional<std::int64_t> integer_of(std::string_view json);
-/// The members of an object. Any other value has none.
+/// Returns the fields of an object, or an empty map for any other value.
 [[nodiscard]] std::map<std::string, std::string_view> members_of(std::string_view json);
-/// The items of an array. Any other value has none.
+/// Returns the items of an array, or an empty vector for any other value.
 [[nodiscard]] std::vector<std::string_view> items_of(std::string_view json);
 
-/// A string in quotes, for both JSON and EDN.
+/// Returns `text` as a quoted string that is valid in both JSON and EDN.
 [[nodiscard]] std::string string_literal(std::string_view text);
 
 }  // namespace clio::maelstrom

@@ -12,37 +12,38 @@
 
 namespace clio::maelstrom {
 
-/// Writes the trace of a run while it happens (docs/formats/trace.md). Nodes are numbers, and the services come after them.
+/// Writes the trace while a run is in progress (docs/formats/trace.md). Nodes are identified by index, and the services are numbered after
+/// the nodes.
 class Journal {
  public:
-  /// Without a `file` nothing is written.
+  /// If `file` is an empty path, nothing is written.
   Journal(const Runtime& runtime, const std::filesystem::path& file);
 
   using What = run::TraceEvent::What;
-  /// named, started, logged, or stopped, whose text is empty if the nemesis killed the node.
+  /// Records a `named`, `started`, `logged` or `stopped` event. For `stopped`, `text` is empty if the nemesis killed the node.
   void of_node(What what, std::size_t node, std::string_view text = {});
 
-  /// A message between nodes or services: the `number`-th of its link.
+  /// Identifies a message between nodes or services by its link and its sequence number on that link.
   struct Link {
     std::size_t from = 0, to = 0;
     std::uint64_t number = 0;
   };
-  /// sent with its type and body, delivered, or dropped with the reason.
+  /// Records a `sent`, `delivered` or `dropped` event. `text` is the message's type for `sent`, and the reason for `dropped`.
   void of_link(What what, const Link& link, std::string_view text = {}, std::string_view body = {});
 
-  /// An operation: its worker, and its place among the invocations of the history, from 0.
+  /// Identifies an operation by its worker and its index among the history's invocations, from 0.
   struct Operation {
     std::size_t worker = 0;
     std::uint64_t number = 0;
   };
-  /// invoked, or completed with "ok", "fail" or "unknown".
+  /// Records an `invoked` or `completed` event. For `completed`, `text` is "ok", "fail" or "unknown".
   void of_operation(What what, const Operation& operation, std::string_view text);
-  /// asked or answered.
+  /// Records a client's request (the event `asked`) or a node's reply (the event `answered`).
   void of_request(What what, const Operation& operation, std::size_t node, std::string_view type, std::string_view body);
   void fault(std::string_view text, std::string_view kind, std::vector<run::Node> nodes);
   void healed(std::string_view text);
 
-  /// False if something could not be written.
+  /// Flushes the file. Returns false if any write failed.
   [[nodiscard]] bool finish();
 
  private:

@@ -5,8 +5,9 @@
 
 namespace clio::maelstrom {
 
-/// A text that two JSON values share exactly if Maelstrom takes them for equal. Members may come in any order and integers have any size.
-/// 1, 1.0 and "1" are three values. Precondition: `json` is one JSON value, as Fields gives it.
+/// Returns a canonical form of a JSON value. Two values have the same form if and only if Maelstrom treats them as equal. The order of
+/// fields does not matter, and integers may have any size. 1, 1.0 and "1" are all different. Precondition: `json` is one JSON value, such
+/// as a value from Fields.
 [[nodiscard]] std::string canonical_json(std::string_view json);
 
 [[nodiscard]] inline bool equal_json(std::string_view a, std::string_view b) { return a == b || canonical_json(a) == canonical_json(b); }

@@ -9,14 +9,14 @@
 
 namespace clio::maelstrom {
 
-/// The part :workload of a kafka run's results.
+/// The :workload part of a kafka run's results.
 struct KafkaResults {
-  std::vector<Finding> findings;  ///< one for each kind of anomaly, the most telling first; empty exactly if the run is valid
-  std::string members;            ///< as EDN, without :valid?
+  std::vector<Finding> findings;  ///< one per kind of anomaly, the most informative first; empty if and only if the run is valid
+  std::string members;            ///< the entries as EDN, without :valid?
 };
 
-/// Judges the history of a kafka run in O(n log n). For the explanation and the page, judge() the same history with the model kKafka. Its
-/// counterexample is the first finding.
+/// Checks the history of a kafka run in O(n log n) time. To get an explanation for the report, call judge() on the same history with the
+/// model kKafka; its counterexample corresponds to the first finding.
 [[nodiscard]] KafkaResults kafka_results(const History& history);
 
 }  // namespace clio::maelstrom

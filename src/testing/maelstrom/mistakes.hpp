@@ -12,37 +12,39 @@
 
 namespace clio::maelstrom {
 
-/// A node has broken the protocol.
+/// A violation of Maelstrom's protocol by a node.
 struct Mistake {
   enum class Weight : std::uint8_t {
-    warning,  ///< Maelstrom goes on too; the verdict depends only on what clients saw
+    warning,  ///< the run continues, as in Maelstrom; the verdict depends only on what the clients saw
     invalid,  ///< the run is invalid
-    crash     ///< the node has exited, or has not answered `init`
+    crash     ///< the node has exited, or has not replied to `init`
   };
-  std::string kind;  ///< a fixed word for programs: "not-json", "unknown-dest", "wrong-in-reply-to"
+  std::string kind;  ///< a stable identifier, such as "not-json", "unknown-dest" or "wrong-in-reply-to"
   Weight weight = Weight::warning;
   std::string node;
   Micros at = 0;         ///< on the clock of the history
-  std::size_t line = 0;  ///< of the node's standard output, from 1; 0: none
-  /// What was found, what was expected and what to do. It follows the node's name: "wrote a line that is not JSON: ...". Further lines
-  /// quote the node's output.
+  std::size_t line = 0;  ///< the 1-based line number in the node's standard output; 0 if no line is involved
+  /// Describes what was found, what was expected and how to fix it. The text is printed after the node's name, so it starts with a verb:
+  /// "wrote a line that is not JSON: ...". Any lines after the first quote the node's output.
   std::string text;
   std::size_t count = 1;                   ///< how often the node made this kind of mistake
-  std::optional<run::Ending> ending = {};  ///< of a node that exited
-  std::string reason = {};                 ///< CrashReason::code() of such a node, or of an assertion; empty: it gave none
-  std::string last_words = {};             ///< as run::Finding::line; it is not stored
-  std::string fatal_line = {};             ///< as in run::Finding; it is not stored
-  std::vector<run::Frame> frames = {};     ///< likewise
-  std::string released_line = {};          ///< likewise
+  std::optional<run::Ending> ending = {};  ///< set if the node exited
+  std::string reason = {};                 ///< CrashReason::code() of the exit or the failed assertion; empty if no reason was given
+  /// The failure as the log describes it (run::Finding::line); this field and the next three are not saved in run.json.
+  std::string last_words = {};
+  std::string fatal_line = {};          ///< as in run::Finding
+  std::vector<run::Frame> frames = {};  ///< as in run::Finding
+  std::string released_line = {};       ///< as in run::Finding
 
-  /// "n1, in line 3 of its output, wrote ...".
+  /// Returns the whole message: "n1, in line 3 of its output, wrote ...".
   [[nodiscard]] std::string sentence() const;
 };
 
-/// The kind of the mistake that a node no longer replies.
+/// The Mistake::kind for a node that has stopped replying.
 inline constexpr std::string_view kWentSilent = "went-silent";
 
-/// Keeps the first mistake of each node, kind and weight, and each different exit or failed assertion. It counts the others.
+/// Collects the mistakes of a run. Mistakes with the same node, kind and weight are merged into one by raising its `count`, except that
+/// exits and failed assertions with different reasons are kept separately.
 class Mistakes {
  public:
   void add(Mistake mistake);
@@ -52,10 +54,11 @@ class Mistakes {
   std::vector<Mistake> all_;
 };
 
-/// The sentence of each mistake. Of long quotes whose last lines differ only in numbers, the first is shown.
+/// Returns Mistake::sentence() for each mistake. If several mistakes quote long logs whose last lines differ only in numbers, only the
+/// first mistake keeps its quote.
 [[nodiscard]] std::vector<std::string> sentences_of(const std::vector<Mistake>& mistakes);
 
-/// The beginning of a node's text as valid UTF-8, to be quoted in a message.
+/// Returns the beginning of a text that a node wrote, as valid UTF-8, for quoting in a message.
 [[nodiscard]] std::string excerpt(std::string_view text);
 
 }  // namespace clio::maelstrom

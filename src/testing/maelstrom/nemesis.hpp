@@ -8,10 +8,12 @@
 
 namespace clio::maelstrom {
 
-/// The faults of the test's scenario, or else those that its seed draws, by time. Each kind comes and goes by itself.
+/// Returns the test's faults, sorted by time. They come from the scenario if the test has one. Otherwise they are generated from the seed,
+/// and each kind of fault is scheduled independently.
 [[nodiscard]] std::vector<Fault> faults_of(const Test& test);
 
-/// How the history tells the beginning or the end of a fault: Jepsen's :f, and the :value of its two events as EDN.
+/// The two history events that the nemesis writes when a fault begins or ends. `f` is their :f. `asked` is the :value of the first event
+/// and `done` is the :value of the second, both as EDN.
 struct NemesisEvent {
   std::string_view f;
   std::string asked, done;

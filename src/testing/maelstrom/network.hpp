@@ -19,22 +19,23 @@
 
 namespace clio::maelstrom {
 
-/// The nodes in the order of Test::nodes, then the services in the order of kServiceNames, then the clients.
+/// An endpoint's index: first the nodes in the order of Test::nodes, then the services in the order of kServiceNames, then the clients.
 using Address = std::size_t;
 
 struct Message {
   Address from = 0, to = 0;
-  std::string type;      ///< of the body; empty if it has none
+  std::string type;      ///< the body's type; empty if it has none
   std::string body;      ///< a JSON object in UTF-8
-  std::size_t line = 0;  ///< of the sender's output, if that is a node
-  std::uint64_t id = 0;  ///< the network sets it
-  /// The node that wrote it, if that is not `from`: a node may pass on a client's request unchanged.
+  std::size_t line = 0;  ///< the line number in the sender's output, if the sender is a node
+  std::uint64_t id = 0;  ///< set by the network
+  /// The node that actually wrote the message, if that is not `from`. This happens when a node forwards a client's request unchanged.
   std::optional<Address> forwarder = {};
 
   [[nodiscard]] Address writer() const { return forwarder.value_or(from); }
 };
 
-/// As Maelstrom counts: a dropped message was sent and not received. `servers` are all messages without a client.
+/// The numbers of messages, counted as Maelstrom does: a dropped message is sent but not received. `clients` counts the messages to or from
+/// a client, and `servers` counts all others.
 struct Traffic {
   struct Count {
     std::uint64_t sent = 0, received = 0;
@@ -42,43 +43,43 @@ struct Traffic {
   Count clients, servers;
 };
 
-/// Carries messages between nodes, services and clients. Faults touch only what goes from one node to another.
+/// Carries messages between nodes, services and clients. Faults affect only messages from one node to another.
 class Network final : public run::FaultRunner::Links {
  public:
-  /// False if nobody takes the message, because its node is down.
+  /// A callback that delivers a message to an endpoint. It returns false if the endpoint is a node that is down.
   using Receiver = std::function<bool(const Message&)>;
-  /// Where --log-net-send and --log-net-recv print; null: nowhere.
+  /// The streams that --log-net-send and --log-net-recv print to; null disables the output.
   struct Echo {
     std::ostream *sent = nullptr, *received = nullptr;
   };
 
-  /// It borrows all that it is given.
+  /// The arguments must outlive the network.
   Network(Runtime& runtime, const Test& test, Journal& journal, Echo echo);
 
-  /// For nodes and services.
+  /// Sets the receiver of a node or a service.
   void listen(Address address, Receiver receiver);
-  /// Opens the next client: c0, c1, ... It stays open, so its receiver also gets late replies.
+  /// Adds a client endpoint with the next free name (c0, c1, ...). The endpoint is never closed, so its receiver also gets late replies.
   [[nodiscard]] Address open_client(Receiver receiver);
   [[nodiscard]] std::optional<Address> find(std::string_view name) const;
   [[nodiscard]] const std::string& name(Address address) const { return endpoints_[address].name; }
   [[nodiscard]] bool is_node(Address address) const { return address < test_.nodes.size(); }
   [[nodiscard]] bool is_client(Address address) const { return address >= test_.nodes.size() + std::size(kServiceNames); }
 
-  /// The receiver is called later, never from inside this call.
+  /// Sends a message. The destination's receiver is always called asynchronously.
   void send(Message message);
-  /// The line that a node reads, without its end.
+  /// Returns the line that a node reads for this message, without the newline.
   [[nodiscard]] std::string envelope(const Message& message) const;
 
-  /// Partitions, loss and duplication.
+  /// Start and stop a network fault: a partition, message loss or duplication.
   void begin(const Fault& fault) override { faults_.push_back(&fault); }
   void end(const Fault& fault) override { std::erase(faults_, &fault); }
 
-  /// From now on this seed decides the fate of messages.
+  /// Uses this seed for all later delays, losses and duplications.
   void reseed(std::uint64_t seed) { chance_ = run::Random(seed); }
 
   [[nodiscard]] const Traffic& traffic() const { return traffic_; }
   [[nodiscard]] bool nodes_have_talked() const { return nodes_have_talked_; }
-  /// ", 99 % of type "gossip"": the commonest among the messages without a client. Empty if there are none.
+  /// Returns a phrase about the most common type of message between servers, such as ", 99 % of type "gossip"". Empty if none was sent.
   [[nodiscard]] std::string commonest_type() const;
 
  private:
@@ -103,14 +104,14 @@ class Network final : public run::FaultRunner::Links {
   Journal& journal_;
   Echo echo_;
   run::Random chance_ = test_.random(Test::Stream::network);
-  std::deque<Endpoint> endpoints_;  // a receiver may open a client
+  std::deque<Endpoint> endpoints_;  // a deque, because a running receiver may open a client
   std::map<std::string, Address, std::less<>> addresses_;
   std::map<std::pair<Address, Address>, Link> links_;
   std::vector<const Fault*> faults_;
   std::uint64_t next_id_ = 0;
   Traffic traffic_;
   bool nodes_have_talked_ = false;
-  std::map<std::string, std::uint64_t> sent_by_type_;  // of Traffic::servers
+  std::map<std::string, std::uint64_t> sent_by_type_;  // counts the same messages as Traffic::servers
 };
 
 }  // namespace clio::maelstrom

@@ -16,10 +16,10 @@
 
 namespace clio::maelstrom {
 
-/// A node's program over all its restarts: its lines become messages, and messages its lines.
+/// Runs a node's program across all its restarts. It turns output lines into messages, and messages into input lines.
 class Node {
  public:
-  /// What all nodes of a run share. It is borrowed.
+  /// The objects that all nodes of a run share. They must outlive the nodes.
   struct Surroundings {
     Runtime& runtime;
     const Test& test;
@@ -34,37 +34,40 @@ class Node {
   Node(const Node&) = delete;
   Node& operator=(const Node&) = delete;
 
-  /// As ServerLog::watch(), of its standard error.
+  /// Calls ServerLog::watch() for the node's standard error.
   void watch_log(ServerLog::Watcher watcher) { log_.watch(std::move(watcher)); }
-  /// Starts the program and sends `init`. Once that is answered, `initialized` is called, and should lead to release(). Until then the node
-  /// gets only init and topology, and the messages of peers or services once it has written to one. The error says why there is no process.
+  /// Starts the program and sends it `init`. Returns an error if the process cannot be started. `initialized` is called when the node
+  /// replies, and should eventually call release(). Until then, messages for the node are queued, except for `init` and `topology`.
+  /// Messages from other nodes are no longer queued once this node has sent a message to another node. Likewise, messages from services are
+  /// no longer queued once it has sent a message to a service.
   [[nodiscard]] std::optional<std::string> start(std::function<void()> initialized);
-  /// Hands over the messages that have waited since the start.
+  /// Delivers the messages that have been queued since start().
   void release();
-  /// `why` goes into its log.
+  /// Kills the program and writes `why` to its log.
   void kill(const std::string& why);
   void set_paused(bool paused);
 
   [[nodiscard]] bool running() const { return program_ != nullptr; }
-  /// Whether the node runs, and still has time to answer `init`.
+  /// True if the node is running, has not yet replied to `init`, and has not exceeded the time limit for that reply.
   [[nodiscard]] bool initializing() const { return running() && init_ == Init::asked; }
   [[nodiscard]] bool initialized() const { return running() && init_ == Init::answered; }
-  /// Whether a client's operation has reached it in a later life than its first.
+  /// True if a client's operation has reached the node after a restart.
   [[nodiscard]] bool asked_after_restart() const { return asked_after_restart_; }
 
-  /// If the node has been silent since a request, closes its input. Most programs then exit and flush their output, which shows whether
-  /// replies were stuck there. Returns whether it did; the caller then lets the node run for a moment.
+  /// Looks for replies that are stuck in the node's output buffer. If the node has written nothing since it received a request, this
+  /// function closes the node's standard input, which makes most programs exit and flush their output. Returns true if it closed the input;
+  /// the caller should then let the node run briefly.
   bool probe();
-  /// Ends the node for good, and names what it has left undone.
+  /// Stops the node permanently. Anything that it left unfinished, such as an incomplete line of output, is reported as a Mistake.
   void finish();
 
  private:
   enum class Init : std::uint8_t { asked, answered, overdue, refused };
-  /// What is known of one type of request, to notice replies that go to the wrong place.
+  /// The state kept for one request type, in order to detect replies that go to the wrong destination.
   struct Requests {
-    std::optional<Address> client;  ///< the last that sent one
-    bool from_others = false;       ///< a node or a service has sent one too
-    bool answered = false;          ///< to some client
+    std::optional<Address> client;  ///< the last client that sent a request of this type
+    bool from_others = false;       ///< true if a node or a service has also sent a request of this type
+    bool answered = false;          ///< true if the node has replied to some client
     std::optional<Mistake> misdirected;
   };
 
@@ -79,7 +82,7 @@ class Node {
   void check_destination(const Message& message, std::string_view line);
   void ended(const run::Ending& ending);
   void forget_life();
-  /// Further lines for a mistake; empty if this life has logged nothing.
+  /// Returns the last lines of standard error, for a mistake's text. Empty if the node has logged nothing since its last start.
   [[nodiscard]] std::string last_errors() const;
   void note(Mistake mistake);
   [[nodiscard]] const std::string& name() const { return around_.network.name(address_); }
@@ -92,17 +95,17 @@ class Node {
   bool paused_ = false, probing_ = false, unflushed_ = false, asked_after_restart_ = false;
   std::map<std::string, Requests> requests_;  ///< by type
 
-  // Of one life.
+  // The following members describe the current process of the node.
   Init init_ = Init::asked;
   Address init_client_ = 0;
-  Micros awake_since_ = 0;  ///< the start, or the end of the last pause
+  Micros awake_since_ = 0;  ///< when the process started, or when its last pause ended
   std::optional<Mistake> wrong_init_reply_;
   bool holding_ = false;
   std::vector<Message> held_;
   bool wrote_to_peer_ = false, wrote_to_service_ = false;
-  std::string unfinished_;                     ///< the line that it is writing
-  std::optional<Micros> silent_since_;         ///< the first request of a client since its last line
-  std::unique_ptr<Runtime::Program> program_;  ///< last, because its callbacks use the other members
+  std::string unfinished_;                     ///< the incomplete last line of the output
+  std::optional<Micros> silent_since_;         ///< the time of the first client request since the node's last line of output
+  std::unique_ptr<Runtime::Program> program_;  ///< declared last, because its callbacks use the other members
 };
 
 }  // namespace clio::maelstrom

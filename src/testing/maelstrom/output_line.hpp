@@ -8,7 +8,7 @@
 
 namespace clio::maelstrom {
 
-/// The message in a line that `node` wrote to its standard output. A mistake has only its kind, weight and text.
+/// Parses a line that `node` wrote to its standard output. In a returned mistake, only `kind`, `weight` and `text` are set.
 [[nodiscard]] Result<Message, Mistake> message_in(std::string_view line, Address node, const Network& network);
 
 }  // namespace clio::maelstrom

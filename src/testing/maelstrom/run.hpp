@@ -14,47 +14,51 @@
 
 namespace clio::maelstrom {
 
-/// The calm between the main phase and the final one.
+/// The fault-free pause between the main phase and the final phase.
 inline constexpr Micros kRecovery = 10 * kSecond;
 
-/// What a run came to. A stored run of Maelstrom's has only its history.
+/// The results of a run. For a run that Maelstrom stored, only the history is set.
 struct Run {
   std::string history;  ///< history.edn
   std::optional<Traffic> traffic = {};
-  std::vector<Mistake> mistakes = {};      ///< in the order in which they were noticed
-  std::vector<run::Invoked> invoked = {};  ///< Workers::invoked(); with `faults` and the same seed they give the same run
+  std::vector<Mistake> mistakes = {};  ///< in the order in which they were noticed
+  /// The operations of the main phase; together with `faults` and the seed, they reproduce the run.
+  std::vector<run::Invoked> invoked = {};
   std::vector<Fault> faults = {};
   Micros began = 0;                       ///< when the main phase began, on the clock of the history
-  std::vector<std::string> hints = {};    ///< Services::hints()
+  std::vector<std::string> hints = {};    ///< hints from Services::hints(), to show if the run fails
   std::vector<std::string> remarks = {};  ///< Runtime::remarks()
-  /// Why the run ended early: a node did not answer `init`, a signal came, a thread spins. Such a run is never valid.
+  /// Why the run ended early, for example because a node did not reply to `init`, a signal arrived, or a thread was spinning. Empty if the
+  /// run finished. A run that ended early is never valid.
   std::string abandoned = {};
-  int signal = 0;  ///< that ended it early; 0: none
-  /// history.txt of a kafka run of Maelstrom's. Its history.edn lacks what the final polls returned.
+  int signal = 0;  ///< the signal that ended the run early, or 0
+  /// The contents of history.txt, for a kafka run that Maelstrom stored. It is needed because Maelstrom's history.edn omits the results of
+  /// the final polls.
   std::string printed_history = {};
   run::FaultEffects fault_effects = {};
-  bool has_logged = false;     ///< some node has written a line to its standard error
-  bool reached_limit = false;  ///< `abandoned` names a limit
+  bool has_logged = false;     ///< true if some node has written a line to its standard error
+  bool reached_limit = false;  ///< true if the run was abandoned because it reached a limit
 };
 
-/// What is kept of a run, and what is printed while it runs.
+/// Selects the files that a run writes, and what it prints while it is running.
 struct Outputs {
-  /// Gets node-logs/NODE.log, trace.jsonl, and node-data/NODE if the node wrote files. It must exist. Empty: nothing is kept.
+  /// An existing directory for the run's files: trace.jsonl, node-logs/NODE.log, and node-data/NODE for each node that wrote files. If the
+  /// path is empty, no files are saved.
   std::filesystem::path folder = {};
   std::ostream *log_stderr = nullptr, *log_net_send = nullptr, *log_net_recv = nullptr;
-  /// Gets a line now and then that says how far a long run is. The lines depend on real time, so they belong in no stored file.
+  /// Receives occasional progress lines during a long run. They depend on real time, so they must not be written to any stored file.
   std::ostream* progress = nullptr;
   std::chrono::milliseconds progress_after = std::chrono::seconds(5);  ///< real time until the first line
 };
 
-/// Why this machine cannot simulate; nothing if it can.
+/// Returns why the simulator cannot run on this machine, or `nullopt` if it can.
 [[nodiscard]] std::optional<std::string> why_no_simulator();
 
-/// Starts the nodes, runs the workload under its faults, and ends them. One process makes one run at a time. The error says why there is no
-/// run. Precondition: !Workers::refusal(test).
+/// Starts the nodes, runs the workload while injecting faults, and stops the nodes. Returns an error message if the run could not be
+/// executed. A process can execute only one run at a time. Precondition: Workers::refusal(test) is `nullopt`.
 [[nodiscard]] Result<Run, std::string> run_test(const Test& test, const Outputs& outputs = {});
 
-/// "partition: n0 | n1 n2", "kill n1", "loss of 30 % of the messages".
+/// Describes a fault: "partition: n0 | n1 n2", "kill n1", "loss of 30 % of the messages".
 [[nodiscard]] std::string text_of(const Fault& fault, const Test& test);
 
 }  // namespace clio::maelstrom

@@ -8,10 +8,12 @@
 
 namespace clio::maelstrom {
 
-/// The record of a run, without its history and figures. `findings` are those of its analysis. The code of one is "PART/KIND".
+/// Converts a run to a RunRecord, without the history and the statistics. `findings` come from analyze(). In the record, each finding has
+/// the code "PART/KIND".
 ///
-/// If the finding with the code `located` is a violation of lin-kv or of transactions, it is replaced by the same one in the shortest
-/// beginning of the history that has it. That costs log(events) times analyze(Depth::findings).
+/// If `located` is the code of a finding, this function searches for the shortest prefix of the history that still has that finding, and
+/// takes the finding's operations and time from that prefix. This works only for violations in lin-kv and in the transaction workloads. The
+/// search takes O(log(events)) calls of analyze(Depth::findings).
 [[nodiscard]] run::RunRecord record_of(const Test& test, const Run& run, const std::vector<Finding>& findings,
                                        const std::string& located = {});
 

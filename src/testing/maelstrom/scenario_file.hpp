@@ -8,9 +8,9 @@
 
 namespace clio::maelstrom {
 
-/// The file for --scenario (docs/formats/maelstrom-scenario.md). It names nodes, so it needs the test.
+/// Returns the text of a --scenario file (docs/formats/maelstrom-scenario.md). `test` provides the names of the nodes.
 [[nodiscard]] std::string scenario_text(const Scenario& scenario, const Test& test);
-/// The error names the line or the member, what was found and what was expected.
+/// Parses a --scenario file. The error gives the line or the field, what was found and what was expected.
 [[nodiscard]] Result<Scenario, std::string> read_scenario(std::string_view text, const Test& test);
 
 }  // namespace clio::maelstrom

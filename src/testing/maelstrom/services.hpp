@@ -9,15 +9,14 @@
 
 namespace clio::maelstrom {
 
-/// lin-kv, seq-kv, lww-kv and lin-tso. They answer on the network for as long as this lives.
+/// Maelstrom's services: lin-kv, seq-kv, lww-kv and lin-tso. They handle requests from the network for as long as this object exists.
 class Services {
  public:
-  /// It borrows all that it is given.
+  /// Starts the services. The arguments must outlive the returned object.
   [[nodiscard]] static std::unique_ptr<Services> start(const Runtime& runtime, const Test& test, Network& network, Mistakes& mistakes);
   virtual ~Services() = default;
 
-  /// What a service did that is allowed and often surprises, such as the old values that seq-kv returned. A sentence each; they are shown
-  /// if the run fails.
+  /// Returns hints to show if the run fails. They describe behaviour that is allowed but often surprising, such as seq-kv's stale reads.
   [[nodiscard]] virtual std::vector<std::string> hints() const = 0;
 };
 

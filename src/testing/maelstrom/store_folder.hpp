@@ -12,7 +12,8 @@
 #include "src/simulator/run/coverage.hpp"
 #include "src/testing/maelstrom/analysis.hpp"
 
-// The store: a folder STORE/WORKLOAD/TIMESTAMP for each run (docs/maelstrom.md). Whatever writes throws UnwritableStore.
+// As in Maelstrom, each run is saved in a directory STORE/WORKLOAD/TIMESTAMP, where STORE is the value of --store (docs/maelstrom.md).
+// Failed writes throw UnwritableStore.
 namespace clio::maelstrom {
 
 class UnwritableStore : public std::runtime_error {
@@ -21,34 +22,34 @@ class UnwritableStore : public std::runtime_error {
       : std::runtime_error("cannot write " + path.string() + ": " + why) {}
 };
 
-/// Makes an empty folder that no other command gets, and links it as the latest.
+/// Creates a new, uniquely named directory for a run, and calls link_as_latest() on it.
 [[nodiscard]] std::filesystem::path make_run_folder(const std::filesystem::path& store, Workload workload);
-/// Points STORE/latest, STORE/current and STORE/WORKLOAD/latest to a run's folder. Each link is replaced atomically.
+/// Points STORE/latest, STORE/current and STORE/WORKLOAD/latest to a run's directory. Each link is replaced atomically.
 void link_as_latest(const std::filesystem::path& folder);
 
-/// Makes the file's folder too.
+/// Writes a file, and creates its directory if necessary.
 void write_stored(const std::filesystem::path& file, const std::function<void(std::ostream&)>& write);
 void write_stored(const std::filesystem::path& file, std::string_view text);
 
 struct StoredRun {
-  std::vector<std::string> options;  ///< of `maelstrom test`; empty if the folder does not tell them
-  Run run;                           ///< without its calls and faults
+  std::vector<std::string> options;  ///< the options that the run was started with; empty if they were not saved
+  Run run;                           ///< `invoked` and `faults` are not set
   bool by_maelstrom = false;
 };
 
-/// Reads a folder of Clio's or of Maelstrom's.
+/// Reads a run directory that Clio or Maelstrom wrote.
 [[nodiscard]] Result<StoredRun, std::string> read_stored_run(const std::filesystem::path& folder);
 
-/// A run and its analysis in full.
+/// A run and its full analysis.
 struct JudgedRun {
   Run run;
   Analysis analysis;
-  run::Coverage coverage = {};  ///< only of a new run
+  run::Coverage coverage = {};  ///< set by stored_new_run(), but not by judged_again()
 };
-/// Runs the test in `outputs.folder`, judges it, and stores both. A run that a signal has stopped is not judged. The error says why there
-/// is no run.
+/// Runs the test, checks the run, and saves the run and the results in `outputs.folder`. A run that was stopped by a signal is not checked.
+/// Returns an error message if the run could not be executed.
 [[nodiscard]] Result<JudgedRun, std::string> stored_new_run(const Test& test, const Outputs& outputs);
-/// Judges a stored run again. Its scenario, if it has one, says which faults it had. Throws UsageError if that cannot be read.
+/// Checks a stored run again. The faults are taken from its scenario file, if it has one. Throws UsageError if that file is invalid.
 [[nodiscard]] JudgedRun judged_again(const Test& test, Run run, const std::filesystem::path& folder);
 
 }  // namespace clio::maelstrom

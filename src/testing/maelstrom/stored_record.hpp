@@ -8,11 +8,11 @@
 
 namespace clio::maelstrom {
 
-/// What the folder of a run of Clio's tells, which is all but its calls and faults. Its validity is that of results.json. `staleness` is a
-/// bound for the history, as duration_of() reads it, or empty.
+/// Rebuilds a RunRecord from a run directory that Clio wrote. `invoked` and `schedule` stay empty. The run is not checked again; its
+/// findings are read from results.json. `staleness` is the history's staleness bound in the syntax that duration_of() parses, or empty.
 [[nodiscard]] run::RunRecord stored_record(const std::filesystem::path& folder, const std::string& staleness);
 
-/// What a run that was just made has tested.
+/// Computes the coverage of a run that has just been executed.
 [[nodiscard]] run::Coverage coverage_of(const Test& test, const Run& run);
 
 }  // namespace clio::maelstrom

@@ -9,23 +9,25 @@
 
 namespace clio::maelstrom {
 
-/// The options that a swarm draws unless they are given.
+/// The options that a swarm generates from the seed, unless the user passes them.
 inline constexpr std::string_view kDrawnOptions[] = {"--concurrency", "--time-limit",     "--rate",
                                                      "--key-count",   "--max-txn-length", "--max-writes-per-key",
                                                      "--topology",    "--latency",        "--latency-dist"};
 
-/// Reads a list of --nemesis that has "swarm". The error says what was expected.
+/// Parses a --nemesis list that contains "swarm". Returns an error message if the list is invalid.
 [[nodiscard]] Result<run::Swarm, std::string> swarm_of_nodes(std::string_view list);
 
-/// The test under this seed, with the options that its swarm draws.
+/// Returns a copy of the test with the given seed. If the test has a swarm, the options in kDrawnOptions that the user did not pass are
+/// generated from that seed.
 [[nodiscard]] Test with_seed(Test test, std::uint64_t seed);
 
-/// The faults of the test's swarm; without one it has none. They end before the time limit.
+/// Returns the fault profile that the test's swarm generates from the seed. The profile's faults end before the test's time limit. Without
+/// a swarm, the profile has no faults.
 [[nodiscard]] Scenario world_of(const Test& test);
-/// The schedule that a world draws.
+/// Generates the fault schedule for a fault profile.
 [[nodiscard]] std::vector<Fault> schedule_of(const Scenario& world);
 
-/// Makes one or two runs, as src/simulator/run/time_scale.hpp says.
+/// Measures the time scale in one or two runs, as src/simulator/run/time_scale.hpp describes.
 [[nodiscard]] Micros time_scale_of(Test test);
 
 }  // namespace clio::maelstrom

@@ -43,32 +43,33 @@ inline constexpr std::string_view kTopologyNames[] = {"grid", "line", "total", "
 inline constexpr std::string_view kServiceNames[] = {"lin-kv", "seq-kv", "lww-kv", "lin-tso"};
 [[nodiscard]] inline std::string_view name_of(Workload workload) { return kWorkloadNames[static_cast<std::size_t>(workload)]; }
 
-/// The kinds of faults that nodes can get. Nodes are places in Test::nodes.
+/// Returns the kinds of fault that can be injected into nodes. Faults identify nodes by their index in Test::nodes.
 [[nodiscard]] std::vector<Fault::Kind> nemeses();
-/// In Maelstrom's words, which have "kill" for a crash.
+/// Returns Maelstrom's name for the fault. Maelstrom calls a crash "kill".
 [[nodiscard]] std::string_view nemesis_name(Fault::Kind kind);
 [[nodiscard]] std::vector<std::string_view> nemesis_names();
-/// It takes Clio's words too.
+/// Accepts both Maelstrom's and Clio's names.
 [[nodiscard]] std::optional<Fault::Kind> nemesis_named(std::string_view name);
 
-/// An operation in Jepsen's words.
+/// An operation in Jepsen's representation.
 struct Invocation {
   std::size_t worker = 0;
   std::string f;     ///< as in the history: "broadcast", "cas", "txn"
-  Value value = {};  ///< with strings for keywords: [["append", 1, 2], ["r", 1, null]]
+  Value value = {};  ///< keywords are represented as strings: [["append", 1, 2], ["r", 1, null]]
   bool final = false;
 };
-/// An operation of the main phase as a call of a scenario, and back. Its worker invokes it at `at`, or as soon after that as it is free.
+/// call_of() and invocation_of() convert between an operation of the main phase and a scenario's Call. The worker invokes the operation at
+/// time `at`, or as soon afterwards as it is idle.
 [[nodiscard]] Call call_of(Micros at, Invocation invocation);
 [[nodiscard]] Invocation invocation_of(const Call& call);
 
-/// Everything that decides a run. The defaults are Maelstrom's.
+/// All settings that determine a run. The defaults are Maelstrom's.
 struct Test {
-  std::string bin;  ///< as it was given
+  std::string bin;  ///< the path as the user typed it
   std::vector<std::string> arguments = {};
   Workload workload = Workload::lin_kv;
   std::vector<std::string> nodes = {"n1", "n2", "n3", "n4", "n5"};
-  std::size_t concurrency = 5;  ///< workers; worker i talks to node i modulo the number of nodes
+  std::size_t concurrency = 5;  ///< the number of workers; worker i uses node i modulo the number of nodes
   Micros time_limit = 60 * kSecond;
   double rate = 5;
   Micros latency = 0;
@@ -76,28 +77,30 @@ struct Test {
   std::vector<Fault::Kind> nemeses = {};
   Micros nemesis_interval = 10 * kSecond;
   Topology topology = Topology::grid;
-  std::optional<double> availability = {};  ///< "total" is 1
+  std::optional<double> availability = {};  ///< the fraction of the operations that must succeed; --availability total is 1
   std::vector<std::string> consistency_models = {"strict-serializable"};
   std::size_t key_count = 10, max_txn_length = 4, max_writes_per_key = 16;
 
-  std::vector<std::string> fail_on = {};  ///< as LinePatterns takes them
+  std::vector<std::string> fail_on = {};  ///< patterns in the syntax of LinePatterns
 
-  /// Instead of `nemeses`. It draws the faults, and the workload's and the network's options that are not `given` (swarm.hpp).
+  /// If a swarm is set, `nemeses` is ignored. From the seed, the swarm generates the faults, and also those workload and network options
+  /// that are not listed in `given` (swarm.hpp).
   std::optional<run::Swarm> swarm = {};
-  run::SettingNames given = {};                   ///< options, with their dashes
-  std::optional<std::vector<Fault>> faults = {};  ///< instead of those that the seed draws
+  run::SettingNames given = {};                   ///< the options that the user passed, with their dashes
+  std::optional<std::vector<Fault>> faults = {};  ///< if set, these are injected instead of faults generated from the seed
 
-  std::uint64_t seed = 1;  ///< set it with with_seed()
+  std::uint64_t seed = 1;  ///< use with_seed() to change it
   RuntimeKind runtime = RuntimeKind::sim;
-  /// Instead of the operations and faults that the seed draws, and of `time_limit`. It has a plan and a schedule, both by time. They are
-  /// those of the main phase, and the final phase follows as in any run.
+  /// If set, the run replays this scenario: it ignores `time_limit`, and generates no operations or faults from the seed. The scenario's
+  /// plan and schedule are both present and sorted by time. They cover only the main phase; the final phase follows as in any run.
   std::optional<Scenario> scenario = {};
 
   [[nodiscard]] Micros duration() const { return scenario ? scenario->duration : time_limit; }
-  /// The given scenario with the test's seed, or else one that leaves calls and faults to the seed.
+  /// Returns `scenario` with the test's seed. If `scenario` is not set, it returns a scenario that generates its operations and faults from
+  /// the seed.
   [[nodiscard]] Scenario as_scenario() const;
 
-  /// What one part draws does not move what another draws.
+  /// Each component has its own stream of random numbers, so a component that consumes more numbers does not affect the others.
   enum class Stream : std::uint8_t { operations = 101, faults, network, services };
   [[nodiscard]] run::Random random(Stream stream) const { return run::Random(seed).fork(static_cast<std::uint64_t>(stream)); }
 };

@@ -14,43 +14,43 @@
 
 namespace clio::maelstrom {
 
-/// The outcome of a call that got no answer.
+/// The outcome of a request that got no reply.
 inline constexpr const char* kTimeoutError = "net-timeout";
-/// How long a node may take to reply again once the faults have healed.
+/// After the faults have healed, a node must resume replying within this time.
 inline constexpr Micros kSilenceMax = 30 * kSecond;
 
-/// The clients of a workload, and the history of what they saw. Times in the history are the runtime's, in nanoseconds. Each `done` is
-/// called once, perhaps at once.
+/// Runs the clients of a workload and records their history. The history uses the runtime's clock, in nanoseconds. Each `done` callback is
+/// called once, possibly before the function that received it returns.
 class Workers {
  public:
-  /// It borrows all that it is given. Precondition: !refusal(test).
+  /// Creates the workers. The arguments must outlive the returned object. Precondition: refusal(test) is `nullopt`.
   [[nodiscard]] static std::unique_ptr<Workers> make(Runtime& runtime, const Test& test, Network& network, Journal& journal,
                                                      Mistakes& mistakes);
-  /// Why the workload cannot run with these options or this scenario, and what to type.
+  /// If the workload cannot run with these options or this scenario, returns the reason and how to fix it.
   [[nodiscard]] static std::optional<std::string> refusal(const Test& test);
   virtual ~Workers() = default;
 
-  /// Opens the clients and tells the nodes what comes before the first operation: broadcast's topology. If `done` gets false, a mistake
-  /// says why.
+  /// Opens the clients and sends any set-up requests. Only the broadcast workload has one (`topology`). If the set-up fails, a Mistake is
+  /// recorded and `done` is called with false.
   virtual void set_up(std::function<void(bool)> done) = 0;
-  /// Tells the same to a node that was restarted. There is no time limit, so `done` may never be called.
+  /// Sends the set-up requests to a restarted node. There is no timeout, so `done` may never be called.
   virtual void set_up_again(std::size_t node, std::function<void()> done) = 0;
-  /// Invokes operations from now on for Test::duration(). Calls `done` when that time is over and all have completed.
+  /// Invokes operations for Test::duration(), starting now. Calls `done` when that time is over and all operations have completed.
   virtual void run_main_phase(std::function<void()> done) = 0;
   [[nodiscard]] virtual bool has_final_phase() const = 0;
-  /// The final operations. The caller has healed all faults and waited.
+  /// Runs the final operations. The caller must have healed all faults and waited for recovery.
   virtual void run_final_phase(std::function<void()> done) = 0;
-  /// The nodes whose last request timed out, if any node has answered one.
+  /// Returns the nodes whose last request timed out. The result is empty if no node has replied to any request.
   [[nodiscard]] virtual std::vector<std::size_t> silent_nodes() = 0;
-  /// Repeats a request to such a node until it replies, outside the history. After kSilenceMax, that is the mistake "went-silent".
-  /// The caller has healed all faults.
+  /// Retries a request to one of the silent_nodes() until the node replies. The retries are not recorded in the history. If the node has
+  /// not replied after kSilenceMax, the mistake "went-silent" is reported. The caller must have healed all faults.
   virtual void await_reply(std::size_t node, std::function<void()> done) = 0;
 
-  /// Adds the two :info events of the nemesis. `f` is a keyword's name; the values are EDN.
+  /// Adds a NemesisEvent to the history, as two :info events. `f` is a keyword without the colon; `asked` and `done` are EDN values.
   virtual void note_nemesis(std::string_view f, std::string_view asked, std::string_view done) = 0;
-  /// history.edn so far.
+  /// Returns the text of history.edn so far.
   [[nodiscard]] virtual const std::string& history() const = 0;
-  /// The main phase's calls. The i-th is the i-th invocation of the history, and its id is its line there.
+  /// Returns the main phase's operations. Element i is the history's i-th invocation, and its id is that invocation's line number.
   [[nodiscard]] virtual const std::vector<run::Invoked>& invoked() const = 0;
 };
 

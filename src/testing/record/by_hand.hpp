@@ -13,21 +13,22 @@
 
 namespace clio {
 
-/// The settings that mean something in a run by hand. Its steps decide all that the others would.
+/// The settings that apply to a run by hand, in which the user chooses each step. All other settings are unnecessary in such a run, because
+/// the user's steps replace them.
 inline constexpr std::array<std::string_view, 11> kHandSettings{
     "protocol", "nodes", "clients", "reads", "mutant", "members-min", "wait-for", "read-quorum", "write-quorum", "approach", "back-off"};
 [[nodiscard]] bool means_something_by_hand(std::string_view setting);
 
-/// The configuration as HandRun and history_of() need it: one key, no final reads, and time for the longest run.
+/// Adapts the configuration for HandRun and history_of(). The result has one key, no final reads, and enough time for the longest run.
 [[nodiscard]] store::RunConfig for_run_by_hand(store::RunConfig config);
 
-/// Names and values of the settings that describe a run by hand: protocol, nodes and clients, and those that are not the default.
+/// Returns the names and values of the settings that describe a run by hand: protocol, nodes, clients, and any non-default ones.
 [[nodiscard]] std::vector<std::pair<std::string, std::string>> settings_by_hand(const store::RunConfig& config);
 
-/// The header for the history of a run by hand. It names no seed and no command, because only the steps give the same run.
+/// Returns the history header for a run by hand. It names no seed and no command, because only the steps reproduce the run.
 [[nodiscard]] Header header_by_hand(const store::RunConfig& config);
 
-/// What follows the address of the playground to play these steps: "#/store/paxos,nodes=3,clients=2/propose+c0+n0+1;timer+n0".
+/// Returns the playground URL fragment that replays these steps: "#/store/paxos,nodes=3,clients=2/propose+c0+n0+1;timer+n0".
 [[nodiscard]] std::string playground_fragment(const store::RunConfig& config, std::span<const store::Step> steps);
 
 }  // namespace clio

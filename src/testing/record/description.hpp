@@ -21,107 +21,115 @@
 
 namespace clio {
 
-/// Any shell command that writes a history: {seed} and {out} are filled in.
+/// A shell command that writes a history. The placeholders {seed} and {out} are filled in for each run.
 struct HistoryCommand {
   std::string line;
 };
 
 /// A program that speaks Maelstrom's protocol.
 struct MaelstromProgram {
-  std::string options;  ///< of `clio maelstrom test`, without seed and runtime. Only a shell knows what they come to
+  std::string options;  ///< the options of `clio maelstrom test`, without seed and runtime; they still need shell expansion
 };
 
-/// What the user has said of the settings, and what each seed draws.
+/// Records which settings the user has set, and which vary by seed.
 struct GivenSettings {
-  run::SettingNames fixed = {};                                              ///< a swarm does not draw these
-  std::vector<std::pair<std::string, std::vector<std::string>>> lists = {};  ///< each seed takes one of the values; all are valid
-  bool fills_duration = false;                                               ///< the number of operations follows from the duration
-  std::uint64_t seeds_per_start = 1;  ///< of servers: seeds 1 to this have the start of seed 1, the next that of seed 2
-  Calibration calibration = {};       ///< these values are not measured again
+  run::SettingNames fixed = {};  ///< a swarm does not vary these settings
+  /// The settings for which the user listed several values; each seed uses one of these values.
+  std::vector<std::pair<std::string, std::vector<std::string>>> lists = {};
+  bool fills_duration = false;  ///< if true, the number of operations is derived from the duration
+  /// For servers: how many consecutive seeds share one start-up of the cluster; the k-th start-up uses seed k.
+  std::uint64_t seeds_per_start = 1;
+  Calibration calibration = {};  ///< the calibration results that the user supplied; they are not measured again
 };
 
-/// A failure that does not fail a gate. A finding matches if it meets each member that is not empty.
+/// An entry of the `known` list, which describes a failure that does not fail a gate. A finding matches the entry if it satisfies every
+/// non-empty field.
 struct KnownFailure {
   std::string name = {};
-  std::string log = {};                 ///< as LinePatterns takes it
-  std::vector<std::string> as = {};     ///< the ids of anomalies, or of other kinds of finding; it must be one of them
-  std::vector<std::string> by = {};     ///< its smallest run must need each of these kinds of fault
-  bool only = false;                    ///< instead, the run must need exactly the kinds in `by`, which may be none
-  std::vector<std::string> stack = {};  ///< its first frames, each by its function, file or place
+  std::string log = {};                 ///< a pattern for the failure's log message, in the syntax of LinePatterns
+  std::vector<std::string> as = {};     ///< the finding must be of one of these kinds, such as "exit" or the id of an anomaly
+  std::vector<std::string> by = {};     ///< the smallest failing run must need each of these kinds of fault
+  bool only = false;                    ///< if true, the run must need the kinds in `by` and no others; `by` may then be empty
+  std::vector<std::string> stack = {};  ///< the first stack frames, each given as a function, a file or a code location
 
   [[nodiscard]] bool needs_replays() const { return only || !by.empty(); }
   bool operator==(const KnownFailure&) const = default;
 };
 
-/// What a subject must be, over all its runs.
+/// The requirements on a subject, over all its runs.
 struct Expectation {
-  std::vector<const Model*> keeps;   ///< satisfied in every run
-  std::vector<const Model*> caught;  ///< violated in some run: a checker that never fails proves nothing
-  bool invariants = true;  ///< the protocol's invariants must hold after every step (simulated); of maelstrom: every run must be valid
-  bool breaks_invariant = false;  ///< instead: some run must break one; of maelstrom: some run must be invalid
-  bool available = true;          ///< once faults have healed, everything must be answered
-  std::string staleness = {};     ///< the bound of bounded-staleness, as duration_of() reads it; empty unless that model is asked about
-  bool majority = false;          ///< a majority must serve while the others stay cut off
-  std::vector<std::string> fail_on = {};  ///< no server may log one of these
+  std::vector<const Model*> keeps;   ///< the models that must be satisfied in every run
+  std::vector<const Model*> caught;  ///< the models that must be violated in at least one run, to prove that the test can find bugs
+  /// If true, the protocol's invariants must hold after every simulated step. For Maelstrom, every run must be valid.
+  bool invariants = true;
+  bool breaks_invariant = false;  ///< if true, at least one run must break an invariant; for Maelstrom, one run must be invalid
+  bool available = true;          ///< if true, all requests must get a response once the faults have healed
+  std::string staleness = {};     ///< the bound for bounded-staleness, in the syntax of duration_of(); empty if that model is not checked
+  bool majority = false;          ///< if true, a majority must serve requests while the other nodes stay partitioned
+  std::vector<std::string> fail_on = {};  ///< no server may log a line that matches one of these patterns
   LogRules rules = {};
-  std::vector<std::string> caught_as = {};  ///< a canary's violation must be one of these anomalies, by their ids; empty: any
-  std::vector<std::string> caught_by = {};  ///< its smallest run must need each of these kinds of fault
+  std::vector<std::string> caught_as = {};  ///< a canary's violation must have one of these anomaly ids; if empty, any anomaly counts
+  std::vector<std::string> caught_by = {};  ///< the canary's smallest failing run must need each of these kinds of fault
   std::vector<KnownFailure> known = {};
-  /// If so, the case is a canary that is caught at one model, or at an invariant alone.
+  /// True if the case specifies how its canary (a deliberate bug) must be caught. Such a case must expect either exactly one violated
+  /// model, or only a broken invariant.
   [[nodiscard]] bool names_mechanism() const { return !caught_as.empty() || !caught_by.empty(); }
-  /// Whether the model is to be kept or caught.
+  /// True if the model is in `keeps` or `caught`.
   [[nodiscard]] bool asks_about(const Model* model) const;
   bool operator==(const Expectation&) const = default;
 };
 
 struct TestLimits {
-  std::chrono::milliseconds timeout{10'000};  ///< of deciding one run's models
-  std::size_t memory_mib = 2048;              ///< of the same
-  std::chrono::milliseconds run{120'000};     ///< of one run that is a process
-  std::chrono::milliseconds shrink{30'000};   ///< of all further runs for one bug
-  bool shrinks_briefly = true;                ///< `shrink` is not given, so the cost of the find limits shrinking too
+  std::chrono::milliseconds timeout{10'000};  ///< the time limit for checking one run's models
+  std::size_t memory_mib = 2048;              ///< the memory limit for checking one run's models
+  std::chrono::milliseconds run{120'000};     ///< the time limit for a run in a separate process
+  std::chrono::milliseconds shrink{30'000};   ///< the time limit for shrinking one bug, including all other follow-up runs
+  /// True if the user did not set `shrink`. The runs for shrinking are then also limited, in proportion to the number of seeds that it took
+  /// to find the bug.
+  bool shrinks_briefly = true;
 };
 
-/// One test. The command line and a gate's configuration are two readers of it, and description_rules.hpp validates it for both.
+/// Describes one test, as read from the command line or from a gate's configuration. In both cases, description_rules.hpp validates it.
 struct TestDescription {
   std::variant<store::Setup, ServersToRun, MaelstromProgram, HistoryCommand> what = {};
   RuntimeKind runtime = RuntimeKind::sim;
-  run::Scenario scenario = {};  ///< the workload and the faults, before a seed has drawn anything
+  run::Scenario scenario = {};  ///< the workload and the faults, before anything is generated from a seed
   GivenSettings given = {};
   Expectation expect = {};
   TestLimits limits = {};
   run::Reading reading = {};
-  OwnFaultNames own_faults = kNoOwnFaults;                 ///< of its server file
-  std::vector<std::vector<std::size_t>> role_counts = {};  ///< for each role of the scenario; each seed takes one. Empty: they are fixed
+  OwnFaultNames own_faults = kNoOwnFaults;                 ///< the user-defined faults of its server file
+  std::vector<std::vector<std::size_t>> role_counts = {};  ///< for each role, the node counts from which a seed chooses; empty if fixed
 
   [[nodiscard]] SubjectKinds kind() const;
   [[nodiscard]] bool is(SubjectKinds kinds) const { return (kind() & kinds) != 0; }
   [[nodiscard]] bool simulated() const { return runtime == RuntimeKind::sim; }
-  /// Whether a server that ends by itself or does not recover fails the run.
+  /// True if the run fails when a server exits unexpectedly or does not recover.
   [[nodiscard]] bool judges_servers() const { return is(simulated() ? kStartedServers : kOwnServers); }
-  /// Precondition: it is of that kind.
+  /// Precondition: `what` contains a ServersToRun for servers(), or a store::Setup for of_store().
   [[nodiscard]] const ServersToRun& servers() const { return std::get<ServersToRun>(what); }
   [[nodiscard]] store::RunConfig of_store() const { return {scenario, std::get<store::Setup>(what)}; }
 };
 
 [[nodiscard]] TestDescription description_of(const store::RunConfig& config);
-/// A test with all defaults. Without a runtime, only the user's own servers are simulated. It reads the server file, if it can.
+/// Returns a test with default settings. If `runtime` is not set, the user's own servers run in the simulator, and all other servers run in
+/// real time. Reads the server file, if possible.
 [[nodiscard]] TestDescription description_of(ServersToRun servers, std::optional<RuntimeKind> runtime = {});
 
-/// The start of every key in a store that Clio did not start.
+/// The default prefix of every key in a store that Clio did not start.
 inline constexpr const char* kOwnKeyPrefix = "clio-";
 
-/// Why a value cannot be set. One of the two is empty.
+/// Explains why a value is invalid. Exactly one of the two fields is set.
 struct WrongValue {
   std::string expected = {};  ///< "a number from 1 to 100"
-  std::string why = {};       ///< of a list of faults: which item is wrong, and what was expected there
+  std::string why = {};       ///< for a fault list: which item is invalid, and what was expected there
 };
-/// Sets it, and marks it as given.
+/// Sets the value, and marks the setting as fixed by the user.
 [[nodiscard]] std::optional<WrongValue> set_setting(TestDescription& test, const Setting& setting, std::string_view value);
-/// Empty if it has no value.
+/// Returns the setting's value, or an empty string if it has none.
 [[nodiscard]] std::string value_of(const TestDescription& test, const Setting& setting);
 
-/// How many operations keep the clients busy for all of `config.duration`.
+/// Returns how many operations keep the clients busy for all of `config.duration`.
 [[nodiscard]] std::size_t operations_for_duration(const run::Scenario& config);
 
 }  // namespace clio

@@ -9,34 +9,34 @@
 
 #include "src/testing/record/description.hpp"
 
-// What suits which kind of test, and what makes no sense together. Every reader of tests asks here.
+// Defines which options apply to which kind of test, and which options conflict. The command line and the gate share these rules.
 namespace clio {
 
-/// Something that a user can say of a test, beside the settings of settings.hpp.
+/// Describes a test option that is not one of the settings in settings.hpp.
 struct TestMember {
   std::string_view name;
-  SubjectKinds simulated, in_real_time;  ///< the kinds that take it
-  std::string_view hint = {};            ///< for those who give it to another kind
-  bool of_subject = true;                ///< a gate's subject can have it as a member
+  SubjectKinds simulated, in_real_time;  ///< the kinds of test that accept this option, in each runtime
+  std::string_view hint = {};            ///< shown when the user sets this option for a kind of test that does not accept it
+  bool of_subject = true;                ///< true if the option can be a field of a subject in a gate's configuration
 };
 [[nodiscard]] std::span<const TestMember> test_members();
 
-/// Whether the setting or member means something to the test. Precondition: there is one of this name.
+/// True if the setting or option applies to the test. Precondition: a setting or option with this name exists.
 [[nodiscard]] bool takes(const TestDescription& test, std::string_view name);
 
-/// How a reader writes things, for its messages.
+/// How the command line or a gate's configuration spells options in error messages.
 struct Spelling {
-  std::function<std::string(std::string_view name)> name;  ///< of a setting or member: "--fail-on"
-  std::array<std::string_view, 7> kinds;                   ///< by their bits; empty if the reader has no such kind
-  std::string_view simulator;                              ///< how to ask for it
+  std::function<std::string(std::string_view name)> name;  ///< spells a setting or option, such as "--fail-on"
+  std::array<std::string_view, 7> kinds;  ///< the name of each kind of test, indexed by its bit in SubjectKinds; may be empty
+  std::string_view simulator;             ///< the option that selects the simulator
 };
 
-/// "goes with --server or --launch; it means nothing with --client". Precondition: the test does not take it.
+/// Returns why an option does not apply, as a phrase that follows the option's name. Precondition: takes() is false.
 [[nodiscard]] std::string why_not_taken(const TestDescription& test, std::string_view name, const Spelling& spelling);
 
-/// Why no run can be made of it. Ask it of a test whose seed has drawn its settings.
+/// Returns why the test cannot be run, or `nullopt`. Call this after the settings have been generated from the seed.
 [[nodiscard]] std::optional<std::string> objection_to(const TestDescription& test, const Spelling& spelling);
-/// The part of that which is about what is run. It can be asked before anything is set.
+/// Checks only the options that describe the servers. This can be called before any setting is applied.
 [[nodiscard]] std::optional<std::string> objection_to(const ServersToRun& servers, const Spelling& spelling);
 
 }  // namespace clio

@@ -8,32 +8,36 @@
 
 namespace clio {
 
-/// Where `clio record` writes. An empty path asks for nothing.
+/// The output paths of `clio record`. An empty path disables that output.
 struct RecordOutputs {
   std::string history = {}, trace = {}, tested = {}, pcap = {};
   std::string folder = {};  ///< for the nodes' data and logs
   std::string record = {};  ///< for run::write_record()
 };
 
-/// A run that one Clio asks of another, with `clio record --order FILE`. Both ends are the same program, so the file has no version.
+/// A request from one Clio process to another to execute a run, passed with `clio record --order FILE`. The writer and the reader are the
+/// same program, so the file has no version.
 struct Order {
   static constexpr int kAnswers = 3, kOrderRefused = 100, kOrderFailed = 101;
 
-  /// The file holds what makes the run: what is run, the runtime, what is asked of logs, and the settings. A swarm's world is drawn again
-  /// from these.
+  /// The test to run. The file stores only the fields that determine the run: the system under test, the runtime, the log checks and the
+  /// settings. The reading process regenerates a swarm's fault profile from these fields.
   TestDescription test;
-  std::string scenario_file = {};  ///< if the run has a plan; it replaces the settings
+  std::string scenario_file = {};  ///< set if the run lists its operations explicitly; this file is then used instead of the settings
   RecordOutputs outputs = {};
-  bool stops_at_exit = false;  ///< as in SystemRun
-  bool skips_checks = false;   ///< likewise
+  bool stops_at_exit = false;  ///< if true, the run ends at the first unexpected server exit or failed assertion
+  bool skips_checks = false;   ///< if true, the `finally` checks of the server file are skipped
 
-  /// Further runs will be ordered, which go on from snapshots. The process reads the file again after each byte on its standard input.
-  /// When a run is over, it writes the run's wait status to kAnswers, as an int. A status of kOrderRefused means that no snapshot fits,
-  /// and kOrderFailed that one could not be taken or restored. If the servers allow no snapshot, it makes the first run, and ends.
+  /// True if the process should stay alive and execute more orders, resuming each run from a snapshot. The protocol is:
+  /// - The process rereads the order file whenever it receives a byte on its standard input.
+  /// - After each run, it writes the run's wait status, as an int, to the file descriptor kAnswers.
+  /// - The status kOrderRefused means that no snapshot is usable for the run.
+  /// - The status kOrderFailed means that a snapshot could not be taken or restored.
+  /// - If the servers cannot be snapshotted, the process exits after the first run.
   bool goes_on = false;
-  std::vector<run::Time> moments = {};  ///< at which further snapshots are worth taking, in ascending order
+  std::vector<run::Time> moments = {};  ///< the times at which further snapshots are worth taking, in ascending order
 
-  /// It may hold passwords, so `file` must be in a private folder. Throws std::runtime_error.
+  /// The order may contain passwords, so `file` must be in a private directory. Throws std::runtime_error.
   void write(const std::filesystem::path& file) const;
   /// Throws UsageError.
   [[nodiscard]] static Order read(const std::filesystem::path& file);

@@ -4,16 +4,17 @@
 
 #include "src/testing/record/description.hpp"
 
-// The command line that repeats a run with clients. It is for people and for repro.sh; Clio hands its own runs over as an Order.
+// Builds the command line that reproduces a run with clients, for users and for repro.sh. Internally, Clio uses an Order instead.
 namespace clio {
 
-/// The options of `clio record`, quoted for a shell: "--server 'node {id}' --client ./client --runtime sim --seed 7". They hold the seed
-/// and the settings that differ from `usual`: the defaults, or the settings of `scenario_file`, which may be empty. Passwords stay.
+/// Returns the options of `clio record`, quoted for a shell: "--server 'node {id}' --client ./client --runtime sim --seed 7". The options
+/// include the seed, and each setting that differs from `usual`. `usual` must be the scenario stored in `scenario_file`, or the default
+/// scenario if `scenario_file` is empty. Passwords are not hidden.
 [[nodiscard]] std::string options_of(const TestDescription& test, const run::Scenario& usual, const std::string& scenario_file = {},
                                      Seed seed = Seed::given);
-/// The same test with *** for the passwords in its commands.
+/// Returns a copy of the test in which the passwords in commands are replaced by ***.
 [[nodiscard]] TestDescription without_passwords(TestDescription test);
-/// Its scenario where nothing is set.
+/// Returns the default scenario for this kind of test.
 [[nodiscard]] run::Scenario default_scenario(const TestDescription& test);
 
 }  // namespace clio

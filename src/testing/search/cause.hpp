@@ -5,19 +5,20 @@
 
 namespace clio::run {
 
-/// A run made again under the same seed with one thing changed.
+/// A "what if" experiment: a replay of a failing run with the same seed, but with one thing changed.
 struct Counterfactual {
   std::string what;         ///< "with synchronous replication", "with message 12 from n0 to n2 delivered at once", ...
-  bool still_fails = true;  ///< false: the changed thing was needed for the failure
+  bool still_fails = true;  ///< false if the change made the failure disappear
 };
 
-/// How a run came to violate a model.
+/// Explains how a run came to violate a model.
 struct Cause {
-  std::string sentence;               ///< what the history alone does not show, in one or two sentences; empty: not known
-  std::vector<std::string> chain;     ///< the events that led to it, in order of time
-  std::vector<Counterfactual> tried;  ///< in the order of trying
-  bool asynchronous =
-      false;  ///< the model is violated because writes are acknowledged before other replicas hold them: confirmed by replay
+  std::string sentence;               ///< a short explanation that adds to what the history shows; empty if the cause is unknown
+  std::vector<std::string> chain;     ///< the events that led to the violation, in chronological order
+  std::vector<Counterfactual> tried;  ///< in the order in which they were tried
+  /// True if asynchronous replication caused the violation: writes were acknowledged before other replicas had them. A replay has confirmed
+  /// this cause.
+  bool asynchronous = false;
 };
 
 }  // namespace clio::run

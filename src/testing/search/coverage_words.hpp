@@ -8,7 +8,7 @@
 
 #include "src/simulator/run/coverage.hpp"
 
-// What shortfalls.cpp and coverage_text.cpp share.
+// Helpers shared by shortfalls.cpp and coverage_text.cpp.
 namespace clio::run {
 
 template <class Value, class Predicate>
@@ -20,14 +20,14 @@ std::vector<std::string> names_where(const Coverage::ByName<Value>& all, Predica
   return names;
 }
 
-/// "1,412".
+/// Formats a number like "1,412".
 inline std::string with_commas(std::uint64_t number) {
   std::string text = std::to_string(number);
   for (std::size_t end = text.size(); end > 3; end -= 3) text.insert(end - 3, ",");
   return text;
 }
 
-/// "1,412 crashes".
+/// Formats a count like "1,412 crashes".
 inline std::string many(std::uint64_t count, std::string_view one, std::string_view several = {}) {
   return with_commas(count) + " " + (count == 1 ? std::string(one) : several.empty() ? std::string(one) + "s" : std::string(several));
 }

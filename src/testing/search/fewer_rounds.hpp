@@ -4,14 +4,14 @@
 
 namespace clio::run {
 
-/// A run that is drawn, and fails.
+/// A failing run whose operations and faults are generated from its seed.
 struct FailingDraw {
   Scenario scenario;
   Trial trial;
 };
 
-/// Looks for a run that fails in the same way, in the same world, with fewer rounds. It ends with the budget's phase. Precondition: the
-/// scenario's calls come on demand.
+/// Searches for a run that fails in the same way with fewer rounds, using the same fault profile. The search stops when the current phase
+/// of `budget` is used up. Precondition: `failing.scenario.calls_on_demand()` is true.
 [[nodiscard]] FailingDraw with_fewer_rounds(const Subject& subject, FailingDraw failing, const ShrinkOptions& options,
                                             ShrinkBudget& budget);
 

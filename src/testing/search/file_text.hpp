@@ -11,7 +11,7 @@
 
 namespace clio::run {
 
-/// Empty if the file cannot be read.
+/// Returns the contents of the file, or an empty string if it cannot be read.
 [[nodiscard]] inline std::string file_text(const std::filesystem::path& path) {
   std::ifstream file(path, std::ios::binary);
   return {std::istreambuf_iterator<char>(file), {}};

@@ -10,18 +10,20 @@
 
 namespace clio::run {
 
-/// Finds out which kinds of fault a failing run needs, by replays that leave out whole kinds. No limit of time changes its answers, but
-/// they mean nothing once the site says stop. It borrows the subject and the options.
+/// Determines which kinds of fault a failing run needs, by replaying the run with every fault of one kind removed. The results do not
+/// depend on any time limit. They are meaningless if `options.site.stopped()` becomes true. The subject and the options must outlive this
+/// object.
 class KindTrials {
  public:
   using Kinds = std::vector<std::string>;
 
-  /// Precondition: `whole` is as_run() of a run that shows `wanted`.
+  /// Precondition: `whole` is the result of as_run() for a run that produces `wanted`.
   KindTrials(const Subject& subject, Scenario whole, Finding wanted, const ShrinkOptions& options);
 
-  /// Whether the run fails with these kinds alone, and not if any of them is left out too.
+  /// True if these kinds of fault are sufficient and necessary: the run still fails when all other kinds are removed, but not when one of
+  /// `kinds` is removed too.
   [[nodiscard]] bool needs_exactly(const Kinds& kinds);
-  /// Kinds of which that is true.
+  /// Returns a set of kinds for which needs_exactly() is true.
   [[nodiscard]] Kinds needed();
 
  private:
@@ -32,7 +34,7 @@ class KindTrials {
   const Finding wanted_;
   const ShrinkOptions& options_;
   const Kinds present_;
-  std::map<std::size_t, bool> fails_;  ///< by a scenario's fingerprint
+  std::map<std::size_t, bool> fails_;  ///< cached results, by fingerprint_of() the scenario
   const std::unique_ptr<KeptSnapshots> snapshots_ = subject_.snapshots(1);
 };
 

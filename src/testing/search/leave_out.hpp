@@ -6,10 +6,11 @@
 
 namespace clio {
 
-/// Delta debugging (Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input", 2002). Leaves out chunks of half, a
-/// quarter, ... of the parts, and then single parts until none can go. `fails_without(gone)` gets a mark for each part that is left out,
-/// and returns whether the failure remains. What is left is 1-minimal unless `late()` became true. Returns whether a part could go. Cost:
-/// O(parts^2) tries at most, about k log(parts) if k parts are needed.
+/// Removes as many parts of a failing input as possible, using delta debugging (Zeller and Hildebrandt, "Simplifying and isolating
+/// failure-inducing input", 2002). It tries to remove halves, then quarters, and so on down to single parts. `fails_without(gone)` must
+/// return true if the failure still occurs without the parts whose flags in `gone` are set. The search stops early if `late()` returns
+/// true; otherwise the remaining parts are 1-minimal. Returns true if any part was removed. Cost: at most O(parts^2) attempts, and about k
+/// log(parts) if k parts are needed.
 template <class FailsWithout, class Late>
 bool leave_out(std::size_t parts, const FailsWithout& fails_without, const Late& late) {
   std::vector<bool> gone(parts);

@@ -5,9 +5,9 @@
 
 namespace clio::run {
 
-/// The end of what a command has written to a file, as people need it to see why it failed: the last lines, at most kOutputLinesMax of them
-/// and kOutputBytesMax bytes, with nothing that a terminal obeys. Of a line that was written over (a progress bar) only what was seen last.
-/// Empty where there is nothing but blanks, or no such file.
+/// Returns the last lines of a command's output file, for error messages. The result has at most kOutputLinesMax lines and kOutputBytesMax
+/// bytes, and no terminal control sequences. If a line was overwritten, as a progress bar is, only its final text is kept. Returns an empty
+/// string if the file is missing or contains only whitespace.
 [[nodiscard]] std::string output_end(const std::filesystem::path& file);
 
 inline constexpr std::size_t kOutputLinesMax = 20;

@@ -2,45 +2,49 @@
 
 #include "src/testing/search/shrinker.hpp"
 
-// The passes of shrinking. Each proposes candidates, and returns whether the best scenario has changed. A pass that has nothing to change
-// in a scenario costs no run, so all subjects get the same passes.
+// The shrinking passes. Each pass proposes candidate scenarios, and returns true if Shrinker::best() changed. A pass that does not apply to
+// a scenario executes no run, so all subjects can use the same passes.
 namespace clio::run::passes {
 
-// Fewer parts.
-/// Every call is due when it began, and the run ends after the failure. If that fails no more, it only pins the calls.
+// Passes that remove parts.
+/// Schedules each operation at the time at which it actually began (see pinned()), and truncates the run after the failure. The truncation
+/// is undone if it makes the failure disappear.
 bool pin_and_cut(Shrinker& shrinker);
-/// Ends the run after the failure. If that showed only at the end, a short beginning of the run may be enough.
+/// Truncates the run after the failure. If the failure appeared only at the end of the run, this pass also tries short prefixes of the run.
 bool cut(Shrinker& shrinker);
-/// The counterexample alone, or with a little around it.
+/// Tries to keep only the operations of the counterexample, or these and a few related operations.
 bool focus(Shrinker& shrinker);
 bool fewer_faults(Shrinker& shrinker);
-/// Each held thread shifts all that follows. So this looks for the last one that the failure needs, and then tries that alone.
+/// Removes `threads` faults, each of which pauses a thread. Each pause shifts the timing of everything after it, so this pass first finds
+/// the last pause that the failure needs, and then tries to remove the earlier pauses.
 bool fewer_held_threads(Shrinker& shrinker);
-/// Turns off the faults that chance decides.
+/// Disables the faults that occur at random, such as message loss, as opposed to scheduled faults.
 bool calmer(Shrinker& shrinker);
-/// A smaller cluster, the first values of choices, and clients that no partition cuts off.
+/// Tries three simplifications: a smaller cluster, the first value of each entry in the server file's `choices`, and partitions that leave
+/// the clients connected.
 bool plainer_world(Shrinker& shrinker);
-/// The checks after the faults that a majority serves, and that every node comes back.
+/// Disables two checks at the end of the run: that a majority can serve requests, and that every node rejoins the cluster.
 bool without_closing_checks(Shrinker& shrinker);
-/// A run of servers whose planned calls violate a model ends with the last of them.
+/// For a run of servers, tries to stop right after the last planned operation, without final reads or time to settle.
 bool end_at_violation(Shrinker& shrinker);
-/// The final reads that the failure needs become planned calls.
+/// Turns the final reads that the failure needs into ordinary planned operations, and removes all other final reads.
 bool without_final_reads(Shrinker& shrinker);
-/// Shortens all gaps at once. With few calls these tries are cheap, and make later ones cheaper.
+/// Shortens all idle gaps at once. This makes later attempts faster. The pass runs only if there are few operations, because its attempts
+/// are then cheap.
 bool less_idle_time(Shrinker& shrinker);
-/// Leaves out whole sessions, and then single calls, but none of the counterexample.
+/// Removes whole sessions and then single operations, except those of the counterexample.
 bool fewer_other_calls(Shrinker& shrinker);
 bool fewer_calls(Shrinker& shrinker);
 
-// Simpler parts.
-/// Of transactions.
+// Passes that simplify parts.
+/// Removes steps from transactions.
 bool fewer_steps(Shrinker& shrinker);
 bool fewer_sessions_and_keys(Shrinker& shrinker);
-/// Each gap by itself.
+/// Shortens each idle gap separately.
 bool shorter_gaps(Shrinker& shrinker);
-/// A fault hits fewer nodes, and a partition cuts a single one off.
+/// Makes each fault affect fewer nodes, and each partition isolate a single node.
 bool fewer_nodes(Shrinker& shrinker);
-/// Faults end earlier and begin later.
+/// Makes faults end earlier and begin later.
 bool shorter_faults(Shrinker& shrinker);
 
 }  // namespace clio::run::passes

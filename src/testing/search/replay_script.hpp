@@ -9,27 +9,31 @@
 
 namespace clio::run {
 
-/// What repro.sh is to do.
+/// The parameters from which repro.sh is generated.
 struct ReplayScript {
-  std::string title;             ///< for a comment
-  std::string program;           ///< Clio, unless $CLIO names another
-  Scenario scenario;             ///< of the whole run
-  std::filesystem::path folder;  ///< of the kept run, where the script will be; write the smallest run first
-  int error_status = 2;          ///< if it cannot even begin
+  std::string title;    ///< the comment at the top of the script
+  std::string program;  ///< the path of clio; $CLIO overrides it
+  Scenario scenario;    ///< the scenario of the whole run
+  /// The directory of the saved run, which will contain the script. If there is a smallest run, it must already be saved there.
+  std::filesystem::path folder;
+  int error_status = 2;  ///< the exit status if the script cannot start the run
 
-  /// Without this, the script only hands over to the subject's command, and "repro.sh smallest" to that of the smallest run.
+  /// Describes how the script checks a run. If `judging` is not set, the script only executes the subject's command: for the whole run by
+  /// default, or for the smallest run if it is called as "repro.sh smallest".
   struct Judging {
-    /// The arguments of clio that judge a history, which is a word of the shell. Empty if there is nothing to judge.
+    /// Returns the arguments with which clio checks `history`, a shell-quoted path, or an empty string if there is nothing to check.
+    /// `is_new` is true if the history comes from a run that may differ from the saved run.
     std::function<std::string(const std::string& history, bool is_new)> check;
-    bool has_history = true;  ///< whether the kept run has one
-    /// A finding that `check` does not see, and the exit status for it.
+    bool has_history = true;  ///< true if the saved run has a history
+    /// Set if the run has a finding that `check` cannot detect, such as a server exit: the text to print and the script's exit status.
     std::optional<std::pair<std::string, int>> own = {};
   };
   std::optional<Judging> judging = {};
 };
 
-/// If the subject repeats, the script replays the whole and the smallest run. It exits with 2 unless both have the kept bytes, and
-/// otherwise judges. For any other subject it makes another run, and judges that.
+/// Returns the text of repro.sh. For a deterministic subject, the script replays the whole run and the smallest run. If both replays match
+/// the saved files byte for byte, the script checks the history; otherwise it exits with status 2. For any other subject, the script
+/// executes a new run and checks that run.
 [[nodiscard]] std::string replay_script(const Subject& subject, const ReplayScript& script);
 
 }  // namespace clio::run

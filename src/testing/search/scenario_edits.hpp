@@ -9,65 +9,73 @@
 
 #include "src/simulator/run/scenario.hpp"
 
-// Ways to make a scenario smaller. None of them runs it. Precondition of all: it has a plan and a schedule.
+// Functions that make a scenario smaller without running it. All of them require a scenario that lists its operations (`plan`) and its
+// faults (`schedule`).
 namespace clio::run {
 
-/// Without what begins after `end`. `invoked` is from its run, and says when calls began.
+/// Removes everything that begins after `end`. `invoked` comes from the scenario's run, and gives the start times of the operations.
 [[nodiscard]] Scenario cut_at(Scenario scenario, Time end, std::span<const Invoked> invoked);
-/// Without the calls before `start` and the faults that are over by then. Idle time before `start` is shortened.
+/// Removes the operations before `start` and the faults that have ended by then, and shortens the idle time before `start`.
 [[nodiscard]] Scenario starting_at(Scenario scenario, Time start);
-/// No fault lasts beyond `healed_at`, or begins later.
+/// Heals all faults by `healed_at`, and removes those that begin later.
 [[nodiscard]] Scenario healed_by(Scenario scenario, Time healed_at);
 
-/// The call, due at the moment at which it began. So leaving out another call does not move it.
+/// Returns the operation with its scheduled time set to its actual start time, so that removing other operations does not shift it.
 [[nodiscard]] Call pinned(const Invoked& invoked);
 
-/// What is kept besides the calls of a counterexample. A call that names no key counts as being on every key.
+/// Selects which operations to keep in addition to those of a counterexample. An operation that has no key is treated as accessing every
+/// key.
 struct Around {
-  std::size_t changes = 0;  ///< so many of the last calls that may change its keys
-  std::size_t calls = 0;    ///< so many of the last calls on its keys
-  bool own_calls = false;   ///< all that its sessions have done with its keys
-  bool turning = false;     ///< their calls that ended otherwise than the one before, so that a client may have reconnected
+  std::size_t changes = 0;  ///< keep this many of the latest operations that may modify the counterexample's keys
+  std::size_t calls = 0;    ///< keep this many of the latest operations on the counterexample's keys
+  bool own_calls = false;   ///< keep all operations that the counterexample's sessions performed on its keys
+  /// In the counterexample's sessions, keep each operation whose outcome differs from that of the session's previous operation. The client
+  /// may have reconnected at that point.
+  bool turning = false;
 };
-/// The counterexample and some calls before its end, all pinned. `core` are places in `invoked`, in ascending order, and at least one.
+/// Returns a plan with the counterexample's operations and the other operations that `kept` selects, each passed through pinned(). `core`
+/// lists the counterexample's operations as indices into `invoked`. It must be sorted and not empty.
 [[nodiscard]] Plan calls_around(std::span<const Invoked> invoked, const std::vector<std::size_t>& core, const Around& kept);
 
-/// 0, the duration and every time at which something begins or ends, in ascending order.
+/// Returns these times in ascending order: 0, the scenario's duration, the start of each operation, and the start and end of each fault.
 [[nodiscard]] std::vector<Time> moments_of(const Scenario& scenario);
-/// Every gap between two moments that begins in [from, to] becomes `gap_max` at most. The order of all moments stays.
+/// Limits the gaps between consecutive times of moments_of() to `gap_max`. Only gaps that begin in [from, to] are shortened. The order of
+/// events is preserved.
 [[nodiscard]] Scenario with_shorter_gaps(Scenario scenario, Time gap_max, Time from, Time to);
 
-/// The sessions that have calls become the first ones, and the others go.
+/// Removes the sessions that have no operations, and renumbers the others from 0.
 [[nodiscard]] Scenario without_idle_sessions(Scenario scenario);
-/// Likewise the keys of registers. Those from the `keys_max`-th on become one.
+/// Removes unused register keys and renumbers the others. If more than `keys_max` keys remain, the surplus keys are merged into the last
+/// key.
 [[nodiscard]] Scenario with_fewer_keys(Scenario scenario, std::size_t keys_max);
 
-/// With only the first so many nodes of a group of its cluster, and without the faults that hit the others.
+/// Reduces one group of the cluster (the nodes of one role) to its first `nodes` nodes, and removes the faults that affect the removed
+/// nodes.
 [[nodiscard]] Scenario on_fewer_nodes(Scenario scenario, std::size_t nodes, std::size_t group = 0);
 
-/// A kind of fault that is in no schedule, and how it is turned off.
+/// A kind of fault that occurs at random instead of being scheduled. The function `calm` disables the fault in a scenario.
 struct ChanceFault {
   std::string_view name;
   std::function<void(Scenario&)> calm;
-  std::string_view kind = name;  ///< as a configuration names it
+  std::string_view kind = name;  ///< the name used in configurations
 };
 [[nodiscard]] std::span<const ChanceFault> chance_faults();
 
-/// A scenario without one thing that lasts all its run.
+/// A simplified copy of a scenario: either one ChanceFault is disabled, or one of the server file's `choices` is reset to its first value.
 struct Calmer {
-  std::string name;  ///< of a ChanceFault, or "{sync} = off" for a choice
+  std::string name;  ///< the name of a ChanceFault, or a text such as "{sync} = off" for a choice
   Scenario scenario;
 };
-/// One for each such fault or choice that the scenario has.
+/// Returns one Calmer for each ChanceFault that the scenario enables, and one for each of its choices.
 [[nodiscard]] std::vector<Calmer> calmer_forms(const Scenario& scenario);
 
 inline constexpr const char* kPowerFailure = "power failure";
-/// What without_faults() takes, besides the names of the user's own faults.
+/// Returns the kinds of fault that without_faults() accepts, apart from the names of the user's own faults.
 [[nodiscard]] std::vector<std::string> kinds_of_faults();
-/// Without any fault of this kind. Without "power failure", each crash is only a kill.
+/// Removes all faults of this kind. Removing "power failure" turns each crash into a plain process kill, which loses no data.
 [[nodiscard]] Scenario without_faults(Scenario scenario, std::string_view kind);
 
-/// Covers all that these edits change.
+/// Returns a hash of all parts of the scenario that the functions in this file can change.
 [[nodiscard]] std::size_t fingerprint_of(const Scenario& scenario);
 
 }  // namespace clio::run

@@ -12,19 +12,20 @@
 
 namespace clio::run {
 
-/// Which seeds are run: `count` from `from` on, or as many as `budget` allows.
+/// The seeds to run: `count` seeds starting at `from`, or as many as fit into `budget`.
 struct Seeds {
   std::uint64_t from = 1;
-  std::uint64_t count = 100;                        ///< where there is no budget
-  std::optional<std::chrono::milliseconds> budget;  ///< for all subjects together
+  std::uint64_t count = 100;                        ///< used only if there is no budget
+  std::optional<std::chrono::milliseconds> budget;  ///< a time limit for all subjects together
   bool operator==(const Seeds&) const = default;
 };
 
-/// The loop over seeds. All subjects get the first seed before any gets the second, so that a budget is spent on all alike.
+/// Runs every subject under every seed. All subjects run one seed before any runs the next, so that they share a time budget equally.
 ///
-/// `make` gets a subject's place and a scenario, on up to `jobs` threads. `take` gets what it returns, in seed order and on the calling
-/// thread. So the outcome does not depend on `jobs`, and memory does not grow with the seeds. `more` is asked before each run, by one
-/// thread at a time, and false ends the loop. What one of them throws is thrown here, once all threads have ended.
+/// `make` executes one run, given a subject's index and a scenario; it is called on up to `jobs` threads. `take` receives the results of
+/// `make` in seed order on the calling thread, so the outcome does not depend on `jobs`, and memory use does not grow with the number of
+/// seeds. `more` is called before each run, by one thread at a time, and ends the loop by returning false. An exception from any of these
+/// callbacks is rethrown after all threads have finished.
 template <class Made>
 void for_each_seed(const std::vector<const Subject*>& subjects, const Seeds& seeds, unsigned jobs, const std::function<bool()>& more,
                    const std::function<Made(std::size_t, const Scenario&)>& make, const std::function<void(Made)>& take) {

@@ -9,16 +9,19 @@
 
 namespace clio::run {
 
-/// Why the runs could not have shown a violation of the model, and what to change. Nothing if they could, or if nothing is known of them.
+/// If the runs were unable to reveal a violation of the model, returns a warning that explains why and what to change. Returns `nullopt` if
+/// they did test the model, or if there is no coverage data.
 [[nodiscard]] std::optional<Warning> why_untested(const Coverage& coverage, const Model& model);
 
-/// Says that some lines of the Antithesis SDK could not be read, and quotes one. Empty if all could.
+/// Returns a message that some lines from the Antithesis SDK could not be parsed, and quotes one. Empty if all lines were parsed.
 [[nodiscard]] std::string unreadable_assertions(const Coverage& coverage);
 
-/// Where the runs tested less than their configuration suggests. `keeps` are the models that they were held to.
+/// Returns a warning for each way in which the runs tested less than their configuration suggests. `keeps` lists the models that the runs
+/// must satisfy.
 [[nodiscard]] std::vector<Warning> shortfalls(const Coverage& coverage, std::span<const Model* const> keeps = {});
 
-/// Whether so few succeeded that it is worth a warning. In rounds, clients often ask on purpose when nobody can answer.
+/// True if so few operations succeeded that the user should be warned. The threshold is lower for runs with rounds, because rounds often
+/// make clients send requests while no node can respond.
 [[nodiscard]] bool is_mostly_unanswered(const Coverage::Share& operations, bool had_rounds);
 
 }  // namespace clio::run

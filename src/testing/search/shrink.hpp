@@ -13,47 +13,50 @@ namespace clio::run {
 /// The values of Shrunk::unfinished with which more time may find a smaller run.
 inline constexpr const char *kShrinkLimitReached = "the limit for shrinking was reached", *kShrinkInterrupted = "it was interrupted";
 
-/// A failing run, made small.
+/// The result of shrinking a failing run.
 struct Shrunk {
-  Scenario whole;     ///< the run as it was, with its calls and faults written out
-  Scenario smallest;  ///< it fails in the same way
+  Scenario whole;     ///< the original run, with an explicit plan and fault schedule
+  Scenario smallest;  ///< the smallest scenario found that fails in the same way
   std::size_t tried = 0;
-  bool repeats = true;     ///< false: the run did not fail again, and `smallest` is `whole`
-  std::string unfinished;  ///< why it may not be the smallest; empty: no call and no fault can be left out
-  std::string why_slow;    ///< why each try has started anew; mostly empty
-  // The faults that are left, in words. Kinds that chance decides have their names, such as "disk".
-  std::vector<std::string> needed;    ///< a run of `smallest` without this one did not fail
-  std::vector<std::string> untested;  ///< there was no such run, or it could not be judged
-  /// The kinds, as without_faults() takes them, without which a run of `smallest` did not fail.
+  bool repeats = true;     ///< false if the failure did not reproduce; `smallest` then equals `whole`
+  std::string unfinished;  ///< why shrinking stopped early; empty if no further operation or fault can be removed
+  std::string why_slow;    ///< why the attempts could not use snapshots; usually empty
+  // `needed` and `untested` describe the faults that remain in `smallest`. A fault that is not scheduled but occurs at random is listed by
+  // its kind, such as "disk".
+  std::vector<std::string> needed;    ///< the faults without which `smallest` passes
+  std::vector<std::string> untested;  ///< the faults whose removal was not tried, or gave no verdict
+  /// The kinds of fault, as accepted by without_faults(), whose removal made `smallest` pass.
   std::vector<std::string> needed_kinds = {};
-  std::vector<std::string> untested_kinds = {};              ///< its other kinds, for which no run has shown that
-  std::vector<Fault> needed_holds = {};                      ///< of threads: a run of `smallest` without one of them did not fail
-  std::size_t scheduled_needed = 0, scheduled_untested = 0;  ///< so many of `needed` and `untested` are entries of the schedule
+  std::vector<std::string> untested_kinds = {};  ///< the other kinds of fault in `smallest`; no run has shown that they are needed
+  std::vector<Fault> needed_holds = {};          ///< the needed `threads` faults: removing any one makes `smallest` pass
+  std::size_t scheduled_needed = 0, scheduled_untested = 0;  ///< how many of `needed` and `untested` are scheduled faults
 
-  /// A sentence or two on `needed` and `untested`.
+  /// Describes `needed` and `untested` in a sentence or two.
   [[nodiscard]] std::string needed_text() const;
 };
 
-/// The size of the smallest run so far.
+/// The progress of shrinking: the size of the smallest failing run so far, and the number of attempts.
 struct ShrinkStanding {
   std::size_t calls = 0, faults = 0, tried = 0;
-  std::optional<double> budget_used = {};  ///< from 0 to 1; nothing: the runs only find out which faults a failure needs
+  std::optional<double> budget_used = {};  ///< from 0 to 1; `nullopt` while KindTrials is running, which has no budget
 };
 
 struct ShrinkOptions {
-  Site site;  ///< for the tries, which get folders of their own; once it says stop, shrinking ends where it is
-  std::chrono::milliseconds limit = std::chrono::hours(1);  ///< a try that is under way then is ended
-  std::uint64_t runs_max = 0;  ///< unless it is 0, shrinking also ends after the cost of so many whole runs, or without progress
+  Site site;  ///< where the attempts run, each in its own directory; shrinking ends as soon as site.stopped() is true
+  std::chrono::milliseconds limit = std::chrono::hours(1);  ///< an attempt that is still running at the limit is stopped
+  /// If not 0, shrinking also ends when it stops making progress, or when its attempts have cost as much as this many whole runs.
+  std::uint64_t runs_max = 0;
   CheckOptions check = {};
-  std::function<void(const ShrinkStanding&)> watch = {};  ///< called before each try
+  std::function<void(const ShrinkStanding&)> watch = {};  ///< called before each attempt
 };
 
-/// Leaves out calls and faults for as long as the run fails in the same way, and finds which faults it needs. A search that ends within its
-/// limit of time always has the same result. Preconditions: the subject repeats, and `failing` is the trial of `scenario`, and fails.
+/// Shrinks a failing run: removes operations and faults as long as the run still fails in the same way, and determines which of the
+/// remaining faults are needed. The result is deterministic unless the time limit is reached. Preconditions: the subject is deterministic,
+/// and `failing` comes from a run of `scenario` that reproduced the failure.
 [[nodiscard]] Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, ShrinkOptions options);
 
-/// Makes the smallest run once more, and leaves its files beside those of the whole run in `options.site.folder`. If it does not show
-/// `wanted`, it returns nothing. It then leaves only the scenario, and only if it was interrupted.
+/// Runs the smallest scenario once more, and saves its files in `options.site.folder`, next to the files of the whole run. If the run does
+/// not produce `wanted`, returns `nullopt` and saves nothing. As an exception, the scenario file is saved if the run was interrupted.
 [[nodiscard]] std::optional<RunRecord> keep_smallest(const Subject& subject, const Scenario& smallest, const Finding& wanted,
                                                      const ShrinkOptions& options);
 

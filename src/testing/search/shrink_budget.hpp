@@ -7,23 +7,24 @@
 
 namespace clio::run {
 
-/// Decides how long shrinking goes on. It counts real time, and also runs if the options limit them. It borrows the options.
+/// Decides when shrinking must stop. It limits real time, and also the number of runs if ShrinkOptions::runs_max is set. The options must
+/// outlive this object.
 class ShrinkBudget {
  public:
   ShrinkBudget(const ShrinkOptions& options, const RunRecord& whole);
 
-  /// Starts a phase, in which tries may begin until this share of the budget is used.
+  /// Starts a new phase. The phase allows attempts until the fraction `share` of the total budget has been used.
   void begin_phase(double share);
-  /// Starts a last, short phase that only real time limits.
+  /// Starts a short final phase that is limited only by real time.
   void stop_counting_runs() { counts_runs_ = false, share_ = 1; }
-  /// Reports the progress before a try. The sizes are those of the smallest failing run so far.
+  /// Reports progress before an attempt. The arguments are the numbers of operations and faults in the smallest failing run so far.
   void announce(std::size_t calls, std::size_t faults) const;
   void count(std::size_t size, Trial::Outcome outcome);
   [[nodiscard]] static std::size_t size_of(const RunRecord& record) { return 1 + record.invoked.size() + record.schedule.size(); }
 
-  /// Whether no further try may begin in this phase.
+  /// True if no further attempt may begin in this phase.
   [[nodiscard]] bool is_used_up() const;
-  /// Whether even a try that is under way must end.
+  /// True if the time limit was reached or a stop was requested, so that an attempt in progress must be aborted too.
   [[nodiscard]] bool is_out_of_time() const { return options_.site.stopped() || share_of_time() >= 1; }
   [[nodiscard]] std::size_t tried() const { return tried_; }
 
@@ -36,7 +37,7 @@ class ShrinkBudget {
   const std::size_t whole_size_;
   bool counts_runs_;
   double share_ = 1, runs_ = 0;
-  std::size_t size_at_progress_;  ///< of the smallest run, when it last became clearly smaller
+  std::size_t size_at_progress_;  ///< the size of the smallest run after the last significant reduction
   std::size_t tried_ = 0, tried_at_progress_ = 0;
 };
 

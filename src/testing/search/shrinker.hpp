@@ -9,31 +9,33 @@
 
 namespace clio::run {
 
-/// The state of shrinking: the smallest scenario that is known to fail, what its run showed, and which others did not fail. The passes
-/// (passes.hpp) propose candidates to it. It borrows the subject, the options and the budget.
+/// The state of shrinking: the smallest scenario known to fail, the record of its run, and the scenarios that did not fail. The passes
+/// (passes.hpp) submit candidates through try_out(). The subject, the options and the budget must outlive this object.
 class Shrinker {
  public:
   Shrinker(const Subject& subject, const Scenario& scenario, Trial failing, const ShrinkOptions& options, ShrinkBudget& budget);
 
   [[nodiscard]] const Subject& subject() const { return subject_; }
   [[nodiscard]] const Scenario& best() const { return best_; }
-  /// The run of best().
+  /// The record of the run of best().
   [[nodiscard]] const RunRecord& record() const { return failing_.record; }
-  /// Its calls are in ascending order. A finding that names none but has a time gets the last call before that.
+  /// Returns the finding in the run of best(), with `calls` in ascending order. If the original finding has a time but lists no calls,
+  /// `calls` is set to the last operation that began by that time.
   [[nodiscard]] const Finding& finding() const { return failing_.finding; }
 
-  /// Runs the candidate, and makes it best() if it fails. It runs none that is best(), or is known not to fail, or comes late().
+  /// Runs the candidate. If it reproduces the failure, it becomes best() and this function returns true. Returns false without running the
+  /// candidate if it equals best(), if it has already been tried without failing, or if late() is true.
   bool try_out(const Scenario& candidate);
-  /// The same for a changed copy of best().
+  /// Calls try_out() with a modified copy of best().
   bool try_change(const std::function<void(Scenario&)>& change);
-  /// Runs best() itself.
+  /// Runs best() again, and returns true if it still fails.
   [[nodiscard]] bool fails_again();
-  /// Whether a run of this scenario was judged, and did not fail.
+  /// True if a run of this scenario was checked and passed.
   [[nodiscard]] bool is_known_to_pass(const Scenario& scenario) const;
-  /// As in Shrunk.
+  /// See Shrunk::why_slow.
   [[nodiscard]] const std::string& why_slow() const { return why_slow_; }
 
-  /// Whether no further try may begin.
+  /// True if the budget allows no further attempt.
   [[nodiscard]] bool late() const { return budget_.is_used_up(); }
 
  private:
@@ -44,10 +46,10 @@ class Shrinker {
   const ShrinkOptions& options_;
   ShrinkBudget& budget_;
   const Finding wanted_;
-  std::optional<Invoked> kept_call_;  ///< of Finding::Keeps::its_call
+  std::optional<Invoked> kept_call_;  ///< the operation that must not be removed, for Finding::Keeps::its_call
   Scenario best_;
   Trial failing_;
-  std::map<std::size_t, Trial::Outcome> refuted_;  ///< by fingerprint
+  std::map<std::size_t, Trial::Outcome> refuted_;  ///< the scenarios that did not fail, by fingerprint
   std::string why_slow_;
 };
 

@@ -21,98 +21,102 @@
 
 namespace clio::run {
 
-/// Snapshots that a subject keeps for further runs. They end with this object, and with the thread that has made their first run.
+/// Simulator snapshots that a subject keeps to speed up later runs. A snapshot is discarded when this object is destroyed, or when the
+/// thread whose run created the snapshot exits.
 class KeptSnapshots {
  public:
   virtual ~KeptSnapshots() = default;
 };
 
-/// Where a run is made, and what for. It borrows what it points to.
+/// Describes the environment of a run: its directory, its limits, and which of its files are kept. Objects that the pointers refer to must
+/// outlive the run.
 struct Site {
   enum class Keep : std::uint8_t {
-    nothing,    ///< only the record counts
-    history,    ///< and whatever else costs little
+    nothing,    ///< only the RunRecord is needed
+    history,    ///< the history, and other files that are cheap to write
     everything  ///< also the trace
   };
-  std::filesystem::path folder = {};  ///< for the run's files; it exists. A subject that runs in memory needs it only for `everything`
+  /// An existing directory for the run's files. An in-memory run needs a directory only with Keep::everything.
+  std::filesystem::path folder = {};
   Keep keep = Keep::history;
-  std::string program = "clio";                                       ///< Clio itself, for runs that are processes
-  std::chrono::milliseconds limit = std::chrono::minutes(2);          ///< for these: CPU time if they are simulated
-  std::function<bool()> stop = {};                                    ///< once it says so, such a run is ended
-  std::vector<std::pair<std::string, std::string>> environment = {};  ///< further variables for them
-  /// Gets their standard output, and their standard error is this process's. Null: both go to kOutputFile, and the files are evidence that
-  /// may be published.
+  std::string program = "clio";                                       ///< the path of clio, for a run in a child process
+  std::chrono::milliseconds limit = std::chrono::minutes(2);          ///< the time limit of the child process; CPU time if simulated
+  std::function<bool()> stop = {};                                    ///< the child process is stopped once this returns true
+  std::vector<std::pair<std::string, std::string>> environment = {};  ///< extra environment variables for the child process
+  /// If set, the child process writes its standard output here and inherits standard error. If null, both streams go to kOutputFile, and
+  /// the run's files are treated as files that a CI system may publish.
   std::ostream* shown = nullptr;
-  std::string name = {};               ///< what files call the subject
-  const Finding* wanted = nullptr;     ///< what the run is expected to show
-  KeptSnapshots* snapshots = nullptr;  ///< from the subject's snapshots(); null: the run starts anew. That changes only its speed
-  Time shared_until = 0;               ///< later runs will be like this one up to there
-  /// For prepare(): says how a run of the survey in this folder fails, or nothing. The first one that fails takes the place of
-  /// `first_seed`.
+  std::string name = {};               ///< the name of the subject in generated files
+  const Finding* wanted = nullptr;     ///< the finding that the run is expected to produce
+  KeptSnapshots* snapshots = nullptr;  ///< from Subject::snapshots(); if null, the run is slower but otherwise the same
+  Time shared_until = 0;               ///< later runs are identical up to this time, so a snapshot taken then is useful
+  /// prepare() calls this to check a calibration run, given its scenario, record and directory. It returns a description of the failure, or
+  /// an empty string if the run passed. The first calibration run that fails is reported as if it were the run with the seed `first_seed`.
   std::function<std::string(const Scenario&, const RunRecord&, const std::filesystem::path&)> failure_in = {};
   std::uint64_t first_seed = 1;
-  std::function<void(const RunRecord&)> surveyed = {};  ///< for prepare(): gets each run of the survey that has no finding
-  std::function<bool(const Finding&)> is_known = {};    ///< for prepare(): whether a known failure matches it
-  bool captures = false;                                ///< simulated servers also leave their traffic
-  bool skips_checks = false;                            ///< the commands of `finally` do not run
+  std::function<void(const RunRecord&)> surveyed = {};  ///< prepare() calls it for each calibration run without a finding
+  std::function<bool(const Finding&)> is_known = {};    ///< used by prepare(); true if a known failure matches the finding
+  bool captures = false;                                ///< if true, the network traffic of simulated servers is saved too
+  bool skips_checks = false;                            ///< if true, the server file's `finally` commands are not run
 
   [[nodiscard]] bool stopped() const { return stop && stop(); }
 };
 
-/// The files of a run, relative to its folder.
+/// The paths of a run's files, relative to its directory.
 struct RunFiles {
   std::string history = "history.jsonl", trace = "trace.jsonl", logs = "logs", scenario = "smallest.json";
-  bool trace_has_all_logs = false;  ///< else it lacks what was logged before the first call
+  bool trace_has_all_logs = false;  ///< if false, the trace omits lines logged before the first request
   std::string capture = "traffic.pcapng";
 };
-/// What a run that is a process has printed.
+/// The file that receives the output of a run that is a separate process.
 inline constexpr const char* kOutputFile = "output.txt";
 
-/// What a simulated run has read of the machine; see CLIO_INPUTS in docs/runs.md.
+/// The file that lists the inputs that a simulated run read from the host machine; see CLIO_INPUTS in docs/runs.md.
 inline constexpr const char* kInputsFile = "inputs.json";
 
-/// A run of a swarm's survey that has failed.
+/// A calibration run that failed.
 struct SurveyFailure {
   Scenario scenario;
   std::string what;
-  std::uint64_t seed = 1;  ///< draw() gives the scenario for it
+  std::uint64_t seed = 1;  ///< draw() returns `scenario` for this seed
 };
-/// The file of that scenario.
+/// The file in which the scenario of a SurveyFailure is saved.
 inline constexpr const char* kSurveyFile = "survey.json";
 
-/// What commands call Clio.
+/// The placeholder for the clio program in shell commands.
 inline constexpr std::string_view kClio = "\"$clio\"";
 
-/// A shell command that makes a run.
+/// A shell command that executes a run.
 struct Replay {
-  std::string command;  ///< with *** for passwords
+  std::string command;  ///< passwords are replaced by ***
   bool hides_password = false;
-  RunFiles files = {};  ///< what it leaves
-  /// Branches of a shell's `case` that turn its $status into an exit status of `clio check`. Nothing if it is no verdict.
+  RunFiles files = {};  ///< the files that the command writes
+  /// The branches of a shell `case` statement on $status. They translate the command's exit status into the corresponding exit status of
+  /// `clio check`. The value is `nullopt` if the command's exit status says nothing about the verdict.
   std::optional<std::string> statuses = "";
 };
 
-/// Something that can be run: the included store, servers, Maelstrom's nodes, or a command. Several threads may use it at once. Members
-/// throw std::runtime_error if files cannot be written.
+/// A system under test: the included store, servers, Maelstrom nodes, or a command. Several threads may use a subject at once. Member
+/// functions throw std::runtime_error if files cannot be written.
 class Subject {
  public:
   struct Traits {
-    bool repeats = false;                      ///< a run depends on its scenario alone, so it can be compared with a second one, and shrunk
-    bool in_memory = false;                    ///< a run is no process, and making it again costs less than keeping its files
-    bool validates = false;                    ///< it judges its runs itself, and writes their reports
-    Time shortest_fault = 400 * kMillisecond;  ///< shrinking does not halve a fault that is shorter
-    std::string judged = "history.jsonl";      ///< the history that a gate judges and keeps
+    bool repeats = false;                      ///< a run depends only on its scenario, so it can be repeated, compared and shrunk
+    bool in_memory = false;                    ///< runs execute in this process, and repeating one is cheaper than saving its files
+    bool validates = false;                    ///< the subject checks its own runs and writes their reports
+    Time shortest_fault = 400 * kMillisecond;  ///< shrinking does not halve a fault that is shorter than this
+    std::string judged = "history.jsonl";      ///< the history file that a gate checks and saves
     RunFiles files = {};
     RunFiles smallest = {"smallest.jsonl", "smallest-trace.jsonl", "smallest-logs", "smallest.json", false,
-                         "smallest.pcapng"};  ///< of the shrunk run, beside `files`
+                         "smallest.pcapng"};  ///< the files of the shrunk run, in the same directory as `files`
   };
-  /// What reports say that it is, without passwords. Each member is empty if the subject has none.
+  /// Describes the subject for reports, without passwords. Members that do not apply to the subject are empty.
   struct Description {
     std::string command = {}, client = {};
-    std::string options = {};           ///< of `clio record`, for the seed if one is given
-    Time scale = 0;                     ///< of its swarm
-    std::vector<Warning> remarks = {};  ///< what its swarm has found out, and users should know
-    /// With these values, its swarm needs no calibration runs. Empty if it has made none.
+    std::string options = {};           ///< the options of `clio record`; specific to a seed if one was passed to describe()
+    Time scale = 0;                     ///< the time scale of its swarm
+    std::vector<Warning> remarks = {};  ///< notes for the user from calibration
+    /// The values that calibration measured. A configuration that contains them skips calibration. Empty if there were no calibration runs.
     std::map<std::string, std::string, std::less<>> calibration = {};
   };
 
@@ -121,40 +125,43 @@ class Subject {
   [[nodiscard]] const Traits& traits() const { return traits_; }
   [[nodiscard]] const Reading& reading() const { return reading_; }
 
-  /// Call it before the first draw(), and before threads share the subject. It may make a few runs.
+  /// Must be called before the first draw(), and before threads share the subject. It may execute a few calibration runs.
   virtual void prepare(const Site& /*site*/) const {}
-  /// Null if all those runs have passed.
+  /// Returns the calibration run that failed, or null if all of them passed.
   [[nodiscard]] virtual const SurveyFailure* survey_failure() const { return nullptr; }
   [[nodiscard]] bool is_of_survey(const Scenario& scenario) const {
     return survey_failure() != nullptr && survey_failure()->scenario == scenario;
   }
-  /// Where a run keeps a scenario with a plan.
+  /// Returns the name of the file in which this scenario is saved. A scenario is saved only if it lists its operations (Scenario::plan).
   [[nodiscard]] std::string file_of(const Scenario& scenario) const {
     return is_of_survey(scenario) ? kSurveyFile : traits_.files.scenario;
   }
-  /// The scenario that a seed stands for. It leaves calls and faults to the run.
+  /// Generates the scenario for a seed. The scenario does not list operations or faults yet; the run generates them.
   [[nodiscard]] virtual Scenario draw(std::uint64_t seed) const { return {.seed = seed}; }
-  /// Makes a run. One that fails, hangs or writes nonsense is a finding. If the scenario has a plan, its file is among those of the run.
+  /// Executes a run. A failure, a hang or invalid output is returned as a finding in the record. If the scenario has a plan, it is saved
+  /// with the run's files.
   [[nodiscard]] virtual RunRecord run(const Scenario& scenario, const Site& site) const = 0;
-  /// For Site::snapshots, with room for so many starts. Null if the subject has no snapshots.
+  /// Returns a pool for Site::snapshots that can store the snapshots of up to `starts` separately started clusters. Returns null if the
+  /// subject does not support snapshots.
   [[nodiscard]] virtual std::unique_ptr<KeptSnapshots> snapshots(std::size_t /*starts*/) const { return nullptr; }
-  /// Whether runs of several seeds have one start.
+  /// True if the runs of several seeds share one start-up of the cluster.
   [[nodiscard]] virtual bool shares_starts() const { return false; }
-  /// Reads the scenario file of one of its runs.
+  /// Parses the scenario file of one of the subject's runs.
   [[nodiscard]] virtual Result<Scenario, std::string> scenario_in(std::string_view /*text*/, std::uint64_t /*seed*/) const {
     return Unexpected(std::string("this subject has no scenarios"));
   }
-  /// What the kept files of a run still tell. That is at least its history, or why there is none.
+  /// Rebuilds a record from the saved files of a run. The record contains at least the history, or the reason why there is none.
   [[nodiscard]] virtual RunRecord stored(const std::filesystem::path& history, const Reading& reading) const;
-  /// The command that makes the run, in `folder` if that is given. `file` holds the scenario if it has a plan. Both are words of a shell.
+  /// Returns the shell command that executes the scenario. The command writes its files to `folder`, unless `folder` is empty. If the
+  /// scenario has a plan, `file` must be the path of its scenario file. Both paths must be quoted for the shell.
   [[nodiscard]] virtual Replay replay(const Scenario& scenario, const std::string& file, const std::string& folder) const = 0;
 
   [[nodiscard]] virtual Description describe(std::optional<std::uint64_t> seed) const = 0;
-  /// Why no run can be made, if that is known beforehand.
+  /// Returns the reason why the subject cannot be run at all, if this is known in advance.
   [[nodiscard]] virtual std::optional<std::string> refusal(const Site& /*site*/) const { return std::nullopt; }
 
   // For shrinking and explaining.
-  /// The place in `record.invoked` of the call that an operation of `record.history` belongs to.
+  /// Returns the index in `record.invoked` of the request to which an operation of `record.history` belongs.
   [[nodiscard]] virtual std::optional<std::size_t> invocation_of(const RunRecord& record, OpId op) const;
   [[nodiscard]] virtual std::string node_name(const Scenario& scenario, std::size_t node) const {
     return run::node_name(node_at(node), scenario.roles);
@@ -162,17 +169,20 @@ class Subject {
   [[nodiscard]] virtual std::string fault_text(const Scenario& scenario, const Fault& fault) const {
     return fault_in_words(fault, scenario.roles);
   }
-  /// For each group of its cluster, the numbers of nodes that it can be run with, in ascending order. Empty if there is no choice.
+  /// Returns the possible numbers of nodes for each group (role) of the cluster, in ascending order. Empty if the numbers are fixed.
   [[nodiscard]] virtual std::vector<std::vector<std::size_t>> cluster_sizes() const { return {}; }
-  /// A stretch of a run starts other elections than the whole run did. These are the forms of it that are worth a try.
+  /// Returns the variants of `stretch` that shrinking should try. `stretch` is a scenario that contains only one time interval of a run.
+  /// When it runs alone, the nodes may elect different leaders than in the whole run, so a variant may, for example, rotate the node
+  /// numbers.
   [[nodiscard]] virtual std::vector<Scenario> forms_of(const Scenario& stretch) const { return {stretch}; }
-  /// What the inside of a run adds to a counterexample in its history. `violates` judges the history of another run.
+  /// Explains a counterexample from the run's internal events. `violates` is called on the histories of modified replays, and returns true
+  /// if the model is still violated.
   [[nodiscard]] virtual std::optional<Cause> cause(const Scenario& /*scenario*/, const History& /*history*/, const Model& /*model*/,
                                                    const Counterexample& /*counterexample*/,
                                                    const std::function<bool(const History&)>& /*violates*/) const {
     return std::nullopt;
   }
-  /// A subject that validates adds the smallest run to the report in `folder`.
+  /// Adds the smallest run to the report in `folder`. Only subjects with Traits::validates implement it.
   virtual void report_smallest(const std::filesystem::path& /*folder*/, std::uint64_t /*seed*/) const {}
 
  private:

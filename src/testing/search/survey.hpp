@@ -11,48 +11,51 @@
 
 namespace clio::run {
 
-/// The code of the remark that a swarm uses no lists.
+/// The code of the warning that a swarm will not test list operations.
 inline constexpr const char* kNoLists = "no-lists";
 
-/// A run of the cluster of `like` without any fault, at whose end each minority is paused in turn.
+/// Returns a scenario with the same cluster as `like`. Its only faults come at the end, when minorities of the nodes are paused in turn.
 [[nodiscard]] Scenario with_only_pauses(Scenario like);
 
-/// Finds out what a swarm must know of a subject. `calm` gives the nodes and the workload, and has no faults that come by themselves.
-/// Its runs are judged as the site says, unless they need more than the test allows: other faults, or more clients.
+/// Performs calibration: runs a subject to measure what a swarm needs to know about it. The parameter `calm` of the methods is a scenario
+/// without random faults, which provides the nodes and the workload. If a calibration run fails (see Site::failure_in), the test fails too.
+/// The exception is a run that used more clients or other kinds of fault than the test allows; its failure only causes a warning.
 class Survey {
  public:
-  /// What came of asking for an operation that the subject need not have.
+  /// The result of trying an operation that the subject may not support.
   struct Ability {
     bool has_it = false;
-    std::string trouble = {};  ///< if it lacks it: a sentence on a server that exited or broke an assertion over it
+    std::string trouble = {};  ///< describes the server exit or failed assertion that an unsupported operation caused, if any
   };
 
-  /// It borrows the subject and the site. No run of the swarm has more than `sessions_max` sessions.
+  /// The subject and the site must outlive this object. `sessions_max` is the largest number of sessions in any run of the swarm.
   Survey(const Subject& subject, const Site& site, const Swarm& swarm, std::size_t sessions_max);
 
-  /// As in src/simulator/run/time_scale.hpp.
+  /// Measures the failover time; see src/simulator/run/time_scale.hpp.
   [[nodiscard]] Failover failover(Scenario calm, bool real_time);
-  /// What that and the runs so far say of the system, as one of the codes in src/simulator/run/coverage.hpp.
+  /// Determines the kind of system, such as a cluster with a leader, from `failover` and the runs so far. Returns one of the codes in
+  /// src/simulator/run/coverage.hpp.
   [[nodiscard]] const char* design(const Cluster& cluster, const Failover& failover) const;
-  /// The longest syncs under which servers still commit and elect, if packets take half as long. It is at most a twelfth of the scale.
+  /// Returns the longest duration of a disk sync at which the servers can still commit updates and elect a leader. During the measurement,
+  /// packets are delayed by half the sync time. The result is at most a twelfth of the time scale `scale`.
   [[nodiscard]] Time slowest_sync(Scenario calm, Time scale);
-  /// Whether the subject appends to a list, and reads something of that back.
+  /// Tests whether the subject can append to a list and read at least one element back.
   [[nodiscard]] Ability appends(Scenario calm, Time scale);
-  /// Whether the subject answers a compare-and-set, rightly or not.
+  /// Tests whether the subject responds to a compare-and-set, correctly or not.
   [[nodiscard]] Ability cas(Scenario calm);
-  /// Whether all registers of the workload are empty at first.
+  /// True if all registers of the workload are initially empty.
   [[nodiscard]] bool starts_empty(Scenario calm);
-  /// Whether updates stop while some minority is paused, even without faults. No store has promised that they go on.
-  /// Nothing if no update has succeeded before the pauses.
+  /// Returns true if updates stop while some minority of the nodes is paused, even without other faults. This is not a failure, because a
+  /// store need not guarantee progress in that situation. Returns `nullopt` if no update succeeded before the pauses.
   [[nodiscard]] std::optional<bool> needs_some_minority(const Scenario& calm);
 
-  /// Whether one of its runs has come to its end.
+  /// True if at least one calibration run finished.
   [[nodiscard]] bool has_run() const { return has_run_; }
-  /// Whether it has made runs, and no operation of them has succeeded.
+  /// True if a calibration run finished, but no operation succeeded in any run.
   [[nodiscard]] bool is_unanswered() const { return has_run_ && !has_answer_; }
-  /// The first run that has failed.
+  /// The first calibration run that failed.
   [[nodiscard]] const std::optional<SurveyFailure>& failure() const { return failure_; }
-  /// About the first run that has failed, or not come to its end, without failing the test.
+  /// A warning about the first calibration run that did not finish, or that failed in a way that does not fail the test.
   [[nodiscard]] const std::optional<Warning>& doubt() const { return doubt_; }
 
  private:
@@ -63,28 +66,29 @@ class Survey {
 
   [[nodiscard]] Success success_under(Scenario scenario, Time scale, Time slowest);
   [[nodiscard]] RunRecord run(Scenario& scenario);
-  /// `is_allowed`: the test allows the run's kinds of fault.
+  /// Checks a run and records its failure. `is_allowed` is true if the test allows the run's kinds of fault.
   void judge(const Scenario& scenario, const RunRecord& record, bool is_allowed = true);
-  /// Lets every node have a session, as far as the test allows, because a client may ask only its own node and that may be a follower.
+  /// Adds sessions until each node has one or `sessions_max_` is reached. This is needed because a client may contact only its own node,
+  /// which may be a follower.
   void ask_every_node(Scenario& calm) const;
   /// Runs a plan of appends and reads.
   [[nodiscard]] RunRecord run_on_lists(Scenario& calm);
-  /// The findings that are not known.
+  /// Returns the findings that match no `known` entry.
   [[nodiscard]] std::vector<Finding> news_in(const RunRecord& record) const;
   [[nodiscard]] Ability ability(bool has_it, const Scenario& scenario, const RunRecord& record);
 
   const Subject& subject_;
   const Site& site_;
   const Faults allowed_;
-  const bool has_given_times_;  ///< of faults, which those of the survey may exceed
+  const bool has_given_times_;  ///< true if the user specified fault durations, which calibration may exceed
   const std::size_t sessions_max_;
   std::optional<SurveyFailure> failure_;
   std::optional<Warning> doubt_;
-  std::optional<TemporaryFolder> folder_;  ///< of the latest run
+  std::optional<TemporaryFolder> folder_;  ///< the directory of the latest run
   const std::unique_ptr<KeptSnapshots> snapshots_ = subject_.snapshots(2);
-  NodeSet claimants_, with_peers_;  ///< as in Observed, of all runs; a hub counts as a claimant
+  NodeSet claimants_, with_peers_;  ///< as in Observed, over all runs; `claimants_` also includes Observed::hubs
   bool has_run_ = false, has_answer_ = false;
-  bool serves_early_ = false;  ///< the first session can update at once, so it asks no follower
+  bool serves_early_ = false;  ///< true if the first session's updates succeed from the start, so its node is not a follower
 };
 
 }  // namespace clio::run

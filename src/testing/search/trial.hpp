@@ -7,29 +7,29 @@
 
 namespace clio::run {
 
-/// A run, held against the finding of another one.
+/// The result of checking whether a run reproduces the finding of another run.
 struct Trial {
   enum class Outcome : std::uint8_t {
-    fails,   ///< in the same way
-    passes,  ///< it does not
-    unknown  ///< it could not be made or judged, or it violates the model as another anomaly
+    fails,   ///< the run fails in the same way
+    passes,  ///< the run does not have that failure
+    unknown  ///< the run could not be executed or checked, or it violates the model with a different anomaly
   };
   Outcome outcome = Outcome::unknown;
   RunRecord record = {};
-  Finding finding = {};  ///< as this run has it, if it fails
+  Finding finding = {};  ///< the finding as it appears in this run, if the outcome is `fails`
 };
 
-/// Looks for `wanted` in a run. A violation is looked for in its history, within `options`.
+/// Checks whether `record` reproduces `wanted`. If `wanted` is a violation, the run's history is checked with `options`.
 [[nodiscard]] Trial trial_of(const Subject& subject, RunRecord record, const Finding& wanted, CheckOptions options);
 
-/// Makes a run that leaves no files, and looks for `wanted` in it.
+/// Executes a run without saving its files, and checks whether it reproduces `wanted`.
 [[nodiscard]] Trial::Outcome outcome_of(const Subject& subject, const Scenario& scenario, const Finding& wanted, Site site,
                                         const CheckOptions& options);
 
-/// Whether its anomaly has one of these ids.
+/// True if the counterexample's anomaly has one of these ids.
 [[nodiscard]] bool is_one_of(const Counterexample& counterexample, const std::vector<std::string>& anomalies);
 
-/// The finding that a model is violated.
+/// Returns the finding that reports a violation of this model.
 [[nodiscard]] Finding violation_of(const Model& model);
 
 }  // namespace clio::run

@@ -4,14 +4,14 @@
 
 #include "src/simulator/run/coverage.hpp"
 
-// What to say if a store's responses match no rule of the built-in client (docs/try.md).
+// Messages for store responses that match no rule of the built-in client (docs/try.md).
 namespace clio::run {
 
-/// Whether so much may hide in such responses that the runs must not pass: a number has changed, or over a quarter of the operations got
-/// one.
+/// True if the client's rules seem to be out of date, in which case the runs must not count as passed. That is the case if a response
+/// differs from a rule only in a number, or if more than a quarter of the operations received a response that matches no rule.
 [[nodiscard]] bool rules_are_in_doubt(const Coverage& coverage);
 
-/// Quotes the most telling such response, and says how to extend the rules. Empty if there is none.
+/// Quotes the most informative unmatched response, and explains how to extend the rules. Empty if there is none.
 [[nodiscard]] std::string unmatched_text(const Coverage& coverage);
 
 }  // namespace clio::run

@@ -10,7 +10,7 @@
 
 namespace clio::run {
 
-/// How often a run still fails if it goes on at random from a moment.
+/// Counts the branches from time `at`, and how many of them still fail. A branch is a random continuation of the run.
 struct Chance {
   Time at = 0;
   std::size_t failed = 0, branches = 0;
@@ -18,28 +18,31 @@ struct Chance {
   [[nodiscard]] bool is_certain() const { return branches > 0 && failed == branches; }
 };
 
-/// When a failure became certain.
+/// Describes from which time on a failure was inevitable.
 struct When {
-  std::vector<Chance> chances = {};    ///< by time
-  std::optional<Time> certain = {};    ///< from here on every branch has failed; nothing: some have passed to the last
-  std::optional<Time> uncertain = {};  ///< the last moment before that which was tried
-  // If it is certain from the start. Branches keep the faults that last all run, so they do not tell these two.
-  bool needs_no_fault = false;                  ///< a run without any fault has failed too
-  std::vector<std::string> needed_faults = {};  ///< those that last all run, if a run without that one has passed
+  std::vector<Chance> chances = {};    ///< ordered by time
+  std::optional<Time> certain = {};    ///< all branches from this time on failed; `nullopt` if there is no such time
+  std::optional<Time> uncertain = {};  ///< the last tested time before `certain`
+  // The following members are set only if every branch from time 0 failed. A branch never removes the faults that last for the whole run,
+  // so extra runs test whether the failure needs those faults.
+  bool needs_no_fault = false;                  ///< true if a run without any fault failed too
+  std::vector<std::string> needed_faults = {};  ///< the whole-run faults without which the run passes
 };
 
 struct WhenOptions {
-  Site site;  ///< once it says stop, the search ends with what it has
+  Site site;  ///< once site.stopped() is true, the search returns its results so far
   CheckOptions check = {};
-  std::size_t branches = 10;  ///< from each moment
+  std::size_t branches = 10;  ///< the number of branches at each time
   std::function<void(std::size_t runs, std::size_t runs_max)> watch = {};
 };
 
-/// The scenario up to a moment, with other chance from there on. Each later fault is left out or delayed, and those under way end at other
-/// times. The calls stay, because they are what shows the failure. Precondition: it has a plan and a schedule.
+/// Returns a branch: a scenario that is identical up to time `from` and makes different random choices afterwards. Each later fault is
+/// removed or delayed, and faults that are active at `from` end at different times. The operations are unchanged, because they are needed
+/// to reveal the failure. Precondition: the scenario has a plan and a schedule.
 [[nodiscard]] Scenario random_ending(Scenario scenario, Time from, Random random);
 
-/// Branches a failing run at each of the moments, which ascend, and then narrows down the one at which `wanted` became certain.
+/// Finds the time at which the finding `wanted` became inevitable. It runs branches from each time in `moments`, which must be sorted, and
+/// then narrows the time down by bisection.
 [[nodiscard]] When when_it_went_wrong(const Subject& subject, const Scenario& scenario, const Finding& wanted,
                                       const std::vector<Time>& moments, const WhenOptions& options);
 

@@ -6,10 +6,10 @@
 
 namespace clio::run {
 
-/// Any shell command that runs something and writes a history. Only the seed of a scenario reaches it.
+/// An arbitrary shell command that runs a test and writes a history. Of a scenario's settings, the command receives only the seed.
 class CommandSubject final : public Subject {
  public:
-  /// {seed} and {out} in `command` are filled in.
+  /// The placeholders {seed} and {out} in `command` are replaced for each run.
   CommandSubject(std::string command, const Reading& reading);
 
   [[nodiscard]] RunRecord run(const Scenario& scenario, const Site& site) const override;

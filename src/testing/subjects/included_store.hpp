@@ -9,10 +9,10 @@
 
 namespace clio::run {
 
-/// A protocol of the included store: in its own simulator, in memory, or as processes over TCP.
+/// A protocol of the included store, run either in memory in its own simulator, or as processes over TCP.
 class IncludedStore final : public Subject {
  public:
-  /// Of the test's reading, only the staleness bound counts.
+  /// The staleness bound is the only part of `test.reading` that is used.
   explicit IncludedStore(const TestDescription& test);
   explicit IncludedStore(const store::RunConfig& config) : IncludedStore(description_of(config)) {}
 

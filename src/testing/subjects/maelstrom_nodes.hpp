@@ -9,13 +9,13 @@
 
 namespace clio::run {
 
-/// Programs that speak Maelstrom's protocol. A run's folder has the files that `clio maelstrom test` stores.
+/// Programs that speak Maelstrom's protocol. A run's directory contains the files that `clio maelstrom test` stores.
 class MaelstromNodes final : public Subject {
  public:
-  /// `options` are those of `clio maelstrom test`, without seed and runtime, as words for a shell. Each run is such a process, because a
-  /// process can simulate only one run at a time.
+  /// `options` are the shell-quoted options of `clio maelstrom test`, without the seed and the runtime. Each run starts that command as a
+  /// separate process, because a process can simulate only one run at a time.
   MaelstromNodes(std::string options, RuntimeKind runtime, Reading reading);
-  /// Its runs are made in this process, one at a time, and have no history or figures in their records.
+  /// With this constructor, runs execute in the current process, one at a time, and their records contain no history or figures.
   MaelstromNodes(std::string options, const maelstrom::Test& test);
 
   void prepare(const Site& site) const override;
@@ -30,12 +30,12 @@ class MaelstromNodes final : public Subject {
   [[nodiscard]] std::optional<std::size_t> invocation_of(const RunRecord& record, OpId op) const override;
   [[nodiscard]] std::string node_name(const Scenario& /*scenario*/, std::size_t node) const override { return test().nodes.at(node); }
   [[nodiscard]] std::string fault_text(const Scenario& scenario, const Fault& fault) const override;
-  /// Another node may lead in a stretch, so it comes with the nodes in several roles.
+  /// Returns copies of `stretch` with the node numbers rotated, because a replay of only part of a run may elect a different leader.
   [[nodiscard]] std::vector<Scenario> forms_of(const Scenario& stretch) const override;
   void report_smallest(const std::filesystem::path& folder, std::uint64_t seed) const override;
 
  private:
-  /// What the options come to, once a shell has read them. It is the default test if they are wrong; then no run can be made either.
+  /// Returns the test that the options describe after shell expansion. Invalid options yield the default test, and make every run fail.
   [[nodiscard]] const maelstrom::Test& test() const;
   [[nodiscard]] std::string command(std::uint64_t seed, const std::string& more, const std::string& options) const;
   [[nodiscard]] RunRecord run_here(const Scenario& scenario, const Site& site) const;
@@ -45,7 +45,7 @@ class MaelstromNodes final : public Subject {
   bool here_ = false;
   mutable std::once_flag reading_options_;
   mutable maelstrom::Test test_;
-  mutable std::string scale_option_;  ///< saves each run from measuring the scale again
+  mutable std::string scale_option_;  ///< the option that passes the measured time scale to each run, so that it is measured only once
 };
 
 }  // namespace clio::run

@@ -9,8 +9,8 @@
 
 namespace clio::run {
 
-/// Other people's servers with their clients: the user's own or a known system, started for each run or running already. Each run is a
-/// `clio record` process.
+/// External servers and their clients. The servers are the user's own or those of a store that Clio has built-in support for (--system),
+/// and are either started for each run or already running. Each run executes in a `clio record` process.
 class ServersSubject final : public Subject {
  public:
   explicit ServersSubject(const TestDescription& test);
@@ -20,7 +20,8 @@ class ServersSubject final : public Subject {
   void prepare(const Site& site) const override;
   [[nodiscard]] const SurveyFailure* survey_failure() const override { return worlds_.survey_failure(); }
   [[nodiscard]] Scenario draw(std::uint64_t seed) const override { return worlds_.draw(seed); }
-  /// Its files hold no password. The servers' data is removed. If `clio record` gave up, the finding has its message as the remark.
+  /// Executes one run. The run's files contain no passwords, and the servers' data is removed afterwards. If `clio record` aborted the run,
+  /// its error message becomes the finding's `remark`.
   [[nodiscard]] RunRecord run(const Scenario& scenario, const Site& site) const override;
   [[nodiscard]] std::unique_ptr<KeptSnapshots> snapshots(std::size_t starts) const override;
   [[nodiscard]] bool shares_starts() const override { return worlds_.seeds_per_start() > 1; }
@@ -33,10 +34,10 @@ class ServersSubject final : public Subject {
  private:
   [[nodiscard]] const ServersToRun& servers() const { return worlds_.test().servers(); }
   [[nodiscard]] bool may_stop_at_exit(const Site& site) const;
-  /// The history and the trace go to `folder`, and the rest to `data`.
+  /// Returns an Order for a run that writes the history and the trace to `folder`, and all other files to `data`.
   [[nodiscard]] Order order_of(const Scenario& scenario, const Site& site, const std::filesystem::path& folder,
                                const std::filesystem::path& data) const;
-  /// Nothing if the run must be made without a snapshot.
+  /// Returns `nullopt` if the run cannot use a snapshot.
   [[nodiscard]] std::optional<RunRecord> run_from_snapshot(const Scenario& scenario, const Site& site) const;
   [[nodiscard]] RunRecord record_after(const Result<Ending, RunRecord>& end, const std::filesystem::path& data, const Site& site) const;
   [[nodiscard]] ScenarioStory story_of(const Site& site) const;

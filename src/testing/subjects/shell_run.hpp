@@ -12,57 +12,61 @@
 #include "src/testing/record/order.hpp"
 #include "src/testing/search/subject.hpp"
 
-// Runs that are processes.
+// Support for runs that execute as separate processes.
 namespace clio::run {
 
-/// What a command runs. At its limit, a Clio that makes a run is asked to hand over what it has.
+/// The kind of run that a command executes. If the command is itself a Clio process and reaches its time limit, that process is asked to
+/// write its partial results.
 enum class Runs : std::uint8_t {
-  other,      ///< its limit is real time
-  real_time,  ///< likewise
-  simulated   ///< its limit is CPU time
+  other,      ///< a run that Clio does not record; the time limit counts wall-clock time
+  real_time,  ///< the time limit counts wall-clock time
+  simulated   ///< the time limit counts CPU time
 };
 [[nodiscard]] inline Runs runs_of(const Subject& subject) { return subject.traits().repeats ? Runs::simulated : Runs::real_time; }
 
-/// The limit of a simulated run. It counts CPU time, so that a busy machine changes no result, but it also ends a run that is stuck.
+/// The time limit of a simulated run. It counts CPU time, so that machine load does not affect results. A run that is stuck and uses almost
+/// no CPU time is stopped too.
 class CpuLimit {
  public:
   using Duration = std::chrono::milliseconds;
   explicit CpuLimit(Duration limit) : limit_(limit) {}
 
-  /// Takes the times since the run began. Says why it must end now.
+  /// Takes the wall-clock time and the CPU time since the run began. If the run must be stopped now, returns the reason.
   [[nodiscard]] std::optional<std::string> look(Duration real, Duration cpu);
 
  private:
   Duration limit_;
-  Duration real_before_{0}, cpu_before_{0};  ///< when it was last seen to make progress
+  Duration real_before_{0}, cpu_before_{0};  ///< the times at which the run was last seen to make progress
 };
 
-/// Runs a shell command within the site's limit. If it begins with kClio, that is the site's program. Nothing that it has started outlives
-/// this call, or this process. The error is the record of a run that could not be started or was cut short.
+/// Runs a shell command, with the time limit of `site`. If the command begins with kClio, that prefix is replaced by Site::program. No
+/// process that the command starts outlives this call or the current process. If the run could not be started or was stopped early, the
+/// error value is a RunRecord that gives the reason.
 [[nodiscard]] Result<Ending, RunRecord> run_shell(const std::string& command, const Site& site, Runs runs = Runs::other);
 
-/// The same for a `clio record` that carries out the order.
+/// Like run_shell(), for a `clio record` command that executes the order.
 [[nodiscard]] Result<Ending, RunRecord> run_order(const Order& order, const Site& site, Runs runs);
-/// Writes the order into the folder, which must be private, and returns that command.
+/// Writes the order to `folder`, which must be private, and returns the `clio record` command that executes it.
 [[nodiscard]] std::string command_for(const Order& order, const std::filesystem::path& folder);
 
-/// The command, with the site's program in place of a kClio at its beginning.
+/// If the command begins with kClio, returns it with that prefix replaced by Site::program.
 [[nodiscard]] std::string with_program(std::string command, const Site& site);
 
-/// Gets a process's output, and says whether that is all that was awaited.
+/// Receives output of a process, and returns true once the awaited output is complete.
 using Listener = std::function<bool(std::string_view bytes)>;
-/// Waits for that, or for the end of the process. Returns the record of a run that was cut short.
+/// Waits until `has_enough` returns true or the process exits. Normally returns `nullopt`. If the run had to be stopped early, returns a
+/// RunRecord that gives the reason.
 [[nodiscard]] std::optional<RunRecord> await(ClientProcess& process, const Site& site, const Listener& has_enough, Runs runs);
 
-/// What a run has handed over, with the reason of `cut_short` in the place of its own. That is a record of await().
+/// Returns `part`, the record of an unfinished run, after copying into it the reason for stopping from `cut_short`, a result of await().
 [[nodiscard]] RunRecord with_reason_of(const RunRecord& cut_short, RunRecord part);
 
-/// The record of a run whose command ended as it should not have.
+/// Returns the record of a run whose command exited unexpectedly.
 [[nodiscard]] RunRecord failed_command(const Ending& ending);
 
-/// Rewrites what a command has printed, with *** wherever it repeats one of the command's passwords.
+/// Rewrites a command's output file, replacing every password from the command by ***.
 void hide_secrets_in_output(const std::filesystem::path& output, std::string_view command);
-/// The same for each file of a folder, which may be missing.
+/// Calls hide_secrets_in_output() for each file in a directory. The directory need not exist.
 void hide_secrets_in_logs(const std::filesystem::path& folder, const std::vector<std::string>& commands);
 
 }  // namespace clio::run

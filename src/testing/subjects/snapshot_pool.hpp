@@ -16,10 +16,10 @@
 
 namespace clio::run {
 
-/// A `clio record` process that has started servers, and makes runs from its snapshots (src/testing/record/order.hpp).
+/// A `clio record` process that has started servers, and executes runs from snapshots of those servers (src/testing/record/order.hpp).
 class StartedCluster {
  public:
-  static constexpr const char* kOutputs = ".clio-out";  ///< servers do not see such a name
+  static constexpr const char* kOutputs = ".clio-out";  ///< the directory name of outputs(); it is hidden from the servers
 
   /// Throws std::system_error.
   StartedCluster(bool stops_at_exit, Scenario start);
@@ -28,15 +28,16 @@ class StartedCluster {
   StartedCluster& operator=(const StartedCluster&) = delete;
 
   [[nodiscard]] bool can_make(bool stops_at_exit, const Scenario& scenario) const;
-  /// The servers' folder.
+  /// The servers' data directory.
   [[nodiscard]] const std::filesystem::path& data() const { return data_.path(); }
-  /// Each run must write its files there, because only data() is put back. It has printed to kOutputFile.
+  /// The directory to which each run must write its files. It is inside data(), because a snapshot restores only that directory. It
+  /// contains the run's kOutputFile.
   [[nodiscard]] std::filesystem::path outputs() const { return data() / kOutputs; }
 
-  /// As run_order(), for an order that goes on. Nothing if the run must be made in another way.
+  /// Like run_order(), for an order with `goes_on` set. Returns `nullopt` if this cluster cannot execute the run.
   [[nodiscard]] std::optional<Result<Ending, RunRecord>> run(const Order& order, const Site& site);
   [[nodiscard]] bool is_new() const { return is_new_; }
-  /// Whether it can make another run.
+  /// True if the cluster can execute another run.
   [[nodiscard]] bool is_alive() { return process_ && !process_->ended(); }
 
  private:
@@ -48,23 +49,23 @@ class StartedCluster {
   std::optional<ClientProcess> process_;
 };
 
-/// Clusters that wait for further runs. Several threads may use it.
+/// Idle clusters that are kept for later runs. The pool is thread-safe.
 class SnapshotPool final : public KeptSnapshots {
  public:
   explicit SnapshotPool(std::size_t capacity) : capacity_(capacity) {}
 
-  /// A cluster that can make the run, or else one that is not started yet.
+  /// Returns an idle cluster that can execute the run, or else a new cluster that has not been started.
   [[nodiscard]] std::unique_ptr<StartedCluster> take(bool stops_at_exit, const Scenario& scenario);
-  /// If the pool is full, the cluster that has waited longest ends.
+  /// Returns a cluster to the pool. If the pool is full, the cluster that has been idle longest is stopped.
   void give_back(std::unique_ptr<StartedCluster> cluster);
 
  private:
   const std::size_t capacity_;
   std::mutex mutex_;
-  std::list<std::unique_ptr<StartedCluster>> idle_;  ///< the latest first
+  std::list<std::unique_ptr<StartedCluster>> idle_;  ///< most recently used first
 };
 
-/// What the variable CLIO_SNAPSHOTS says.
+/// The setting of the environment variable CLIO_SNAPSHOTS.
 enum class SnapshotPolicy : std::uint8_t { never, where_they_pay, always, misspelt };
 [[nodiscard]] SnapshotPolicy snapshot_policy();
 

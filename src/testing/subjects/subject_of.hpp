@@ -7,11 +7,12 @@
 
 namespace clio::run {
 
-/// What makes the runs of a test.
+/// Returns the subject that executes the runs of a test.
 [[nodiscard]] std::shared_ptr<const Subject> subject_of(const TestDescription& test);
 
-/// The test with the settings that its own seed draws. The subject is first run to find out what its swarm does not say; `remarks`
-/// gets those of Subject::Description. Precondition: it is of a protocol or has clients.
+/// Returns a copy of the test whose random settings have been generated from the test's seed. Before that, it calibrates the subject, to
+/// measure the values that the swarm does not specify. `remarks` receives Subject::Description::remarks.
+/// Precondition: the test uses an included protocol, or has clients.
 [[nodiscard]] TestDescription world_of(const TestDescription& test, const Site& site, std::vector<Warning>* remarks = nullptr);
 
 }  // namespace clio::run

@@ -11,13 +11,14 @@
 
 namespace clio::test {
 
-/// Reads native lines as a history of `object`, or of the object that their header names.
+/// Reads lines in Clio's native format as a history of `object`. If `object` is null, uses the object named in the header line.
 inline HistoryOrErrors read_lines(const std::shared_ptr<const UserObject>& object, const std::string& lines) {
   const std::string padded = lines + std::string(kPaddingBytes, '\0');
   return read_text(*format_named("native"), std::string_view(padded).substr(0, lines.size()), {.object = object});
 }
 
-/// "satisfied", "violated" or the reason for a refusal. Each operation is given by its members; one process makes them in this order.
+/// Returns "satisfied", "violated" or the error message. Each operation is given as its JSON fields, without braces. One process runs the
+/// operations in this order.
 inline std::string script_verdict(const std::shared_ptr<const UserObject>& object, std::initializer_list<std::string> operations,
                                   const std::string& header = "{}") {
   std::string lines = header + "\n";

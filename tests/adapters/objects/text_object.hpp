@@ -10,7 +10,7 @@
 
 namespace clio::test {
 
-/// The object of a text, which has to be right.
+/// Returns the object that a Lua script defines. An invalid script fails the test.
 inline std::shared_ptr<const UserObject> object_of(const std::string& text) {
   auto read = lua_object("thing.lua", text);
   if (read) return std::move(read).value();

@@ -5,7 +5,7 @@
 #include "src/simulator/runtime/client_process.hpp"
 #include "tests/support/temporary_folder.hpp"
 
-// What tests of `--at` need: certificates, a server that belongs to the test, and the output of commands.
+// Helpers for tests of `clio record --at`. They create TLS certificates, start a local server, and capture the output of commands.
 //
 //     const test::Certificates tls("me");
 //     const int port = test::free_port();
@@ -21,36 +21,36 @@ struct Printed {
   [[nodiscard]] bool has(const std::string& part) const { return text.find(part) != std::string::npos; }
 };
 
-/// Runs a shell command to its end, with no input.
+/// Runs a shell command with no input and waits for it to exit.
 [[nodiscard]] Printed shell(const std::string& command);
-/// Runs `clio record ARGUMENTS`. `environment` is such as "CLIO_PASSWORD=abc".
+/// Runs `clio record ARGUMENTS`. `environment` sets environment variables, for example "CLIO_PASSWORD=abc".
 [[nodiscard]] Printed clio_record(const std::string& arguments, const std::string& environment = "");
-/// Whether a program is on the PATH.
+/// True if the program is on the PATH.
 [[nodiscard]] bool installed(const std::string& program);
 
-/// PEM files in a temporary folder that only this user can enter. They need the program openssl. Throws std::runtime_error.
+/// PEM files in a temporary directory that only this user can access. Requires the openssl program. Throws std::runtime_error.
 struct Certificates {
   explicit Certificates(const std::string& client_name = "clio");
 
   TemporaryFolder folder;
   std::string ca;
-  std::string server_certificate, server_key;  ///< for 127.0.0.1 and localhost; also valid for a client, as replicas need
+  std::string server_certificate, server_key;  ///< for 127.0.0.1 and localhost; replicas can also use it as a client certificate
   std::string client_certificate, client_key;  ///< its CN is `client_name`
-  std::string other_ca;                        ///< has signed neither of these
+  std::string other_ca;                        ///< a CA that has signed neither of the certificates above
   std::string other_certificate, other_key;    ///< a client certificate with the same CN, signed by other_ca
 };
 
-/// A port of 127.0.0.1 on which nobody listens, and which this process has not got before.
+/// Returns a free port on 127.0.0.1. Never returns the same port twice in one process.
 [[nodiscard]] int free_port();
 
-/// A shell command that serves on 127.0.0.1. All its processes end with this object, or with the test's process.
+/// A server on 127.0.0.1, started by a shell command. All its processes are stopped when this object is destroyed or the test exits.
 class RunningServer {
  public:
-  /// Waits until `port` takes connections. Throws std::runtime_error with the server's output if it ends, or after a minute.
+  /// Waits until `port` accepts connections. Throws std::runtime_error with the server's output if the server exits or a minute passes.
   RunningServer(const std::string& command, int port);
 
   [[nodiscard]] std::string address() const { return "127.0.0.1:" + std::to_string(port_); }
-  /// What it has printed so far.
+  /// Returns the server's output so far.
   [[nodiscard]] std::string log() const;
 
  private:

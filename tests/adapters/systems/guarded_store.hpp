@@ -10,25 +10,25 @@
 
 namespace clio::test {
 
-/// Runs of `clio record --at` against a server that the test starts at `port_`. All passwords begin with "hunter", and no output may
-/// hold that word. Skipped where a program is missing.
+/// A fixture that runs `clio record --at` against a server that the test starts at `port_`. All test passwords begin with "hunter", so
+/// output that contains that word has leaked a password and fails the test. Tests are skipped if a required program is missing.
 class GuardedStore : public testing::Test {
  protected:
-  /// `installed` is a shell command that succeeds if the server is there. `client_name` is the CN of the client's certificate.
+  /// `installed` is a shell command that succeeds if the server is installed. `client_name` is the CN of the client's certificate.
   GuardedStore(std::string system, std::string installed, std::string client_name = "clio");
   void SetUp() override;
 
-  /// Records a short run. `environment` is such as "CLIO_PASSWORD=hunter2".
+  /// Records a short run. `environment` sets environment variables, for example "CLIO_PASSWORD=hunter2".
   [[nodiscard]] Printed record(const std::string& arguments, const std::string& environment = "") const;
-  /// The file of the last run.
+  /// Returns the contents of the file that the last run recorded.
   [[nodiscard]] Printed history() const;
-  /// Records a run in which every operation succeeds, and checks it.
+  /// Records a run, and expects that every operation succeeds and that the history is linearizable.
   void expect_linearizable(const std::string& arguments, const std::string& environment = "") const;
-  /// The run ends with these words, and not because time ran out.
+  /// Expects the run to stop with an error that contains `words`. A run that stops because of a timeout fails the test.
   void expect_denied(const std::string& arguments, const std::string& environment, const std::string& words) const;
-  /// Gives these requests to one client.
+  /// Sends these requests to one client process and returns its output.
   [[nodiscard]] Printed ask(const std::string& arguments, const std::vector<std::string>& requests) const;
-  /// The shell command of one client.
+  /// Returns the shell command that starts one client.
   [[nodiscard]] std::string client(const std::string& arguments) const;
 
   static constexpr const char* kRead = R"({"id":1,"op":"read","key":"clio-k0"})";

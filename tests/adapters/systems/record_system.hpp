@@ -16,7 +16,8 @@ struct RecordedRun {
   History history;
 };
 
-/// run_system() with the history, of registers or another built-in object. The recording stays at `path`.
+/// Calls run_system() and loads the recorded history. The workload must use registers or another built-in object. The recording is kept at
+/// `path`.
 inline Result<RecordedRun, std::string> record_system(const run::Scenario& config, const SystemRun& run, const std::string& path) {
   const std::shared_ptr<const UserObject> text =
       config.workload.object.empty() ? nullptr : object_named_or_built_in(config.workload.object);

@@ -13,26 +13,26 @@
 
 namespace clio::test {
 
-/// Runs of a store whose servers are started for the test. Skipped where its program or its servers are not installed.
+/// A fixture that starts a store's servers and records runs. Tests are skipped if the store or its clio-NAME program is not installed.
 class RecordedSystem : public testing::Test {
  protected:
   enum class When : std::uint8_t { always, at_night };
 
-  /// What must be on the machine: clio-NAME, and the store: `installed` is a shell's command that says whether.
+  /// Requires the program clio-NAME, where NAME is `system`. `installed` is a shell command that succeeds if the store is installed.
   RecordedSystem(std::string system, const std::string& installed, When when = When::always);
 
   void SetUp() override;
-  /// Everything that was started has ended.
+  /// Checks that every process that the test started has exited.
   void TearDown() override;
 
-  /// Runs and reads what was recorded; a run that could not be made fails the test. `settings` are the system's own.
+  /// Records a run and loads its history. An error fails the test. `settings` are the store-specific options of clio-NAME.
   void run(const std::string& settings, const std::string& reads, const std::string& object = "");
   [[nodiscard]] Answer answer(const Model& model) const { return check(history_, model).answer; }
   [[nodiscard]] std::size_t count(Status status) const;
-  /// Whether a fault of this kind, or something else, came over the servers.
+  /// True if the run had an event, such as an injected fault, whose description starts with `event`.
   [[nodiscard]] bool happened(const std::string& event) const;
 
-  /// What servers send each other takes about so long where a test wants to see that replicas lag behind.
+  /// The approximate delay of messages between servers, for tests that need replicas to lag.
   static constexpr store::Time kLag = 5 * store::kMillisecond;
 
   run::Scenario config_;

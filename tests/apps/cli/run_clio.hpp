@@ -5,12 +5,12 @@
 
 namespace clio::test {
 
-/// What a command said, standard error included, and its exit status.
+/// A command's output, including standard error, and its exit status.
 struct Said {
   int status = 0;
   std::string text;
 };
-/// Runs the program within this process.
+/// Runs `clio` with these arguments in the test's own process.
 [[nodiscard]] Said run_clio(const std::vector<std::string>& arguments);
 
 }  // namespace clio::test

@@ -10,7 +10,7 @@ namespace clio::test {
 
 inline nlohmann::json store_answer(const nlohmann::json& question) { return nlohmann::json::parse(playground_store(question.dump())); }
 
-/// A run by hand, as the page keeps it.
+/// A playground run that the user steps through by hand, stored as the playground page stores it.
 struct PageRun {
   nlohmann::json settings;
   std::vector<std::string> steps = {};
@@ -23,7 +23,7 @@ struct PageRun {
     steps.insert(steps.end(), more.begin(), more.end());
     return *this;
   }
-  /// Follows `next`, for at most 100 steps.
+  /// Repeatedly takes the step that the playground suggests in the field `next` of its response, at most 100 times.
   PageRun& let_run() {
     for (int i = 0; i < 100; ++i) {
       const nlohmann::json answer = end();

@@ -8,8 +8,9 @@
 
 namespace clio::kafka_test {
 
-/// The faults by the definitions of docs/models.md, read literally, and "doubt" if a message is neither polled nor known to be missing.
-/// Preconditions: steps are sorted by call, a process ends with its first :info, and polls return only keys that their client has.
+/// Returns the anomalies, found by applying the definitions in docs/models.md literally. Adds "doubt" if a message was never polled but is
+/// not known to be lost. Preconditions: steps are sorted by call time, a process has no further steps after an :info outcome, and polls
+/// return only keys that are assigned to their client.
 [[nodiscard]] std::set<std::string> faults_by_definition(const std::vector<Step>& steps);
 
 }  // namespace clio::kafka_test

@@ -9,7 +9,7 @@
 
 namespace clio::test {
 
-/// The history in a text of any format. The test fails if it is refused.
+/// Parses a history in any format. Fails the test if the text is rejected.
 inline History history_in(const std::string& text) {
   auto loaded = load_bytes("text", text);
   if (loaded) return std::move(loaded).value().history;
@@ -17,7 +17,7 @@ inline History history_in(const std::string& text) {
   return {};
 }
 
-/// Why the text is refused; empty if it is not.
+/// Returns the error with which the text is rejected, or an empty string if it is accepted.
 inline std::string refusal_of(const std::string& text) {
   const auto loaded = load_bytes("text", text);
   return loaded ? "" : loaded.error().front().message;

@@ -1,4 +1,4 @@
-// Random sequences of calls on files, and what real file systems leave of them.
+// Random sequences of file system calls, and the state in which real file systems are left after a crash.
 #pragma once
 
 #include <cstdint>
@@ -13,17 +13,17 @@ namespace clio::test {
 /// The content of each file, by its name.
 using FolderState = std::map<std::string, std::string>;
 
-/// Leaves out names that begin with a dot.
+/// Reads the files in a directory, skipping names that begin with a dot.
 [[nodiscard]] FolderState state_of_folder(const std::string& folder);
-/// "a=A100.40 d/c=" stands for a file with 100 letters A and 40 zeros, and an empty one.
+/// Formats a state as text. For example, "a=A100.40 d/c=" means that file a has 100 letters A and 40 zero bytes, and file d/c is empty.
 [[nodiscard]] std::string text_of_state(const FolderState& state);
 [[nodiscard]] FolderState state_in_text(const std::string& text);
 
-/// A few calls in the language of disk_calls/calls.hpp. Some sequences end in calls with a ~, which write back or commit as a kernel may
-/// do by itself.
+/// Generates a few calls in the language of disk_calls/calls.hpp. Some sequences end with calls marked ~, which simulate a write-back or
+/// commit that the kernel may perform on its own.
 [[nodiscard]] std::string draw_disk_sequence(std::uint64_t seed);
 
-/// A new file system with its default options, in a file. It needs root, and moves the process into a mount namespace of its own.
+/// A new file system with default options, in an image file. Requires root, and moves the process into its own mount namespace.
 class DiskImage {
  public:
   /// Throws std::runtime_error.
@@ -32,7 +32,7 @@ class DiskImage {
   DiskImage(const DiskImage&) = delete;
   DiskImage& operator=(const DiskImage&) = delete;
 
-  /// Makes the calls, stops the file system without any further write, and mounts it again.
+  /// Runs the calls, shuts the file system down without any further write, and mounts it again. Returns the files that survived.
   [[nodiscard]] FolderState left_of(const std::string& sequence);
 
  private:

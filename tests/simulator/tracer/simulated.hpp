@@ -13,7 +13,7 @@
 
 namespace clio::test {
 
-/// A fixture whose tests are skipped where there is no simulator.
+/// A fixture whose tests are skipped if the simulator is not available.
 class SimulatorTest : public testing::Test {
  protected:
   void SetUp() override {
@@ -21,7 +21,7 @@ class SimulatorTest : public testing::Test {
   }
 };
 
-/// A command that runs Python statements. They must not contain a double quote.
+/// Returns a shell command that runs Python statements. The statements must not contain a double quote.
 inline std::string python_with_os(const std::string& statements) {
   return "/usr/bin/python3 -S -c \"from os import *\n" + statements + "\"";
 }
@@ -30,7 +30,7 @@ inline std::string python_with_os(const std::string& statements) {
 struct SimulatedProgram {
   tracer::ProgramId id = 0;
   std::string output, errors;
-  std::optional<int> status;  ///< once it has ended: its exit status, or 128 and the signal
+  std::optional<int> status;  ///< set after it exits: the exit status, or 128 plus the signal number
 };
 
 /// A simulator for shell commands.
@@ -41,19 +41,20 @@ class Simulated {
  public:
   static constexpr tracer::Nanos kLimit = 600 * tracer::kSecond;
 
-  /// Without a data folder in the options, it makes a temporary one.
+  /// Creates a temporary data directory if the options do not specify one.
   explicit Simulated(tracer::Options options = {});
 
-  /// Starts a command in the host's data folder. The result grows as the simulator runs, and lives as long as this object.
+  /// Starts a command in the data directory of the simulated `host`. The returned object is updated as the simulator runs, and lives as
+  /// long as this object.
   const SimulatedProgram& start(const std::string& line, tracer::HostId host = 0);
-  /// Runs until the program has ended, or so much virtual time has passed.
+  /// Runs until the program exits or `limit` of virtual time has passed.
   const SimulatedProgram& finish(const SimulatedProgram& program, tracer::Nanos limit = kLimit);
   const SimulatedProgram& run(const std::string& line, tracer::HostId host = 0) { return finish(start(line, host)); }
   void run_for(tracer::Nanos duration);
 
   [[nodiscard]] tracer::Simulator& simulator() { return *simulator_; }
   [[nodiscard]] std::vector<std::string> remarks() const { return simulator_->remarks(); }
-  /// The real path of a host's data folder, which this makes if it is missing.
+  /// Returns the real path of a host's data directory, and creates the directory if it is missing.
   [[nodiscard]] std::string folder(tracer::HostId host = 0) const;
 
  private:

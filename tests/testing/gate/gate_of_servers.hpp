@@ -16,7 +16,7 @@
 
 namespace clio::gate {
 
-/// Runs the program's gate in a project's folder. The store is tests/testing/gate/tiny_store.py.
+/// A fixture that runs `clio gate` in a project directory. The store under test is tests/testing/gate/tiny_store.py.
 class GateOfServers : public testing::Test {
  protected:
   void SetUp() override {
@@ -35,7 +35,7 @@ class GateOfServers : public testing::Test {
   }
   nlohmann::json& subject() { return config_["subjects"][0]; }
 
-  /// Runs a command in the project. Its output goes to said().
+  /// Runs a command in the project directory and returns its exit status. said() returns its output.
   int shell(const std::string& command) const {
     const std::string line = "cd " + shell_quoted(project_.string()) + " && clio=" + shell_quoted(clio::test::clio_program()) + " && { " +
                              command + "\n} >" + shell_quoted(root_ / "said") + " 2>&1";
@@ -52,7 +52,8 @@ class GateOfServers : public testing::Test {
   [[nodiscard]] GateResult result() const { return read_result(text_of(latest() / "result.json")).value(); }
   [[nodiscard]] Failure failure() const { return result().cases.at(0).failures.at(0); }
 
-  /// Adds the entries that the last gate has printed.
+  /// The gate's output suggests `known` entries, which suppress known failures. Copies the entries from the last output into the
+  /// configuration of the store under test.
   void paste() {
     const std::string text = said(), label = "add to \"known\": ";
     for (std::size_t at = text.find(label); at != std::string::npos; at = text.find(label, at)) {
@@ -60,7 +61,7 @@ class GateOfServers : public testing::Test {
       subject()["known"].push_back(nlohmann::json::parse(text.substr(at, text.find('\n', at) - at)));
     }
   }
-  /// Whether the last output has the text, wherever its lines are broken.
+  /// True if the last output contains `text`, regardless of line wrapping.
   [[nodiscard]] bool has_said(const std::string& text) const {
     std::istringstream words(said());
     std::string flat;
@@ -68,7 +69,7 @@ class GateOfServers : public testing::Test {
     return flat.find(text) != std::string::npos || said().find(text) != std::string::npos;
   }
 
-  /// The result without its times and places.
+  /// Returns the result as JSON, without the elapsed time, the directory and the commands, which vary between runs.
   [[nodiscard]] std::string findings() const {
     GateResult all = result();
     all.folder.clear(), all.elapsed_ms = 0;

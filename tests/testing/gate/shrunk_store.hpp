@@ -5,7 +5,7 @@
 
 namespace clio::gate {
 
-/// Precondition: the run of `config` violates the model.
+/// Runs the store with `config` and shrinks the run. Precondition: the run violates the model.
 inline run::Shrunk shrunk_store(const store::RunConfig& config, const Model& model,
                                 std::chrono::milliseconds limit = std::chrono::hours(1)) {
   const run::IncludedStore subject(config);

@@ -4,7 +4,7 @@
 
 namespace clio::gate {
 
-/// Two nodes of tests/testing/gate/telling_store.py.
+/// A fixture that runs two nodes of tests/testing/gate/telling_store.py.
 class GateOfTellingStore : public GateOfServers {
  protected:
   static std::string server(const std::string& flaw = "") {

@@ -15,19 +15,19 @@
 
 namespace clio::maelstrom::fake {
 
-/// A test of so many nodes, with two workers each.
+/// Returns a test with `nodes` nodes and two workers per node.
 [[nodiscard]] Test test_of(Workload workload, std::size_t nodes, double rate, Micros time_limit);
 
-/// A request as a node got it.
+/// A request as a node received it.
 struct Request {
   Micros at = 0;
   std::size_t node = 0;
   Address client = 0;
   std::string type, body;
 
-  /// As JSON.
+  /// Returns a field of the body, as JSON.
   [[nodiscard]] std::string field(const char* name) const;
-  /// A whole body: {MEMBERS,"in_reply_to":ID}.
+  /// Returns a complete reply body with the JSON fields in `members`: {MEMBERS,"in_reply_to":ID}.
   [[nodiscard]] std::string reply(const std::string& members) const;
 };
 
@@ -38,20 +38,21 @@ struct Event {
   std::string rest;  ///< the value and all further fields
 };
 
-/// Workers and nodes in one process. The nodes share their state, so they are correct unless `misbehave` answers for them.
+/// Runs Maelstrom's workers (clients) and fake nodes in one process. All nodes share one state, so they behave correctly unless `misbehave`
+/// intercepts a request.
 class Cluster {
  public:
   explicit Cluster(Test test_to_run, const std::filesystem::path& trace = {});
 
-  /// False if the set-up fails.
+  /// Runs the test. Returns false if the setup fails.
   bool run();
   void send(const Request& request, const std::string& body, Micros delay = 0);
   /// Serves a request, and returns the correct reply.
   [[nodiscard]] std::string serve(const Request& request);
 
-  /// Of one type, or all.
+  /// Returns the events of this type, or all events if `type` is empty.
   [[nodiscard]] std::vector<Event> events(const std::string& type = "") const;
-  /// Why Clio's reader refuses the history; empty if it reads it.
+  /// Returns the error with which Clio's reader rejects the history, or an empty string if it accepts it.
   [[nodiscard]] std::string reader_error(const ReadOptions& options = {}) const;
 
   Test test;
@@ -61,9 +62,9 @@ class Cluster {
   Network network;
   std::unique_ptr<Workers> workers;
   std::vector<Request> requests;
-  /// True if it has dealt with the request.
+  /// A hook that may intercept a request. It returns true if it has handled the request.
   std::function<bool(const Request&)> misbehave;
-  std::size_t poll_size = 100;  ///< messages of each key
+  std::size_t poll_size = 100;  ///< the maximum number of messages per key in a poll
 
  private:
   [[nodiscard]] std::string serve_register(const Request& request);

@@ -16,7 +16,7 @@
 
 namespace clio::maelstrom {
 
-/// A clock and its timers in virtual time, without programs. Timers of one time run in the order in which they were set.
+/// A runtime that has a virtual clock and timers, but cannot start programs. Timers that are due at the same time fire in FIFO order.
 class FakeRuntime final : public Runtime {
  public:
   [[nodiscard]] RuntimeKind kind() const override { return RuntimeKind::sim; }
@@ -43,7 +43,7 @@ class FakeRuntime final : public Runtime {
     static_cast<void>(run_until([&over] { return over; }));
   }
 
-  /// The argument of each call of at() so far.
+  /// The `when` argument of each call to at() so far.
   [[nodiscard]] const std::vector<run::Time>& timers_set() const { return timers_set_; }
 
   [[nodiscard]] Result<std::unique_ptr<Program>, std::string> start(Command /*command*/) override {

@@ -6,7 +6,7 @@
 
 namespace clio::maelstrom {
 
-/// A call in Jepsen's words.
+/// A planned operation in Jepsen's terms (`f` and `value`).
 struct Planned {
   Micros at = 0;
   std::size_t worker = 0;

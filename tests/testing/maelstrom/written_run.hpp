@@ -11,7 +11,7 @@
 
 namespace clio::maelstrom {
 
-/// A run whose history a test writes. Each event comes a millisecond after the one before. There are two nodes and four workers, so even
+/// A run whose history the test builds by hand. Events are one millisecond apart. There are two nodes and four workers, so even-numbered
 /// processes talk to n0.
 class WrittenRun {
  public:
@@ -26,7 +26,7 @@ class WrittenRun {
     open_[process] = {f, value};
     return event(process, "invoke", value, more);
   }
-  /// An empty `value` repeats that of the invocation.
+  /// Adds a completion. If `value` is empty, the completion repeats the value of the invocation.
   WrittenRun& complete(int process, const std::string& type, const std::string& value = {}, const std::string& more = {}) {
     return event(process, type, value.empty() ? open_[process].value : value, more);
   }
@@ -50,7 +50,8 @@ class WrittenRun {
     now_ += milliseconds;
     return *this;
   }
-  /// The final reads of the processes 0 and 1, which overlap and are invoked in this order. An empty answer is a timeout.
+  /// Adds overlapping final reads by processes 0 and 1, invoked in that order. `first` and `second` are their results; pass an empty string
+  /// for a read that times out.
   WrittenRun& final_reads(const std::string& first, const std::string& second) {
     const std::string mark = test.workload == Workload::g_set ? "" : ", :final? true";
     wait(10'000).invoke(0, "read", "nil", mark).invoke(1, "read", "nil", mark);
@@ -58,7 +59,9 @@ class WrittenRun {
   }
 
   [[nodiscard]] Analysis analysis() const { return analyze(test, run, Depth::everything); }
-  /// "valid", or the findings' kinds. A "?" marks an unknown one, and a "!" one that Maelstrom lets pass. Both depths must find the same.
+  /// Returns "valid" if the analysis has no findings, and otherwise the kind of each finding. A kind is followed by "?" if the finding's
+  /// validity is unknown, and by "!" if Maelstrom's own checker would accept the run. Also checks that both analysis depths produce the
+  /// same findings.
   [[nodiscard]] std::string verdict() const {
     const Analysis full = analysis(), quick = analyze(test, run, Depth::findings);
     std::string text, kinds, quick_kinds;
@@ -73,7 +76,7 @@ class WrittenRun {
     EXPECT_EQ(full.findings.empty(), full.validity == Validity::valid);
     return text.empty() ? "valid" : text;
   }
-  /// What print_findings() says, and results.edn, with every run of spaces and line breaks as one space.
+  /// printed() returns the output of print_findings(), and results() returns results.edn. Both collapse whitespace to single spaces.
   [[nodiscard]] std::string printed() const {
     std::ostringstream out;
     print_findings(out, analysis(), run, false);

@@ -9,7 +9,7 @@
 
 namespace clio::jepsen {
 
-/// read_maps() without options, which also fills Log::annotations and Log::processes.
+/// Calls read_maps() with default options, and also fills Log::annotations and Log::processes.
 [[nodiscard, deprecated("use read_maps()")]] inline Result<Log, std::vector<InputError>> read_log(std::string_view text, edn::Syntax syntax,
                                                                                                   std::size_t errors_max) {
   Result<Log, std::vector<InputError>> log = read_maps(text, syntax, {.errors_max = errors_max});

@@ -4,8 +4,10 @@
 
 namespace clio {
 
-/// Finds the message that preceded each log line, and the messages that crossed a restart. Neither counts as a heartbeat afterwards, nor
-/// does a message that preceded another action of its receiver. Call it after find_heartbeats(). Cost: O(n log n).
+/// Links each log line to the last message that its node had received, and marks the messages that were in flight during a restart. None of
+/// these messages counts as a heartbeat, so their is_heartbeat is cleared. It is also cleared on each message that arrived just before its
+/// receiver sent a response or another message.
+/// Call this after find_heartbeats(). Cost: O(n log n).
 void relate_arrivals(Trace& trace);
 
 }  // namespace clio

@@ -9,20 +9,20 @@
 
 namespace clio {
 
-/// The few updates whose values a violation is about, and where the trace shows these values.
+/// The few updates whose values a violation is about, and the places where these values appear in the trace.
 struct FollowedValues {
-  /// A log line or a message that has a value beside its key.
+  /// A log line or a message that contains a value next to its key.
   struct Carrier {
-    std::size_t line = 0;  ///< of the trace
+    std::size_t line = 0;  ///< the line in the trace
     std::string value;
-    std::size_t offset = 0;  ///< of the value, in bytes
-    std::string excerpt;     ///< the value with what stands around it
+    std::size_t offset = 0;  ///< the offset of the value, in bytes
+    std::string excerpt;     ///< the value with its surrounding text
   };
 
-  std::vector<OpId> updates;  ///< the most telling first
-  std::string remark;         ///< if a read has a value of another key: "6 was appended to k0."
-  /// For each value and node: the first message that reached the node with it, or else the first that was sent there, and the node's first
-  /// two log lines of each pattern.
+  std::vector<OpId> updates;  ///< the most informative first
+  std::string remark;         ///< set if a read returned a value of another key: "6 was appended to k0."
+  /// For each value and node, this lists the first message that delivered the value to the node, or the first that was sent if none
+  /// arrived. It also lists the node's log lines that contain the value, but at most two lines with the same pattern_hash().
   std::vector<Carrier> carriers;
 };
 

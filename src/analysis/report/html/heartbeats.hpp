@@ -4,7 +4,7 @@
 
 namespace clio {
 
-/// Sets is_heartbeat of the messages that a timer sends with nothing new to say. An answer to any other message is none.
+/// Sets is_heartbeat on periodic messages that carry no new information. A response is never a heartbeat unless its request is.
 /// Cost: O(n log n).
 void find_heartbeats(Trace& trace, const History& history);
 

@@ -8,8 +8,8 @@
 
 namespace clio {
 
-/// All that the story of a run marks (docs/story.md): its failures in order, and what leads to the first one. It names events by their
-/// lines in the trace. Precondition: `extras` has a trace.
+/// Returns the data that the HTML report highlights in its story view (docs/story.md): the run's failures in order, and the events that
+/// lead to the first failure. Events are identified by their lines in the trace. Precondition: `extras` has a trace.
 [[nodiscard]] nlohmann::ordered_json story_json(const History& history, const std::vector<TellingViolation>& violations,
                                                 const PageExtras& extras);
 

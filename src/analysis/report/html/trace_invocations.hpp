@@ -7,15 +7,16 @@
 
 namespace clio {
 
-/// An `invoked` event of a Maelstrom run, on the clock of its history.
+/// An `invoked` event in the trace of a Maelstrom run. Its time uses the same clock as the run's history.
 struct TracedInvocation {
   Time at = 0;
   std::uint64_t worker = 0;
 };
 
-/// For each invocation, the first operation that the history has of it, or kNoOp. An invocation may be several operations (a transaction)
-/// or none (a slice of the history, kafka's assign), so its number is no id. `microsecond` is in steps of the history's time.
-/// Precondition: the invocations are sorted by time, and the history is timed.
+/// Returns, for each invocation, its first operation in the history, or kNoOp. The two cannot be matched by index: a transaction has
+/// several operations, and an invocation has none if it is outside the part of the history that was checked, or is an `assign` of the kafka
+/// workload. `microsecond` is one microsecond in the history's time unit. Precondition: the invocations are sorted by time, and the history
+/// is timed.
 [[nodiscard]] std::vector<OpId> operations_of_invocations(const std::vector<TracedInvocation>& invocations, const History& history,
                                                           Time microsecond);
 

@@ -6,13 +6,9 @@
 
 namespace clio {
 
-/// The member `trace` of a page's data. It has these lists of rows:
-///
-///     messages   from, to, number, sent, arrived, lost, text, because, body, line, line of arrival, binary
-///     exchanges  operation, node, at, answer, text, body, line, session, request
-///     gaps       kind (0 events, 1 bodies, 2 log lines), from, until, first line, last line, count
-///     notes      node, at, what, operation, text, line, whether the node leads or -1, quoted, the number of an unusual pattern
-///     faults     from, until, text, kind, nodes, round, line, line of its end
+/// Serializes the trace as the field `trace` of the HTML report's data. `faults` is a list of objects. `messages`, `exchanges`, `notes` and
+/// `gaps` are tables: each is a list of integer arrays, with one array for each Trace::Message, Trace::Exchange, Trace::Note or Trace::Gap.
+/// The column names of a table are in a separate field, such as `messagesFields`. trace.hpp describes what the columns mean.
 [[nodiscard]] std::string trace_json(const Trace& trace);
 
 }  // namespace clio

@@ -10,32 +10,34 @@
 
 namespace clio {
 
-/// Decides which lines of a long trace a report keeps: those nearest to the moments that matter, within TraceBudget.
-/// Call count() for each line, then choose(), then keeps(). Memory: about 3 bytes a line.
+/// Decides which lines of a long trace a report keeps. It keeps the lines nearest to the important times, as many as TraceBudget allows.
+/// Events, message bodies and log lines (the values of Trace::Part) have separate budgets.
+/// Call count() for each line, then choose(), then keeps(). Memory: about 3 bytes per line.
 class TraceSelection {
  public:
-  /// Whether such events are kept for the whole run: faults, crashes, changes of the leader.
+  /// True if events of this kind are kept for the whole run: faults, crashes and leader changes.
   [[nodiscard]] static bool always_kept(std::string_view what);
 
-  /// Precondition: line numbers rise.
+  /// Records the size of the line with this line number. Precondition: line numbers increase from call to call.
   void count(std::size_t number, const TraceEventHead& head, std::string_view line);
-  /// `moments` are times of the trace, the most important first. Without any, the beginning is kept.
+  /// Chooses the lines to keep. `moments` are the important times in the trace, the most important first. If there are none, the beginning
+  /// of the trace is kept.
   void choose(const std::vector<Time>& moments, const TraceBudget& budget);
 
   [[nodiscard]] bool keeps(std::size_t number, Trace::Part part) const;
-  /// By part, then by time. The times are the trace's.
+  /// Returns the omitted ranges, sorted by part and then by time. The times are those of the trace.
   [[nodiscard]] std::vector<Trace::Gap> gaps() const;
 
  private:
   static constexpr std::size_t kLines = 16, kParts = 3;
   struct Share {
-    std::uint32_t cost = 0;  ///< in the unit of the part's budget
-    std::uint8_t items = 0;  ///< messages, bodies or log lines
+    std::uint32_t cost = 0;  ///< how much of their part's budget these lines use
+    std::uint8_t items = 0;  ///< the number of messages, bodies or log lines
     bool kept = false;
   };
-  /// kLines lines.
+  /// A block of kLines consecutive lines.
   struct Block {
-    Time from = 0, until = 0;  ///< both never fall from one block to the next
+    Time from = 0, until = 0;  ///< the block's time range; both ends are non-decreasing across blocks
     std::array<Share, kParts> shares = {};
   };
 

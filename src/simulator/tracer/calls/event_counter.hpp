@@ -8,7 +8,7 @@
 
 namespace clio::tracer {
 
-/// What eventfd(2) makes.
+/// The object created by eventfd(2).
 class EventCounter final : public Description {
  public:
   EventCounter(std::uint64_t count, int options);

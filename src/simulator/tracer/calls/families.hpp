@@ -4,7 +4,7 @@
 
 namespace clio::tracer {
 
-// Each file of this folder enters one family of system calls. Sockets and files have folders of their own.
+// Each file in this directory registers one family of system calls. Sockets and files have their own directories.
 
 void add_time_calls(CallTable& table);
 void add_futex_calls(CallTable& table);

@@ -8,11 +8,11 @@
 
 namespace clio::tracer {
 
-/// A pipe that the tracer writes to, without limit. The reader sees its end when this object goes.
+/// A pipe of unlimited capacity that the tracer writes to. The reader sees end of file when this object is destroyed.
 class InputPipe {
  public:
   virtual ~InputPipe() = default;
-  /// False if nobody can read it any more.
+  /// Returns false if the pipe no longer has a reader.
   virtual bool send(std::string_view bytes) = 0;
 };
 struct InputEnds {
@@ -21,7 +21,8 @@ struct InputEnds {
 };
 [[nodiscard]] InputEnds input_pipe();
 
-/// The writing end of a pipe that is never full. `take` is called inside the writer's system call.
+/// Returns the writing end of a pipe that never fills up. The callback `take` receives the bytes while the program is still inside its
+/// write call.
 [[nodiscard]] std::shared_ptr<Description> output_pipe(bool looks_like_terminal, std::function<void(std::string_view bytes)> take);
 
 /// F_GETPIPE_SZ and F_SETPIPE_SZ of fcntl(2).

@@ -7,7 +7,8 @@
 
 namespace clio::tracer {
 
-/// A System V segment of the real kernel that the tracer shares with programs. It goes when this object and its last user have gone.
+/// A real System V shared memory segment that the tracer shares with programs. It is freed once this object and the segment's last user are
+/// gone.
 class RealSegment {
  public:
   explicit RealSegment(std::size_t bytes);
@@ -15,12 +16,12 @@ class RealSegment {
   RealSegment(const RealSegment&) = delete;
   RealSegment& operator=(const RealSegment&) = delete;
 
-  /// The errno if the kernel has refused it; else 0.
+  /// Returns the errno if the kernel could not create the segment, otherwise 0.
   [[nodiscard]] int error() const { return error_; }
-  /// Null if the kernel has refused it.
+  /// Returns null if the kernel could not create the segment.
   [[nodiscard]] void* memory() const { return memory_; }
   [[nodiscard]] shmid_ds status() const;
-  /// Makes shmat(2) in the thread, whatever its user is. Returns the address or a negative errno.
+  /// Executes shmat(2) in the thread. This works regardless of the thread's user id. Returns the address or a negative errno.
   long attach(Tracee& tracee, Address address, std::uint64_t flags) const;
 
  private:

@@ -8,10 +8,11 @@ namespace clio::tracer {
 
 // The timeouts of poll(2), select(2) and epoll_wait(2), for Call::times_out_after().
 
-/// A negative number waits for ever.
+/// Converts a timeout in milliseconds. A negative number means no timeout.
 [[nodiscard]] inline Nanos timeout_of_milliseconds(int count) { return count < 0 ? kNever : count * kMillisecond; }
 
-/// A timespec or a timeval in the program's memory; null waits for ever. It is read only until the call has its deadline.
+/// Reads a timespec or timeval from the program's memory. A null address means no timeout. If the call has already waited, its deadline is
+/// already set, so this returns kNever without reading the memory.
 template <class Time>
 [[nodiscard]] Nanos timeout_stored_at(const Call& call, Address address) {
   if (address == 0 || call.has_waited()) return kNever;

@@ -13,95 +13,96 @@
 
 namespace clio::tracer {
 
-/// What a program asks to be made durable.
+/// A program's request to make data durable.
 struct Sync {
   enum class Kind : std::uint8_t {
-    data,   ///< as by fdatasync(2): the bytes, and what is needed to find them
-    all,    ///< as by fsync(2): the file's times and names too
-    folder  ///< either call, for a folder
+    data,   ///< like fdatasync(2): the bytes, and the metadata needed to find them
+    all,    ///< like fsync(2): also the file's times and names
+    folder  ///< fsync(2) or fdatasync(2) on a directory
   };
   Kind kind = Kind::all;
   ByteRange bytes = {};
 };
 
-/// The disk below one host's data folder: what is not durable yet, and what is wrong with it.
+/// The simulated disk under one host's data directory. It tracks the changes that are not yet durable, and injected disk faults.
 class Disk {
  public:
-  /// `bin` is as for NameJournal.
+  /// `folder` is the host's data directory. Removed files are kept in the directory `bin` until their removal is durable (see NameJournal).
   Disk(Agenda& agenda, std::uint64_t seed, std::string folder, std::string bin);
 
-  /// Whether a real path without links lies on it.
+  /// True if `path`, which must be a real path without symbolic links, is on this disk.
   [[nodiscard]] bool holds(const std::string& path) const { return is_within(path, folder_); }
 
-  // What programs do. The first three throw Failure if the disk is in trouble.
-  /// Returns how many of the bytes it takes.
+  // These functions notify the disk of programs' file operations. before_write(), before_allocation() and before_hole() throw Failure if a
+  // disk fault makes the operation fail.
+  /// Call this before a write. Returns how many of the `length` bytes may be written, which can be fewer if the disk is full.
   [[nodiscard]] off_t before_write(const FoundFile& file, off_t offset, off_t length);
-  /// fallocate(2) is about to reserve blocks up to `end`.
+  /// Call this before fallocate(2) reserves blocks up to `end`.
   void before_allocation(const FoundFile& file, off_t end);
-  /// Precondition: the file has these bytes.
+  /// Call this before a hole is punched in the file. Precondition: `bytes` lies within the file.
   void before_hole(const FoundFile& file, ByteRange bytes);
   void before_resize(const FoundFile& file, off_t size);
-  /// A change of the file's mode, owner or times.
+  /// Records a change of the file's mode, owner or times.
   void change_attribute(const FileKey& file);
-  /// As UndoLog::follow_mapping().
+  /// Starts tracking a file that programs can modify through mmap(2); see UndoLog::follow_mapping().
   [[nodiscard]] bool follow_mapping(const FoundFile& file);
-  /// A program has created a regular file.
+  /// Records that a program has created a regular file.
   void made(const std::string& path, const FileKey& file);
-  /// As NameJournal::change().
+  /// Calls `act` to create, rename or remove a name, and records the change; see NameJournal::change().
   long change_name(NameJournal::Change change, const std::function<long()>& act);
-  /// A program is about to rename the file over another.
+  /// Call this before a program renames the file over another file.
   void before_replacing(const FileKey& file) { begin_write_back(DiskFormat::ext4, file); }
-  /// A program has closed a file that it could write.
+  /// Call this when a program closes a file that it had open for writing.
   void closed(const FileKey& file);
-  /// The file's key now names a new file.
+  /// Forgets the file. Call this when its device and inode number have been reused for a new file.
   void drop(const FileKey& file);
   [[nodiscard]] nlink_t kept_links(const FileKey& file) const { return names_.kept_links(file); }
 
-  /// The device gets these bytes, but may keep them in its cache: a write with O_DIRECT, or sync_file_range(2).
+  /// Sends these bytes to the device, which may keep them in its cache. Used for writes with O_DIRECT and for sync_file_range(2).
   void hand_to_device(const FileKey& file, ByteRange bytes);
-  /// A sync covers only the changes that were made before it began. Returns the mark to end it with.
+  /// Starts a sync, which covers only the changes made so far. Returns the `mark` to pass to end_sync().
   Serial begin_sync();
-  /// Of a file or a folder. Returns 0, or a negative errno.
+  /// Completes the sync of a file or directory. Returns 0 or a negative errno.
   [[nodiscard]] int end_sync(const FileKey& file, Serial mark, const Sync& sync);
   /// How many syncs of the file have failed.
   [[nodiscard]] std::uint64_t failed_syncs(const FileKey& file) const;
   void end_sync_of_all(Serial mark);
   void commit_journal();
-  /// The file with this inode number that a program has mapped; its name may be gone.
+  /// Finds a mapped file by its inode number. The file may no longer have a name.
   [[nodiscard]] std::optional<FileKey> mapped_file(ino_t number) const;
 
-  // As in Simulator.
+  // These implement the disk functions of the Machines interface (machines.hpp).
   Aftermath forget_unsynced(Outage outage);
-  /// `then` runs when one of the next few syncs begins.
+  /// Arranges for `then` to run at the start of one of the next few syncs, chosen at random.
   void await_sync(std::function<void()> then);
   std::uint64_t set_trouble(DiskTrouble trouble);
   std::string corrupt(bool whole_sector);
   bool is_damaged();
   void repair();
   void end_setup();
-  /// Somebody has replaced its files by new and durable ones.
+  /// Call this after the disk's files have been replaced by new, durable files.
   void renew();
   void reseed(std::uint64_t seed) { random_.seed(seed); }
   [[nodiscard]] bool is_full() const { return trouble_ == DiskTrouble::full; }
 
  private:
-  /// What is not durable of one file.
+  /// The changes to one file that are not yet durable.
   struct Log {
     UndoLog undo;
     Nanos dirty_since = 0;
-    Serial last_change = 0;                 ///< of its inode, which fsync(2) commits
-    ByFormat<Serial> last_change_for_data;  ///< the same for fdatasync(2)
+    Serial last_change = 0;                 ///< the last change of the inode that fsync(2) must commit
+    ByFormat<Serial> last_change_for_data;  ///< like `last_change`, for fdatasync(2)
     ByFormat<bool> writes_back_at_close;
   };
-  /// What is remembered of a file that programs have written, also once that is durable.
+  /// The state of a file that programs have written. It is kept even after the writes are durable.
   struct Written {
-    off_t first_hole = 0;  ///< all blocks before it have been written, if only with zeros
-    off_t reserved = 0;    ///< how far fallocate(2) has reserved blocks
-    Nanos tick = -1;       ///< of the kernel's coarse clock, at the last write
+    off_t first_hole = 0;  ///< all blocks before this offset have been written, possibly with zeros
+    off_t reserved = 0;    ///< the offset up to which fallocate(2) has reserved blocks
+    Nanos tick = -1;       ///< the tick of the kernel's coarse clock at the last write
     bool by_server = true;
     std::uint64_t failed_syncs = 0;
   };
-  /// As in FileWithLoss. Only reports use it.
+  /// When a file was last written and last synced; see FileWithLoss. These times are used only in reports.
   struct Times {
     std::optional<Nanos> written, synced;
   };
@@ -118,14 +119,15 @@ class Disk {
   void discard(const FoundFile& file, FileChange::Kind kind, ByteRange bytes);
   void begin_write_back(DiskFormat format, const FileKey& file);
   void commit(DiskFormat format, Serial last);
-  /// Commits the journal up to `mark` if a sync of the file needs any of it.
+  /// Commits the file system's journal up to `mark` if the sync requires it, that is, if a sync of this kind must make one of the file's
+  /// uncommitted journal entries durable.
   void commit_for(const FileKey& file, const Log& log, Sync::Kind kind, Serial mark);
   void write_back_range(Log& log, ByteRange bytes, Serial mark);
   void drop_durable(Log& log) const { log.undo.drop_durable(state_of(DiskFormat::ext4), state_of(DiskFormat::xfs)); }
   [[nodiscard]] Serial draw_end_of_journal(DiskFormat format);
-  /// The files that a server has written, and that have no name outside the folder.
+  /// Returns the files that a server has written and that have no hard link outside the directory.
   [[nodiscard]] std::vector<FoundFile> files_of_server() const;
-  /// The path of a file that still holds the damage, or "".
+  /// Returns the path of a file that still contains the damage, or "".
   [[nodiscard]] static std::string holder_of(const Damage& damage, const std::vector<FoundFile>& files);
   [[nodiscard]] bool fails();
   void plan_write_back();
@@ -146,7 +148,7 @@ class Disk {
   bool write_back_is_planned_ = false;
   Nanos xfs_dirty_since_ = 0;
   DiskTrouble trouble_ = DiskTrouble::none;
-  std::uint64_t refusals_ = 0;  ///< since the trouble began
+  std::uint64_t refusals_ = 0;  ///< the number of calls that the current DiskTrouble has affected
   std::vector<Damage> damage_;
 };
 

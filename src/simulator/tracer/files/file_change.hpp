@@ -10,20 +10,20 @@
 
 namespace clio::tracer {
 
-/// Numbers the changes and syncs of a disk in the order in which they began.
+/// A sequence number. The changes and syncs of a disk are numbered in the order in which they began.
 using Serial = std::uint64_t;
 inline constexpr Serial kNotYet = std::numeric_limits<Serial>::max();
 
-/// A disk writes so many bytes entirely or not at all. etcd and PostgreSQL rely on that.
+/// A disk writes this many bytes atomically. etcd and PostgreSQL rely on that.
 inline constexpr off_t kSector = 512;
-/// A file system allocates so many bytes at once, and Linux writes them back together.
+/// A file system allocates this many bytes at once, and Linux writes them back together.
 inline constexpr off_t kBlockBytes = 4096;
 
 [[nodiscard]] constexpr off_t start_of_block(off_t offset) { return offset / kBlockBytes * kBlockBytes; }
-/// The first border between blocks at or after `offset`.
+/// Returns the first block boundary at or after `offset`.
 [[nodiscard]] constexpr off_t next_block(off_t offset) { return start_of_block(offset + kBlockBytes - 1); }
 
-/// Some bytes of a file; by default all.
+/// A range of bytes in a file. The default is the whole file.
 struct ByteRange {
   off_t begin = 0;
   off_t end = std::numeric_limits<off_t>::max();
@@ -31,7 +31,8 @@ struct ByteRange {
 
 inline constexpr std::array kDiskFormats{DiskFormat::ext4, DiskFormat::xfs};
 
-/// A disk follows both file systems at once, and each power failure chooses one of them.
+/// One value for ext4 and one for XFS. A simulated disk tracks the state of both file systems in parallel, and each power failure applies
+/// the rules of one of them.
 template <class T>
 struct ByFormat {
   T ext4{};
@@ -41,35 +42,35 @@ struct ByFormat {
   [[nodiscard]] const T& operator[](DiskFormat format) const { return format == DiskFormat::ext4 ? ext4 : xfs; }
 };
 
-/// How far one file system has got.
+/// Describes which changes are durable, under the rules of one file system.
 struct DiskState {
   DiskFormat format = DiskFormat::ext4;
-  Serial committed = 0;  ///< the journal is durable up to here
-  Serial flushed = 0;    ///< the device's cache was last emptied here
+  Serial committed = 0;  ///< the journal is durable up to this sequence number
+  Serial flushed = 0;    ///< the sequence number of the last flush of the device's cache
 };
 
-/// A write within one block, or a change that the journal alone records: a new size, or a punched hole.
+/// One change to a file: a write within one block, a resize, or a punched hole. Resizes and holes affect only the file system's journal.
 struct FileChange {
   enum class Kind : std::uint8_t { write, resize, hole };
   Kind kind = Kind::write;
   Serial serial = 0;
-  ByteRange bytes;  ///< those that it writes or discards; empty for a new size that cuts off nothing
+  ByteRange bytes;  ///< the bytes written or discarded; empty for a resize that removes nothing
   off_t old_size = 0;
-  std::string old_bytes;                       ///< from the beginning of `bytes` on; the rest were zeros
-  bool allocates = false;                      ///< whether it is the first write to its block
-  ByFormat<Serial> written{kNotYet, kNotYet};  ///< when the device got it
-  ByFormat<Serial> sized{kNotYet, kNotYet};    ///< when the journal got the size that shows it
+  std::string old_bytes;   ///< the previous content of `bytes`; if the string is shorter than the range, the rest was zeros
+  bool allocates = false;  ///< whether it is the first write to its block
+  ByFormat<Serial> written{kNotYet, kNotYet};  ///< when the device received the change
+  ByFormat<Serial> sized{kNotYet, kNotYet};    ///< when the journal recorded the size that makes the change visible
 
   [[nodiscard]] bool is_write() const { return kind == Kind::write; }
   [[nodiscard]] bool shrinks() const { return kind == Kind::resize && bytes.begin < old_size; }
   [[nodiscard]] bool is_written_back() const { return is_write() && (written.ext4 != kNotYet || written.xfs != kNotYet); }
-  /// Whether a sync of these bytes includes its block.
+  /// True if a sync of `range` includes this change's block.
   [[nodiscard]] bool is_synced_with(ByteRange range) const {
     return start_of_block(bytes.begin) >= start_of_block(range.begin) && start_of_block(bytes.begin) < range.end;
   }
-  /// False only for an overwrite.
+  /// True if the change needs a journal entry to become durable. Only a write that overwrites existing data does not.
   [[nodiscard]] bool needs_journal() const { return !is_write() || allocates || bytes.end > old_size; }
-  /// Whether its bytes are on the disk for certain. A new block reads as zeros until the journal says that it was written.
+  /// True if the change's bytes are certain to be on the disk. A new block reads as zeros until the journal records that it was written.
   [[nodiscard]] bool has_durable_bytes(const DiskState& disk) const {
     return written[disk.format] <= (is_write() && !allocates ? std::max(disk.committed, disk.flushed) : disk.committed);
   }

@@ -20,36 +20,38 @@ namespace clio::tracer {
 
 inline constexpr std::string_view kSharedMemoryFolder = "/dev/shm";
 
-/// What the handlers of this folder share.
+/// The state shared by the handlers of file system calls, which are in this source directory. A "tracer's path" is a path that is valid in
+/// the simulator's own process, as opposed to the path that a simulated program uses.
 struct FileSystem {
   FileSystem(Agenda& agenda, Options given);
   ~FileSystem();
   FileSystem(const FileSystem&) = delete;
   FileSystem& operator=(const FileSystem&) = delete;
 
-  /// Call it for every file that a program creates: the kernel may have given it the key of a deleted one.
+  /// Call this for every file that a program creates, because the kernel may have reused the inode number of a deleted file.
   void created(const FileStatus& status, Nanos wall);
-  /// Call it for every name that a program makes or removes, with the absolute path.
+  /// Call this with the absolute path of every directory entry that a program creates or removes.
   void named(const Call& call, const std::string& path);
-  /// Call it whenever a program changes the content of a file. `path` leads the tracer to it.
+  /// Call this whenever a program changes the content of a file. `path` is the tracer's path to the file.
   void modified(const Call& call, const FileKey& file, const std::string& path);
-  /// Call it for every file that a program opens for writing, with the absolute path.
+  /// Call this for every file that a program opens for writing, with the absolute path.
   void writes_to(const Call& call, const std::string& path);
-  /// As in Files.
+  /// These implement the functions of Files with the same names.
   [[nodiscard]] std::string changed_outside() const;
   [[nodiscard]] std::string file_written_outside(HostId host) const;
   void reseed(std::uint64_t seed);
   [[nodiscard]] std::string folder_of(HostId host) const;
   [[nodiscard]] Disk& disk_of(HostId host);
-  /// The caller's disk, if faults can hit the file that the tracer finds at this path; else null.
+  /// Returns the calling host's disk if disk faults can affect the file, or else null. `path` is the tracer's path to the file.
   [[nodiscard]] Disk* disk_with(const Call& call, const std::string& path);
-  /// How long a sync takes that the caller begins now.
+  /// Returns the duration of a sync that the calling host begins now.
   [[nodiscard]] Nanos time_of_sync(const Call& call) const;
-  /// The real path for one in /dev/shm. Each host has its own such folder, which this makes if it is missing.
+  /// Translates a path in /dev/shm to a real path. Each host has its own /dev/shm, which this function creates if necessary.
   [[nodiscard]] std::string in_shared_memory(HostId host, std::string_view seen);
-  /// As in Files.
+  /// See Files::real_path().
   [[nodiscard]] std::string real_path(HostId host, std::string_view seen);
-  /// Also translates a relative path that leads from the descriptor `folder` into the caller's own /tmp.
+  /// Like the overload above, but also translates a relative path that leads into the calling host's private /tmp. `folder` is the
+  /// descriptor of the directory at which the relative path starts.
   [[nodiscard]] std::string real_path(const Call& call, int folder, std::string_view seen);
 
   const Options options;
@@ -57,85 +59,86 @@ struct FileSystem {
   Inodes inodes;
   InputWatch inputs{options, paths, inodes};
   FileWatches watches;
-  std::set<FileKey> named_later;   ///< as in Files
-  std::uint64_t name_changes = 0;  ///< calls of named()
+  std::set<FileKey> named_later;   ///< see Files::named_later()
+  std::uint64_t name_changes = 0;  ///< the number of calls to named()
 
  private:
-  /// The real path of a folder in Paths::shared_memory() in which every user can write. This makes it if it is missing.
+  /// Returns the real path of a world-writable directory in Paths::shared_memory(), and creates the directory if necessary.
   [[nodiscard]] std::string folder_in_memory(const std::string& name);
 
   Agenda& agenda_;
   std::uint64_t seed_ = options.seed;
   std::map<HostId, Disk> disks_;
-  std::map<std::string, HostId> written_outside_;  ///< of the data folder, with the first writer
+  std::map<std::string, HostId> written_outside_;  ///< paths written outside the data directory, with the first host that wrote each
 };
 
 [[nodiscard]] inline Nanos wall_time(const Call& call) { return call.host().reading(CLOCK_REALTIME, call.now()); }
 
-/// A path argument of a system call.
+/// Says which arguments of a system call specify a path.
 struct PathArgument {
   static constexpr int kNone = -1;
-  int folder = kNone;  ///< the index of the descriptor at which a relative path starts
+  int folder = kNone;  ///< the index of the `dirfd` argument, at which a relative path starts
   int path = 0;        ///< the index of the path
 };
 
 enum class Links : std::uint8_t { follow, keep };
 
-/// What a path or a descriptor of a program leads to.
+/// The file or other object that a program's path or descriptor refers to.
 struct Place {
   enum class Kind : std::uint8_t {
     real,
-    level,      ///< a real folder that stands for /clio or an "up"
-    process,    ///< a real entry of a process in /proc
-    invented,   ///< a text or a folder that the simulator makes up
+    level,      ///< a real directory that programs see as /clio, /clio/up and so on (see kWorkingFolder)
+    process,    ///< a real file or directory under /proc/PID
+    invented,   ///< a file or directory that the simulator generates
     simulated,  ///< a descriptor that exists only in the tracer
-    hidden      ///< programs must not see it, or create it
+    hidden      ///< a file that programs must neither see nor create
   };
   Kind kind = Kind::real;
-  std::string path;        ///< for the kernel, in the program
-  bool rewritten = false;  ///< whether that differs from what the program said
-  std::string outside;     ///< for the kernel, in the tracer
-  int error = 0;           ///< of looking at it
-  FileStatus status{};     ///< the real one, unless the place is invented or simulated
+  std::string path;        ///< the path that the program passes to the real kernel
+  bool rewritten = false;  ///< whether `path` differs from the program's original argument
+  std::string outside;     ///< the path that the tracer passes to the real kernel
+  int error = 0;           ///< the errno from look(), or 0
+  FileStatus status{};     ///< the real status, unless the place is invented or simulated
   std::string text;
-  std::vector<std::string> names;  ///< in an invented folder, whose `path` is the one that programs see
+  std::vector<std::string> names;  ///< the entries of a generated directory; in that case `path` is the path that programs see
   std::shared_ptr<Description> description;
 
   [[nodiscard]] static Place hidden() { return {.kind = Kind::hidden, .error = ENOENT}; }
   [[nodiscard]] static Place simulated(std::shared_ptr<Description> description);
   [[nodiscard]] static Place invented_folder(std::vector<std::string> names);
-  /// Sets `error` and `status` by what is at `outside`.
+  /// Sets `error` and `status` from a stat(2) of `outside`.
   void look(Links links);
   [[nodiscard]] FoundFile file() const { return {outside, status}; }
 };
 
-/// Translates the path and looks at the file. An empty path is an error unless `flags` have AT_EMPTY_PATH.
+/// Translates the call's path argument to a real path, and reads the file's status. An empty path is an error unless `flags` includes
+/// AT_EMPTY_PATH.
 [[nodiscard]] Place find_place(FileSystem& files, const Call& call, PathArgument argument, Links links, int flags = 0);
 [[nodiscard]] Place place_of_descriptor(const Call& call, int descriptor);
-/// The call's arguments, with the place's path.
+/// Returns the call's arguments, with the path replaced by `place.path`.
 [[nodiscard]] std::array<std::uint64_t, 6> arguments_for(Call& call, PathArgument argument, const Place& place);
-/// Lets the kernel make the call for the place.
+/// Lets the real kernel execute the call on `place`.
 [[nodiscard]] Outcome forward_to(Call& call, PathArgument argument, const Place& place);
-/// Null unless the descriptor exists only in the tracer.
+/// Returns the description of a descriptor that exists only in the tracer, such as a socket. Returns null for a real file.
 [[nodiscard]] std::shared_ptr<Description> simulated_description(const Call& call, int descriptor);
 /// The tracer's path for an entry of the program's /proc/self.
 [[nodiscard]] std::string process_entry(const Call& call, std::string_view name);
 /// The whole content of a real file; empty if it cannot be read.
 [[nodiscard]] std::string content_of(const std::string& path);
 
-/// True for the real /proc and /sys.
+/// True if `device` is the device number of the real /proc or /sys.
 [[nodiscard]] bool is_kernel_device(dev_t device);
 
-/// The text that programs read in place of a file of /proc, /sys or /etc (system_texts.cpp).
+/// Returns the simulated content of a file in /proc, /sys or /etc (system_texts.cpp).
 [[nodiscard]] std::optional<std::string> system_text(FileSystem& files, const Call& call, std::string_view path);
-/// For a path below /proc that is no such text (process_place.cpp).
+/// Resolves a path under /proc that system_text() does not provide (process_place.cpp).
 [[nodiscard]] Place place_in_proc(FileSystem& files, const Call& call, std::string_view path, Links links);
 
 // core_texts.cpp
-/// "0-2".
+/// Returns the list of CPU cores as a range, such as "0-2".
 [[nodiscard]] std::string list_of_cores(std::size_t cores);
 [[nodiscard]] std::string cpuinfo_text(std::size_t cores);
-/// Any path but those of the cores is hidden.
+/// Resolves a path under /sys. Everything except the files that describe the CPU cores is hidden from programs.
 [[nodiscard]] Place place_in_sys(const std::string& path, std::size_t cores);
 
 // process_texts.cpp
@@ -148,13 +151,14 @@ struct Mapping {
 [[nodiscard]] Mapping mapping_in(const std::string& line);
 [[nodiscard]] std::vector<Mapping> mappings_of(const Thread& thread);
 [[nodiscard]] std::optional<std::string> process_text(FileSystem& files, const Call& call, const Process& process, std::string_view entry);
-/// /proc/net/tcp and the like.
+/// Returns the simulated content of /proc/net/tcp or a similar socket table.
 [[nodiscard]] std::string sockets_text(FileSystem& files, const Call& call, int family, bool streams);
 
 // listing.cpp
-/// For an open folder. An invented one has a real descriptor too, of any folder.
+/// Creates the description of an open directory. For a directory that the simulator generates, the program's real descriptor is a
+/// placeholder that refers to an arbitrary directory.
 [[nodiscard]] std::shared_ptr<Description> folder_description(const Place& place);
-/// Null unless the descriptor is that of an invented folder.
+/// Returns the path of the generated directory (Place::Kind::invented) that the descriptor refers to, or null for any other descriptor.
 [[nodiscard]] const std::string* path_of_invented_folder(const Call& call, int descriptor);
 
 void add_open_calls(CallTable& table, FileSystem& files);

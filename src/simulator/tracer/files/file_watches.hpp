@@ -11,14 +11,14 @@ namespace clio::tracer {
 
 class Inotify;
 
-/// Tells the inotify(7) instances of a run what its programs do to files. Paths are real and absolute, and have no links.
+/// Reports the file operations of a run's programs to its inotify(7) instances. Paths are real, absolute and without symbolic links.
 class FileWatches {
  public:
   [[nodiscard]] std::shared_ptr<Description> make_instance(int flags);
-  /// Most runs have none, and need not look up the paths of events.
+  /// True if any program uses inotify. Usually none does, and callers can then skip the work of resolving paths for events.
   [[nodiscard]] bool has_instances() const { return !instances_.empty(); }
 
-  /// `event` is one of IN_CREATE, IN_DELETE, IN_MODIFY and IN_CLOSE_WRITE, with IN_ISDIR for a folder.
+  /// `event` is one of IN_CREATE, IN_DELETE, IN_MODIFY and IN_CLOSE_WRITE, with IN_ISDIR for a directory.
   void report(const std::string& path, std::uint32_t event);
   /// `kind` is IN_ISDIR or 0.
   void report_rename(const std::string& from, const std::string& to, std::uint32_t kind);

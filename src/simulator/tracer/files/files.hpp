@@ -12,37 +12,38 @@
 
 namespace clio::tracer {
 
-/// The file system as programs see it. Files are real, but their paths, times and numbers are the same in every run and from every
-/// working folder. It outlives every Description.
+/// The file system as programs see it. The files are real, but the paths, times and inode numbers that programs see are the same in every
+/// run, whichever directory Clio was started in. This object must outlive every Description.
 class Files {
  public:
   [[nodiscard]] static std::unique_ptr<Files> make(Agenda& agenda, const Options& options);
   virtual ~Files() = default;
 
   virtual void add_calls(CallTable& table) = 0;
-  /// The real path for one that a program of this host names. A relative path stays as it is.
+  /// Translates a path used by a program on this host to the real path. A relative path is returned unchanged.
   [[nodiscard]] virtual std::string real_path(HostId host, std::string_view seen) = 0;
-  /// Also translates a relative path that leads into the caller's own /tmp.
+  /// Like the overload above, but also translates a relative path that leads into the calling host's private /tmp.
   [[nodiscard]] virtual std::string real_path(const Call& call, std::string_view seen) = 0;
-  /// What to give the kernel for a program that is executed. The new program sees this path, on its stack and as a script's name.
+  /// Returns the path to pass to the kernel to execute a program. The new program can see this path: the kernel puts it on the stack and,
+  /// for a script, passes it as the script's name.
   [[nodiscard]] virtual std::string path_to_execute(Call& call, std::string_view seen) = 0;
-  /// The value of a variable such as PATH, with the paths that programs see in place of real ones.
+  /// Replaces the real paths in the value of an environment variable such as PATH with the paths that programs see.
   [[nodiscard]] virtual std::string with_seen_paths(std::string_view list) const = 0;
-  /// Call it with the real status of a file that another part has created for a program.
+  /// Call this with the real status of a file that another part of the simulator has created for a program.
   virtual void created(const Call& call, const struct stat& status) = 0;
   [[nodiscard]] virtual Disk& disk_of(HostId host) = 0;
   /// The real path of Options::data_folder.
   [[nodiscard]] virtual const std::string& data_folder() const = 0;
-  /// A file outside of it that programs have made or written, and that is still there. Empty if there is none.
+  /// Returns a file outside the data directory that programs have created or written and that still exists, or "" if there is none.
   [[nodiscard]] virtual std::string changed_outside() const = 0;
-  /// As in Machines.
+  /// See Machines::file_written_outside().
   [[nodiscard]] virtual std::string file_written_outside(HostId host) const = 0;
-  /// The files that were opened with O_TMPFILE, and have got a name since.
+  /// Returns the files that were opened with O_TMPFILE and later linked to a name.
   [[nodiscard]] virtual const std::set<FileKey>& named_later() const = 0;
   virtual void reseed(std::uint64_t seed) = 0;
-  /// As InputWatch::changed().
+  /// In a replay, returns the files that have changed since the original run read them; see InputWatch::changed().
   [[nodiscard]] virtual std::vector<std::string> changed_inputs() const = 0;
-  // As in Simulator.
+  // These implement the functions of Simulator with the same names.
   [[nodiscard]] virtual std::string with_real_paths(std::string_view text) const = 0;
   virtual void adopt_files(HostId host) = 0;
 };

@@ -15,12 +15,14 @@ namespace clio::tracer {
 
 using FileStatus = struct stat;
 
-/// A real file's device and inode number. The kernel reuses them, and their order must never show.
+/// A real file's device and inode number. The kernel reuses these numbers and assigns them unpredictably, so a run must never depend on the
+/// order of keys.
 using FileKey = std::pair<dev_t, ino_t>;
 [[nodiscard]] inline FileKey key_of(const FileStatus& status) { return {status.st_dev, status.st_ino}; }
 
-/// What stat(2) tells programs. Files are numbered in the order in which programs first see them. Installed files keep their real time of
-/// change, because caches such as .pyc files are checked against it. Other files have a fixed time until the run changes them.
+/// Provides deterministic results for stat(2). Inode numbers are assigned in the order in which programs first see the files. Files that
+/// are installed on the machine keep their real modification time, because caches such as .pyc files depend on it. Other files have a fixed
+/// time until the run changes them.
 class Inodes {
  public:
   static constexpr dev_t kDisk = 1, kSharedMemory = 2;
@@ -28,30 +30,31 @@ class Inodes {
   /// `date` is Options::date.
   Inodes(const Paths& paths, Nanos date);
 
-  /// `path` leads the tracer to the file.
+  /// Returns the status that programs see. `path` is the tracer's path to the file.
   [[nodiscard]] FileStatus seen(const FileStatus& real, const std::string& path);
-  /// The time of files that the run has not changed: a day before it begins.
+  /// Returns the timestamp of files that the run has not changed: one day before the run begins.
   [[nodiscard]] timespec old_time() const { return old_time_; }
-  /// The status of something that is no real file, without its times.
+  /// Returns a status, without times, for an object that is not a real file.
   [[nodiscard]] static FileStatus invented(mode_t mode, off_t size = 0);
   [[nodiscard]] ino_t number(const FileKey& key);
   [[nodiscard]] ino_t number(Description& simulated);
   [[nodiscard]] ino_t new_number() { return ++numbers_given_; }
 
-  /// Whether the run has made or changed the file.
+  /// True if the run has created or changed the file.
   [[nodiscard]] bool has_changed(const FileKey& file) const;
 
-  /// `wall` is a time on the caller's wall clock; kNever makes it an old file.
+  /// These record a file's creation or modification at `wall`, a time on the calling host's wall clock. If `wall` is kNever, the file's
+  /// time is old_time().
   void created(const FileKey& file, Nanos wall);
   void set_modified(const FileKey& file, Nanos wall);
-  /// For utime(2). A time that is left out stays.
+  /// Implements utime(2). A time that is nullopt is left unchanged.
   void set_times(const FileKey& file, std::optional<timespec> accessed, std::optional<timespec> modified, Nanos wall);
 
  private:
   struct Inode {
-    ino_t number = 0;                                                    ///< 0 until a program asks
-    dev_t device = 0;                                                    ///< likewise
-    std::optional<timespec> accessed = {}, modified = {}, changed = {};  ///< reading a file does not change the first
+    ino_t number = 0;                                                    ///< 0 until a program requests it
+    dev_t device = 0;                                                    ///< 0 until a program requests it
+    std::optional<timespec> accessed = {}, modified = {}, changed = {};  ///< reading a file does not update `accessed`
   };
 
   const Paths& paths_;

@@ -7,20 +7,21 @@
 
 namespace clio::tracer {
 
-/// Keeps Options::inputs: it notes what a run reads of the machine, or holds the run to what an earlier one has read.
+/// Maintains Options::inputs. It records which files of the machine a run reads, or replays what an earlier run recorded.
 class InputWatch {
  public:
-  /// All are borrowed.
+  /// The arguments must outlive this object.
   InputWatch(const Options& options, const Paths& paths, const Inodes& inodes);
 
-  /// A program opens or executes the file that the tracer finds at this path.
+  /// Call this when a program opens or executes a file. `path` is the tracer's path to the file.
   void reads(const std::string& path);
-  /// A program looks for a file at this path, and there is none.
+  /// Call this when a program looks for a file that does not exist.
   void misses(const std::string& path);
-  /// A program lists a real folder. Unless the run has changed that, `listing` may be replaced by what an earlier run has seen.
-  /// Returns a name that the replay so hides or invents in a folder of the user's; else "".
+  /// Call this when a program lists a real directory. In a replay, `listing` may be replaced by the listing from the original run, but not
+  /// if this run has changed the directory. If the two listings differ and the directory is within the user's working directory, returns
+  /// one name that differs. Otherwise returns "".
   [[nodiscard]] std::string lists(const std::string& folder, Inputs::Listing& listing);
-  /// The real paths of the files that are no longer what the earlier run has read, the user's own first.
+  /// In a replay, returns the real paths of the files that have changed since the original run read them. The user's own files come first.
   [[nodiscard]] const std::vector<std::string>& changed() const { return changed_; }
 
  private:

@@ -12,45 +12,46 @@
 
 namespace clio::tracer {
 
-/// The creations, renames and removals that a power failure can take back. As in the journals of ext4 and XFS, they become durable in
-/// the order in which they were made. Paths are real and absolute.
+/// Records the file creations, renames and removals that a power failure can undo. As in the journals of ext4 and XFS, they become durable
+/// in the order in which they were made. Paths are real and absolute.
 class NameJournal {
  public:
   struct Change {
-    std::string path;       ///< the name that is made, replaced or removed
-    std::string from = {};  ///< of a rename
+    std::string path;       ///< the name that is created, replaced or removed
+    std::string from = {};  ///< the old name in a rename
     bool exchanges = false;
   };
 
-  /// Removed files are kept in the folder `bin`, which must be on their file system.
+  /// Removed files are kept in the directory `bin`, which must be on the same file system.
   explicit NameJournal(std::string bin) : bin_(std::move(bin)) {}
   ~NameJournal() { commit(UINT64_MAX); }
   NameJournal(const NameJournal&) = delete;
   NameJournal& operator=(const NameJournal&) = delete;
 
-  /// Notes a name that has just been made.
+  /// Records a name that has just been created.
   void made(const std::string& path, Serial serial);
-  /// Notes what `act` does, unless it returns an error. Returns its result.
+  /// Calls `act` to carry out the change, and returns its result. Records the change unless the result is an error.
   long change(Change change, Serial serial, const std::function<long()>& act);
 
-  /// The last change of this file's names, or of this folder's entries; 0 if all are durable.
+  /// Returns the sequence number of the last change to the file's names or, for a directory, to its entries. Returns 0 if all such changes
+  /// are durable.
   [[nodiscard]] Serial last_change_of(const FileKey& file) const;
-  /// Makes all changes up to this one durable.
+  /// Makes all changes up to and including `last` durable.
   void commit(Serial last);
-  /// A power failure takes back the changes from this one on. Returns them, with absolute paths.
+  /// Simulates a power failure: undoes `first_lost` and all later changes. Returns the undone changes, with absolute paths.
   std::vector<Loss> undo(Serial first_lost);
-  /// The changes that are not durable.
+  /// Returns the sequence numbers of the changes that are not yet durable.
   [[nodiscard]] std::vector<Serial> pending() const;
 
   [[nodiscard]] bool empty() const { return entries_.empty(); }
-  /// How many of the file's links are only in the bin.
+  /// Returns the number of hard links to the file that programs have removed but that are still kept in `bin`.
   [[nodiscard]] nlink_t kept_links(const FileKey& file) const;
 
  private:
   struct Entry {
     Change change;
     Serial serial = 0;
-    std::optional<FileStatus> replaced = {};  ///< what was at the path
+    std::optional<FileStatus> replaced = {};  ///< the file that was at the path before
     std::vector<FileKey> touched = {};
   };
 

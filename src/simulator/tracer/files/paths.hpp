@@ -8,7 +8,8 @@
 
 namespace clio::tracer {
 
-/// Where programs see the working folder. Each "up" stands for one of its real ancestors, so that "../x" can be resolved lexically.
+/// The working directory as programs see it. Each "up" stands for one of the real working directory's ancestors, so that "../x" can be
+/// resolved lexically.
 inline constexpr std::string_view kWorkingFolder = "/clio/up/up/up/up/cwd";
 
 /// True if `path` is `folder` or lies below it.
@@ -20,31 +21,34 @@ inline constexpr std::string_view kWorkingFolder = "/clio/up/up/up/up/cwd";
 /// True for the libraries of a Python installation or virtual environment, wherever it is.
 [[nodiscard]] bool is_python_library(std::string_view path);
 
-/// Translates between real paths and those that programs see, which are the same from every working folder.
+/// Translates between real paths and the paths that programs see, which do not depend on the directory in which Clio was started.
 class Paths {
  public:
-  /// Throws Error if the data folder or the working folder does not exist.
+  /// Throws Error if the data directory or the working directory does not exist.
   explicit Paths(const std::string& data_folder);
 
   [[nodiscard]] const std::string& data() const { return data_; }
-  /// It holds the /dev/shm of each host, and its /tmp if hosts have names.
+  /// Returns the directory that contains each host's /dev/shm, and each host's /tmp if Options::host_names is set.
   [[nodiscard]] std::string shared_memory() const { return data_ + "/.clio-shm"; }
   [[nodiscard]] const std::string& working() const { return levels_.back(); }
 
-  /// A path outside /clio stays as it is.
+  /// Translates a path that programs see to the real path. A path outside /clio is returned unchanged.
   [[nodiscard]] std::string real(std::string_view seen) const;
-  /// `mkdir -p` enters /clio one name at a time. True if a relative path begins with such a name.
+  /// True if the first component of a relative path is "clio", "up", "cwd" or "data", so that descend() may need to translate the path.
+  /// Such paths occur because `mkdir -p` walks down from /clio one component at a time.
   [[nodiscard]] static bool may_descend(std::string_view relative);
-  /// The real path for such a step from a real folder, if it is one.
+  /// Resolves `relative` from the real directory `folder`, if its first component is one of the virtual directories of /clio. Returns the
+  /// real path, or nullopt for an ordinary relative path.
   [[nodiscard]] std::optional<std::string> descend(const std::string& folder, std::string_view relative) const;
-  /// True for /clio and each "up" below it.
+  /// True for /clio, /clio/up, /clio/up/up and so on: the virtual ancestors of kWorkingFolder.
   [[nodiscard]] static bool is_level(std::string_view seen);
 
-  /// For a path that the kernel reports. What programs have named by its real path keeps that path.
+  /// Translates a real path reported by the kernel to the path that programs see. If programs have already used the real path of a
+  /// directory tree, such as ~/.pyenv, paths in that tree are left unchanged.
   [[nodiscard]] std::string seen(std::string_view real) const;
-  /// For a path that somebody wrote down, as in PATH or a link. Only the two folders are translated.
+  /// Like seen(), but translates only paths in the data directory or the working directory. Used for PATH and for symbolic links.
   [[nodiscard]] std::string seen_if_inside(std::string_view real) const;
-  /// True for the user's files and the run's data, false for what is installed on the machine.
+  /// True for the user's files and the run's data files. False for files that are installed on the machine.
   [[nodiscard]] bool moves_with_run(std::string_view real) const;
 
   [[nodiscard]] std::string with_real_paths(std::string_view text) const;
@@ -53,15 +57,16 @@ class Paths {
   static constexpr std::size_t kLevels = 5;
 
   [[nodiscard]] bool is_data(std::string_view real) const;
-  /// The deepest level that contains the path, or kLevels.
+  /// Returns the index of the deepest directory in `levels_` that contains the path, or kLevels if none does.
   [[nodiscard]] std::size_t level_of(std::string_view real) const;
-  /// The entry of that level in which the path lies.
+  /// Returns the subtree that contains the path: the child of the directory `levels_[level]` that the path passes through.
   [[nodiscard]] std::string_view branch_of(std::string_view real, std::size_t level) const;
 
   std::string data_;
-  /// Four ancestors and the working folder. The first ones are "/" if it has fewer.
+  /// The working directory's four nearest ancestors, outermost first, and then the working directory itself. If there are fewer than four
+  /// ancestors, "/" is repeated.
   std::array<std::string, kLevels> levels_;
-  /// Branches that programs have named by real paths. They do not move with the working folder: think of ~/.pyenv next to ~/project.
+  /// Subtrees that programs have accessed by their real paths, such as ~/.pyenv next to ~/project. Paths in them are not translated.
   mutable std::set<std::string, std::less<>> named_;
 };
 

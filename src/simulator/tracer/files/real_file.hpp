@@ -10,7 +10,7 @@
 
 namespace clio::tracer {
 
-/// The tracer's own descriptor for a program's file, whatever its permissions are. Every member throws Error.
+/// The tracer's own descriptor for a program's file, opened regardless of the file's permissions. Every member function may throw Error.
 class RealFile {
  public:
   static constexpr off_t kBlock = 4096;
@@ -23,11 +23,13 @@ class RealFile {
   [[nodiscard]] FileStatus status() const;
   [[nodiscard]] off_t size() const { return status().st_size; }
   void resize(off_t size) const;
-  /// Precondition: the file has these bytes.
+  /// Precondition: the range lies within the file.
   [[nodiscard]] std::string read(off_t offset, off_t length) const;
-  /// Like read(), but omits a hole at the end of the range. The real file system decides where that begins.
+  /// Like read(), but if the range ends in a hole of a sparse file, omits that hole. The length of the result therefore depends on the real
+  /// file system.
   [[nodiscard]] std::string read_up_to_last_hole(off_t offset, off_t length) const;
-  /// The blocks that are no holes, by offset. A whole block of zeros is empty. It stops once it has more than `most` bytes.
+  /// Returns the content of each block that is not a hole, keyed by the block's offset. A whole block of zeros is returned as "". Stops
+  /// after more than `most` bytes.
   [[nodiscard]] std::map<off_t, std::string> pieces(std::size_t most) const;
   void write(off_t offset, std::string_view bytes) const;
 
@@ -38,7 +40,8 @@ class RealFile {
   int descriptor_;
 };
 
-/// The files that have one more link than programs know of, which a snapshot of this process or of an ancestor has made.
+/// Returns the files to which a snapshot has added a hard link, in this process or in a process that it was forked from. Programs do not
+/// see that link.
 [[nodiscard]] std::set<FileKey>& linked_by_snapshots();
 [[nodiscard]] inline nlink_t own_links(const FileStatus& file) { return file.st_nlink - linked_by_snapshots().count(key_of(file)); }
 
@@ -46,10 +49,10 @@ struct FoundFile {
   std::string path;
   FileStatus status;
 };
-/// Everything below a folder, sorted by path, which is an order that does not depend on inode numbers. Links are not followed.
+/// Returns everything under a directory, sorted by path so that the order does not depend on inode numbers. Links are not followed.
 [[nodiscard]] std::vector<FoundFile> files_below(const std::string& folder);
 
-/// Throws Error.
+/// Ends the run by throwing an Error that names the file and the reason.
 [[noreturn]] void give_up_on_disk(const std::string& path, const std::string& why);
 
 }  // namespace clio::tracer

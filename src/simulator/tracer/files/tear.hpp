@@ -8,20 +8,22 @@
 
 namespace clio::tracer {
 
-/// Draws what has reached the disk of one file when the power fails. Each sector is as it was after some number of the changes.
+/// Chooses at random which changes to one file reached the disk before a power failure. Each sector receives the changes in order, up to
+/// some point, and loses the rest.
 class Tear {
  public:
-  /// `changes` are in the order in which they were made. Unless `torn`, only what is durable has reached the disk.
+  /// `changes` are in the order in which they were made. If `torn` is false, only the durable changes reach the disk. If it is true, some
+  /// of the other changes may reach it too.
   Tear(const std::deque<FileChange>& changes, off_t present_size, const DiskState& disk, bool torn, std::mt19937_64& random);
 
   [[nodiscard]] off_t size() const { return size_; }
-  /// Whether the change with this index has reached the sector in which `offset` lies.
+  /// True if the sector that contains `offset` received `changes[index]` before the power failure.
   [[nodiscard]] bool reached(std::size_t index, off_t offset) const;
-  /// Whether the journal has lost the block that the file now has at `offset`, so that no later write to it can show.
+  /// True if the power failure lost the allocation of the block at `offset`. No later write to that block can then survive.
   [[nodiscard]] bool has_lost_block(off_t offset) const { return bounds_at(offset).most != SIZE_MAX; }
 
  private:
-  /// How many of the changes each sector of a block may show.
+  /// The minimum and maximum number of changes that each sector of a block can have received.
   struct Bounds {
     std::size_t least = 0;
     std::size_t most = SIZE_MAX;
@@ -32,15 +34,16 @@ class Tear {
   void keep(off_t block, std::size_t index);
   void lose(off_t block, std::size_t index);
   [[nodiscard]] Bounds bounds_at(off_t offset) const;
-  /// A random number of changes, which is always the same for one `place`: the number of a sector, or the complement of a block's offset.
+  /// Returns how many changes a sector or block has received. The number is random, but always the same for the same `place`, which is
+  /// either a sector number or the bitwise complement of a block offset.
   [[nodiscard]] std::size_t drawn_for(off_t place) const;
 
   const DiskState disk_;
   const std::size_t count_;
   off_t size_;
   bool in_order_ = true;
-  bool tears_blocks_ = false;  ///< whether the sectors of a block may differ
-  std::size_t begun_ = 0;      ///< how many changes the kernel had begun to write back by itself
+  bool tears_blocks_ = false;  ///< whether the sectors of one block may receive different numbers of changes
+  std::size_t begun_ = 0;      ///< the number of changes that the kernel had begun to write back on its own
   std::uint64_t seed_ = 0;
   std::map<off_t, Bounds> blocks_;  ///< by their offsets
 };

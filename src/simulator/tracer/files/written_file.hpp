@@ -8,27 +8,27 @@
 
 namespace clio::tracer {
 
-/// A write that a program asks for.
+/// A write that a program has requested.
 struct WriteRequest {
   int descriptor = -1;
   Buffers from;
-  std::optional<off_t> offset = {};  ///< without one it writes at the descriptor's position
+  std::optional<off_t> offset = {};  ///< if nullopt, the write starts at the descriptor's position
   int flags = 0;                     ///< as for pwritev2(2)
 };
 
-/// A write that has been made.
+/// The result of a write.
 struct WriteResult {
-  long count = 0;                 ///< of bytes, or a negative errno
-  std::optional<Sync> sync = {};  ///< what must be durable before the program is told
+  long count = 0;                 ///< the number of bytes written, or a negative errno
+  std::optional<Sync> sync = {};  ///< the sync that must finish before the call returns
 };
 
-/// A real file that is open for writing. Its `flags` have O_SYNC, O_DSYNC and O_DIRECT, which the real descriptor lacks.
+/// A real file that is open for writing. O_SYNC, O_DSYNC and O_DIRECT are set only in `flags`, not on the real descriptor.
 class WrittenFile final : public Description {
  public:
-  /// `its_disk` is null unless faults can hit the file.
+  /// `its_disk` is the simulated disk that contains the file, or null if disk faults cannot affect the file.
   WrittenFile(FileSystem& files, FileKey its_key, Disk* its_disk, std::string path);
   ~WrittenFile() override;
-  /// Null if the descriptor is no such file.
+  /// Returns null if the descriptor is not a WrittenFile.
   [[nodiscard]] static WrittenFile* at(const Call& call, int descriptor);
 
   [[nodiscard]] unsigned events() const override { return POLLIN | POLLOUT; }
@@ -36,29 +36,29 @@ class WrittenFile final : public Description {
   [[nodiscard]] Outcome read(Call& /*call*/, const Buffers& /*into*/) override { return pass(); }
   [[nodiscard]] Outcome write(Call& call, const Buffers& from) override { return write_at(call, {call.integer(0), from}); }
 
-  /// A whole call.
+  /// Handles a whole write call, including any sync.
   [[nodiscard]] Outcome write_at(Call& call, const WriteRequest& request);
-  /// Writes, and leaves the sync to the caller.
+  /// Performs the write. If the write requires a sync, the caller must carry it out (see WriteResult::sync).
   [[nodiscard]] WriteResult write_now(Call& call, const WriteRequest& request);
 
-  /// False if the file has no disk, or was moved out of its host's folder.
+  /// False if `disk` is null, or if the file has been moved out of its host's data directory.
   [[nodiscard]] bool is_still_on_disk(const Call& call, int descriptor);
-  /// As Disk::end_sync(). As in Linux, it also fails once if a sync through another descriptor has failed since this one was opened.
+  /// Like Disk::end_sync(). As in Linux, a failed sync is also reported once to every other descriptor that had the file open.
   [[nodiscard]] int end_sync(Serial mark, const Sync& sync);
 
   const FileKey key;
   Disk* const disk;
 
  private:
-  /// Before a write. Returns the bytes that the disk takes; they begin at 0 if there is no disk. Throws Failure.
+  /// Prepares a write, and returns the range of bytes that the disk accepts. If `disk` is null, the range begins at 0. Throws Failure.
   [[nodiscard]] ByteRange admit(Call& call, const WriteRequest& request);
   [[nodiscard]] WriteResult carry_out(Call& call, const WriteRequest& request, ByteRange admitted) const;
   [[nodiscard]] std::optional<Sync::Kind> sync_for(const WriteRequest& request) const;
 
   FileSystem& files_;
-  std::string path_;  ///< by which it was opened, real and absolute
+  std::string path_;  ///< the real, absolute path by which the file was opened
   std::uint64_t failures_told_;
-  std::uint64_t on_disk_at_ = files_.name_changes;  ///< when the file was last found on its disk
+  std::uint64_t on_disk_at_ = files_.name_changes;  ///< the value of name_changes when the file was last found on its disk
   std::map<const Call*, WriteResult> syncing_;
 };
 

@@ -13,10 +13,10 @@
 
 namespace clio::tracer {
 
-/// Both ends of a TCP connection, and the packets between them. Its sockets and its packets keep it alive.
+/// Both ends of a TCP connection, and the packets between them. The sockets and the packets in flight share ownership of this object.
 class Connection : public std::enable_shared_from_this<Connection> {
  public:
-  // What Linux reports for a connection over loopback.
+  // The buffer sizes that Linux reports for a loopback connection.
   static constexpr std::size_t kSendBuffer = 2'626'560, kReceiveBuffer = 131'072;
 
   enum class State : std::uint8_t { connecting, open, dead };
@@ -29,16 +29,16 @@ class Connection : public std::enable_shared_from_this<Connection> {
     HostId host = 0;
     Endpoint address;
     State state = State::connecting;
-    int error = 0;  ///< of SO_ERROR
+    int error = 0;  ///< the value of SO_ERROR
     bool shut_for_reading = false, shut_for_writing = false;
-    bool peer_finished = false;  ///< the peer's FIN has come
-    bool closed = false;         ///< no program has it any more
+    bool peer_finished = false;  ///< the peer's FIN has arrived
+    bool closed = false;         ///< no program has this end open any more
 
     // Set by the socket.
     const WaitList* watchers = nullptr;
     std::size_t send_buffer = kSendBuffer, receive_buffer = kReceiveBuffer;
     Nanos user_timeout = 0;
-    Nanos probes_after = kNever, probes_for = 0;  ///< of SO_KEEPALIVE
+    Nanos probes_after = kNever, probes_for = 0;  ///< the idle time before keepalive probes begin, and how long they continue
 
     [[nodiscard]] std::string_view unread() const { return std::string_view(received).substr(consumed); }
     [[nodiscard]] std::size_t not_delivered() const { return undelivered; }
@@ -49,41 +49,42 @@ class Connection : public std::enable_shared_from_this<Connection> {
     std::string received;
     std::size_t consumed = 0;
     std::deque<Segment> unsent, under_way;
-    std::size_t undelivered = 0;  ///< the bytes of both
+    std::size_t undelivered = 0;  ///< the total bytes in `unsent` and `under_way`
     Nanos last_arrival = 0;
-    Nanos backoff = 0, lost_since = 0;  ///< backoff is 0 unless the first unsent segment was lost
-    bool waits_to_send = false;         ///< the agenda will call transmit()
+    Nanos backoff = 0, lost_since = 0;  ///< the retransmission state; `backoff` is 0 unless the first unsent segment was lost
+    bool waits_to_send = false;         ///< a call to transmit() is scheduled
     bool needs_room = false;
     bool sent_reset = false;
-    bool lost_peer = false;  ///< by forget_if_of()
-    int probe_round = 0;     ///< only the timers of the latest count
+    bool lost_peer = false;  ///< the peer's host has lost power; set by forget_if_of()
+    int probe_round = 0;     ///< a generation counter; keepalive timers from an earlier generation are ignored
   };
 
   explicit Connection(Wire& wire) : wire_(wire) {}
-  /// Sends the SYN. Within one host the answer is there when this returns.
+  /// Opens a connection by sending a SYN. If both ends are on the same host, the reply arrives before this function returns.
   [[nodiscard]] static std::shared_ptr<Connection> open(Wire& wire, HostId host, const Endpoint& from, const Endpoint& to);
 
   [[nodiscard]] End& client() { return ends_[0]; }
   [[nodiscard]] End& server() { return ends_[1]; }
   [[nodiscard]] End& peer_of(const End& end) { return &end == &client() ? server() : client(); }
 
-  /// How many bytes write() takes now.
+  /// Returns the number of bytes that write() can accept now.
   [[nodiscard]] std::size_t room(const End& end);
-  /// If not, its watchers are woken once it is.
+  /// True if the end is writable. If it is not, its watchers are woken once it becomes writable.
   [[nodiscard]] bool writable(End& end);
   void write(End& end, std::string_view bytes);
-  /// Drops the beginning of unread().
+  /// Removes the first `count` bytes of unread().
   void consume(End& end, std::size_t count);
   /// Sends the FIN.
   void finish(End& end);
-  /// Resets the connection if `abortive` or if bytes are unread, else finishes it. It runs no callback of Options, so destructors may
-  /// call it.
+  /// Closes one end. Sends a reset if `abortive` is true or there are unread bytes, and a FIN otherwise. Safe to call from a destructor,
+  /// because it runs none of the callbacks in Options.
   void close(End& end, bool abortive);
-  /// Resets both ends at once, if it is established between this host and another.
+  /// Resets both ends immediately if the connection is established and links `host` to a different host.
   void reset_if_of(HostId host);
-  /// Ends this host's end without a packet. The peer finds out when it sends something, or by its keepalive.
+  /// Closes the end on `host` without sending a packet, as in a power failure. The peer notices only when it sends data or a keepalive
+  /// probe.
   void forget_if_of(HostId host);
-  /// Call it when the end's keepalive has changed.
+  /// Call this when the end's keepalive settings have changed.
   void keep_alive(End& end);
 
  private:

@@ -10,7 +10,7 @@
 
 namespace clio::tracer {
 
-/// Named hosts are in the network 10.0.0.0/16. These numbers are in host byte order.
+/// If Options::host_names is set, the simulated hosts have addresses in 10.0.0.0/16. These constants are in native byte order.
 inline constexpr std::uint32_t kHostsNetwork = 0x0a00'0000, kHostsNetmask = 0xffff'0000;
 [[nodiscard]] constexpr std::uint32_t ip_of(HostId host) { return kHostsNetwork + 1 + host; }
 
@@ -21,7 +21,7 @@ struct Endpoint {
 
   /// 0.0.0.0 or ::, with port 0.
   [[nodiscard]] static Endpoint wildcard(int family);
-  /// The address of a host in a run with names.
+  /// Returns the address of a host in a run that sets Options::host_names.
   [[nodiscard]] static Endpoint of_host(HostId host, std::uint16_t with_port);
   /// Reads a sockaddr_in or a sockaddr_in6. Throws Failure{EINVAL} if it is too short, and Failure{EAFNOSUPPORT} if it is neither.
   [[nodiscard]] static Endpoint parse(std::string_view name);
@@ -30,11 +30,11 @@ struct Endpoint {
   [[nodiscard]] bool is_wildcard() const;
   /// True for the addresses that every host has: 127.0.0.0/8, ::1 and the wildcards.
   [[nodiscard]] bool is_local() const;
-  /// The reverse of of_host(). The host need not exist.
+  /// The inverse of of_host(): returns the host number for this address, even if that host does not exist.
   [[nodiscard]] std::optional<HostId> host() const;
-  /// 127.0.0.1 or ::1, whichever has this address's version, with the given port.
+  /// Returns 127.0.0.1 or ::1, whichever has the IP version of this address, with the given port.
   [[nodiscard]] Endpoint loopback(std::uint16_t with_port) const;
-  /// The sockaddr that a socket of this family shows.
+  /// Returns the sockaddr that a socket of this family reports.
   [[nodiscard]] std::string name(int family) const;
   /// "127.0.0.1:80" or "[::1]:80".
   [[nodiscard]] std::string text() const;
@@ -42,7 +42,7 @@ struct Endpoint {
   bool operator==(const Endpoint&) const = default;
 };
 
-/// The family of a sockaddr. Throws Failure{EINVAL} if it is too short to have one.
+/// Returns the family of a sockaddr. Throws Failure{EINVAL} if `name` is too short to contain one.
 [[nodiscard]] int family_of(std::string_view name);
 
 }  // namespace clio::tracer

@@ -13,15 +13,15 @@ namespace clio::tracer {
 struct Interface {
   std::string_view name;
   int index = 0, mtu = 0;
-  std::uint16_t type = 0, flags = 0;  ///< ARPHRD_ and IFF_
+  std::uint16_t type = 0, flags = 0;  ///< an ARPHRD_* constant, and IFF_* flags
   std::uint32_t address = 0, netmask = 0, broadcast = 0;
   std::string hardware_address;  ///< six bytes
 };
 
-/// The interfaces of the caller's host: "lo", and then "eth0" if hosts have names. Nothing can change them.
+/// Returns the calling host's interfaces: "lo", followed by "eth0" if Options::host_names is set. Programs cannot change the interfaces.
 [[nodiscard]] std::vector<Interface> interfaces_of(const Call& call);
 
-/// An ioctl(2) of netdevice(7) on a socket. The JVM lists interfaces this way.
+/// Handles an ioctl(2) of netdevice(7) on a socket. The JVM lists interfaces this way.
 [[nodiscard]] Outcome control_interface(const Call& call);
 
 }  // namespace clio::tracer

@@ -7,7 +7,7 @@
 
 namespace clio::tracer {
 
-/// What TCP and UDP have in common: addresses and ports.
+/// The base class of TCP and UDP sockets. It handles addresses and ports.
 class InternetSocket : public Socket {
  public:
   InternetSocket(Wire& wire, HostId host, int domain, int style);
@@ -17,11 +17,12 @@ class InternetSocket : public Socket {
   [[nodiscard]] bool set_option(int level, int name, std::string_view value) override;
 
  protected:
-  /// Where a packet to this name goes. Throws Failure; an address outside the run gives ENETUNREACH and a remark.
+  /// Converts the sockaddr `name` to a destination. Throws Failure. An address that belongs to no simulated host causes ENETUNREACH and a
+  /// warning.
   [[nodiscard]] Endpoint destination(Call& call, std::string_view name) const;
-  /// The address from which this socket's packets to `to` come.
+  /// Returns the source address of this socket's packets to `to`.
   [[nodiscard]] Endpoint source(const Endpoint& to) const;
-  /// Takes an ephemeral port unless it has a port. Throws Failure{error} if none is free.
+  /// Binds an ephemeral port unless the socket already has a port. Throws Failure{error} if none is free.
   void ensure_port(int error);
 
   Ports& ports_;

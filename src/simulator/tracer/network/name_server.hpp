@@ -11,8 +11,8 @@ namespace clio::tracer {
 
 inline constexpr std::uint16_t kDnsPort = 53;
 
-/// Resolvers ask DNS only for names that /etc/hosts lacks. This tells the user of such a name, and returns the response that it does not
-/// exist. Returns nothing if the datagram is not a query.
+/// Handles a DNS query: warns the user that the name does not resolve, and returns an NXDOMAIN response. Returns nullopt if the datagram is
+/// not a query. Programs send queries only for names that are not in /etc/hosts.
 [[nodiscard]] std::optional<std::string> reject_dns_query(const Call& call, std::string_view query);
 
 }  // namespace clio::tracer

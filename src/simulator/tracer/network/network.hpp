@@ -8,14 +8,15 @@
 
 namespace clio::tracer {
 
-/// All sockets of a run. None of them is a socket of the real kernel. It outlives every Description, but not the agenda.
+/// The simulated network, with all sockets of a run. No socket exists in the real kernel. This object must outlive every Description, and
+/// the Agenda must outlive this object.
 class Network {
  public:
   [[nodiscard]] static std::unique_ptr<Network> make(Agenda& agenda, const Options& options);
   virtual ~Network() = default;
 
   virtual void add_calls(CallTable& table) = 0;
-  // As in Simulator.
+  // These implement the functions of Simulator with the same names.
   virtual void assign_port(std::uint16_t port, HostId host) = 0;
   [[nodiscard]] virtual bool listening(std::uint16_t port) const = 0;
   [[nodiscard]] virtual std::vector<Listener> listeners(HostId host) const = 0;
@@ -23,7 +24,7 @@ class Network {
   virtual void reset_link(HostId one, HostId other) = 0;
   virtual void repeat_old_datagrams(HostId host) = 0;
   virtual void ask_again() = 0;
-  /// A silent host has forgotten its connections, and no packet comes from it or reaches it.
+  /// Disconnects or reconnects a host. A silent host loses its connections without notifying its peers, and sends and receives no packets.
   virtual void set_silent(HostId host, bool silent) = 0;
 };
 

@@ -10,16 +10,18 @@
 
 namespace clio::tracer {
 
-/// Delivers copies of old datagrams to a host that has restarted, as a network may. A server that has forgotten its request numbers or
-/// versions then takes them for new ones.
+/// Delivers duplicates of old datagrams to a host that has restarted, as a real network may. This exposes servers that forget their request
+/// numbers or versions on restart and then mistake a duplicate for a new datagram.
 ///
-/// A stale response misleads only while a new request awaits one. So the copies follow each of the first datagrams that the host sends.
-/// They are the first and the last that it has received: numbers that start anew match the former, and the latter were under way.
+/// A stale response can mislead a server only while the server is waiting for a response. The duplicates are therefore delivered right
+/// after each of the first few datagrams that the restarted host sends. The duplicates are of the earliest and the latest datagrams that
+/// the host had received. The earliest datagrams are chosen because their request numbers match the numbers that the server reuses after a
+/// restart. The latest are chosen because they could still have been in flight.
 class OldDatagrams {
  public:
   explicit OldDatagrams(Agenda& agenda) : agenda_(agenda) {}
 
-  /// `deliver` makes a copy arrive.
+  /// Remembers a datagram. Calling `deliver` later delivers a duplicate of it.
   void remember(HostId from, HostId to, std::function<void()> deliver) {
     std::vector<std::function<void()>>& kept = links_[{from, to}].kept;
     if (kept.size() == 2 * kKeptAtEachEnd) kept.erase(kept.begin() + kKeptAtEachEnd);
@@ -43,7 +45,7 @@ class OldDatagrams {
   static constexpr std::size_t kKeptAtEachEnd = 12, kRepeats = 6;
 
   struct Link {
-    std::vector<std::function<void()>> kept, old;  ///< now, and at the receiver's last restart
+    std::vector<std::function<void()>> kept, old;  ///< the datagrams saved so far, and a copy from the receiver's last restart
     std::size_t repeats_left = 0;
   };
 

@@ -14,36 +14,37 @@ namespace clio::tracer {
 
 class Connection;
 
-/// A socket's claim to a port.
+/// The address and port to which a socket is bound, with the callbacks through which the socket receives traffic.
 struct Binding {
   HostId host = 0;
-  Endpoint at;                   ///< port 0: not bound
-  std::optional<Endpoint> peer;  ///< a connected datagram socket hears nobody else
+  Endpoint at;                   ///< the port is 0 if the socket is not bound
+  std::optional<Endpoint> peer;  ///< a connected datagram socket receives only from this address
   bool v6_only = false, reuses_address = false, reuses_port = false;
-  /// Set while a stream socket listens. False if its backlog is full.
+  /// Offers a new connection to the socket; set only while a stream socket listens. Returns false if the socket's backlog is full.
   std::function<bool(const std::shared_ptr<Connection>&)> admit;
-  /// Set for a datagram socket.
+  /// Delivers a datagram to the socket; set only for a datagram socket.
   std::function<void(const Endpoint& from, std::string_view bytes)> take;
 };
 
-/// The ports of one protocol. A named host has its own. Hosts without names share them, as processes share the loopback interface.
+/// The ports of one protocol, TCP or UDP. If Options::host_names is set, each host has its own Ports object. Otherwise all hosts share one,
+/// as processes share the loopback interface.
 class Ports {
  public:
-  /// Whether another socket's claim excludes this one.
+  /// True if another socket's binding conflicts with `wanted`.
   [[nodiscard]] bool in_use(const Binding& wanted) const;
-  /// An unused port, or 0. Each host goes round a range of its own, so that its ports do not depend on what other hosts do.
+  /// Returns an unused port, or 0. Each host cycles through its own range, so that its ports do not depend on what other hosts do.
   [[nodiscard]] std::uint16_t ephemeral(HostId host);
-  /// The binding must stay where it is, and keep its port, until remove().
+  /// Registers a binding. The Binding object must not move or change its port until it is passed to remove().
   void add(const Binding& binding);
   void remove(const Binding& binding);
   void assign(std::uint16_t port, HostId host) { assigned_[port] = host; }
 
-  /// The socket that gets a new connection or a datagram; null if there is none.
+  /// Returns the socket that receives a new connection or a datagram, or null if there is none.
   [[nodiscard]] const Binding* receiver(const Endpoint& from, const Endpoint& to) const;
-  /// The host to which such a packet travels. For a loopback address, that is the receiver's, the assigned one, the last that bound the
-  /// port, or else the sender.
+  /// Returns the destination host of a packet. For a loopback address, the candidates are, in order of preference: the host of receiver(),
+  /// the host given to assign() for the port, the last host that bound the port, and the sender.
   [[nodiscard]] HostId host_of(const Endpoint& from, const Endpoint& to, HostId sender) const;
-  /// Whether a socket takes connections or datagrams there.
+  /// True if a socket accepts connections or datagrams on this port.
   [[nodiscard]] bool listening(std::uint16_t port) const;
   void add_listeners(HostId host, std::vector<Listener>& listeners) const;
 

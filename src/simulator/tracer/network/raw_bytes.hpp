@@ -7,13 +7,13 @@
 
 namespace clio::tracer {
 
-/// The bytes of one of the kernel's structures.
+/// Returns the bytes of a kernel structure.
 template <class T>
 [[nodiscard]] std::string raw_bytes(const T& value) {
   return {reinterpret_cast<const char*>(&value), sizeof value};
 }
 
-/// The reverse. Missing bytes are 0.
+/// The inverse of raw_bytes(). Missing bytes are 0.
 template <class T>
 [[nodiscard]] T from_raw_bytes(std::string_view bytes) {
   T value{};

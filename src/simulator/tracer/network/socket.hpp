@@ -18,17 +18,17 @@
 
 namespace clio::tracer {
 
-/// What one call sends or receives.
+/// The data that one system call sends or receives.
 struct SocketMessage {
   Buffers buffers;
   int flags = 0;
-  std::string name;                                  ///< a sockaddr: the destination, or the sender; empty: none
-  std::vector<std::shared_ptr<Description>> rights;  ///< of SCM_RIGHTS
+  std::string name;                                  ///< the sockaddr of the destination or the sender; may be empty
+  std::vector<std::shared_ptr<Description>> rights;  ///< the files passed with SCM_RIGHTS
   bool truncated = false;                            ///< the datagram was longer than the buffers
 };
 
-/// A socket of any family. Its virtual functions never wait: they return a negative errno, such as -EAGAIN, or throw Failure.
-/// Names are the bytes of a sockaddr.
+/// A socket of any family. Its virtual functions never wait: they return a negative errno, such as -EAGAIN, or throw Failure. A socket's
+/// "name" is its address, as the raw bytes of a sockaddr.
 class Socket : public Description {
  public:
   Socket(Wire& wire, int domain, int style) : wire_(wire), domain_(domain), style_(style) {}
@@ -37,29 +37,31 @@ class Socket : public Description {
   [[nodiscard]] Outcome read(Call& call, const Buffers& into) final;
   [[nodiscard]] Outcome write(Call& call, const Buffers& from) final;
 
-  // Whole calls, waiting included.
+  // These handle a whole system call, including waiting.
   [[nodiscard]] Outcome send(Call& call, SocketMessage& message);
   [[nodiscard]] Outcome receive(Call& call, SocketMessage& message);
-  /// Waits for a change of this socket. Returns `otherwise` if the call must not wait, or once the option `timeout` has run out.
+  /// Makes the call wait for this socket to change. If the call is non-blocking or has timed out, it returns `otherwise` instead of
+  /// waiting. `timeout` selects the socket option that sets the timeout: SO_RCVTIMEO or SO_SNDTIMEO.
   [[nodiscard]] Outcome wait_or(Call& call, int message_flags, int timeout, long otherwise);
 
   [[nodiscard]] virtual int bind(Call& call, std::string_view name) = 0;
-  /// A blocking call tries again after -EINPROGRESS, -EALREADY and -EAGAIN.
+  /// If this returns -EINPROGRESS, -EALREADY or -EAGAIN and the socket is blocking, the caller waits and then calls it again.
   [[nodiscard]] virtual int connect(Call& call, std::string_view name) = 0;
   [[nodiscard]] virtual int listen(int /*backlog*/) { return -EOPNOTSUPP; }
-  /// Null if no connection waits.
+  /// Returns null if no connection is pending.
   [[nodiscard]] virtual std::shared_ptr<Socket> accept() { throw Failure{EOPNOTSUPP}; }
   [[nodiscard]] virtual int shutdown(bool reading, bool writing) = 0;
   [[nodiscard]] virtual std::string own_name() const = 0;
-  /// Empty if it never had a peer.
+  /// Returns the peer's address, or "" if the socket never had a peer.
   [[nodiscard]] virtual std::string peer_name() const = 0;
   [[nodiscard]] virtual bool connected() const = 0;
   [[nodiscard]] virtual bool listens() const { return false; }
-  /// Each transfers what it can after the first `done` bytes of the buffers, and returns how much. `done` is 0 except in a stream.
+  /// These transfer as many bytes as possible and return the count. They skip the first `done` bytes, which have already been transferred.
+  /// `done` is always 0 for datagram sockets.
   [[nodiscard]] virtual long try_send(Call& call, SocketMessage& message, std::size_t done) = 0;
   [[nodiscard]] virtual long try_receive(Call& call, SocketMessage& message, std::size_t done) = 0;
 
-  /// They return false, or nothing, for an option that the simulator does not have.
+  /// These return false or nullopt for an option that the simulator does not support.
   [[nodiscard]] virtual bool set_option(int level, int name, std::string_view value);
   [[nodiscard]] virtual std::optional<std::string> option(int level, int name);
 
@@ -74,7 +76,7 @@ class Socket : public Description {
   [[nodiscard]] virtual int take_error() = 0;
   /// How many connections may wait for accept(2).
   [[nodiscard]] static std::size_t places_for(int backlog);
-  /// Copies a datagram to the program, and returns what the call returns.
+  /// Copies a datagram to the program, and returns the system call's result.
   [[nodiscard]] static long hand_over(Call& call, SocketMessage& message, std::string_view datagram);
 
   Wire& wire_;

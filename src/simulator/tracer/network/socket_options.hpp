@@ -10,18 +10,19 @@
 
 namespace clio::tracer {
 
-/// The options of setsockopt(2) that the simulator obeys, and those that change nothing which a program could see on loopback.
+/// Stores a socket's options. It accepts the options that the simulator implements, and options that would have no visible effect on a
+/// loopback connection.
 class SocketOptions {
  public:
-  /// False if the option is not one of them. Throws Failure for a bad value.
+  /// Returns false if the option is not supported. Throws Failure for a bad value.
   [[nodiscard]] bool set(int level, int name, std::string_view value);
-  /// What was set, or the default.
+  /// Returns the value that was set, or the default.
   [[nodiscard]] std::optional<std::string> get(int level, int name) const;
   /// The value of an option of type int.
   [[nodiscard]] int number(int level, int name) const;
-  /// Gives an option of type int a value, unless it has been set.
+  /// Sets an option of type int, unless it has already been set.
   void set_default(int level, int name, int value);
-  /// SO_RCVTIMEO or SO_SNDTIMEO; kNever if there is none.
+  /// Returns the value of SO_RCVTIMEO or SO_SNDTIMEO, or kNever if no timeout is set.
   [[nodiscard]] Nanos timeout(int name) const;
 
  private:

@@ -11,20 +11,20 @@
 
 namespace clio::tracer {
 
-/// The names of AF_UNIX sockets. Each is valid within one host. An abstract name begins with a zero byte. Any other is a path, where a
-/// file of type S_IFSOCK stands for the socket, so that programs can link, rename and remove it. No real socket is behind that file.
+/// Maps the names of AF_UNIX sockets to the sockets. Names are local to a host. An abstract name begins with a zero byte, and any other
+/// name is a path. For a path, the simulator creates a real S_IFSOCK file that programs can link, rename and remove, but no real socket.
 class UnixNames {
  public:
   UnixNames() = default;
   UnixNames(const UnixNames&) = delete;
   UnixNames& operator=(const UnixNames&) = delete;
-  /// Removes the files, which would make the next run's bind(2) fail.
+  /// Removes the socket files, which would otherwise make bind(2) fail in the next run.
   ~UnixNames();
 
   [[nodiscard]] static bool is_abstract(std::string_view name) { return name.starts_with('\0'); }
-  /// Returns the name; for an empty one, a new abstract one. Throws Failure.
+  /// Binds the socket and returns its name. If `name` is empty, a new abstract name is generated. Throws Failure.
   [[nodiscard]] std::string bind(Call& call, std::string name, const std::shared_ptr<Description>& socket);
-  /// Never null. Throws Failure.
+  /// Returns the socket that is bound to this name, never null. Throws Failure.
   [[nodiscard]] std::shared_ptr<Description> find(const Call& call, const std::string& name) const;
 
  private:

@@ -19,15 +19,15 @@ struct PortSpace {
   Ports tcp, udp;
 };
 
-/// What all sockets of a run share.
+/// The state shared by all sockets of a run.
 struct Wire {
   Agenda& agenda;
-  std::function<Fate(const Packet&)> fate;  ///< of Options, but never empty; so are the next two
+  std::function<Fate(const Packet&)> fate;  ///< this and the next two callbacks come from Options, but here they are never empty
   std::function<void(const Packet&, const Fate&)> arrived;
   std::function<void(const Packet&)> stays;
   KeptPackets kept;
   bool has_named_hosts = false;
-  std::map<HostId, PortSpace> port_spaces;             ///< hosts without names all use that of host 0
+  std::map<HostId, PortSpace> port_spaces;             ///< unless `has_named_hosts` is true, all hosts use the entry of host 0
   std::vector<std::weak_ptr<Connection>> connections;  ///< oldest first
   UnixNames unix_names;
   OldDatagrams old_datagrams{agenda};

@@ -1,6 +1,6 @@
 #pragma once
 
-// Older system calls that arm64 lacks get numbers that no program uses. The build includes this file in each source of the tracer.
+// Assigns unused numbers to the older system calls that arm64 does not have. The build includes this file in every tracer source.
 enum MissingSystemCall {
   SYS_access = 900,
   SYS_alarm,

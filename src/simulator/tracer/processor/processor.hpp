@@ -13,10 +13,11 @@
 #include <utility>
 #include <vector>
 
-// All that depends on the processor. Each has one source in this folder, and the build takes one of them.
+// Declares all code that depends on the processor architecture. Each architecture has one source file in this directory, and the build
+// selects one of them.
 namespace clio::tracer::processor {
 
-extern const std::string_view kName;  ///< as uname(2) has it
+extern const std::string_view kName;  ///< the name that uname(2) reports
 extern const std::uint64_t kPageBytesMax;
 
 // Registers and system calls.
@@ -32,74 +33,79 @@ struct Registers {
   [[nodiscard]] Register& program_counter();
   [[nodiscard]] Register& stack_pointer();
   [[nodiscard]] Register& argument(std::size_t index);
-  /// It may be the same register as the first argument, or as the number.
+  /// The register that receives a system call's result. It may be the same register as argument(0) or number().
   [[nodiscard]] Register& result();
-  /// From which the instruction for a system call takes its number.
+  /// The register from which the system call instruction takes the call number.
   [[nodiscard]] Register& number();
-  /// Where a function that was just called returns to. Nothing if that is on the stack.
+  /// Returns the link register, which contains the return address of a function that was just called. Returns nullopt on architectures that
+  /// keep the return address on the stack.
   [[nodiscard]] std::optional<std::uint64_t> link() const;
 
-  /// These are false unless the thread is stopped.
+  /// These read and write a real thread's registers. They return false if the thread is not stopped.
   bool load(pid_t thread, bool is_before_call);
   bool store(pid_t thread) const;
 };
-/// Of a thread at the end of a system call.
+/// Returns the result of the system call that the thread has just completed.
 [[nodiscard]] long result_of(pid_t thread);
 
 extern const std::uint64_t kSystemCallBytes;
-extern const std::size_t kChildIdArgument;  ///< of clone(2)
-/// The sets of PTRACE_GETREGSET that a snapshot needs beside the general registers.
+extern const std::size_t kChildIdArgument;  ///< the index of the child_tid argument of clone(2)
+/// The PTRACE_GETREGSET register sets that a snapshot needs in addition to the general registers.
 extern const std::initializer_list<long> kOtherRegisterSets;
 
-// Clocks and randomness. Each source also has the assembly that clock_page.cpp copies into programs.
+// Clocks and randomness. Each processor's source file also contains the assembly code that clock_page.cpp copies into programs.
 
-/// The functions of the vDSO, and their replacements in that assembly.
+/// Maps each vDSO function to its replacement in the simulator's assembly code.
 extern const std::initializer_list<std::pair<const char*, const char*>> kVdsoFunctions;
-/// Code that jumps to an address of 32 bits.
+/// Returns machine code that jumps to a 32-bit address.
 [[nodiscard]] std::string jump_to(std::uint64_t address);
-/// Whether PR_SET_TSC outlasts execve(2), and makes switches between processes slow unless both have it.
+/// True if CounterTrap is useful on this processor: PR_SET_TSC survives execve(2), and context switches are slower between processes with
+/// different settings.
 extern const bool kCounterTrapLasts;
 using Code = std::array<std::uint8_t, 16>;
-/// If the instruction reads the counter, this gives it nanoseconds, moves past it, and returns true.
+/// Emulates an instruction that reads the time stamp counter: sets its result to `nanoseconds` and advances the program counter. Returns
+/// false for any other instruction.
 bool read_counter(const Code& code, Registers& registers, std::uint64_t nanoseconds);
-/// Replaces the function by which libstdc++ asks the processor for random numbers. Empty if it asks the kernel.
+/// Machine code that replaces the libstdc++ function for reading the hardware random number generator. Empty on processors where libstdc++
+/// gets random numbers from the kernel.
 extern const std::string_view kGetrandomCode;
-/// Right after execve(2), these two turn off and hide features that make runs differ.
+/// Call these two right after execve(2). They disable and hide processor features that make runs nondeterministic.
 void turn_off_features(pid_t thread);
 [[nodiscard]] std::uint64_t shown_in_auxiliary_vector(std::uint64_t type, std::uint64_t value);
 
-// The spin probe.
+// For detecting spin loops (spin_probe.hpp).
 
-/// Whether a single step over the instruction is the same as running it.
+/// True if single-stepping the instruction has the same effect as running it normally.
 [[nodiscard]] bool can_step(const Code& code);
-/// The registers that a program can see, also those for vectors.
+/// Returns the contents of the registers that a program can see, including the vector registers.
 [[nodiscard]] std::string visible_registers(pid_t thread, const Registers& registers);
-/// All memory that the instruction can write lies just after these.
+/// Returns the start addresses of the memory ranges that the instruction may write to. The list may include ranges that it does not write.
 [[nodiscard]] std::vector<std::uint64_t> written_addresses(const Code& code, const Registers& registers);
 
 // Traps.
 
-/// An instruction that matters for the sites of traps.
+/// A decoded instruction, with only the details needed to find places for traps (see Sites).
 struct Instruction {
   enum class Kind : std::uint8_t {
     other,
-    call,              ///< `target` is the function, or the slot that has its address
-    stub,              ///< a jump to the address in the slot `target`, as in the procedure linkage table
-    compare_exchange,  ///< which takes most inlined locks
+    call,              ///< `target` is the function, or the memory location that contains its address
+    stub,              ///< a jump to the address stored at `target`, as in the procedure linkage table
+    compare_exchange,  ///< most inlined locks are acquired this way
     fetch_add,
-    exchange  ///< or an atomic store. On x86-64 that is a single byte, so most of these are parts of other instructions
+    exchange  ///< an atomic exchange or store; on x86-64 its opcode is one byte, so other bytes are often mistaken for it
   };
   Kind kind = Kind::other;
-  std::uint64_t target = 0, length = 0;  ///< a tail call has no length, because it does not return here
-  bool is_certain = false;               ///< of an atomic one: it surely begins `length` bytes further on
+  std::uint64_t target = 0, length = 0;  ///< `length` is 0 for a tail call, which does not return here
+  /// True if the bytes are certainly an atomic instruction sequence; the atomic instruction then begins `length` bytes into the sequence.
+  bool is_certain = false;
 };
 /// Instructions begin at multiples of this.
 extern const std::uint64_t kAlignment;
-/// `code` lies at `address`, and need not begin with an instruction.
+/// Decodes the start of `code` as one instruction. `address` is the address of `code[0]`, and may lie inside a real instruction.
 [[nodiscard]] Instruction decode(std::string_view code, std::uint64_t address);
 
 extern const std::string_view kBreakpoint;
-/// The address of the breakpoint that has sent this signal, if one has.
+/// Returns the address of the breakpoint that caused this signal, or nullopt if no breakpoint did.
 [[nodiscard]] std::optional<std::uint64_t> breakpoint_of(const siginfo_t& signal, std::uint64_t program_counter);
 
 }  // namespace clio::tracer::processor

@@ -9,7 +9,7 @@
 
 namespace clio::tracer {
 
-/// The data folder as it was at one moment. Files are put back in place and keep their inodes, so descriptors and mappings stay valid.
+/// A saved state of the data directory. Files are restored in place and keep their inodes, so descriptors and mappings stay valid.
 class SavedFiles {
  public:
   /// Reads the files. Throws Error.
@@ -18,16 +18,16 @@ class SavedFiles {
   SavedFiles(const SavedFiles&) = delete;
   SavedFiles& operator=(const SavedFiles&) = delete;
 
-  /// Also saves a file without a name, to which this path in /proc leads. Throws Error.
+  /// Also saves an open file that has no name in any directory. `path` is the file's link in /proc. Throws Error.
   void add_unnamed(const std::string& path);
   [[nodiscard]] bool has_unnamed(FileKey key) const { return unnamed_.contains(key); }
   [[nodiscard]] bool has_inode(ino_t number) const;
-  /// Gives each file a second link, so that it outlives its name. Call it once, before the first restore(). Throws Error.
+  /// Gives each file a second hard link, so that it survives removal. Call this once, before the first restore(). Throws Error.
   void keep_inodes();
 
-  /// A folder that was removed or renamed, which cannot be put back; empty if there is none.
+  /// Returns a directory that was removed or renamed and so cannot be restored, or "" if there is none.
   [[nodiscard]] std::string lost_folder() const;
-  /// Makes restore() throw, also in the process that has made this object.
+  /// Marks the saved state as unusable, so that restore() throws in every process, including the one that created this object.
   void spoil() const;
   /// Throws Error.
   void restore() const;
@@ -35,7 +35,7 @@ class SavedFiles {
  private:
   struct Content {
     off_t size = 0;
-    std::map<off_t, std::string> pieces;  ///< as RealFile::pieces() has them
+    std::map<off_t, std::string> pieces;  ///< as returned by RealFile::pieces()
   };
   struct Unnamed {
     std::unique_ptr<RealFile> file;
@@ -50,7 +50,7 @@ class SavedFiles {
   std::map<std::string, FileStatus> names_;
   std::map<FileKey, Content> contents_;
   std::map<FileKey, Unnamed> unnamed_;
-  std::vector<int> folders_;  ///< open, so that no new folder gets the inode of one of them
+  std::vector<int> folders_;  ///< kept open, so that no new directory reuses one of their inodes
   std::size_t bytes_ = 0;
 };
 

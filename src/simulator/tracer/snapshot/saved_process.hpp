@@ -8,21 +8,23 @@
 
 namespace clio::tracer {
 
-/// A process that is copied for each branch. The original never runs again.
+/// A process in a snapshot. Each branch (a continuation of the run from the snapshot) gets its own copy of the process. The original never
+/// runs again.
 class SavedProcess {
  public:
-  /// Only looks at the process. Throws Error if it cannot be copied.
+  /// Inspects the process without changing it. Throws Error if the process cannot be copied.
   SavedProcess(Process& process, std::vector<OpenFile> open_files, const SavedFiles& files);
 
-  /// Takes the state of its threads. From here on the process cannot go on.
+  /// Saves the state of the process's threads. After this the process cannot continue.
   void freeze();
-  /// Makes a copy, which stands still and is not traced. Throws Error.
+  /// Creates a copy, which is stopped and not traced. Throws Error.
   void fork(Watchdog& watchdog);
-  /// In the branch: traces the copy, gives it its threads, and puts it in the original's place. Throws Error.
+  /// Call this in the branch. Attaches to the copy, recreates its threads, and substitutes it for the original. Throws Error.
   void adopt();
-  /// In the original's tracer, once the branch has ended.
+  /// Reaps the copy. Call this in the process that took the snapshot, after the branch has exited.
   void reap_copy();
-  /// Whether a copy has taken a lock through a description that it shares with the original. A crash has not released that lock then.
+  /// True if a copy has locked a file through an open file description that it shares with the original. Such a lock would wrongly survive
+  /// a crash of the copy.
   [[nodiscard]] bool holds_a_lock() const;
 
  private:
@@ -32,7 +34,7 @@ class SavedProcess {
     std::string name = {};
     stack_t signal_stack = {};
   };
-  /// Memory that fork(2) would leave out or wipe.
+  /// A memory range marked with MADV_DONTFORK or MADV_WIPEONFORK, which fork(2) would not copy.
   struct Marked {
     Address begin, bytes;
     std::uint64_t advice, opposite;

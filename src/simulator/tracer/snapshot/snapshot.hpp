@@ -8,15 +8,15 @@
 
 namespace clio::tracer {
 
-/// A run that stands still, and is copied for each branch.
+/// The saved state of a stopped run. A branch is a copy of this state in which the run continues.
 class Snapshot {
  public:
-  /// Only looks. Throws Error with the reason if the run cannot be copied.
+  /// Inspects the run without changing it. Throws Error with the reason if the run cannot be copied.
   explicit Snapshot(Kernel& kernel);
 
-  /// From here on the run can go on only in branches. Throws Error.
+  /// After this, the run can continue only in branches. Throws Error.
   void freeze();
-  /// As Snapshots::branch().
+  /// See Snapshots::branch().
   [[nodiscard]] std::optional<int> branch();
   [[nodiscard]] const SavedFiles& files() const { return files_; }
 
@@ -26,7 +26,7 @@ class Snapshot {
   Kernel& kernel_;
   SavedFiles files_;
   std::vector<SavedProcess> processes_;
-  std::vector<std::pair<int, off_t>> positions_;  ///< of the tracer's own descriptors
+  std::vector<std::pair<int, off_t>> positions_;  ///< the file positions of the tracer's own descriptors
   bool files_are_used_ = false;
 };
 

@@ -14,12 +14,12 @@ struct Elf;
 
 namespace clio::tracer {
 
-/// Thrown where a table of a program contradicts itself.
+/// Thrown if a table in a program file is inconsistent.
 struct DamagedFile {
   std::string why;
 };
 
-/// The bytes from `offset` on. Throws DamagedFile if there are fewer than `least`.
+/// Returns the bytes from `offset` on. Throws DamagedFile if there are fewer than `least`.
 [[nodiscard]] inline std::string_view rest_of(std::string_view bytes, std::uint64_t offset, std::size_t least = 0) {
   if (offset > bytes.size() || bytes.size() - offset < least) throw DamagedFile{"a table points past its end"};
   return bytes.substr(offset);
@@ -35,7 +35,7 @@ template <class Record>
   return bytes.substr(0, bytes.find('\0'));
 }
 
-/// A program or a shared library. Its members throw DamagedFile, and what they return lives as long as it does.
+/// A program or a shared library. Its member functions throw DamagedFile. Their results are valid for the lifetime of this object.
 class ProgramFile {
  public:
   struct Section {
@@ -46,12 +46,12 @@ class ProgramFile {
     [[nodiscard]] std::string_view from(std::uint64_t begin) const { return rest_of(bytes, begin - address); }
   };
 
-  /// A file that is no ELF has no sections. Throws Error if libdw is missing.
+  /// A file that is not an ELF file has no sections. Throws Error if libdw is missing.
   explicit ProgramFile(const std::string& path);
 
-  /// Empty if it is missing.
+  /// Returns an empty Section if the file has no section with this name.
   [[nodiscard]] Section section(std::string_view name) const { return sections_.contains(name) ? sections_.at(name) : Section(); }
-  /// The addresses at which lines of the source begin, by the debug information.
+  /// Returns the addresses at which source lines begin, according to the debug information.
   [[nodiscard]] std::vector<std::uint64_t> lines() const;
 
  private:

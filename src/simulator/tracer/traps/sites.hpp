@@ -17,14 +17,14 @@ struct FoundSites : Sites {
     int number = 0;
   };
 
-  std::uint64_t to_offset = 0;        ///< added to an address, it gives the position in the file
+  std::uint64_t to_offset = 0;        ///< add this to an address to get its offset in the file
   std::vector<GoLine> go_lines = {};  ///< by address
   std::set<std::string, std::less<>> go_files = {};
 };
 
-/// Throws Error if the file is damaged.
+/// Finds the instructions in a program or library at which a trap can pause a thread. Throws Error if the file is damaged.
 [[nodiscard]] FoundSites find_sites(const std::string& path);
-/// For programs of Go 1.18 and later.
+/// Adds the sites of a program built with Go 1.18 or later.
 void add_go_sites(const ProgramFile& program, FoundSites& sites);
 
 }  // namespace clio::tracer

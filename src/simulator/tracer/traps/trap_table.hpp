@@ -11,7 +11,7 @@
 
 namespace clio::tracer {
 
-/// Keeps the traps, and the breakpoints that stand for them in the code of processes.
+/// Manages the traps, and the breakpoints that implement them in the code of processes.
 class TrapTable final : public Traps {
  public:
   explicit TrapTable(Kernel& kernel) : kernel_(kernel) {}
@@ -20,12 +20,12 @@ class TrapTable final : public Traps {
   [[nodiscard]] Id set(Trap trap) override;
   void remove(Id trap) override;
 
-  /// Plants the breakpoints that its process lacks. Throws Error.
+  /// Inserts the breakpoints that the thread's process does not have yet. Throws Error.
   void before_run(Thread& thread);
-  /// The thread has stopped at one of Process::breakpoints. It is either held, or can go on as if there had been none. Returns the wait
-  /// status if it has stopped again for another reason.
+  /// Handles a thread that has stopped at one of Process::breakpoints. Afterwards the thread is either paused, or can continue as if there
+  /// had been no breakpoint. Returns the wait status if the thread has meanwhile stopped for another reason.
   [[nodiscard]] std::optional<int> arrive(Thread& thread, Address address);
-  /// Precondition: it is held.
+  /// Call this when a thread dies. Precondition: a trap has paused the thread.
   void dies(const Thread& thread);
 
  private:

@@ -6,10 +6,11 @@
 
 namespace clio::maelstrom::judging {
 
-/// How an operation ended that did not succeed: "a timeout", "error 14 (abort): "busy"".
+/// Describes how an unsuccessful operation ended: "a timeout", "error 14 (abort): "busy"".
 [[nodiscard]] std::string error_text(const Evidence& evidence, const Recorded& operation);
 
-/// " 7 of them ended with a timeout.": the commonest end of the operations with this :f. Precondition: none succeeded, and some ended.
+/// Describes the most common error among the operations whose :f is `function`, as in " 7 of them ended with a timeout." Precondition: at
+/// least one of these operations completed, and none succeeded.
 [[nodiscard]] std::string commonest_error_text(const Evidence& evidence, const std::string& function);
 
 }  // namespace clio::maelstrom::judging

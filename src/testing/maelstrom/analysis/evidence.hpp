@@ -11,58 +11,58 @@
 #include "src/analysis/jepsen/checkers.hpp"
 #include "src/testing/maelstrom/analysis.hpp"
 
-/// The parts of analyze().
+/// The internals of analyze(), which checks a Maelstrom run.
 namespace clio::maelstrom::judging {
 
 using jepsen::Outcome, jepsen::Recorded;
 using Operations = std::vector<const Recorded*>;
 
-/// The history of a run, with its invocations and completions paired. It borrows all that it is given.
+/// The history of a run, with its invocations and completions paired. The constructor's arguments must outlive it.
 class Evidence {
  public:
-  /// `text` is the history, followed by kPaddingBytes. The spans of `log` lie in it.
+  /// `text` is the history, and must be followed in memory by kPaddingBytes of padding. The spans in `log` point into `text`.
   Evidence(const Test& test, const Run& run, Depth depth, const std::string& path, std::string_view text, const jepsen::Log& log);
 
   [[nodiscard]] const Test& test() const { return test_; }
   [[nodiscard]] const Run& run() const { return run_; }
   [[nodiscard]] bool in_full() const { return depth_ == Depth::everything; }
-  /// In the order of their invocations.
+  /// Returns the operations in invocation order.
   [[nodiscard]] const std::vector<Recorded>& operations() const { return events_.log.operations; }
   [[nodiscard]] const jepsen::CheckerInput& events() const { return events_; }
   [[nodiscard]] Value value(const jepsen::Span& span) const { return events_.value(span); }
-  /// The operation's :f, without the colon.
+  /// Returns the operation's :f, without the colon.
   [[nodiscard]] std::string function(const Recorded& operation) const;
-  /// The place in Test::nodes of the node that a process talks to.
+  /// Returns the index in Test::nodes of the node that a process sends its requests to.
   [[nodiscard]] std::size_t node_of(std::int64_t process) const;
   [[nodiscard]] const std::string& node_name(const Recorded& operation) const { return test_.nodes[node_of(operation.process)]; }
-  /// Whether the nemesis may have done this to a node.
+  /// True if a fault of this kind may have been injected during the run.
   [[nodiscard]] bool suffered(Fault::Kind nemesis) const;
 
-  /// A value for a sentence, shortened.
+  /// Returns a value's text, shortened for use in a sentence.
   [[nodiscard]] std::string shown(const jepsen::Span& span) const;
-  /// A value for the results. A long one becomes a string with its beginning.
+  /// Returns a value as EDN for the results map. A long value is truncated and returned as a string.
   [[nodiscard]] std::string edn(const jepsen::Span& span) const;
-  /// The invocation or the completion, as Jepsen prints an event. `function` replaces its :f.
+  /// Formats the operation's invocation or completion in Jepsen's notation. If `function` is not empty, it is printed as the :f.
   [[nodiscard]] std::string event_edn(const Recorded& operation, jepsen::Type type, std::string_view function = {}) const;
 
-  /// A finding of the part "workload".
+  /// Creates a finding whose `part` is "workload".
   [[nodiscard]] Finding finding(std::string kind, std::string text, const Operations& operations, std::string stricter = {}) const;
   [[nodiscard]] static Finding doubt(std::string kind, std::string text, std::string stricter = {});
   [[nodiscard]] static Finding refusal(const InputError& error);
 
-  /// The history as `clio check` reads it. Not for kafka.
+  /// Parses the history as `clio check` does. The kafka workload is not supported.
   [[nodiscard]] HistoryOrErrors read(const ReadOptions& options = {}) const;
-  /// Explains violations only at Depth::everything.
+  /// Checks the history against the models. Violations are explained only at Depth::everything.
   [[nodiscard]] Judgement judged(HistoryOrErrors history, std::vector<const Model*> models) const {
     return judged(std::move(history), std::move(models), depth_);
   }
   [[nodiscard]] Judgement judged(HistoryOrErrors history, std::vector<const Model*> models, Depth depth) const;
-  /// What is wrong with a verdict of `judgement`, which has the model's name as its kind; nothing if it is satisfied.
+  /// Converts the verdict on `model` into a finding, or returns `nullopt` if the model is satisfied. A violation gets `name` as its `kind`.
   [[nodiscard]] std::optional<Finding> finding_of(const Judgement& judgement, const Model& model, std::string_view name) const;
   [[nodiscard]] std::optional<Finding> finding_of(const Judgement& judgement, const Model& model) const {
     return finding_of(judgement, model, model.id);
   }
-  /// The operations of the file that these are parts of.
+  /// Maps operations of `history`, such as the steps of a transaction, to the operations in history.edn that they came from.
   [[nodiscard]] Operations recorded(const History& history, std::span<const OpId> operations) const;
 
  private:
@@ -73,16 +73,16 @@ class Evidence {
   jepsen::CheckerInput events_;
 };
 
-/// What a workload's checker has found.
+/// The results of a workload's checker.
 struct WorkloadResults {
   std::vector<Finding> findings;
   std::optional<Judgement> judgement;
-  std::string before_valid, after_valid;  ///< the other members of :workload, as EDN
+  std::string before_valid, after_valid;  ///< the entries of the :workload map before and after :valid?, as EDN
 
-  /// Keeps the judgement. Its finding counts unless an earlier one makes the run invalid, and so says more.
+  /// Stores the judgement and adds `finding`. The finding is dropped if an earlier, more specific finding already makes the run invalid.
   void take(Judgement made, std::optional<Finding> finding);
   [[nodiscard]] bool invalid() const;
-  /// For a run that Maelstrom's checker does not pass, or may not.
+  /// Clears Finding::stricter in all findings. Call this unless Maelstrom's own checker would certainly accept the run.
   void claim_nothing_of_maelstrom();
 };
 
@@ -93,9 +93,9 @@ struct WorkloadResults {
 [[nodiscard]] WorkloadResults judge_lin_kv(const Evidence& evidence);
 [[nodiscard]] WorkloadResults judge_transactions(const Evidence& evidence);
 
-/// The verdict on `model`; null if there is none.
+/// Returns the verdict on `model`, or null if there is none.
 [[nodiscard]] const Verdict* verdict_of(const Judgement& judgement, const Model& model);
-/// True if the history was judged and every model holds.
+/// True if the history was checked and every model is satisfied.
 [[nodiscard]] bool all_hold(const Judgement& judgement);
 
 }  // namespace clio::maelstrom::judging

@@ -18,42 +18,43 @@ namespace clio::maelstrom::clients {
 
 inline constexpr Micros kReplyTimeout = 5 * kSecond;
 
-/// The code of the error that the history calls `name`, such as "abort".
+/// Returns the numeric code of a Maelstrom error, given its name in the history, such as "abort".
 [[nodiscard]] std::optional<std::int64_t> code_of_error(std::string_view name);
 
-/// What came of a request. It borrows the message, so it lasts only for the callback.
+/// The result of a request. Its string views point into the reply message, so they are valid only during the callback.
 struct Reply {
   enum class Kind : std::uint8_t { ok, timeout, error, malformed };
   Kind kind = Kind::timeout;
   std::string_view body = {};
-  std::size_t line = 0;         ///< of the sender's output
-  std::string_view value = {};  ///< ok: the JSON of the reply's own field
-  bool definite = false;        ///< error: the request did not take effect
-  std::string why = {};         ///< error: EDN, as [:abort "text"]; malformed: what was found and what was expected
-  std::string_view error = {};  ///< error: its name, as "abort"
+  std::size_t line = 0;         ///< the line number in the sender's output
+  std::string_view value = {};  ///< if ok, the JSON value of the reply's payload field
+  bool definite = false;        ///< for an error, true if the request definitely did not take effect
+  std::string why = {};         ///< for an error, EDN such as [:abort "text"]; for a malformed reply, a description
+  std::string_view error = {};  ///< for an error, its name, such as "abort"
 };
 
-/// Counts what each node was asked and what it answered, to name the requests that it never answers properly.
+/// Counts the requests and replies of each node, in order to report the request types that a node never replies to correctly.
 class Attendance {
  public:
   struct Count {
     std::size_t asked = 0;
     bool answered = false;
-    bool answered_later = false;  ///< a request that was not its client's first
+    bool answered_later = false;  ///< true if the node has replied to a request whose msg_id is greater than 1
     Micros first_asked = 0;
-    /// A second reply to an old request, in place of the reply to this type. It is a mistake unless `answered_later`.
+    /// Set if the node replied to a request of this type, but the reply's `in_reply_to` referred to an older request that already had a
+    /// reply. This is reported as a mistake only if `answered_later` is false.
     std::optional<Mistake> repeated_id;
   };
 
-  /// How a node has dealt with the requests of operations.
+  /// The most recent requests that were sent to a node. Set-up requests, such as `topology`, are not counted.
   struct Latest {
-    std::optional<Request> answered;  ///< the last one that got a reply
-    std::optional<Request> ignored;   ///< the last one, if it timed out
+    std::optional<Request> answered;  ///< the last request that got a reply
+    std::optional<Request> ignored;   ///< the last request, if it timed out
   };
 
   [[nodiscard]] Latest& latest(std::size_t node) { return latest_[node]; }
   [[nodiscard]] Count& of(std::size_t node, std::string_view type) { return counts_[node][type]; }
-  /// Call it when the run is over.
+  /// Adds a Mistake for each node that never replied correctly to some request type. Call it when the run is over.
   void report(const Test& test, Mistakes& mistakes) const;
 
  private:
@@ -61,7 +62,7 @@ class Attendance {
   std::map<std::size_t, Latest> latest_;
 };
 
-/// What the clients of a run share.
+/// The objects that all clients of a run share.
 struct Surroundings {
   Runtime& runtime;
   Network& network;
@@ -70,19 +71,19 @@ struct Surroundings {
   Attendance& attendance;
 };
 
-/// One client of one node, with one request at a time. It must stay in place for as long as the runtime runs.
+/// A client of one node, with at most one pending request. The object must not be moved or destroyed while the runtime is running.
 class Client {
  public:
   using Then = std::function<void(const Reply&)>;
 
-  /// Without a `timeout` it waits for ever.
+  /// Without a `timeout`, the client waits for ever.
   Client(const Surroundings& surroundings, std::size_t node, std::optional<Micros> timeout);
   Client(const Client&) = delete;
   Client& operator=(const Client&) = delete;
 
-  /// The journal gets later requests and their replies under this operation. Those before the first call are not traced.
+  /// Attributes later requests and their replies to `operation` in the trace. Requests sent before the first begin() are not traced.
   void begin(const Journal::Operation& operation) { operation_ = operation; }
-  /// `then` is called later, never from inside this call. It may ask again.
+  /// Sends a request. The callback `then` is always called asynchronously, and may send the next request.
   void ask(Request request, Then then);
 
  private:
@@ -106,11 +107,11 @@ class Client {
   std::optional<Micros> timeout_;
   Address address_;
   std::optional<Journal::Operation> operation_;
-  std::vector<Asked> asked_;  // by msg_id - 1
-  Request request_;           // the last one
-  Then then_;                 // empty unless the client waits
+  std::vector<Asked> asked_;  // indexed by msg_id - 1
+  Request request_;           // the most recent request
+  Then then_;                 // empty unless a request is pending
   Micros deadline_ = 0;
-  bool watching_ = false;  // one timer serves many requests
+  bool watching_ = false;  // true while a timer is set; one timer serves many requests
 };
 
 }  // namespace clio::maelstrom::clients

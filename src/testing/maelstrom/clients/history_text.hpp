@@ -9,18 +9,18 @@
 
 namespace clio::maelstrom::clients {
 
-/// A JSON value as EDN that Clio reads. Numbers keep their digits. Maps are sorted, and of a name that stands twice the last counts.
-/// Precondition: `json` is one well-formed value.
+/// Converts a JSON value to EDN that Clio can read. Numbers are copied unchanged. Maps are sorted by key, and if a key is repeated, its
+/// last value is used. Precondition: `json` is one well-formed value.
 [[nodiscard]] std::string edn_of(std::string_view json);
-/// The same for a list of micro-operations, whose functions become keywords: [[:r 1 nil]]. Null is the empty list.
+/// Converts a JSON list of micro-operations to EDN, with the function names as keywords: [[:r 1 nil]]. Null becomes the empty list.
 [[nodiscard]] std::string edn_of_steps(std::string_view json);
 
-/// history.edn, with one event a line.
+/// Builds the text of history.edn, with one event per line.
 class HistoryText {
  public:
   struct Event {
     Micros at = 0;
-    std::string_view type, f;         ///< names of keywords
+    std::string_view type, f;         ///< keywords, without the colon
     std::string_view process, value;  ///< EDN
     std::string_view more = {};       ///< further fields: ", :error :net-timeout"
   };

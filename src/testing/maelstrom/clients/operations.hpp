@@ -13,71 +13,74 @@
 
 namespace clio::maelstrom::clients {
 
-/// How the history and the trace show an invocation.
+/// The textual forms of an invocation, for the history and the trace.
 struct Shown {
   std::string value;    ///< EDN
-  std::string more;     ///< further fields of both its events: ", :final? true"
-  std::string command;  ///< "read 0"
+  std::string more;     ///< extra fields for both the invocation and the completion: ", :final? true"
+  std::string command;  ///< the text for the trace, such as "read 0"
 };
 
 struct Completion {
   enum class Type : std::uint8_t { ok, fail, info };
   Type type = Type::ok;
-  std::optional<std::string> value = {};  ///< EDN; nothing: that of the invocation
+  std::optional<std::string> value = {};  ///< EDN; if `nullopt`, the invocation's value is used
   std::string more = {};                  ///< further fields: ", :error :net-timeout"
-  std::string error = {};                 ///< a name for the reason, if a request did not succeed: "net-timeout", "abort"
+  std::string error = {};                 ///< the name of the error if the request did not succeed, such as "net-timeout" or "abort"
 };
 
-/// Whether an operation can change anything. One that cannot has simply failed if its outcome is unknown.
+/// Whether an operation can have side effects. For an operation without side effects, an unknown outcome is recorded as :fail.
 enum class Effect : std::uint8_t { none, possible };
-/// Precondition: the reply is not ok.
+/// Returns the completion for an unsuccessful request. Precondition: the reply is not ok.
 [[nodiscard]] Completion failure(const Reply& reply, Effect effect);
 
-/// How a workload uses its workers.
+/// Describes how a workload uses its workers. A worker is a logical thread that performs one operation at a time.
 struct Habits {
-  /// Workers form teams of this size. An operation goes to a random team, whose members take turns. 0: all are one team.
+  /// The workers are divided into teams of this size; 0 means a single team. Each operation is assigned to a random team, and the workers
+  /// of a team take turns.
   std::size_t team_size = 0;
-  bool keeps_client = false;  ///< after an :info; otherwise the worker opens a new one
+  bool keeps_client = false;  ///< if false, a worker opens a new client after each :info completion
   bool final_phase = false;
   Micros timeout = kReplyTimeout;
 };
 
 /// The operations of one workload: its generator and its client.
 ///
-/// A scenario replaces draw(). So nothing else may depend on what draw() has done.
+/// When a scenario is replayed, draw() is not called. The other functions must therefore not depend on state that draw() changes.
 class Operations {
  public:
   using Done = std::function<void(Completion)>;
   struct FinalStep {
-    Micros at = 0;  ///< from the beginning of the final phase
+    Micros at = 0;  ///< relative to the beginning of the final phase
     Invocation invocation;
   };
 
-  /// It borrows the test.
+  /// Creates the implementation for `test.workload`. `test` must outlive the returned object.
   [[nodiscard]] static std::unique_ptr<Operations> of(const Test& test);
   virtual ~Operations() = default;
 
   [[nodiscard]] virtual Habits habits() const = 0;
-  /// The next operation of the main phase, which began `elapsed` ago.
+  /// Generates the next operation of the main phase. `elapsed` is the time since that phase began.
   [[nodiscard]] virtual Invocation draw(std::size_t worker, Micros elapsed, run::Random& random) = 0;
-  /// The next operation of a free worker in the final phase, in which it has completed `completed`. By default it reads once.
+  /// Returns a worker's next operation in the final phase, or `nullopt` if the worker is finished. `completed` is the number of final
+  /// operations that the worker has already performed. By default, each worker performs one read.
   [[nodiscard]] virtual std::optional<FinalStep> final_step(std::size_t worker, std::size_t completed, Micros elapsed);
-  /// What was expected, if an operation of a scenario is not one of this workload. It remembers the values that must be unique.
+  /// Validates an operation from a scenario file. If it is not valid for this workload, returns a description of the valid operations. This
+  /// function remembers the values that it has seen, so that it can reject duplicates.
   [[nodiscard]] virtual std::optional<std::string> objection(const Invocation& planned) = 0;
 
   [[nodiscard]] virtual Shown shown(const Invocation& invocation) const;
-  /// Calls `done` once, perhaps at once. The invocation lasts until then.
+  /// Performs the operation and calls `done` once, possibly before returning. `invocation` stays valid until then.
   virtual void perform(const Invocation& invocation, Client& client, Done done) = 0;
 };
 
-/// Operations that are one request each. Those named "read" have no effect.
+/// The base class for workloads in which each operation sends a single request. Operations named "read" have no side effects.
 class SingleRequests : public Operations {
  public:
   void perform(const Invocation& invocation, Client& client, Done done) override;
 
  protected:
   [[nodiscard]] virtual Request request(const Invocation& invocation) const = 0;
-  /// The :value of an ok completion, if the reply has a field of its own. By default it is that field.
+  /// Returns the :value to record for a successful reply that has a payload field. The default is the value of that field.
   [[nodiscard]] virtual std::string answer(const Invocation& invocation, const Reply& reply) const;
 };
 
@@ -89,15 +92,16 @@ class SingleRequests : public Operations {
 [[nodiscard]] std::unique_ptr<Operations> transaction_operations(const Test& test);
 [[nodiscard]] std::unique_ptr<Operations> kafka_operations(const Test& test);
 
-/// The items of a value that is a list of exactly `count`; else null.
+/// Returns the items of `value` if it is a list of exactly `count` items, and otherwise null.
 [[nodiscard]] const Value::Array* tuple_of(const Value& value, std::size_t count);
 
-/// Elle's choice of reads and writes. Each key of the pool is twice as likely as the one before, and a key's values are 1, 2, ...
+/// Generates reads and writes as Elle does. Keys come from a pool in which each key is chosen half as often as the key before it. The
+/// writes to a key use the values 1, 2, ...
 class KeyPool {
  public:
   struct Step {
     std::int64_t key = 0;
-    std::optional<std::int64_t> written;  ///< nothing: a read
+    std::optional<std::int64_t> written;  ///< `nullopt` for a read
   };
 
   explicit KeyPool(const Test& test);

@@ -9,7 +9,8 @@
 
 namespace clio::maelstrom::clients {
 
-/// What the field of a reply may hold. As in Maelstrom, null passes for a list, but not for an object.
+/// The JSON type that a reply's payload field must have. As in Maelstrom, null is accepted where a list is expected, but not where an
+/// object is expected.
 enum class Shape : std::uint8_t {
   any,
   integer,
@@ -20,20 +21,21 @@ enum class Shape : std::uint8_t {
   messages         ///< {"k": [[1, "message"]]}
 };
 
-/// A request and the schema of its reply. No reply of any workload has more than one field of its own.
+/// A request and the schema of its reply. A reply has at most one payload field, which carries the result, such as "value" in read_ok.
 struct Request {
-  std::string_view type;              ///< a literal
-  std::string members = {};           ///< as JSON: "key":1,"value":2
-  std::string_view reply_field = {};  ///< a literal; empty: none
+  std::string_view type;              ///< must be a string literal
+  std::string members = {};           ///< the other fields, as JSON: "key":1,"value":2
+  std::string_view reply_field = {};  ///< the name of the payload field, as a string literal; empty if there is none
   Shape reply_shape = Shape::any;
 };
 
 struct Mismatch {
-  std::string kind;  ///< of the mistake
-  std::string text;  ///< follows the node's name: "answered read without the field ..."
+  std::string kind;  ///< as in Mistake::kind
+  std::string text;  ///< a sentence without its subject (the node's name): "replied to read without the field ..."
 };
 
-/// How a reply that is no error breaks the closed schema of its request.
+/// Checks a reply against the request's schema, and returns the mismatch if there is one. Extra fields are not allowed. Do not call it for
+/// error replies.
 [[nodiscard]] std::optional<Mismatch> mismatch_of(const Request& request, const Fields& reply);
 
 }  // namespace clio::maelstrom::clients

@@ -8,7 +8,7 @@
 
 namespace clio::maelstrom::clients {
 
-/// The neighbours of one of `count` nodes, in Maelstrom's order.
+/// Returns the neighbours of `node` among `count` nodes, in Maelstrom's order.
 [[nodiscard]] std::vector<std::size_t> neighbours(Topology topology, std::size_t node, std::size_t count);
 
 [[nodiscard]] Request topology_request(const Test& test);

@@ -9,31 +9,33 @@
 #include "src/testing/maelstrom/command_line/words.hpp"
 #include "src/testing/maelstrom/test.hpp"
 
-// What the options of `clio maelstrom test` mean. A bad value throws UsageError.
+// Interprets the options of `clio maelstrom test`. The functions throw UsageError for an invalid value.
 namespace clio::maelstrom::cli {
 
 inline constexpr const char* kUsualStore = "store";
 
 struct Request {
-  Test test;  ///< with the first seed
+  Test test;  ///< its seed is the first seed to run
   std::size_t test_count = 1, jobs = 1;
-  std::string why_real;       ///< why the run is not simulated
-  std::string scenario_file;  ///< the text of --scenario
+  std::string why_real;       ///< why the test runs in real time; empty if it is simulated
+  std::string scenario_file;  ///< the contents of the --scenario file
   std::filesystem::path store = kUsualStore;
   std::chrono::milliseconds shrink_limit{0};
   bool log_stderr = false, log_net_send = false, log_net_recv = false;
-  std::vector<std::string> warnings = {};  ///< of words that may not do what was meant
-  // If another Clio has started this one: the file for the run's record, the folder for its files, and the code of the finding to locate.
+  std::vector<std::string> warnings = {};  ///< warnings about arguments that may not do what the user intended
+  // Set only when another Clio process starts this one. `record` is the file to write the RunRecord to, `into` is the run's directory, and
+  // `locate` is the code of a finding that should be traced back to its earliest occurrence in the history (see record_of()).
   std::string record = {}, into = {}, locate = {};
 };
 
-/// The test that the options describe, without its scenario. It does not check that the test can run.
+/// Returns the test that the options describe, without its scenario. It does not check that the test can run.
 [[nodiscard]] Test test_of(const Words& words);
-/// Checks everything that can be checked before a run. Draws the seed and chooses the runtime, unless the options do.
+/// Validates the options as far as that is possible without running the test. Picks a random seed if --seed is absent, and chooses the
+/// runtime if --runtime is absent.
 [[nodiscard]] Request request_of(const Words& words);
-/// True for n0, n1, ... and for Maelstrom's default.
+/// True if the nodes are called n0, n1, ..., or have Maelstrom's default names.
 [[nodiscard]] bool has_usual_names(const Test& test);
-/// The options for which test_of() returns `test`, apart from its arguments. Defaults are left out.
+/// The inverse of test_of(): returns the options that describe `test`. Default values and the nodes' arguments are omitted.
 [[nodiscard]] std::vector<std::string> options_of(const Test& test);
 
 }  // namespace clio::maelstrom::cli

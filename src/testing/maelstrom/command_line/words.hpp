@@ -14,28 +14,29 @@ enum class Subcommand : unsigned char { test, analyze };
 struct OptionRow {
   std::string name;    ///< "--workload"
   std::string letter;  ///< "-w", or empty
-  std::string type;    ///< what the help calls the value, or the choices, "a|b"; empty for a flag
-  std::string group;   ///< empty: accepted, but not shown
-  std::string usual;   ///< the default, for the help
+  std::string type;    ///< the value's placeholder in the help, or its choices ("a|b"); empty for a flag
+  std::string group;   ///< the heading in the help; if empty, the option is accepted but hidden
+  std::string usual;   ///< the default value, as shown by --help
   std::string about;
-  std::string short_type = {};  ///< shown instead of a long list of choices
+  std::string short_type = {};  ///< the placeholder that the help shows instead of a long list of choices
 };
 [[nodiscard]] std::vector<OptionRow> option_rows(Subcommand subcommand);
 
-/// A command line, split as Maelstrom's parser (Clojure's tools.cli) splits it. CLI11 would take some of a node's arguments for its own.
+/// A command line, parsed the way Maelstrom's parser (Clojure's tools.cli) does it. CLI11 is not used, because it would treat some of a
+/// node's arguments as its own options.
 class Words {
  public:
-  /// Throws UsageError for an option that is unknown or unsupported, or that lacks its value.
+  /// Throws UsageError if an option is unknown or unsupported, or its value is missing.
   Words(Subcommand subcommand, std::span<const std::string> words);
 
-  /// The last value counts.
+  /// Returns the option's last value.
   [[nodiscard]] std::optional<std::string> value(const std::string& name) const;
   [[nodiscard]] std::vector<std::string> values(const std::string& name) const;
   [[nodiscard]] bool has(const std::string& name) const { return given_.contains(name); }
   void set(const std::string& name, const std::string& value) { given_[name].push_back(value); }
-  /// The words that are no options, and all after "--".
+  /// Returns the arguments that are not options, and everything after "--".
   [[nodiscard]] const std::vector<std::string>& arguments() const { return arguments_; }
-  /// A sentence for each argument before "--" that looks like a fault or an option.
+  /// Returns a warning for each argument before "--" that looks like a fault or an option.
   [[nodiscard]] const std::vector<std::string>& warnings() const { return warnings_; }
 
  private:

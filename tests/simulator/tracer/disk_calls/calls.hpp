@@ -1,4 +1,4 @@
-// A small language for sequences of calls on files, such as "append a 40; rename b c; fsync a". The same code makes them on a real file
+// A small language for sequences of file system calls, such as "append a 40; rename b c; fsync a". The same code runs them on a real file
 // system and, as the program clio_disk_calls, in the simulator.
 #pragma once
 
@@ -26,7 +26,8 @@ inline std::vector<std::string> calls_in(const std::string& sequence) {
   return calls;
 }
 
-/// Makes calls in an empty folder. It first fills that with the durable files a, b and d/c. Files stay open as long as it lives.
+/// Executes file system calls in a directory that starts empty. The constructor first creates the files a, b and d/c and syncs them. Files
+/// stay open until this object is destroyed.
 class DiskCalls {
  public:
   explicit DiskCalls(const std::string& folder) : folder_(checked(::open(folder.c_str(), O_RDONLY | O_DIRECTORY))) {
@@ -41,7 +42,7 @@ class DiskCalls {
   DiskCalls(const DiskCalls&) = delete;
   DiskCalls& operator=(const DiskCalls&) = delete;
 
-  /// Each call writes a letter of its own. Throws std::system_error.
+  /// Runs one call. Each call that writes data uses a different letter as its content. Throws std::system_error.
   void make(const std::string& call) {
     std::istringstream words(call);
     std::string verb;
@@ -63,14 +64,16 @@ class DiskCalls {
     }
   }
 
-  /// Waits for write-back that a call has begun, and lets the kernel's coarse clock tick. Both decide what the next call does.
+  /// Waits for any write-back that earlier calls started, and for one tick of the kernel's coarse clock. Pending write-back and the clock
+  /// can both affect what the next call does.
   void let_time_pass() const {
     for (const int file : files_) ::sync_file_range(file, 0, 0, SYNC_FILE_RANGE_WAIT_BEFORE);
     const timespec longest_tick{.tv_nsec = 11'000'000};
     ::nanosleep(&longest_tick, nullptr);
   }
 
-  /// An image has all that the device has got. This call empties the device's cache in the model too, and commits nothing.
+  /// Flushes the device cache without committing the file system's journal. This makes the simulator's model match a real disk image, which
+  /// always contains everything that was sent to the device.
   void flush_device() { make("fdatasync .untouched"); }
 
  private:

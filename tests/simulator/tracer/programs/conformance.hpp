@@ -1,7 +1,7 @@
 #pragma once
 
-// One program that must print the same natively and in the simulator. It prints results of system calls, and never a duration, a port,
-// an id or an address. It must print the same on a loaded machine too: it waits for each state with a call that blocks.
+// A program whose output must be identical natively and in the simulator. It prints the results of system calls, but never a duration,
+// port, id or address. It uses blocking calls to wait for each expected state, so that its output is also the same on a busy machine.
 
 #include <fcntl.h>
 #include <netinet/in.h>
@@ -22,7 +22,7 @@
 
 namespace conformance {
 
-/// Each case runs in a process of its own, with default signals and no descriptors but the standard streams.
+/// Each case runs in its own process, with default signal handling and no descriptors except the standard streams.
 struct Case {
   const char* name;
   std::function<void()> run;
@@ -55,26 +55,26 @@ std::string shown(Number result) {
 inline std::string shown(const std::string& text) { return text; }
 #define SHOW(expression) ::conformance::say(#expression ": " + ::conformance::shown(expression))
 std::string event_names(unsigned events);
-/// Ends the case if a step of its preparation has failed.
+/// Checks a setup step of a case: exits if `result` is negative, and otherwise returns it.
 int must(long result);
 
 // Descriptors.
 struct Pipe {
   explicit Pipe(int flags = 0);
-  int in, out;  ///< to read from, and to write to
+  int in, out;  ///< the read end and the write end
 };
 long put(int descriptor, const std::string& bytes);
-/// What one read gives, in quotes, or the error.
+/// Returns the result of one read, in quotes, or the error.
 std::string get(int descriptor, std::size_t most = 100);
 std::string quoted(const char* bytes, long count);
-/// All that poll(2) reports now.
+/// Returns the names of the events that poll(2) currently reports for the descriptor.
 std::string state(int descriptor);
-/// Waits for one of the events, an error or a hang-up; then the same.
+/// Waits for one of the events, an error or a hang-up, and then returns state().
 std::string await(int descriptor, short events);
 void set_blocking(int descriptor, bool blocking);
-/// Writes to a descriptor that does not block until it is full. Returns how much that took.
+/// Writes to a non-blocking descriptor until it is full. Returns the number of bytes written.
 long fill(int descriptor);
-/// Bytes in which a lost, doubled or misplaced piece shows.
+/// Returns test data in which a lost, duplicated or misplaced piece can be detected.
 std::string pattern(std::size_t size);
 std::string read_to_end(int descriptor);
 
@@ -88,7 +88,7 @@ struct Endpoint {
   [[nodiscard]] int port() const;
   bool operator==(const Endpoint& other) const { return size == other.size && std::memcmp(&storage, &other.storage, size) == 0; }
 };
-/// With port 0, so that the system chooses one.
+/// Returns the loopback address with port 0, so that the system chooses a port.
 Endpoint loopback(int family);
 Endpoint name_of(int socket);
 Endpoint peer_of(int socket);
@@ -102,24 +102,24 @@ inline std::string pending_error(int socket) { return error_name(option(socket, 
 
 // Time.
 constexpr long kMillisecond = 1'000'000;
-constexpr int kHourMs = 3'600'000;  ///< a timeout that never comes
+constexpr int kHourMs = 3'600'000;  ///< a timeout that no test reaches
 long now(clockid_t clock = CLOCK_MONOTONIC);
 timespec time_of(long nanoseconds);
 void sleep_ms(long milliseconds);
-/// The call's result, and whether it took at least so long.
+/// Returns the call's result, and whether it took at least `milliseconds`.
 std::string lasts(long milliseconds, const std::function<long()>& call);
 
 // Signals and processes.
-/// Installs a handler that counts.
+/// Installs a handler that counts deliveries of the signal; caught() returns the count.
 void count_signal(int signal, int flags = 0);
 int caught(int signal);
 sigset_t set_of(std::initializer_list<int> signals);
 void block(std::initializer_list<int> signals);
-/// Sends SIGALRM every few milliseconds for as long as the call runs, so that one of them finds it waiting.
+/// Sends SIGALRM every few milliseconds while the call runs, so that a signal arrives while the call is blocked.
 long under_alarms(const std::function<long()>& call);
 pid_t spawn(const std::function<void()>& child);
 std::string status_name(int status);
-/// Waits for the child, and says how it ended.
+/// Waits for the child and returns a description of its wait status.
 std::string end_of(pid_t child, int options = 0);
 
 }  // namespace conformance
