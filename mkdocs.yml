@@ -18,70 +18,71 @@ markdown_extensions:
 nav:
   - Overview: README.md
   - All pages: docs/README.md
-  - Install: docs/install.md
-  - Troubleshooting: docs/troubleshooting.md
+  - docs/install.md
+  - docs/troubleshooting.md
   - Playground: playground.html
-  - Check histories:
-      - Check a history: docs/usage.md
-      - Your own logs: adapters/table/README.md
-      - Library: docs/library.md
-      - Use version numbers: docs/version-order.md
-      - Your own objects: docs/objects.md
-      - Watch a test: docs/watch.md
-      - Replace elle-cli: docs/elle-cli.md
-  - Test servers:
-      - With one command: docs/try.md
-      - In ten minutes: docs/own-server.md
-      - Test an application: docs/application.md
-      - If you know Jepsen: docs/jepsen.md
-      - From a red gate to the fix: docs/red-gate.md
-      - Read a failing run: docs/story.md
-      - Runs, faults and replays: docs/runs.md
-      - Swarm: docs/swarm.md
-      - Races in memory: docs/races.md
-      - What else fails a run: docs/assertions.md
-      - Clusters that change: docs/changes.md
-      - The gate: docs/gate.md
-      - Known failures: docs/known.md
-      - What green has tested: docs/tested.md
-      - Look inside a failure: docs/debug.md
-      - Clients: docs/clients.md
-      - The simulator: docs/simulator.md
-      - Disks: docs/disks.md
-      - Maelstrom: docs/maelstrom.md
-  - Real stores:
-      - Findings: docs/findings.md
-      - Recipes: docs/recipes.md
-      - Running deployments: docs/deployments.md
-  - Study:
-      - The lecture: docs/lecture.md
-      - Using the playground: docs/playground.md
-      - The included store: docs/store.md
-      - Sample histories: histories/README.md
+  - Tutorials:
+      - docs/try.md
+      - docs/own-server.md
+      - docs/application.md
+      - docs/red-gate.md
+      - docs/objects.md
+      - docs/lecture.md
+  - How-to guides for histories:
+      - docs/usage.md
+      - adapters/table/README.md
+      - docs/library.md
+      - docs/version-order.md
+      - docs/watch.md
+      - docs/certificates.md
+      - docs/elle-cli.md
+      - docs/playground.md
+  - How-to guides for servers:
+      - docs/gate.md
+      - docs/story.md
+      - docs/debug.md
+      - docs/known.md
+      - docs/races.md
+      - docs/assertions.md
+      - docs/changes.md
+      - docs/recipes.md
+      - docs/deployments.md
+      - docs/jepsen.md
+      - docs/maelstrom.md
+  - Explanation:
+      - docs/simulator.md
+      - docs/swarm.md
+      - docs/disks.md
+      - docs/tested.md
+      - docs/findings.md
+      - docs/differences.md
   - Reference:
-      - Options: docs/options.md
-      - Exit status: docs/exit-status.md
-      - Models: docs/models.md
-      - Definitions: docs/semantics.md
-      - Glossary: GLOSSARY.md
-      - Warnings: docs/lint.md
-      - Formats of histories: adapters/formats/README.md
-      - The native format: adapters/formats/native/README.md
-      - The gate's configuration: docs/formats/gate.md
-      - Server files: docs/formats/server-file.md
-      - Other files:
+      - docs/options.md
+      - docs/exit-status.md
+      - docs/models.md
+      - docs/semantics.md
+      - GLOSSARY.md
+      - docs/lint.md
+      - docs/runs.md
+      - docs/formats/gate.md
+      - docs/formats/server-file.md
+      - docs/clients.md
+      - docs/store.md
+      - histories/README.md
+      - File formats:
+          - adapters/formats/README.md
+          - adapters/formats/native/README.md
+          - adapters/formats/lecture/README.md
           - docs/formats/scenario.md
           - docs/formats/maelstrom-scenario.md
           - docs/formats/trace.md
           - docs/formats/report.md
-          - docs/certificates.md
           - docs/output-files.md
           - docs/formats/model-pipe.md
           - docs/formats/store-wire.md
-      - Other tools' verdicts: docs/differences.md
-      - Speed: docs/speed.md
-      - Changelog: CHANGELOG.md
-      - Compatibility: docs/compatibility.md
-  - Work on Clio:
+      - docs/speed.md
+      - CHANGELOG.md
+      - docs/compatibility.md
+  - For contributors:
       - CONTRIBUTING.md
       - ARCHITECTURE.md

@@ -14,7 +14,7 @@ find_package(zstd ${clio_required})
 find_library(CLIO_LUA NAMES lua5.4 lua-5.4 lua54 ${clio_required})
 find_path(CLIO_LUA_HEADERS lua.hpp PATH_SUFFIXES lua5.4 lua-5.4 lua54 ${clio_required})
 if(NOT TARGET clio_checker OR NOT simdjson_FOUND OR NOT ZLIB_FOUND OR NOT zstd_FOUND OR NOT CLIO_LUA OR NOT CLIO_LUA_HEADERS)
-  message(STATUS "Clio: clio::adapters is left out, since clio::checker, simdjson, zlib, Zstandard or Lua 5.4 is missing")
+  message(STATUS "Clio: clio::adapters is not built, because clio::checker, simdjson, zlib, Zstandard or Lua 5.4 is missing")
   return()
 endif()
 

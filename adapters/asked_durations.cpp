@@ -16,8 +16,8 @@ namespace {
 /// How a file of this format can say what its times count.
 std::string how_to_state_unit(const Format* format) {
   const std::string_view id = format != nullptr ? format->id : "";
-  if (id == "native" || id == "recording") return R"(put "time_unit":"ms" (or ns, us, s) into its header, or )";
-  if (id == "csv" || id == "json") return "name the unit and your columns as in --columns call_ms=Start,return_ms=End, or ";
+  if (id == "native" || id == "recording") return R"(add "time_unit":"ms" (or ns, us, s) to its header, or )";
+  if (id == "csv" || id == "json") return "add the unit to the column mapping, as in --columns call_ms=Start,return_ms=End, or ";
   return format != nullptr && format->takes_columns ? "add --columns time_ns=time (or time_us, time_ms, time_s), or " : "";
 }
 
@@ -29,36 +29,38 @@ Result<Time, std::string> steps_of(const Duration& duration, Rounding rounding, 
   const bool written = format != nullptr && (format->id == "native" || format->id == "recording" || format->id == "columnar");
   if (!written && times_are_places(history)) {
     const std::string& why = history.header().order_for_times;
-    return Unexpected("the history has only the order of its events, and no times of a clock" + (why.empty() ? why : " (" + why + ")"));
+    return Unexpected("the history has no clock times, only the order of its events" + (why.empty() ? why : " (" + why + ")"));
   }
   const TimeUnit& unit = history.header().time_unit;
   Result<Time, std::string> steps = time_of(duration, unit, rounding);
   if (!steps) {
-    return Unexpected("the history does not say what its times count; " + how_to_state_unit(format) + "give a plain number in their unit");
+    return Unexpected("the history does not specify its time unit; " + how_to_state_unit(format) +
+                      "pass a plain number in the history's unit");
   }
   // A bound that becomes 0, or a fraction without a unit, was most likely meant in another unit.
   const bool rounded = *time_of(duration, unit, Rounding::down) != *time_of(duration, unit, Rounding::up);
   if (!rounded || (duration.in_seconds && *steps != 0)) return steps;
-  const std::string finer = "it is finer than the history's times, which count in steps of " + duration_text(1, unit) + "; ";
-  if (duration.in_seconds) return Unexpected(finer + "give 0, or at least one step");
-  return Unexpected(finer + (unit.exponent ? "add a unit, as in 0.5s or 500ms" : "give a multiple of that"));
+  const std::string finer = "the value is more precise than the history's times, whose resolution is " + duration_text(1, unit) + "; ";
+  if (duration.in_seconds) return Unexpected(finer + "use 0, or a value no smaller than the resolution");
+  return Unexpected(finer + (unit.exponent ? "add a unit, as in 0.5s or 500ms" : "use a multiple of the resolution"));
 }
 
 /// Why settled_reads() finds nothing with `after`, and the longest duration with which it would.
 Warning why_none_settled(const History& history, Time after) {
-  const std::string code = "no-settled-read", none = "--settled-after marks no read";
+  const std::string code = "no-settled-read", none = "--settled-after marks no read as final";
   if (history.transactional()) return {code, none + ": reads in transactions are never final"};
-  if (settled_reads(history, 0).empty()) return {code, none + ": none was called after the last ok update of its key had returned"};
+  if (settled_reads(history, 0).empty()) return {code, none + ": no read was called after the last ok update of its key had returned"};
   Time marks_some = 0;
   for (Time marks_none = after; marks_none - marks_some > 1;) {
     const Time middle = marks_some + (marks_none - marks_some) / 2;
     (settled_reads(history, middle).empty() ? marks_none : marks_some) = middle;
   }
   const TimeUnit& unit = history.header().time_unit;
-  const std::string longest = "; " + typable_time(marks_some, unit, Rounding::down) + " would mark one";
-  return {code,
-          none + ": none was called " + duration_text(after, unit) + " or more after the last ok update of its key had returned" + longest,
-          none + longest};
+  const std::string longest = "; with " + typable_time(marks_some, unit, Rounding::down) + " it would mark a read";
+  return {
+      code,
+      none + ": no read was called " + duration_text(after, unit) + " or more after the last ok update of its key had returned" + longest,
+      none + longest};
 }
 
 }  // namespace
@@ -89,7 +91,7 @@ HistoryOrErrors with_asked_durations(History history, const Format* format, cons
   if (!after) return refuse("--settled-after", after.error());
   if (const TimeUnit unit = history.header().time_unit; unit.exponent && !options.settled_after->in_seconds && *after != 0) {
     history =
-        with_reader_note(history, {"duration-without-unit", "--settled-after has no unit, so it counts as the history's times do: it is " +
+        with_reader_note(history, {"duration-without-unit", "--settled-after has no unit, so it is read in the history's time unit, as " +
                                                                 duration_text(*after, unit)});
   }
   const std::vector<OpId> reads = settled_reads(history, *after);

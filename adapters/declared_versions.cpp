@@ -77,14 +77,15 @@ HistoryOrErrors with_declared_versions(History history, const ReadOptions& optio
     return reject(0, "it supports only registers, and the object is " + std::string(object_name(history.header())));
   if (const OpId write = first_restart(history); write != kNoOp) {
     return reject(history.line(write),
-                  "the key is back at version " + std::to_string(*history.version(write)) +
-                      ", and a delete may have come before. Unless the store has reused a version by "
-                      "mistake, its versions restart; expected a number that never does. Record etcd's mod_revision or "
+                  "the key's version went back to " + std::to_string(*history.version(write)) +
+                      ", possibly after a delete; expected versions that never restart. Either the store restarts versions after "
+                      "a delete, or it reused a version by mistake. Record etcd's mod_revision or "
                       "header.revision instead of its version, and ZooKeeper's mzxid instead of its version");
   }
   history = with_version_order(std::move(history));
   if (!history.columns().version.empty() || history.empty()) return history;
-  return with_reader_note(history, {"no-versions", "the version order changes no verdict, because no operation has a \"version\""});
+  return with_reader_note(history,
+                          {"no-versions", "the version order has no effect on the verdicts, because no operation has a \"version\""});
 }
 
 }  // namespace clio

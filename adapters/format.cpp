@@ -83,9 +83,9 @@ const std::array kFormats{
            .read = read_schedule, .write = nullptr},
     Format{.id = "lecture", .title = "lecture notation", .extensions = kLectureExtensions, .recognises = recognises_lecture,
            .read = read_lecture, .write = write_lecture},
-    Format{.id = "jepsen-log", .title = "what Jepsen prints", .extensions = kJepsenLogExtensions,
+    Format{.id = "jepsen-log", .title = "Jepsen's log output", .extensions = kJepsenLogExtensions,
            .recognises = recognises_jepsen_log, .read = read_jepsen_log, .write = nullptr, .takes_columns = true},
-    Format{.id = "recording", .title = "recordings, which a recorder writes while operations run", .extensions = kRecordingExtensions,
+    Format{.id = "recording", .title = "a recording, which a recorder writes while operations run", .extensions = kRecordingExtensions,
            .recognises = recognises_recording, .read = read_recording, .write = nullptr},
     Format{.id = "plume", .title = "Plume's and PolySI's text", .extensions = kPlumeExtensions, .recognises = recognises_plume, .read = read_plume,
            .write = write_plume},
@@ -95,18 +95,18 @@ const std::array kFormats{
            .read = read_dbcop_json, .write = nullptr},
     Format{.id = "dbcop-text", .title = "dbcop's text", .extensions = kDbcopTextExtensions, .recognises = recognises_dbcop_text,
            .read = read_dbcop_text, .write = write_dbcop_text},
-    Format{.id = "cobra", .title = "Cobra's binary logs, a folder with a file a session", .extensions = {}, .recognises = recognises_cobra, .read = read_cobra,
+    Format{.id = "cobra", .title = "Cobra's binary logs, a directory with one file per session", .extensions = {}, .recognises = recognises_cobra, .read = read_cobra,
            .write = nullptr, .read_folder = read_cobra_folder, .claims_session = is_cobra_log},
     Format{.id = "etcd", .title = "a report of etcd's robustness tests", .extensions = {}, .recognises = recognises_etcd, .read = read_etcd, .write = nullptr,
            .read_folder = read_etcd_folder, .claims_session = is_etcd_client_file, .file_of_session = "operations.json"},
-    Format{.id = "dbcop-bincode", .title = "dbcop's binary of 2019", .extensions = kDbcopBincodeExtensions, .recognises = recognises_dbcop_bincode,
+    Format{.id = "dbcop-bincode", .title = "dbcop's binary format of 2019", .extensions = kDbcopBincodeExtensions, .recognises = recognises_dbcop_bincode,
            .read = read_dbcop_bincode, .write = nullptr},
-    Format{.id = "viper", .title = "Viper's JSON, a folder with a file a session", .extensions = {}, .recognises = recognises_viper, .read = read_viper,
+    Format{.id = "viper", .title = "Viper's JSON, a directory with one file per session", .extensions = {}, .recognises = recognises_viper, .read = read_viper,
            .write = nullptr, .read_folder = read_viper_folder, .claims_session = is_viper_log},
     Format{.id = "timekiller", .title = "TimeKiller's JSON", .extensions = {}, .recognises = recognises_timekiller, .read = read_timekiller, .write = nullptr},
     Format{.id = "limo", .title = "LiMo's histories of queues and stacks", .extensions = kLimoExtensions, .recognises = recognises_limo,
            .read = read_limo, .write = nullptr},
-    Format{.id = "axe", .title = "a test of Axe", .extensions = kAxeExtensions, .recognises = recognises_axe,
+    Format{.id = "axe", .title = "an Axe test", .extensions = kAxeExtensions, .recognises = recognises_axe,
            .read = read_axe, .write = nullptr},
     Format{.id = "fastlin", .title = "fastlin's intervals", .extensions = kFastlinExtensions, .recognises = recognises_fastlin,
            .read = read_fastlin, .write = nullptr},
@@ -120,7 +120,7 @@ const std::array kFormats{
            .write = nullptr, .takes_columns = true},
     Format{.id = "jepsen-edn", .title = "Jepsen's, Knossos's and Elle's history in EDN", .extensions = kEdnExtensions, .recognises = recognises_jepsen_edn,
            .read = read_jepsen_edn, .write = write_jepsen_edn, .takes_columns = true},
-    Format{.id = "json", .title = "operations in JSON with names of their own", .extensions = {}, .recognises = recognises_json,
+    Format{.id = "json", .title = "operations in JSON with custom field names", .extensions = {}, .recognises = recognises_json,
            .read = read_json, .write = nullptr, .takes_columns = true},
     Format{.id = "jepsen-json", .title = "Jepsen's history in JSON, as elle-cli reads it", .extensions = {}, .recognises = recognises_jepsen_json,
            .read = read_jepsen_json, .write = write_jepsen_json, .takes_columns = true},
@@ -223,7 +223,7 @@ HistoryOrErrors unless_initial_is_wrong(HistoryOrErrors history, const ReadOptio
   if (!history || history->header().user || !options.initial || !options.initial->to_json().starts_with('{')) return history;
   const Header& header = history->header();
   if (header.initial.is_null() && Value::object({header.initial_of.begin(), header.initial_of.end()}) == *options.initial) return history;
-  return whole_file("--initial " + options.initial->to_json() + " is a table, which only a user's object takes; expected one value for all keys");
+  return whole_file("--initial " + options.initial->to_json() + " is a JSON object, which is valid here only for a user-defined object; expected one value for all keys");
 }
 
 /// Whether a text that the guessed format has refused is clearly something else, so that the reader's error would mislead.
@@ -272,9 +272,9 @@ Result<Loaded, std::vector<InputError>> load_text(const std::string& path, const
     const bool headed = text.substr(0, kBeginningBytes).find("\"clio\"") != std::string_view::npos;
     if (!given && !format) format = format_named("csv");
     else if (!given && format == &kFormats.front() && !headed) format = format_named("json");
-    if (!format->takes_columns) return whole_file("--columns says what the names of tables and JSON mean (formats csv and json); this is " + std::string(format->title) + ", whose names are fixed");
-    if (options.columns.contains("final") && !options.object && format->id != "csv" && format->id != "json") return whole_file("--columns final=... names a column of a table; in this format, mark a read with :final? true");
-    if (format->id != "csv" && format->id != "json" && names::Names(options).has_rules()) return whole_file("--columns takes no=WORD and names with a dot only for tables (formats csv and json); this is " + std::string(format->title));
+    if (!format->takes_columns) return whole_file("--columns applies only to tables, JSON and Jepsen histories; this file is " + std::string(format->title) + ", whose field names are fixed");
+    if (options.columns.contains("final") && !options.object && format->id != "csv" && format->id != "json") return whole_file("--columns final=... applies only to tables; in this format, mark a read with :final? true");
+    if (format->id != "csv" && format->id != "json" && names::Names(options).has_rules()) return whole_file("--columns entries such as no=WORD and cas.value=COLUMN apply only to tables (formats csv and json); this file is " + std::string(format->title));
   }
   if (!format && resembles_schedule(text.substr(0, kBeginningBytes))) format = format_named("schedule");
   if (!format && lecture::resembles_lecture(text.substr(0, kBeginningBytes))) format = format_named("lecture");  // its reader names the mistake
@@ -301,7 +301,7 @@ Result<Loaded, std::vector<InputError>> load_text(const std::string& path, const
   if (!history && !given && options.columns.empty() && was_wrong_guess(*format, text, history.error().front())) return unknown_format(text, path);
   const bool skips_lines = format->id == "json" || format->id == "jepsen-log";
   if (const std::size_t line = history && !history->empty() && !given && skips_lines ? line_of_prose(text, *history) : 0; line != 0) {
-    const std::string message = "found a text with samples of operations, as in a manual; expected a history. If this is a log, add --format ";
+    const std::string message = "found what looks like documentation with example operations; expected a history. If this is a log, add --format ";
     return Unexpected(std::vector<InputError>{{line, message + std::string(format->id)}});
   }
   history = unless_initial_is_wrong(std::move(history), options);
@@ -311,7 +311,7 @@ Result<Loaded, std::vector<InputError>> load_text(const std::string& path, const
   if (options.wanted_key) return Loaded{only_wanted(*std::move(history), options), format, std::move(read_as)};
   if (history->empty() && !blank && history->header().annotations.empty()) {
     HistoryBuilder builder(history->header());
-    builder.header().notes.emplace_back("there is text but no operation: was the recorder stopped, or its output cut off?");
+    builder.header().notes.emplace_back("the input contains text but no operations: was the recorder stopped, or its output truncated?");
     history = std::move(builder).build();
   }
   return Loaded{std::move(history).value(), format, std::move(read_as)};

@@ -89,7 +89,7 @@ class Linter {
 void Linter::look_for_the_end() {
   const std::string& cut_off = history_.header().cut_off;
   if (cut_off.empty()) return;
-  report("cut-off", {std::nullopt, 1}, cut_off + ": was the recorder stopped? What was not recorded as completed is unknown",
+  report("cut-off", {std::nullopt, 1}, cut_off + ": was the recorder stopped? Operations without a recorded completion are treated as unknown",
          cut_off + "; was the recorder stopped?");
 }
 
@@ -103,19 +103,19 @@ void Linter::look_for_times() {
   const std::string& why = history_.header().order_for_times;
   if (why.empty() || history_.empty()) return;
   report("order-for-times", {std::nullopt, 1},
-         why + ": the order of the events in the file stands for real time; if they were not recorded by one observer as they happened, real-time verdicts can be wrong",
-         why + ", so the order in the file stands for real time");
+         why + ": the order of the events in the file is used as real time; if the events were not recorded by one observer as they happened, real-time verdicts can be wrong",
+         why + ", so the order in the file is used as real time");
 }
 
 void Linter::look_for_gaps() {
   Gaps gaps = gaps_of(history_, {});
   const bool lacks_answers = gaps.codes.erase(std::string(needs::kAllAnswers.code)) != 0;  // that rule says more itself
-  if (const Need* const need = gaps.first()) report(need->code, {std::nullopt, 1}, warning_of(*need).text, std::string(need->lack) + ", so a model that holds says little");
+  if (const Need* const need = gaps.first()) report(need->code, {std::nullopt, 1}, warning_of(*need).text, std::string(need->lack) + ", so a satisfied model means little");
   std::size_t succeeded = 0;
   for_each_operation([&](OpId op) { succeeded += history_.status(op) == Status::ok ? 1 : 0; });
   if (gaps.first() == nullptr && succeeded * 10 < history_.size() && !is_lock(history_))
     report("unanswered", {std::nullopt, history_.size() - succeeded},
-           "only " + std::to_string(succeeded) + " of " + counted(history_.size(), "operation", "operations") + " succeeded, so a model that holds says little");
+           "only " + std::to_string(succeeded) + " of " + counted(history_.size(), "operation", "operations") + " succeeded, so a satisfied model means little");
   if (lacks_answers) findings_.push_back(look_for_missing_answers(history_).value());
 }
 
@@ -125,8 +125,8 @@ void Linter::look_for_unused_initial() {
   initial.each_member([&](const std::string&, const Value& member) { unused = unused || !member.is_null(); });
   for (std::size_t key = 0; key < history_.key_count(); ++key) unused = unused && history_.initial(id_at<KeyId>(key)) == kNull;
   if (!unused || history_.empty()) return;
-  report("unused-initial", {std::nullopt, 1}, "`initial` was read as a value for each key that it names, but no operation has one of these keys; to give a key a table, write {\"KEY\":{...}}",
-         "no operation has a key that `initial` names; for a table, write {\"KEY\":{...}}");
+  report("unused-initial", {std::nullopt, 1}, "`initial` was read as a map from keys to their initial values, but no operation uses any of these keys; if a key's initial value is itself a JSON object, write {\"KEY\":{...}}",
+         "no operation uses a key listed in `initial`; for an object value, write {\"KEY\":{...}}");
 }
 
 void Linter::look_for_similar_names() {
@@ -143,7 +143,7 @@ void Linter::look_for_similar_names() {
       const auto same = text == nullptr ? with_blanks.end() : with_blanks.find(*text);
       if (same == with_blanks.end()) continue;
       const std::string message =
-          "there is a " + std::string(what) + " " + Value(*text).to_json() + " and another " + Value(*same->second).to_json() + ", which differs in blanks alone: they are judged as two";
+          "the " + std::string(what) + " names " + Value(*text).to_json() + " and " + Value(*same->second).to_json() + " differ only in spaces, but are treated as different";
       report("similar-names", {std::nullopt, 1}, message, message);
       return;
     }
@@ -168,8 +168,8 @@ void Linter::look_for_similar_names() {
       std::int64_t number = 0;
       if (text == nullptr || std::from_chars(text->data(), text->data() + text->size(), number).ec != std::errc()) continue;
       if (std::to_string(number) != *text || integers.count(number) == 0) continue;
-      const std::string brief = "there is a " + std::string(what) + " " + *text + " and another \"" + *text + "\": they are judged as two";
-      report("similar-names", {std::nullopt, 1}, brief + ", a number and a string", brief);
+      const std::string brief = "the " + std::string(what) + " names " + *text + " and \"" + *text + "\" are treated as different";
+      report("similar-names", {std::nullopt, 1}, brief + ", because one is a number and the other a string", brief);
       return;
     }
   };
@@ -208,10 +208,10 @@ void Linter::look_at_failed_writes() {
   const std::string subject = counted(tally.count, "read", "reads");
   const bool own = recorded_by_clio() || is_typed(history_);
   report("failed-writes-observed", tally,
-         subject + " returned a value that only a failed write wrote (first: " + op_text(*tally.first) + " that of " +
+         subject + " returned a value that was written only by a failed write (first: " + op_text(*tally.first) + " read the value of " +
              op_text(first_write) + "): this violates every model; " +
-             (own ? "a write that failed never takes effect" : "was a timeout recorded as a failure? A timeout is \"unknown\""),
-         subject + " saw a failed write" + (own ? "" : "; if that timed out, record it as \"unknown\""));
+             (own ? "a write that failed never takes effect" : "was a timeout recorded as a failure? Record a timeout as \"unknown\""),
+         subject + " saw a failed write" + (own ? "" : "; if it timed out, record it as \"unknown\""));
 }
 
 void Linter::look_at_slow_failures() {
@@ -242,9 +242,9 @@ void Linter::look_at_slow_failures() {
   if (tally.count == 0) return;
   const std::string subject = counted(tally.count, "failed operation", "failed operations");
   report("slow-failures", tally,
-         subject + " took more than ten times as long as half of the ok ones, and longer than 99 of 100 (first: " +
+         subject + " took more than ten times as long as the median ok operation, and longer than the 99th percentile (first: " +
              op_text(*tally.first) + ", " + measured_time(duration(*tally.first), history_.header().time_unit) +
-             "): was a timeout recorded as a failure? That hides writes that took effect; a timeout is \"unknown\"",
+             "): was a timeout recorded as a failure? A write that timed out may still have taken effect; record a timeout as \"unknown\"",
          subject + " took very long; record a timeout as \"unknown\"");
 }
 
@@ -287,10 +287,10 @@ void Linter::look_at_repeated_values() {
   if (tally.count == 0) return;
   const std::string subject = counted(tally.count, "write repeats a value", "writes repeat a value");
   report("repeated-values", tally,
-         subject + " that its key has held or may have held (first: " + op_text(*tally.first) +
-             of_key(*tally.first) + (initial ? " writes the initial value" : " writes what " + op_text(earlier) + " wrote") +
-             "): a read of such a value has several possible sources, so that violations can hide; deciding can take a search",
-         subject + ", so violations can hide");
+         subject + " that the same key had or may have had (first: " + op_text(*tally.first) +
+             of_key(*tally.first) + (initial ? " writes the initial value" : " writes the same value as " + op_text(earlier)) +
+             "): a read of a repeated value has several possible sources, so violations can go undetected and the check may be slower",
+         subject + ", which can hide violations");
 }
 
 /// A process surely holds a lock from the answer of its acquire to the call of its release. Where others do so at the same time, again and again, it may be no lock.
@@ -325,9 +325,9 @@ void Linter::look_at_holders() {
   const std::string subject = counted(tally.count, "acquire", "acquires");
   report("several-holders", tally,
          subject + " succeeded while another process held the lock (first: " + op_text(*tally.first) +
-             "): a semaphore with several permits allows that (--object semaphore --initial PERMITS), but it is judged as a "
-             "lock, which has one holder",
-         subject + " of a held lock; is it a semaphore? --object semaphore --initial PERMITS");
+             "): a lock allows only one holder; if the object is a semaphore with several permits, "
+             "add --object semaphore --initial PERMITS",
+         subject + " of a held lock; for a semaphore, add --object semaphore --initial PERMITS");
 }
 
 void Linter::look_at_sessions() {
@@ -353,30 +353,30 @@ void Linter::look_at_sessions() {
     }
   }
   if (decreasing.count != 0 && clocked_) {
-    const std::string subject = counted(decreasing.count, "operation stands", "operations stand");
+    const std::string subject = counted(decreasing.count, "operation appears", "operations appear");
     report("decreasing-calls", decreasing,
-           subject + " below a later one of its process in the file (first: " + op_text(*decreasing.first) +
-               "): the order of a process is that of its calls, not of its lines; were times recorded by several clocks?",
-           subject + " below a later one of the same process; several clocks?");
+           subject + " in the file after a later operation of the same process (first: " + op_text(*decreasing.first) +
+               "): a process's operations are ordered by call time, not by line; were times recorded by several clocks?",
+           subject + " out of time order within a process; are there several clocks?");
   }
   if (touching.count != 0 && clocked_) {
     const Time uncertainty = history_.header().clock_uncertainty;
     const std::string subject = counted(touching.count, "operation is", "operations are");
     report("touching-operations", touching,
-           subject + " called no later than the response before it in its process" +
+           subject + " called no later than the previous response in the same process" +
                (uncertainty != 0 ? " plus the clock uncertainty" : "") + " (first: " + op_text(*touching.first) +
-               "): real time does not order them, so linearizable keeps the process's order only if they are on one key",
-           subject + " called as the process's previous one returns; a coarse clock?");
+               "): the two operations count as concurrent, so linearizable enforces their order only if they are on the same key",
+           subject + " called just as the previous one returns; is the clock too coarse?");
   }
   if (touching.count != 0 && history_.header().typed.as == Typed::As::diagram) {
-    const std::string brief = "operations of one process share a column, so linearizable keeps their order only on one key";
+    const std::string brief = "a process's operations touch in the diagram, so linearizable orders them only per key";
     report("touching-operations", touching, brief + " (first: " + op_text(*touching.first) + ")", brief);
   }
   if (abandoned.count != 0 && !recorded_by_clio()) {
     report("abandoned-operations", abandoned,
-           counted(abandoned.count, "unknown operation is", "unknown operations are") + " followed by others of the same process (first: " + op_text(*abandoned.first) +
-               "): an unknown operation may take effect at any later time or never, and precedes nothing",
-           counted(abandoned.count, "unanswered operation is", "unanswered operations are") + " followed by others of the same process");
+           counted(abandoned.count, "unknown operation is", "unknown operations are") + " followed by other operations of the same process (first: " + op_text(*abandoned.first) +
+               "): an unknown operation may take effect at any later time or never, so it is not assumed to precede the later operations",
+           counted(abandoned.count, "unknown operation is", "unknown operations are") + " followed by others of the same process");
   }
 }
 
@@ -387,14 +387,14 @@ void Linter::look_at_clocks() {
     const std::string subject = counted(too_early_.size(), "read", "reads");
     report("reads-from-the-future", {first, too_early_.size()},
            subject + " returned before the value was written (first: " + op_text(first) + ", written by " + op_text(base_.writers(base_.read_cell(first)).front()) +
-               "): do the times come from clocks that differ? Then the clock uncertainty is missing or too small",
+               "): do the times come from unsynchronised clocks? If so, the clock uncertainty is missing or too small",
            subject + " returned before the value was written; do the clocks differ?");
   }
   if (history_.node_count() > 1 && history_.header().clock_uncertainty == 0 && !history_.header().one_clock) {
     report("several-hosts", {std::nullopt, history_.node_count()},
-           std::to_string(history_.node_count()) + " nodes answered, and no clock uncertainty is given: if the times were taken on several hosts, say by how much their "
+           std::to_string(history_.node_count()) + " nodes responded, and no clock uncertainty is specified: if the times were taken on several hosts, specify by how much their "
                                                    "clocks may differ, or real-time verdicts can be wrong",
-           std::to_string(history_.node_count()) + " nodes answered; if their clocks took the times, state the uncertainty");
+           std::to_string(history_.node_count()) + " nodes responded; if the times come from their clocks, set the clock uncertainty");
   }
 }
 
@@ -406,12 +406,12 @@ void Linter::look_at_final_reads() {
     const std::string subject = counted(finals.early.size(), "read is", "reads are");
     report("early-final-reads", {read, finals.early.size()},
            subject + " marked final but called before an ok update of the same key returned (first: " + op_text(read) +
-               ", before " + op_text(update) + "): eventual takes such a read for an ordinary one; stop the updates before the final reads",
+               ", before " + op_text(update) + "): eventual treats such a read as an ordinary read; stop the updates before the final reads",
            subject + " marked final too early; stop the updates before the final reads");
   }
   if (finals.reads.empty() && finals.early.empty() && finals.unread.empty() && !history_.transactional() && has_final_marks(history_)) {
-    report("no-final-read", {std::nullopt, 1}, "every read that is marked final failed or timed out, so eventual does not apply; repeat final reads until they are answered",
-           "no final read was answered, so eventual does not apply");
+    report("no-final-read", {std::nullopt, 1}, "every read that is marked final failed or timed out, so eventual does not apply; retry final reads until they succeed",
+           "no final read succeeded, so eventual does not apply");
   }
   if (finals.unread.empty()) return look_for_silent_readers(finals.reads);
   const Value& name = history_.key_name(finals.unread.front());
@@ -419,7 +419,7 @@ void Linter::look_at_final_reads() {
   report("no-final-read", {std::nullopt, finals.unread.size()},
          subject + " written but had no final read" + (history_.object() == Object::set ? " of all elements" : "") +
              (name.is_null() ? "" : " (first: " + shortened(name).to_json() + ")") +
-             ": a lost write would go unnoticed there, so eventual cannot be satisfied; read every key at the end",
+             ": a lost write to such a key would go unnoticed, so eventual cannot be satisfied; read every key at the end",
          subject + " written without a final read, so eventual cannot be satisfied");
 }
 
@@ -435,8 +435,8 @@ void Linter::look_for_silent_readers(const std::vector<OpId>& finals) {
   const std::string subject = counted(silent.count, "final read", "final reads");
   report("unanswered-final-reads", silent,
          subject + " failed or timed out (first: " + op_text(*silent.first) +
-             "): eventual says nothing of a replica that did not answer",
-         subject + " failed or timed out, so eventual leaves out those replicas");
+             "): eventual does not check a replica that did not respond",
+         subject + " failed or timed out, so eventual does not check those replicas");
 }
 
 void Linter::look_at_the_bound() {
@@ -455,8 +455,8 @@ void Linter::look_at_the_bound() {
   const TimeUnit& unit = history_.header().time_unit;
   report("long-staleness", {std::nullopt, 1},
          "the staleness bound is " + duration_text(*bound, unit) + (marked ? ", but the history without its final reads lasts " : ", but the whole history lasts ") +
-             measured_time(static_cast<Time>(length), unit) + (marked ? ": no other read" : ": no read") + " can be too old, so bounded-staleness says little; record for longer, or check the unit of the bound",
-         "the staleness bound of " + duration_text(*bound, unit) + " says little of a run that lasts " + measured_time(static_cast<Time>(length), unit));
+             measured_time(static_cast<Time>(length), unit) + (marked ? ": no other read" : ": no read") + " can be too old, so bounded-staleness means little; record for longer, or check the unit of the bound",
+         "the staleness bound of " + duration_text(*bound, unit) + " means little for a run that lasts " + measured_time(static_cast<Time>(length), unit));
 }
 
 std::vector<LintFinding> Linter::run() && {
@@ -495,9 +495,9 @@ std::vector<LintFinding> lint(const BaseRelations& relations) {
     if (finding.first) finding.first = reads.origin[index(*finding.first)];
   }
   if (scans::can_match_nothing(relations.history(), reads.history)) {
-    const std::string what = "no scan could have returned any row of this history";
-    findings.push_back({"scans-match-nothing", what + ": \"to\" is not included, a prefix has no wildcards, and \"1\" is not 1",
-                        first_scan(relations.history()), 1, what + "; check their ranges and predicates"});
+    const std::string what = "no key or value in this history matches the range or predicate of any scan";
+    findings.push_back({"scans-match-nothing", what + ": note that the bound \"to\" is exclusive, a prefix cannot contain wildcards, and the string \"1\" does not match the number 1",
+                        first_scan(relations.history()), 1, what + "; check the ranges and predicates"});
   }
   return findings;
 }

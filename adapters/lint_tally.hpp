@@ -45,9 +45,9 @@ struct Tally {
 
 /// Returns the warning about two strings that look alike (adapters/text/look_alike.hpp). `what` is "key", "process" or "value".
 [[nodiscard]] inline std::string about_look_alikes(const std::string& a, const std::string& b, std::string_view what) {
-  const std::string how = in_small_letters(a) == in_small_letters(b) ? "only in capitals" : "in an invisible character";
-  return describe(Value(a)) + " and " + describe(Value(b)) + " differ " + how + ", and are judged as two; spell the " + std::string(what) +
-         " one way";
+  const std::string how = in_small_letters(a) == in_small_letters(b) ? "only in letter case" : "in an invisible character";
+  return describe(Value(a)) + " and " + describe(Value(b)) + " differ " + how + ", and are treated as different; spell the " +
+         std::string(what) + " consistently";
 }
 
 struct KeyValue {

@@ -20,11 +20,12 @@ constexpr Time kMovedStepsMin = 10;  // where the unit is unknown
 void note_moved_times(Time furthest, Header& header) {
   const Result<Time, std::string> least = time_of(kMovedMin, header.time_unit);
   if (furthest < (least ? std::max<Time>(*least, 2) : kMovedStepsMin)) return;
-  const std::string moved = "moved times by up to " + duration_text(furthest, header.time_unit);
-  add_note(header, {std::string(kMovedCode),
-                    "many events share a time, and keeping their order " + moved +
-                        ", so durations cannot be measured; record with a finer clock, or read a table with --columns ties=concurrent",
-                    "a coarse clock " + moved + "; for a table add --columns ties=concurrent"});
+  const std::string moved = "shifted times by up to " + duration_text(furthest, header.time_unit);
+  add_note(header,
+           {std::string(kMovedCode),
+            "many events have the same time; to preserve their order, Clio " + moved +
+                ", so durations cannot be measured; record with a finer clock or, if the file is a table, add --columns ties=concurrent",
+            "breaking ties " + moved + "; for a table add --columns ties=concurrent"});
   header.time_unit.exponent.reset();
 }
 

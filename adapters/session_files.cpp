@@ -95,12 +95,12 @@ Result<Loaded, std::vector<InputError>> load_folder(const std::string& path, con
   if (!files || !folders) return Unexpected(std::vector<InputError>{files ? folders.error() : files.error()});
   if (!format) format = format_of_folders(*folders);
   if (!format) format = format_of_folder(*files);
-  if (!format || !format->read_folder) return whole_input("found a folder; expected a file");
+  if (!format || !format->read_folder) return whole_input("found a directory; expected a file");
   std::vector<std::string> sessions = format->file_of_session.empty() ? std::vector<std::string>() : sessions_in(*format, *folders);
   const bool with_folders = !sessions.empty();
   if (!with_folders) sessions = claimed(*format, *files);
   if (sessions.empty()) sessions = *files;
-  if (sessions.empty()) return whole_input("found an empty folder; expected files, one a session");
+  if (sessions.empty()) return whole_input("found an empty directory; expected one file per session");
 
   std::vector<InputText> inputs;
   std::vector<SessionFile> parts;
@@ -114,7 +114,7 @@ Result<Loaded, std::vector<InputError>> load_folder(const std::string& path, con
   }
   std::stable_sort(parts.begin(), parts.end(), [](const SessionFile& a, const SessionFile& b) { return a.session < b.session; });
   const auto same = std::adjacent_find(parts.begin(), parts.end(), [](const SessionFile& a, const SessionFile& b) { return a.session == b.session; });
-  if (same != parts.end()) return whole_input("found " + same->name + " and " + (same + 1)->name + "; expected one file a session");
+  if (same != parts.end()) return whole_input("found " + same->name + " and " + (same + 1)->name + "; expected one file per session");
   ReadOptions with_path = options;
   with_path.file = path;
   HistoryOrErrors history = format->read_folder(parts, with_path);

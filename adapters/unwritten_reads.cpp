@@ -241,8 +241,8 @@ class Detective {
     if (left.count == 0 || is_typed(history_) || started_by_clio(history_) || seen_empty_before(*left.first)) return;
     const std::string subject = counted(left.count, "operation", "operations");
     report("earlier-data", left,
-           subject + " found what nobody in this history had put there (first: " + op_text(*left.first) + at_key(*left.first) +
-               "): was it left by an earlier run? Then begin each run with an empty store, or with new keys",
+           subject + " found data that no operation in this history had written (first: " + op_text(*left.first) + at_key(*left.first) +
+               "): was it left by an earlier run? If so, start each run with an empty store, or with new keys",
            subject + " found data from outside this run; start with an empty store");
   }
 
@@ -333,7 +333,7 @@ class Detective {
     for (const bool to_strings : {false, true}) {
       const std::optional<Value> other = converted(value, to_strings);
       if (!other || !held(history_.key(op), *other)) continue;
-      if (converted_.add(op)) conversion_ = describe(*other) + " was written and " + describe(value) + " read" + at_key(op);
+      if (converted_.add(op)) conversion_ = describe(*other) + " was written but " + describe(value) + " was read" + at_key(op);
       return true;
     }
     return has_look_alike(op, value);
@@ -348,8 +348,8 @@ class Detective {
     const Value &there = history_.key_name(place->second.key), &here = history_.key_name(history_.key(op));
     const bool confused = converted(there, true) == here || converted(there, false) == here;
     if (elsewhere_.add(op)) {
-      other_key_ = describe(value) + " was written to " + describe(there) + (place->second.several ? " and other keys" : "") + ", not to " +
-                   describe(here);
+      other_key_ = describe(value) + " was written to " + describe(there) + (place->second.several ? " and other keys" : "") +
+                   ", but never to " + describe(here);
       key_confused_ = confused;
     }
     return confused;
@@ -371,17 +371,17 @@ class Detective {
       report("number-and-text", converted_,
              conversion_ + " (" + op_text(*converted_.first) +
                  (converted_.count == 1 ? "" : ", and " + std::to_string(converted_.count - 1) + " more") +
-                 "): a number is no string; did the recorder or the client convert one into the other?",
+                 "): a number never equals a string; did the recorder or the client convert one into the other?",
              conversion_ + "; did the recorder confuse numbers and strings?");
     }
     if (elsewhere_.count != 0) {
       report("other-key", elsewhere_,
              other_key_ + ", where " + op_text(*elsewhere_.first) + " read it" +
                  (elsewhere_.count == 1 ? "" : " (and " + std::to_string(elsewhere_.count - 1) + " more such reads)") +
-                 (key_confused_        ? ": a number is no string"
+                 (key_confused_        ? ": a number never equals a string"
                   : is_typed(history_) ? ""
                                        : ": were keys mixed up, in the store or in the recording?"),
-             other_key_ + ", where it was read" + (key_confused_ ? ": a number is no string" : "; were keys mixed up?"));
+             other_key_ + ", where it was read" + (key_confused_ ? ": a number never equals a string" : "; were keys mixed up?"));
     }
   }
   [[nodiscard]] bool agree(const std::vector<OpId>& reads) const {
@@ -392,20 +392,21 @@ class Detective {
     Tally tally;
     for (const OpId op : first) tally.add(op);
     const Value value = observed(*tally.first);
-    const std::string what = counted(tally.count, "first read", "first reads") + " found ";
+    const std::string what = counted(tally.count, "initial read", "initial reads") + " found ";
     const std::string where = " (first: " + op_text(*tally.first) + at_key(*tally.first);
     if (alike) {
       report("initial-value", tally,
              what + describe(value) + ", which nobody had written yet" + where +
-                 "): if keys hold that before any write, say so with --initial" + as_argument(value) + ", or in the header",
-             what + describe(value) + "; if keys start with that, add --initial" + as_argument(value));
+                 "): if that is the initial value of the keys, declare it with --initial" + as_argument(value) + ", or in the header",
+             what + describe(value) + "; if keys start with that value, add --initial" + as_argument(value));
     } else if (is_typed(history_)) {
-      const std::string advice = "; if keys start with values, write them above, as in \"# initial: x=1\"";
+      const std::string advice = "; if keys start with values, declare them at the top, as in \"# initial: x=1\"";
       report("initial-value", tally, what + "a value that nobody wrote" + where + ")" + advice, "nobody wrote " + describe(value) + advice);
     } else {
       report("earlier-data", tally,
-             what + "what nobody in this history had written yet" + where + " found " + describe(value) +
-                 "): was it left by an earlier run? Begin each run with an empty store or new keys, or say what each key held, as in "
+             what + "data that no operation in this history had written yet" + where + " found " + describe(value) +
+                 "): was it left by an earlier run? Start each run with an empty store or new keys, or declare each key's initial value, "
+                 "as in "
                  "--initial '{\"x\":1}'",
              what + "data from outside this run; start with an empty store");
     }

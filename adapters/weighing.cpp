@@ -150,7 +150,8 @@ LoadedOrErrors read_and_weigh(const ReadOptions& options, const std::function<Lo
     if (successes.empty() || !weigher.read_with(successes)) return loaded;
     InputError error = table::question_about(doubts, options);
     const InputError& obstacle = loaded.error().front();
-    error.message += table::choice("If it is an error, correct line " + std::to_string(obstacle.line) + " first: " + obstacle.message);
+    error.message +=
+        table::choice("If the value does mean an error, first fix line " + std::to_string(obstacle.line) + ": " + obstacle.message);
     error.kind = obstacle.kind;
     return Unexpected(std::vector{error});
   }

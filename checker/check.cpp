@@ -59,7 +59,7 @@ std::vector<Verdict> decide_with_doubts(const BaseRelations& relations, std::spa
 std::string not_applicable(const History& history, const Model& model) {
   if (history.header().version_order) {
     if (history.object() != Object::register_ || history.has_scans()) return "the version order is supported only for registers, without scans";
-    if (textbook::is_schedule_model(model)) return "it judges the order of a schedule's steps, and not versions";
+    if (textbook::is_schedule_model(model)) return "it checks the order of a schedule's steps, not versions";
   }
   if (textbook::is_schedule_model(model)) return textbook::not_applicable(history);
   if (model == kKafka || kafka::is_kafka(history.header())) return kafka::not_applicable(history, model);
@@ -74,12 +74,12 @@ std::string not_applicable(const History& history, const Model& model) {
   const std::vector<int> signs = judged_by_bounds(model, history) ? signs_of_deltas(history) : std::vector<int>();
   if (const auto mixed = std::find(signs.begin(), signs.end(), 0); mixed != signs.end()) {
     const Value& name = history.key_name(static_cast<KeyId>(mixed - signs.begin()));
-    return "it is defined for a counter only if its adds all have one sign, and " + (name.is_null() ? "this one" : name.to_json()) +
-           " has positive and negative adds: a read does not show which of them it saw";
+    return "it is defined for a counter only if all adds have the same sign, but " + (name.is_null() ? "this counter" : name.to_json()) +
+           " has both positive and negative adds, so a read does not show which adds it saw";
   }
   if (history.transactional() && model.unit == Unit::operation) {
     return "it is defined over single operations, and the history has transactions" +
-           (model == kLinearizable ? ": strict-serializable is the like of it" : model == kSequential ? std::string(": serializable is the like of it") : std::string());
+           (model == kLinearizable ? ": the equivalent for transactions is strict-serializable" : model == kSequential ? std::string(": the equivalent for transactions is serializable") : std::string());
   }
   return {};
 }

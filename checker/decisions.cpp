@@ -326,7 +326,7 @@ class Decisions {
     Budget budget(limits);
     WitnessCheck check = check_witness(history_, *verdict.model, finding.witness, finding.sources, limits.jobs, &budget);
     if (!check.wrong.empty() && !finding.witness.empty()) assertion_failed("witness is valid: " + check.wrong, __FILE__, __LINE__);
-    verdict.unchecked = check.wrong.empty() ? std::move(check.undecided) : "the engine gave no order";
+    verdict.unchecked = check.wrong.empty() ? std::move(check.undecided) : "the engine did not return an order";
     verdict.snapshots = std::move(check.snapshots);
   }
 
@@ -375,7 +375,7 @@ std::vector<Verdict> decide_models(const BaseRelations& relations, std::span<con
     } else if (by_offsets(*models[i])) {
       verdicts[i] = kafka::decide(relations, *models[i]);
       if (std::optional<Counterexample>& found = verdicts[i].counterexample; found && !options.explain) {
-        found = Counterexample{.operations = found->operations, .degraded = "not explained and not validated, as was asked"};
+        found = Counterexample{.operations = found->operations, .degraded = "not explained and not validated, as requested"};
       }
       if (options.decided) options.decided(verdicts[i]);
     } else if (models[i]->change == Change::none) {

@@ -27,7 +27,7 @@ Verdict by_first_early_read(const BaseRelations& relations) {
   const auto [read, write] = first_early_read(relations);
   if (read == kNoOp) return {.answer = Answer::satisfied};
   Counterexample found{.operations = {std::min(read, write), std::max(read, write)},
-                       .degraded = "not validated: it rests on the times alone"};
+                       .degraded = "not validated: the violation follows directly from the recorded times"};
   const Words words = Words(relations.history(), found.operations).with_keys();
   const std::string sentence = words.event(read) + " " + words.before(read, write) + " " + words.event(write);
   tell(relations.history(), make_story(Anomaly::future_read, sentence, read, {}), found);
@@ -47,7 +47,8 @@ Verdict FutureReadCheck::decide(const Model& model, const Limits& limits) try {
   }
   Verdict verdict = std::move(decide_models(*relations_in_time_, std::array{&model}, options).front());
   if (verdict.counterexample && options.explain && verdict.counterexample->anomaly != Anomaly::future_read)
-    verdict.counterexample->remarks.emplace_back("No read may return a write that was called only after the read had returned.");
+    verdict.counterexample->remarks.emplace_back(
+        "This check does not allow a read to see a write that was called after the read returned.");
   return verdict;
 } catch (const std::bad_alloc&) {
   return {.reason = "out of memory", .engine = "memory", .limit = SpentLimit{SpentLimit::Kind::process_memory}};

@@ -117,14 +117,14 @@ std::string Budget::reason() const {
   switch (state_.load(std::memory_order_relaxed)) {
     case State::turn:
     case State::search_steps:
-    case State::running: return "the search was given up";
+    case State::running: return "the search was abandoned";
     case State::stopped: return "the search was stopped";
     case State::interrupted: return "interrupted";
     case State::search_time:
-      std::snprintf(text, sizeof text, "the search took longer than %g s, its limit if nobody sets one", std::chrono::duration<double>(*limits_.search_time).count());
+      std::snprintf(text, sizeof text, "the search took longer than %g s, the default limit", std::chrono::duration<double>(*limits_.search_time).count());
       return text;
     case State::search_memory:
-      std::snprintf(text, sizeof text, "the search took more than %zu MiB, its limit if nobody sets one", limits_.search_memory >> 20);
+      std::snprintf(text, sizeof text, "the search used more than %zu MiB, the default limit", limits_.search_memory >> 20);
       return text;
     case State::time:
       std::snprintf(text, sizeof text, "the time limit of %g s was reached", std::chrono::duration<double>(*allowed_).count());

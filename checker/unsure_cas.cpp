@@ -72,8 +72,9 @@ void doubt_unsure_cas(const History& history, Verdict& verdict) {
   if (std::none_of(operations.begin(), operations.end(), is_unsure) && !has_hidden_source(history, operations)) return;
   verdict = {.model = verdict.model,
              .reason =
-                 "it is violated if a compare-and-set has written whose transaction timed out; record that as a write if it has, "
-                 "and leave it out if it has not",
+                 "the model is violated if a compare-and-set in a timed-out transaction succeeded; record that operation as a write if it "
+                 "succeeded, "
+                 "and omit it otherwise",
              .spent = verdict.spent};
 }
 

@@ -11,9 +11,9 @@ import (
 	"time"
 )
 
-var errChanged = errors.New("the model's Step has changed an earlier state; expected it to copy before it writes or appends, " +
+var errChanged = errors.New("the model's Step has changed an earlier state; it must copy a state before writing or appending to it, " +
 	"as in append(slices.Clone(queue), x), maps.Clone(m) or next := *pointer. " +
-	"If only a cache has changed, move it out of the state, or give each state its own and the model an Equal that ignores it")
+	"If only a cache has changed, move it out of the state, or give each state its own cache and define an Equal that ignores it")
 
 // A trace is a state and the steps that led to it.
 type trace struct {

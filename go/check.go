@@ -1,16 +1,16 @@
-// Package clio records what clients ask a store, and judges whether the answers are consistent.
+// Package clio records the requests that clients send to a store and the responses, and checks whether this history is consistent.
 //
 //	var recorder clio.Recorder
 //	write := recorder.Invoke("client 1", "write", "x", 5) // before the request is sent
-//	write.Ok()                                            // after its answer has arrived
+//	write.Ok()                                            // after the response has arrived
 //	recorder.Invoke("client 2", "read", "x").Ok(5)
 //	clio.Require(t, &recorder, "linearizable")
 //
-// A model and a history that were written for Porcupine work as they are:
+// Models and histories written for Porcupine work unchanged:
 //
 //	clio.Require(t, clio.Operations(model, operations), "linearizable")
 //
-// The program clio makes the decisions. It is $CLIO, or else clio on the PATH.
+// The checks are run by the clio program. Its path is taken from $CLIO; if that is not set, clio must be on the PATH.
 package clio
 
 import (
@@ -25,7 +25,7 @@ import (
 	"time"
 )
 
-// A History is something to judge: a *Recorder, a *ModelRecorder, or the result of Operations, Events or File.
+// A History is the input of a check: a *Recorder, a *ModelRecorder, or the result of Operations, Events or File.
 type History interface {
 	// prepare takes a snapshot for a check of this consistency model.
 	prepare(consistency string) (*input, error)
@@ -41,7 +41,7 @@ type input struct {
 	judged []judgement  // what the program said of it, a history each
 }
 
-// File is a history in any format that Clio reads.
+// File is the path of a history in any format that Clio reads.
 type File string
 
 func (f File) prepare(string) (*input, error) {
@@ -54,7 +54,7 @@ func (f File) prepare(string) (*input, error) {
 // Answer says whether a history satisfies a consistency model.
 type Answer string
 
-// The answers. Unknown means that a limit was reached.
+// The possible values of Answer. Unknown means that a limit was reached.
 const (
 	Satisfied Answer = "satisfied"
 	Violated  Answer = "violated"
@@ -64,14 +64,14 @@ const (
 // A Verdict is the result of a check.
 type Verdict struct {
 	Answer      Answer
-	Explanation string // what the program prints, warnings included; for people
+	Explanation string // the human-readable output of clio, including warnings
 }
 
-// Options limit a check. The zero value has no limit but the machine's memory.
+// Options configure a check. With the zero value, the only limit is the machine's memory.
 type Options struct {
-	Timeout time.Duration // the answer is Unknown after that
-	Flags   []string      // more options of `clio check`, such as "--report=report.html" or "--staleness=500ms"
-	// VersionOrder declares that the versions order the updates of each key, as `clio check --version-order` does.
+	Timeout time.Duration // if the check takes longer, its Answer is Unknown
+	Flags   []string      // additional options for `clio check`, such as "--report=report.html" or "--staleness=500ms"
+	// VersionOrder declares that the recorded versions define the order of each key's updates, like `clio check --version-order`.
 	VersionOrder bool
 }
 
@@ -82,23 +82,24 @@ type TB interface {
 	Fatalf(format string, args ...any)
 }
 
-// Require ends the test as failed unless the history satisfies all these consistency models, which `clio models` lists.
+// Require fails the test unless the history satisfies all the given consistency models. `clio models` lists their names.
 //
-// It also fails if the answer is unknown, if the history cannot be judged, and if it could not have shown a violation: for example,
-// if no read was answered or no write succeeded. It then keeps the history in a temporary file, whose lines the explanation names.
-// The check ends in time for the test's own timeout.
+// The test also fails if the verdict is unknown, if the history cannot be checked, or if it could not have revealed a violation: for
+// example, if no read returned or no write succeeded. On failure, Require saves the history in a temporary file, and the explanation refers
+// to the lines of that file. By default, the check stops before the test's own timeout.
 func Require(t TB, history History, consistency string, more ...string) {
 	t.Helper()
 	Options{}.Require(t, history, consistency, more...)
 }
 
-// Check judges a history by one consistency model. The error says why it could not be judged.
-// Unlike Require, it accepts a history that could not have shown a violation: that is Satisfied, and the explanation has a warning.
+// Check checks a history against one consistency model. It returns an error if the history cannot be checked.
+// Unlike Require, it accepts a history that could not have revealed a violation: the verdict is Satisfied, and the explanation contains a
+// warning.
 func Check(history History, consistency string) (Verdict, error) {
 	return Options{}.Check(history, consistency)
 }
 
-// Require is the function Require with these options.
+// Require is like the package-level Require, but uses these options.
 func (o Options) Require(t TB, history History, consistency string, more ...string) {
 	t.Helper()
 	for _, name := range append([]string{consistency}, more...) {
@@ -111,14 +112,14 @@ func (o Options) Require(t TB, history History, consistency string, more ...stri
 			t.Fatalf("clio check -m %s: %s\n%s%s", name, verdict.Answer, verdict.Explanation, in.kept())
 			return
 		case in.provesNothing():
-			t.Fatalf("clio check -m %s: there is nothing to judge\n%s%s", name, verdict.Explanation, in.kept())
+			t.Fatalf("clio check -m %s: there is nothing to check\n%s%s", name, verdict.Explanation, in.kept())
 			return
 		}
 		t.Logf("%s", verdict.Explanation)
 	}
 }
 
-// Check is the function Check with these options.
+// Check is like the package-level Check, but uses these options.
 func (o Options) Check(history History, consistency string) (Verdict, error) {
 	o.Flags = append([]string{"--allow-untested"}, o.Flags...)
 	verdict, _, err := o.check(history, consistency)
@@ -230,7 +231,7 @@ func (in *input) judge(arguments []string, timeout time.Duration) (Verdict, erro
 	}
 	// The exit status alone proves nothing: other programs are called clio too, and --help or an empty shard also exits with 0.
 	if in.judged = readJudgements(jsonFile); !confirm(in.judged, answer) {
-		return Verdict{}, fmt.Errorf("%s gave no verdict: it is not Clio, or the flags leave nothing to judge\n%s", path, text)
+		return Verdict{}, fmt.Errorf("%s gave no verdict: it is not Clio, or the flags leave nothing to check\n%s", path, text)
 	}
 	return Verdict{Answer: answer, Explanation: text}, nil
 }
@@ -242,10 +243,10 @@ func (in *input) kept() string {
 	}
 	path, err := temporaryFile(in.keep)
 	if err != nil {
-		return "\nthe history could not be kept: " + err.Error()
+		return "\nthe history could not be saved: " + err.Error()
 	}
 	if in.model != nil {
-		return "\nthe operations are in " + path + "; only a test can ask the model, so give options such as --report in Options.Flags"
+		return "\nthe operations are in " + path + "; the Go model is available only inside the test, so pass options such as --report in Options.Flags"
 	}
 	return "\nthe history is in " + path
 }

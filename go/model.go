@@ -8,33 +8,36 @@ import (
 	"reflect"
 )
 
-// A Model says what one correct server would do. It has the shape of Porcupine's. Only Init and Step are required.
+// A Model is the sequential specification of a system: it describes what a single correct server would do. Its fields match those of
+// Porcupine's Model. Only Init and Step are required.
 type Model struct {
 	// Init returns the state before any operation.
 	Init func() any
-	// Step says whether this output is right for this input in this state, and returns the next state.
-	// It must not change its arguments: copy a map or a slice first, also before append. Clio fails the check if it sees a state change.
+	// Step reports whether the output is valid for the input in this state, and returns the next state.
+	// It must not modify its arguments: copy a map or slice first, even before append. The check fails if Clio detects a modified state.
 	Step func(state, input, output any) (bool, any)
 
-	// Partition splits a history into parts that share no state, such as the operations of each key. Each part begins with Init.
+	// Partition splits a history into parts that share no state, such as the operations on each key. Each part starts from Init.
 	Partition func(history []Operation) [][]Operation
 	// PartitionEvent does the same for Events.
 	PartitionEvent func(history []Event) [][]Event
 
-	// Equal compares states. Without it, maps and slices are compared by their contents, and all else as by ==.
+	// Equal compares states. If it is nil, maps and slices are compared by their contents, and everything else as with ==.
 	Equal func(state1, state2 any) bool
-	// Hash is the same for equal states. Without it, Equal only gets states with the same contents, which may make a search slower.
+	// Hash must return the same value for equal states. If it is nil, Equal is only called on states with the same contents, which may slow
+	// the search down.
 	Hash func(state any) uint64
 
-	// DescribeOperation and DescribeState give the words of explanations.
+	// DescribeOperation and DescribeState format operations and states for explanations.
 	DescribeOperation func(input, output any) string
 	DescribeState     func(state any) string
 
-	// StepContext replaces Step, for steps that take long. It should return when the context is done, as after Options.Timeout.
+	// StepContext replaces Step for slow steps. It should return when the context is done, for example after Options.Timeout.
 	StepContext func(ctx context.Context, state, input, output any) (bool, any)
 }
 
-// An Operation was called and returned at these times. Operations whose intervals share a moment are concurrent.
+// An Operation is an input and its output, with the times of its call and return. Intervals are closed: two operations are concurrent even
+// if their intervals only share an endpoint.
 type Operation struct {
 	ClientId int
 	Input    any
@@ -44,7 +47,7 @@ type Operation struct {
 	Metadata any // Clio only passes it to Partition
 }
 
-// EventKind tells calls from returns.
+// EventKind distinguishes calls from returns.
 type EventKind bool
 
 // The kinds of events.

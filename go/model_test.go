@@ -45,7 +45,7 @@ func get(client, value int, call, done int64) clio.Operation {
 
 func TestAViolationIsToldInTheModelsWords(t *testing.T) {
 	history := clio.Operations(register, []clio.Operation{put(0, 7, 0, 5), get(1, 0, 6, 9)})
-	expectFailure(t, history, "linearizable", "Process 1 saw get() -> 0 (line 2), but the model rejects that: its state is 7.")
+	expectFailure(t, history, "linearizable", "Process 1 saw get() -> 0 (line 2), but the model rejects that operation: the model's state is 7.")
 	clio.Require(t, history, "sequential")
 	if verdict, _ := clio.Check(history, "sequential"); strings.Contains(verdict.Explanation, "warning") {
 		t.Error(verdict.Explanation)
@@ -180,7 +180,7 @@ func TestAnotherPackagesModelAndOperationsWork(t *testing.T) {
 	read.Input = request{key: 0}
 	expectFailure(t, clio.Operations(byKey, []theirOperation{write, read}), "linearizable", "is violated")
 	untimed := []theirOperation{{Input: request{key: 1}, Output: 0}, {Input: request{}, Output: 0}}
-	expectFailure(t, clio.Operations(byKey, untimed), "sequential", "expected times that tell their order")
+	expectFailure(t, clio.Operations(byKey, untimed), "sequential", "requires times that determine their order")
 }
 
 func TestEventsKeepTheirOrderAcrossParts(t *testing.T) {
@@ -228,9 +228,9 @@ func giveNoVerdictForAWrongModel(t *testing.T) {
 	expectFailure(t, clio.Operations(silent, operations), "linearizable", "the model panicked")
 	dropping := register
 	dropping.Partition = func(all []clio.Operation) [][]clio.Operation { return [][]clio.Operation{all[:1]} }
-	expectFailure(t, clio.Operations(dropping, operations), "linearizable", "left out 1 of 2 operations")
+	expectFailure(t, clio.Operations(dropping, operations), "linearizable", "omitted 1 of 2 operations")
 	dropping.Partition = func(all []clio.Operation) [][]clio.Operation { return [][]clio.Operation{all[:1], all[:1]} }
-	expectFailure(t, clio.Operations(dropping, operations), "linearizable", "left out 1 of 2 operations")
+	expectFailure(t, clio.Operations(dropping, operations), "linearizable", "omitted 1 of 2 operations")
 	panicking := clio.Model{Init: register.Init, Step: func(_, _, output any) (bool, any) { return true, output.(string) }}
 	expectFailure(t, clio.Operations(panicking, operations), "linearizable", "the model panicked at {key:0 write:true value:7}", "model_test.go")
 	expectFailure(t, clio.Operations(clio.Model{}, operations), "linearizable", "needs the functions Init and Step")

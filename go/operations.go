@@ -17,16 +17,16 @@ const (
 	timeMax = never - 2     // later times are not allowed in Clio's histories
 )
 
-// Operations is a history for a model in Go.
+// Operations returns a History that is checked against a model written in Go.
 //
-// The model is a Model, or Porcupine's Model or NondeterministicModel. The operations are a slice of Operation, or of Porcupine's.
-// As in Porcupine, every operation must take effect, and "linearizable" ignores ClientId. Under "sequential" and "cache", each
-// client's operations keep their order and must not overlap.
+// The model is a Model, or Porcupine's Model or NondeterministicModel. The operations are a slice of Operation or of Porcupine's Operation.
+// As in Porcupine, every operation must take effect, and "linearizable" ignores ClientId. Under "sequential" and "cache", each client's
+// operations keep their order and must not overlap.
 func Operations(model, operations any) History {
 	return modelHistory{model: model, operations: operations}
 }
 
-// Events is like Operations, for a slice of Event or of Porcupine's events, in the order in which they happened.
+// Events is like Operations, but takes a slice of Event or of Porcupine's Event, in the order in which the events happened.
 func Events(model, events any) History {
 	return modelHistory{model: model, operations: events, events: true}
 }
@@ -75,7 +75,7 @@ func (h modelHistory) prepare(consistency string) (in *input, err error) {
 		return nil, err
 	}
 	if len(rows) == 0 {
-		return nil, errors.New("the history has no operations, so there is nothing to judge")
+		return nil, errors.New("the history has no operations, so there is nothing to check")
 	}
 	rows = sortedByTime(rows)
 	if err := h.nameProcesses(rows, consistency, server); err != nil {
@@ -134,7 +134,7 @@ func (h modelHistory) checkNoneLeftOut(rows []row) error {
 		}
 	}
 	if missing > 0 {
-		return fmt.Errorf("the model's partition left out %d of %d operations; expected each in some part", missing, len(whole[0]))
+		return fmt.Errorf("the model's partition omitted %d of %d operations; every operation must be in some part", missing, len(whole[0]))
 	}
 	return nil
 }
@@ -174,12 +174,12 @@ func paired(events []Event) ([]Operation, error) {
 			operations[index].Output, operations[index].Return = event.Value, int64(place)
 			delete(open, event.Id)
 		default:
-			return nil, fmt.Errorf("the events with Id %d are not a call and then a return", event.Id)
+			return nil, fmt.Errorf("the events with Id %d are not a call followed by a return", event.Id)
 		}
 	}
 	for _, operation := range operations {
 		if operation.Return < 0 {
-			return nil, fmt.Errorf("the call with Id %d has no return; expected one, at the end if the outcome is unknown", events[operation.Call].Id)
+			return nil, fmt.Errorf("the call with Id %d has no return event; if its outcome is unknown, add one at the end", events[operation.Call].Id)
 		}
 	}
 	return operations, nil
@@ -230,11 +230,11 @@ func (h modelHistory) nameProcesses(rows []row, consistency string, server *mode
 			lane++
 		}
 		if lane > 0 && !onlyTimes {
-			return fmt.Errorf("client %d calls %s at %d, before its previous operation has returned; for %s, expected a ClientId for each goroutine, "+
-				"and a new one after an operation without an answer", row.ClientId, server.words(row.Operation), row.Call, consistency)
+			return fmt.Errorf("client %d calls %s at %d, before its previous operation has returned; %s requires a ClientId for each goroutine, "+
+				"and a new ClientId after an operation without a response", row.ClientId, server.words(row.Operation), row.Call, consistency)
 		}
 		if other := latest[row.ClientId]; !onlyTimes && other != nil && other.Call == row.Return && other.part != row.part {
-			return fmt.Errorf("client %d has two operations at the time %d in different parts; for %s, expected times that tell their order",
+			return fmt.Errorf("client %d has two operations at time %d in different parts; %s requires times that determine their order",
 				row.ClientId, row.Call, consistency)
 		}
 		latest[row.ClientId] = row

@@ -57,7 +57,7 @@ func plainAt(value reflect.Value, depth int) (any, error) {
 	case kind == reflect.Map:
 		return plainMembers(value, depth)
 	}
-	return nil, fmt.Errorf("found the %s %v; expected nil, a boolean, a finite number, a string or a slice, or a model in Go", value.Type(), value)
+	return nil, fmt.Errorf("found the %s %v; expected nil, a boolean, a finite number, a string or a slice (other types need a Go model)", value.Type(), value)
 }
 
 func plainMembers(value reflect.Value, depth int) (any, error) {
@@ -69,7 +69,7 @@ func plainMembers(value reflect.Value, depth int) (any, error) {
 		}
 		name := fmt.Sprint(key)
 		if _, taken := members[name]; taken {
-			return nil, fmt.Errorf("found two keys of a map that both read %q", name)
+			return nil, fmt.Errorf("found two map keys that are both formatted as %q", name)
 		}
 		if members[name], err = plainAt(entries.Value(), depth+1); err != nil {
 			return nil, err

@@ -69,15 +69,15 @@ func (j *journal) snapshot() ([]Call, error) {
 		succeeded = succeeded || call.status == "ok"
 	}
 	if j.mistake == nil && !succeeded {
-		return calls, fmt.Errorf("none of the %d recorded operations succeeded, so there is nothing to judge", len(calls))
+		return calls, fmt.Errorf("none of the %d recorded operations succeeded, so there is nothing to check", len(calls))
 	}
 	return calls, j.mistake
 }
 
-// Ok says that the operation took effect.
+// Ok records that the operation took effect.
 //
-// With a Recorder, the answer is what read, dequeue or pop returned (nil: nothing was there), or whether cas or contains succeeded.
-// The other operations of built-in objects have none. With a ModelRecorder, it is the output that the model's Step gets.
+// With a Recorder, pass the value that read, dequeue or pop returned (nil if there was none), or the boolean result of cas or contains. The
+// other operations on built-in objects have no result. With a ModelRecorder, pass the output for the model's Step.
 func (c *Call) Ok(answer ...any) { c.complete("ok", answer) }
 
 // Version records the version that the store returned, for Options.VersionOrder, and returns the call: call.Version(17).Ok().
@@ -89,12 +89,12 @@ func (c *Call) Version(version int64) *Call {
 	return c
 }
 
-// Fail says that the operation did not take effect, and never will. A timeout or a broken connection is Unknown.
+// Fail records that the operation did not take effect and never will. After a timeout or a broken connection, use Unknown instead.
 func (c *Call) Fail() { c.complete("fail", nil) }
 
-// Unknown says that the operation may have taken effect, or may do so later, or never.
+// Unknown records that the outcome is unknown: the operation may have taken effect, may take effect later, or may never do so.
 //
-// With a Recorder it takes no argument. With a ModelRecorder it takes the output that the model's Step gets for such an operation.
+// With a Recorder, pass no argument. With a ModelRecorder, pass the output that the model's Step expects for an unknown outcome.
 func (c *Call) Unknown(output ...any) { c.complete("unknown", output) }
 
 func (c *Call) complete(status string, answer []any) {
@@ -102,7 +102,7 @@ func (c *Call) complete(status string, answer []any) {
 	c.journal.mutex.Lock()
 	defer c.journal.mutex.Unlock()
 	if c.status != "" {
-		mistake = errors.New("it is completed twice")
+		mistake = errors.New("it was completed twice")
 	}
 	if mistake != nil {
 		c.journal.note(fmt.Errorf("client %v's operation %v: %w", c.client, c.input, mistake))
@@ -110,15 +110,16 @@ func (c *Call) complete(status string, answer []any) {
 	c.status, c.output, c.done = status, output, c.journal.now()
 }
 
-// A Recorder records operations on an object that Clio knows. All consistency models apply to it, and Clio's fastest engines.
+// A Recorder records operations on an object type that Clio knows. It supports all consistency models and Clio's fastest engines.
 //
-// The zero value records registers. Its methods may be called from any goroutine. A wrong call does not panic: the check fails.
+// The zero value records operations on registers. Its methods may be called from any goroutine. Incorrect use does not panic; it makes the
+// check fail.
 type Recorder struct {
 	// Object is "register" (the default), "counter", "set", "queue", "stack", "list", "mutex" or "text";
 	// or an object that ships with Clio, or the path of a Lua script (docs/objects.md).
 	Object string
-	// Initial is what every register or counter holds before the first operation; or a map from keys to that.
-	// The first Invoke copies it.
+	// Initial is the value of every register or counter before the first operation, or a map from keys to their initial values. The first
+	// Invoke copies it.
 	Initial any
 
 	journal journal
@@ -139,12 +140,12 @@ var answerIn = map[string]string{
 	"read": "value", "dequeue": "value", "pop": "value", "generate": "value", "cas": "success", "contains": "success",
 }
 
-// Invoke records that a client is about to send an operation. An operation that is never completed is unknown.
+// Invoke records that a client is about to send a request. If the operation is never completed, its outcome is unknown.
 //
-// A client has one operation in flight, so each goroutine needs its own. Clients and keys are integers or strings; the key is nil if
-// there is only one object. Write, add, remove, contains, enqueue, push and append are given a value; cas the expected and the new
-// one. Values are nil, booleans, numbers, strings, and slices of these. A []byte counts as a string, or as nil if it is nil.
-// A pointer counts as what it points to.
+// A client can have only one operation in flight, so each goroutine needs its own client. Clients and keys are integers or strings; pass a
+// nil key if there is only one object. The operations write, add, remove, contains, enqueue, push and append take one value; cas takes the
+// expected and the new value. Values are nil, booleans, numbers, strings, and slices of these. A []byte is treated as a string, or as nil
+// if it is nil. Pointers are dereferenced.
 func (r *Recorder) Invoke(client any, op string, key any, given ...any) *Call {
 	r.first.Do(func() { r.initial, _ = plain(r.Initial) }) // prepare reports a mistake
 	members, mistake := r.request(op, given)
@@ -169,7 +170,7 @@ func (r *Recorder) request(op string, given []any) (map[string]any, error) {
 		if args, named := given[0].(Args); named {
 			for name, value := range args {
 				if strings.Contains(" process op key call return status result txn ", " "+name+" ") {
-					return members, fmt.Errorf("an argument cannot be called %q", name)
+					return members, fmt.Errorf("the argument name %q is reserved", name)
 				}
 				members[name] = value
 			}
@@ -180,7 +181,7 @@ func (r *Recorder) request(op string, given []any) (map[string]any, error) {
 	case len(given) > 2 || len(given) == 2 && op != "cas":
 		return members, fmt.Errorf("found %d arguments; expected one value, or Args", len(given))
 	case len(given) > 0 && answerIn[op] == "value" && builtIn[r.Object]:
-		return members, errors.New("found an argument; expected the answer in Ok")
+		return members, errors.New("this operation takes no argument; pass its result to Ok")
 	case len(given) == 2:
 		members["expected"], members["value"] = given[0], given[1]
 	case len(given) == 1:
@@ -197,16 +198,16 @@ func (r *Recorder) answer(op, status string, answer []any) (any, error) {
 	}
 	switch {
 	case len(answer) > 0 && (status != "ok" || name == ""):
-		return nil, fmt.Errorf("found the answer %v; expected one only in Ok of read, cas, contains, dequeue and pop", answer[0])
+		return nil, fmt.Errorf("found the result %v; pass a result only to Ok, and only for read, cas, contains, dequeue and pop", answer[0])
 	case status != "ok" || name == "":
 		return nil, nil
 	case len(answer) != 1:
-		return nil, fmt.Errorf("found %d answers; expected one, such as Ok(nil) if nothing was there", len(answer))
+		return nil, fmt.Errorf("found %d results; expected one, such as Ok(nil) if there was no value", len(answer))
 	}
 	return plain(map[string]any{name: answer[0]})
 }
 
-// Save writes what has been recorded in Clio's native format, for `clio check FILE`.
+// Save writes the recorded history in Clio's native format, for `clio check FILE`.
 func (r *Recorder) Save(to io.Writer) error {
 	in, err := r.prepare("")
 	if err != nil {
@@ -274,12 +275,12 @@ func (c *Call) line() map[string]any {
 
 // A ModelRecorder records inputs and outputs for a model that is written in Go. Its methods may be called from any goroutine.
 type ModelRecorder struct {
-	Model any // as Operations takes it
+	Model any // any model that Operations accepts
 
 	journal journal
 }
 
-// Invoke records that a client is about to send an operation. Every call must be completed before the check.
+// Invoke records that a client is about to send a request. Every call must be completed before the check.
 //
 // Inputs and outputs are not copied, so they must not change afterwards.
 func (r *ModelRecorder) Invoke(client int, input any) *Call {
@@ -291,7 +292,7 @@ func outputForModel(status string, output []any) (any, error) {
 		return nil, nil
 	}
 	if len(output) != 1 {
-		return nil, fmt.Errorf("found %d outputs; expected the one that the model's Step gets", len(output))
+		return nil, fmt.Errorf("found %d outputs; expected one, which is passed to the model's Step", len(output))
 	}
 	return output[0], nil
 }

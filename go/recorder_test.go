@@ -156,17 +156,17 @@ func TestOtherObjects(t *testing.T) {
 
 func TestMistakesFailTheCheck(t *testing.T) {
 	for phrase, record := range map[string]func(*clio.Recorder){
-		"found 0 answers":           func(r *clio.Recorder) { r.Invoke(0, "read", "x").Ok() },
-		"found the answer true":     func(r *clio.Recorder) { r.Invoke(0, "write", "x", 1).Ok(true) },
-		"expected the answer in Ok": func(r *clio.Recorder) { r.Invoke(0, "read", "x", 1).Ok(1) },
-		"found the struct":          func(r *clio.Recorder) { r.Invoke(0, "write", "x", struct{ a int }{1}).Ok() },
-		"found the float64 NaN":     func(r *clio.Recorder) { r.Invoke(0, "write", "x", math.NaN()).Ok() },
-		"completed twice":           func(r *clio.Recorder) { c := r.Invoke(0, "delete", "x"); c.Ok(); c.Fail() },
-		`no operation "push"`:       func(r *clio.Recorder) { r.Invoke(0, "push", "x", 1).Ok() },
-		"is not UTF-8":              func(r *clio.Recorder) { r.Object = "text"; r.Invoke(0, "append", "x", "\xc3").Ok() },
-		"none of the 0 recorded":    func(*clio.Recorder) {},
-		"none of the 1 recorded":    func(r *clio.Recorder) { r.Invoke(0, "delete", "x").Unknown() },
-		"process 0":                 func(r *clio.Recorder) { c := r.Invoke(0, "delete", "x"); r.Invoke(0, "delete", "x").Ok(); c.Ok() },
+		"found 0 results":        func(r *clio.Recorder) { r.Invoke(0, "read", "x").Ok() },
+		"found the result true":  func(r *clio.Recorder) { r.Invoke(0, "write", "x", 1).Ok(true) },
+		"pass its result to Ok":  func(r *clio.Recorder) { r.Invoke(0, "read", "x", 1).Ok(1) },
+		"found the struct":       func(r *clio.Recorder) { r.Invoke(0, "write", "x", struct{ a int }{1}).Ok() },
+		"found the float64 NaN":  func(r *clio.Recorder) { r.Invoke(0, "write", "x", math.NaN()).Ok() },
+		"completed twice":        func(r *clio.Recorder) { c := r.Invoke(0, "delete", "x"); c.Ok(); c.Fail() },
+		`no operation "push"`:    func(r *clio.Recorder) { r.Invoke(0, "push", "x", 1).Ok() },
+		"is not UTF-8":           func(r *clio.Recorder) { r.Object = "text"; r.Invoke(0, "append", "x", "\xc3").Ok() },
+		"none of the 0 recorded": func(*clio.Recorder) {},
+		"none of the 1 recorded": func(r *clio.Recorder) { r.Invoke(0, "delete", "x").Unknown() },
+		"process 0":              func(r *clio.Recorder) { c := r.Invoke(0, "delete", "x"); r.Invoke(0, "delete", "x").Ok(); c.Ok() },
 	} {
 		var recorder clio.Recorder
 		record(&recorder)
@@ -181,11 +181,11 @@ func TestAHistoryThatProvesNothingFails(t *testing.T) {
 	var unanswered clio.Recorder
 	unanswered.Invoke(0, "write", "x", 1).Ok()
 	unanswered.Invoke(0, "read", "x")
-	expectFailure(t, &unanswered, "linearizable", "nothing to judge")
+	expectFailure(t, &unanswered, "linearizable", "nothing to check")
 	lease := clio.Recorder{Object: "../docs/examples/lease.lua"}
 	lease.Invoke("a", "acquire", "backup").Ok(1)
 	lease.Invoke("b", "acquire", "backup").Ok()
-	expectFailure(t, &lease, "linearizable", "some answers were not recorded")
+	expectFailure(t, &lease, "linearizable", "some results were not recorded")
 	var refused clio.Recorder
 	for i := 0; i < 20; i++ {
 		refused.Invoke(0, "write", "x", i).Fail()
@@ -218,9 +218,9 @@ func TestOnlyTheJSONLetsAHistoryPass(t *testing.T) {
 	t.Setenv("ANSWER", `{"operations":2,"warnings":["it has no operations"],"warning_codes":["cut-off"],`+satisfied)
 	clio.Require(t, staleRead(), "linearizable")
 	for answer, phrase := range map[string]string{
-		`{"operations":0,` + satisfied: "there is nothing to judge",
-		`{"operations":2,"warnings":["?"],"warning_codes":["no-reads"],` + satisfied:        "there is nothing to judge",
-		`{"operations":2,"warnings":["?"],"warning_codes":["missing-answers"],` + satisfied: "there is nothing to judge",
+		`{"operations":0,` + satisfied: "there is nothing to check",
+		`{"operations":2,"warnings":["?"],"warning_codes":["no-reads"],` + satisfied:        "there is nothing to check",
+		`{"operations":2,"warnings":["?"],"warning_codes":["missing-answers"],` + satisfied: "there is nothing to check",
 		`{"operations":2,"warnings":["?"],` + satisfied:                                     "gave no verdict",
 		`{"operations":2,"results":[{"verdict":"violated"}]}`:                               "gave no verdict",
 		`{"operations":2,"results":[]}`:                                                     "gave no verdict",

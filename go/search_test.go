@@ -36,7 +36,7 @@ func TestTheSearchInThisProcessDecidesWhatThePipeMakesSlow(t *testing.T) {
 		options := clio.Options{Flags: []string{"--json"}}
 		verdict, err := options.Check(clio.Operations(queue, overlappingAppends(8, -1)), "linearizable")
 		if err != nil || verdict.Answer != clio.Violated || !strings.Contains(verdict.Explanation, `"method":"the model's search"`) ||
-			!strings.Contains(verdict.Explanation, "The model rejects it in states such as [1 2 3 4 5 6 7 8]") {
+			!strings.Contains(verdict.Explanation, "The model rejects this operation in states such as [1 2 3 4 5 6 7 8]") {
 			t.Error(verdict, err)
 		}
 	})
@@ -58,7 +58,7 @@ func TestTheProgramDecidesWhatThePlainSearchCannot(t *testing.T) {
 	for client := 1; client < 60; client++ { // 2^59 sets of reads, which the program does not tell apart
 		operations = append(operations, get(client, 0, 0, 1))
 	}
-	expectFailure(t, clio.Operations(register, operations), "linearizable", "Process 0 saw get() -> 7", "its state is 0")
+	expectFailure(t, clio.Operations(register, operations), "linearizable", "Process 0 saw get() -> 7", "the model's state is 0")
 }
 
 func TestBothSearchesGiveTheSameVerdictsWithUnknownOperationsAndParts(t *testing.T) {

@@ -82,7 +82,7 @@ func (s *modelServer) serve(questions io.Reader, replies io.Writer) error {
 			word, rest, more = strings.Cut(rest, " ")
 			number, err := strconv.Atoi(word)
 			if err != nil {
-				return fmt.Errorf("the program asked %q: %w", lines.Text(), err)
+				return fmt.Errorf("invalid request %q from the clio program: %w", lines.Text(), err)
 			}
 			numbers = append(numbers, number)
 		}
@@ -107,7 +107,7 @@ func (s *modelServer) reply(reply []byte, question string, numbers []int) ([]byt
 	case question == "found" && len(numbers) == 2:
 		return s.found(reply, numbers[0], numbers[1])
 	case question != "step" || len(numbers) < 2:
-		return nil, fmt.Errorf("the program asked %q, which this version of the module does not know", question)
+		return nil, fmt.Errorf("the clio program sent the request %q, which this version of the module does not support", question)
 	}
 	for i, operation := range numbers[1:] {
 		after, err := s.step(numbers[0], operation)

@@ -205,8 +205,8 @@ func (s *modelServer) stepAgain(state int, operation *searchedOperation) (int, e
 }
 
 func (s *modelServer) changedItsMind(operation *searchedOperation) error {
-	return fmt.Errorf("the model has both accepted and rejected %s after the same steps; expected Init and Step to give the same each time, "+
-		"and to change no state", shortened(s.words(operation.Operation)))
+	return fmt.Errorf("the model has both accepted and rejected %s after the same steps; Init and Step must be deterministic "+
+		"and must not modify a state", shortened(s.words(operation.Operation)))
 }
 
 func withNumber(reply []byte, number int) []byte {

@@ -1,11 +1,11 @@
-"""Builds the wheel and the source distribution for pip (PEP 517), with the standard library alone.
+"""Builds the wheel and the source distribution for pip (PEP 517), using only the standard library.
 
-The build must work offline, and Debian 12 lacks scikit-build-core.
+The build must work offline, and Debian 12 does not have scikit-build-core.
 
-The wheel (PEP 427) holds python/clio.py as the package `clio`, and the prefix that `cmake --install` makes. pip unpacks that prefix into the
-environment, so `clio` starts without Python. The wheel holds no libclio.so: Python would have to load it with the machine's C library.
+The wheel (PEP 427) contains python/clio.py as the package `clio`, and the prefix that `cmake --install` creates. pip unpacks that prefix into the
+environment, so `clio` starts without Python. The wheel omits libclio.so, because Python would have to load it with the machine's C library.
 
-One setting is known: `--config-settings build-dir=FOLDER` packs what is built in FOLDER. Like cpack, it builds only the systems' programs.
+The only setting is `--config-settings build-dir=DIR`, which packages an existing build in DIR. Like cpack, it then builds only the `systems` target.
 """
 
 import base64
@@ -95,13 +95,13 @@ def build_sdist(sdist_directory: str, config_settings: _Settings = None) -> str:
 
 
 def build_editable(wheel_directory: str, config_settings: _Settings = None, metadata_directory: Optional[str] = None) -> str:
-    _fail("an editable install would not follow changes of the program. Leave out -e, or work on the checkout without pip:\n\n"
+    _fail("an editable install would not pick up changes to the program. Omit -e, or work on the checkout without pip:\n\n"
           "    cmake --preset release && cmake --build build --target clio\n"
           "    export PYTHONPATH=$PWD/python PATH=$PWD/build/bin:$PATH")
 
 
 def _fail(message: str) -> NoReturn:
-    """Ends the build without a traceback. pip shows the output."""
+    """Stops the build without a traceback. pip shows the output."""
     raise SystemExit(f"\nclio: {message}")
 
 
@@ -120,7 +120,7 @@ def _version() -> str:
 
 
 def _stem() -> str:
-    """How the names of the archives begin: clio_check-VERSION."""
+    """Returns the prefix of the archive names: clio_check-VERSION."""
     return f"{_project()['name'].replace('-', '_')}-{_version()}"
 
 
@@ -151,7 +151,7 @@ def _may_bundle() -> bool:
 
 
 def _manylinux_tags() -> List[str]:
-    """For programs that bring their own C library (PEP 600), sorted (PEP 425). Before version 20.3, pip knows only manylinux2014."""
+    """The tags for programs that bundle their C library (PEP 600), sorted (PEP 425). Before version 20.3, pip supports only manylinux2014."""
     return sorted([f"manylinux_2_17_{platform.machine()}", f"manylinux2014_{platform.machine()}"])
 
 
@@ -172,7 +172,7 @@ def _record(files: Mapping[str, _File], own_name: str) -> _File:
 
 
 def _timestamp() -> int:
-    """The time of every file in an archive. Zip files know no time before 1980."""
+    """The timestamp of every file in an archive. Zip files cannot represent times before 1980."""
     return max(int(os.environ.get("SOURCE_DATE_EPOCH") or time.time()), 315532800)
 
 
@@ -180,7 +180,7 @@ def _timestamp() -> int:
 
 
 def _how_to_get_tools() -> str:
-    """Names the packages too, because whoever installs from a URL has no checkout."""
+    """Returns installation advice. It lists the packages too, because a user who installs from a URL has no checkout."""
     script = "scripts/install-dependencies.sh"
     packages = re.findall(r"^packages=\((.*?)\)", (_SOURCE / script).read_text("utf-8"), re.MULTILINE | re.DOTALL)[0]
     return (f"Building Clio needs a C++20 compiler, CMake 3.25 and some libraries. Run {script} in a checkout, or on Debian and Ubuntu:\n\n"
@@ -198,7 +198,7 @@ def _cmake(*arguments: Union[str, Path], failure: str) -> None:
 
 @contextlib.contextmanager
 def _build_folder(settings: Mapping[str, Any]) -> Iterator[Path]:
-    """A folder in which Clio is built: the one that the settings name, or a temporary one."""
+    """Yields a directory that contains a build of Clio: the one given by build-dir, or a temporary one."""
     for name in settings.keys() - {"build-dir"}:
         _fail(f"unknown setting {name}; the only one is build-dir")
     if "build-dir" in settings:
@@ -208,7 +208,7 @@ def _build_folder(settings: Mapping[str, Any]) -> Iterator[Path]:
     with tempfile.TemporaryDirectory(prefix="build-wheel-", dir=_SOURCE if os.access(_SOURCE, os.W_OK) else None) as build:
         generator = ["-G", "Ninja"] if shutil.which("ninja") else []
         _cmake("-S", _SOURCE, "-B", build, *generator, "-DCMAKE_BUILD_TYPE=Release", "-DCLIO_BUILD_TESTS=OFF",
-               failure=f"CMake misses what it names above. {_how_to_get_tools()}")
+               failure=f"CMake could not configure the build; its message is above. {_how_to_get_tools()}")
         _compile(Path(build), "all", "systems")
         yield Path(build)
 
@@ -222,23 +222,23 @@ def _compile(build: Path, *targets: str) -> None:
 def _existing_build(build: Path) -> Path:
     program = build / "bin" / "clio"
     if not program.is_file():
-        _fail(f"build-dir: there is no {program}. Build it first, or leave out the setting.")
+        _fail(f"build-dir: there is no {program}. Build it first, or omit the setting.")
     said = subprocess.run([program, "--version"], stdout=subprocess.PIPE, text=True).stdout
     if said.split()[:2] != ["clio", _version()]:
-        _fail(f"build-dir: {program} is not version {_version()}, as the sources are. Run: cmake --build {build}")
+        _fail(f"build-dir: {program} does not match the version of the sources, {_version()}. Run: cmake --build {build}")
     _compile(build, "systems")
     return build
 
 
 def _install(build: Path, prefix: Path) -> None:
     for component in ((), ("--component", "systems")):
-        _cmake("--install", build, "--prefix", prefix, "--strip", *component, failure=f"not everything is built. Run: cmake --build {build}")
+        _cmake("--install", build, "--prefix", prefix, "--strip", *component, failure=f"the build is incomplete. Run: cmake --build {build}")
 
 
 def _bundle(build: Path, prefix: Path) -> bool:
     """Makes the prefix independent of this machine's libraries. Returns False on a system for which CMake builds no launcher."""
     if not (build / "src" / "apps" / "launcher" / "launcher").exists():
-        print("clio: this wheel will need this machine's libraries. Bundling them takes Linux and a static glibc 2.34 or later.", file=sys.stderr)
+        print("clio: this wheel will need this machine's libraries. Bundling them requires Linux and a static glibc 2.34 or later.", file=sys.stderr)
         return False
     _cmake("-D", f"ROOT={prefix}", "-D", f"BUILD={build}", "-P", _SOURCE / "cmake" / "bundle_libraries.cmake",
            failure="the libraries could not be bundled; CMake's message is above")
@@ -258,13 +258,13 @@ def _package() -> Dict[str, _File]:
 
 
 def _data(prefix: Path) -> Dict[str, _File]:
-    """The prefix, under the names that make pip install it. A wheel has no links, so a link becomes a copy."""
+    """Returns the files of the prefix, under the names that make pip install them. A wheel cannot contain links, so links become copies."""
     data = f"{_stem()}.data"
     return {f"{data}/{place}/{name}": _File.read(prefix / folder / name) for folder, place in _PLACES.items() for name in _files_below(prefix / folder)}
 
 
 def _source_files() -> List[str]:
-    """What git tracks. Without git, everything but build folders."""
+    """Returns the files that git tracks or, without git, all files outside build directories."""
     if (_SOURCE / ".git").exists():
         tracked = subprocess.run(["git", "-C", _SOURCE, "ls-files", "-z"], stdout=subprocess.PIPE, check=True).stdout
         return [name for name in os.fsdecode(tracked).split("\0") if (_SOURCE / name).is_file()]

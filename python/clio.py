@@ -1,17 +1,17 @@
-"""Records what clients ask a store, and judges whether the answers are consistent.
+"""Records the requests that clients send to a store and the responses, and checks whether this history is consistent.
 
     import clio
 
     with clio.Recorder("history.rec") as recorder:
         write = recorder.invoke("client 1", "write", "x", 5)  # before the request is sent
-        recorder.ok(write)                                    # after its answer has arrived
+        recorder.ok(write)                                    # after the response has arrived
         read = recorder.invoke("client 2", "read", "x")
         recorder.ok(read, 5)
 
     verdict = clio.check("history.rec", "linearizable")
     assert verdict, verdict.explanation
 
-Needs Python 3.8 and its standard library. check() also needs Clio itself: the library libclio.so.0 or the program clio.
+Requires Python 3.8 and only its standard library. check() also requires Clio itself: the library libclio.so.0 or the program clio.
 pip installs the program with this module.
 """
 
@@ -35,18 +35,18 @@ from typing import Any, BinaryIO, Callable, Dict, Iterable, List, Mapping, Named
 __all__ = ["Error", "Operation", "Recorder", "Verdict", "Verdicts", "check"]
 __version__ = ""  # the wheel's copy of this file has the version here
 
-Name = Union[int, str]  # of a process, a key or a node; 1 and "1" are different
-Value = Union[None, bool, int, float, str, Sequence[Any]]  # what a store holds; a sequence is a list or tuple of values
-Json = Union[Value, Mapping[str, Any]]  # what operations on other objects are given and answered
+Name = Union[int, str]  # identifies a process, a key or a node; 1 and "1" are different names
+Value = Union[None, bool, int, float, str, Sequence[Any]]  # a value in a store; a sequence is a list or tuple of values
+Json = Union[Value, Mapping[str, Any]]  # an argument or result of an operation on an object that is not built in
 
 
 class Error(Exception):
-    """A history that cannot be read, or a question that cannot be asked. The message is Clio's."""
+    """Raised if a history cannot be read or the arguments of a check are invalid. The message comes from Clio."""
 
 
 # Recording
 
-# What each object can be asked.
+# The operations of each built-in object.
 _OBJECTS = {
     "register": ("read", "write", "cas", "delete"),
     "counter": ("add", "read"),
@@ -57,16 +57,16 @@ _OBJECTS = {
     "mutex": ("acquire", "release"),
     "text": ("write", "append", "read"),
 }
-_GIVEN: Dict[str, Tuple[str, ...]] = {  # every other operation is given a value
+_GIVEN: Dict[str, Tuple[str, ...]] = {  # every other operation takes one value
     "cas": ("expected", "value"), "read": (), "delete": (), "dequeue": (), "pop": (), "acquire": (), "release": (),
 }
 _ANSWERED = {"read": "value", "dequeue": "value", "pop": "value", "scan": "value", "cas": "success", "contains": "success"}
 
 
 class Operation:
-    """An operation in flight, made by Recorder.invoke(). Complete it once, by ok(), fail() or unknown() of its recorder.
+    """An operation in flight, returned by Recorder.invoke(). Complete it once, with the recorder's ok(), fail() or unknown().
 
-    In a with statement it is completed as unknown where the block ends before that, because of an exception for example:
+    In a with statement, the operation is completed as unknown if the block exits without completing it, for example because of an exception:
 
         with recorder.invoke("client 1", "write", "x", 5) as write:
             store.write("x", 5)
@@ -91,7 +91,7 @@ class Operation:
 
 
 class Recorder:
-    """Writes a recording while operations run: each invocation before it is sent, each completion once the answer has arrived.
+    """Writes a recording while operations run: each invocation before the request is sent, and each completion after the response has arrived.
 
         with clio.Recorder("history.rec") as recorder:
             write = recorder.invoke("client 1", "write", "x", 5)
@@ -99,27 +99,27 @@ class Recorder:
             read = recorder.invoke("client 1", "read", "x")
             recorder.ok(read, 5, node="n2", version=17)
             cas = recorder.invoke("client 1", "cas", "x", 5, 6)  # expected, new value
-            recorder.unknown(cas)                                # a time-out: it may have happened, or may yet happen
+            recorder.unknown(cas)                                # a timeout: it may have taken effect, or may do so later
 
-    Each line is written to the file by one write before the call returns, so killing the program at any moment loses no operation: what was invoked and not
-    completed is judged as unknown. (A machine that loses power may lose lines; nothing is synced.)
+    Each method writes its line with a single write before it returns, so no operation is lost if the program is killed. An operation that was invoked but
+    not completed has an unknown outcome. (The file is not synced, so a power failure may lose lines.)
 
-    A process is a client that asks one thing after the other, named by an integer or a string. It has one operation in flight; threads that ask at the same
-    time are processes with different names. After unknown() it may go on. A client that starts anew, having forgotten what it saw, needs another name.
+    A process is a sequential client, named by an integer or a string. It can have only one operation in flight, so concurrent threads need different
+    names. A process may continue after unknown(). A client that restarts and forgets what it has seen needs a new name.
 
-    All methods may be called from several threads; forked processes need recorders of their own. OSError: the file cannot be opened or written, and an
-    operation whose invocation raised must not be sent. ValueError, TypeError, RuntimeError: the call was wrong, and nothing was written.
+    All methods may be called from several threads; a forked process needs its own recorder. Methods raise OSError if the file cannot be opened or
+    written; do not send a request if recording its invocation raised. Incorrect use raises ValueError, TypeError or RuntimeError, and writes nothing.
     """
 
     def __init__(self, path: Union[str, "os.PathLike[str]"], *, name: str = "", about: str = "", object: str = "register",
                  initial: Optional[Mapping[Name, Value]] = None, clock: Optional[Callable[[], int]] = None, time_unit: str = "") -> None:
-        """Makes the file. FileExistsError: there is one that is not empty. A recording is never written over, nor continued.
+        """Creates the file. Raises FileExistsError if it exists and is not empty: a recording is never overwritten or appended to.
 
-        name, about -- for people
-        object      -- register, counter, set, queue, stack, list, mutex or text; or any other, whose operations call() records
-        initial     -- what registers and counters held before the first operation, by key; the others held nothing
-        clock       -- monotonic, in any unit; without one, nanoseconds since the recorder was made
-        time_unit   -- of your clock: ns, us, ms or s; without one, durations such as 500ms cannot be asked for
+        name, about -- a name and a description for human readers
+        object      -- register, counter, set, queue, stack, list, mutex or text; for any other object, record operations with call()
+        initial     -- the initial values of registers and counters, by key; other keys have no initial value
+        clock       -- a monotonic clock in any unit; the default is nanoseconds since the recorder was created
+        time_unit   -- the unit of your clock: ns, us, ms or s; without it, checks cannot use durations such as 500ms
         """
         header: Dict[str, Any] = {"clio_recording": 1}
         header.update((field, text) for field, text in (("name", name), ("about", about)) if text)
@@ -128,7 +128,7 @@ class Recorder:
             header["initial"] = {str(_name(key)): _value(value) for key, value in initial.items()}
         header["clock"] = {"uncertainty": 0}  # one clock stamps everything
         if time_unit not in (("", "ns", "us", "ms", "s") if clock else ("", "ns")):
-            raise ValueError(f"time_unit is that of your own clock: ns, us, ms or s, not {time_unit!r}")
+            raise ValueError(f"invalid time_unit {time_unit!r}; expected ns, us, ms or s with your own clock, and ns otherwise")
         if time_unit or not clock:
             header["time_unit"] = time_unit or "ns"
         line = _json(header) + "\n"
@@ -145,23 +145,23 @@ class Recorder:
         self._file = open(self.path, "ab", buffering=0)  # O_APPEND, and every write() is a write(2)
         try:
             if os.fstat(self._file.fileno()).st_size != 0:
-                raise FileExistsError(errno.EEXIST, "not empty, and a recording is never written over", self.path)
+                raise FileExistsError(errno.EEXIST, "the file is not empty, and a recording is never overwritten", self.path)
             self._write(line)
         except BaseException:
             self._file.close()
             raise
 
     def invoke(self, process: Name, op: str, key: Optional[Name] = None, *given: Value) -> Operation:
-        """Records that an operation is about to be sent. `key` is None where there is but one object.
+        """Records that a request is about to be sent. `key` is None if there is only one object.
 
-        Nothing is given to read, delete, dequeue, pop, acquire and release; a value to write, add, remove, contains, enqueue, push and append; the expected
-        and the new value to cas.
+        The operations read, delete, dequeue, pop, acquire and release take no arguments. The operations write, add, remove, contains, enqueue, push and
+        append take one value. cas takes the expected value and the new value.
         """
         if op not in self._operations:
-            raise ValueError(f"this object has no operation {op!r}; expected {', '.join(self._operations) or 'call(), which takes those of other objects'}")
+            raise ValueError(f"this object has no operation {op!r}; expected {', '.join(self._operations) or 'call() instead of invoke(), because the object is not built in'}")
         names = _GIVEN.get(op, ("value",))
         if len(given) != len(names):
-            raise ValueError(f"{op} is given {len(names)} value{'' if len(names) == 1 else 's'}, not {len(given)}")
+            raise ValueError(f"{op} takes {len(names)} value{'' if len(names) == 1 else 's'}, not {len(given)}")
         fields: Dict[str, Any] = {"process": _name(process), "op": op}
         if key is not None:
             fields["key"] = _name(key)
@@ -169,15 +169,15 @@ class Recorder:
         return self._invoke(process, op, fields)
 
     def call(self, process: Name, op: str, key: Optional[Name] = None, **given: Json) -> Operation:
-        """The same for an object that ships with Clio or is described in a text of your own: any operation, with whatever it is given.
+        """Like invoke(), for an object that ships with Clio or is defined by your own Lua script. Accepts any operation, with named arguments.
 
             lease = recorder.call("client 1", "acquire", "backup", seconds=30)
             recorder.ok(lease, {"token": 7})
         """
         if self._operations:
-            raise ValueError("this recorder is for a built-in object, whose operations invoke() records; name another as its object")
+            raise ValueError("this recorder is for a built-in object; use invoke() instead of call(), or create the recorder with another object")
         for name in given.keys() & {"invoke", "process", "op", "time", "status", "result", "txn"}:
-            raise ValueError(f"an operation is given no {name!r}: that name has a meaning of its own")
+            raise ValueError(f"the argument name {name!r} is reserved")
         fields: Dict[str, Any] = {"process": _name(process), "op": op}
         if key is not None:
             fields["key"] = _name(key)
@@ -186,7 +186,7 @@ class Recorder:
 
     def scan(self, process: Name, start: Optional[Name] = None, end: Optional[Name] = None, *, prefix: Optional[str] = None,
              limit: Optional[int] = None, where: Json = None, descending: bool = False) -> Operation:
-        """The same for a scan of the registers from `start` up to, not including, `end`. Its answer is a list of (key, value)."""
+        """Like invoke(), for a scan of the registers from `start` (inclusive) to `end` (exclusive). Its result is a list of (key, value) pairs."""
         if "cas" not in self._operations:
             raise ValueError("only registers can be scanned")
         asked = {"from": start, "to": end, "prefix": prefix, "limit": limit}
@@ -202,7 +202,7 @@ class Recorder:
         who = _json(process)
         with self._lock:
             if who in self._in_flight:
-                raise RuntimeError(f"process {who} invokes an operation while another is not completed")
+                raise RuntimeError(f"process {who} invoked an operation before its previous one was completed")
             # Intervals are closed: an invocation in the moment of the completion before it would be concurrent with it.
             now = self._clock()
             while now == self._completed.get(who):
@@ -215,51 +215,54 @@ class Recorder:
         return operation
 
     def mark_final(self, operation: Operation) -> None:
-        """Marks a read (or contains, or a dequeue of a queue's last drain) that was invoked after the store had time to settle.
+        """Marks a read as final, which means that it was invoked after the store had time to settle.
 
-        Call it before the operation is completed. The model `eventual` judges such reads.
+        A contains, or a dequeue in the final drain of a queue, can be marked too. Call this method before completing the operation. The model `eventual`
+        checks final reads.
         """
         if operation._recorder is not self:
-            raise RuntimeError("an operation is marked after its completion, or by another recorder")
+            raise RuntimeError("cannot mark the operation: it is already completed, or belongs to another recorder")
         if self._operations and operation._op not in ("read", "contains", "dequeue", "scan"):
             raise ValueError(f"only read, scan, contains and dequeue can be final, not {operation._op}")
         operation._final = True
 
     def ok(self, operation: Operation, *answer: Json, node: Optional[Name] = None, version: Optional[int] = None) -> None:
-        """It took effect. `answer` is what read, dequeue or pop returned (None: nothing was there), or whether cas or contains succeeded. Of call() it is
-        whatever was returned; without it any answer is right.
+        """Records that the operation took effect.
 
-        `node` is the replica that answered, and `version` what it had applied: they explain causes.
+        `answer` is the value that read, dequeue or pop returned (None if there was none), or the boolean result of cas or contains. For an operation
+        recorded with call(), it is whatever the store returned; if you omit it, any result is accepted.
+
+        `node` is the replica that responded, and `version` is the version that it had applied. Clio uses them to explain the cause of a violation.
         """
         name = _ANSWERED.get(operation._op) if self._operations else "result" if answer else None
         if len(answer) != (name is not None):
-            raise ValueError(f"{operation._op} has {'no answer but its status' if name is None else 'one answer'}, not {len(answer)}")
+            raise ValueError(f"{operation._op} has {'no result' if name is None else 'one result'}, but ok() was given {len(answer)}")
         if name == "success" and not isinstance(answer[0], bool):
-            raise TypeError(f"{operation._op} is answered True or False, not {answer[0]!r}")
+            raise TypeError(f"the result of {operation._op} must be True or False, not {answer[0]!r}")
         fields: Dict[str, Any] = {} if name is None else {name: _value(answer[0], objects=not self._operations)}
         if node is not None:
             fields["node"] = _name(node)
         if version is not None:
             if not isinstance(version, int):
-                raise TypeError(f"a version is an integer, not {version!r}")
+                raise TypeError(f"a version must be an integer, not {version!r}")
             fields["version"] = _value(version)
         self._complete(operation, {"status": "ok", **fields})
 
     def fail(self, operation: Operation) -> None:
-        """It certainly did not take effect, and never will. A time-out or a broken connection is unknown()."""
+        """Records that the operation did not take effect and never will. After a timeout or a broken connection, use unknown() instead."""
         self._complete(operation, {"status": "fail"})
 
     def unknown(self, operation: Operation) -> None:
-        """Nobody knows whether it took effect, or will."""
+        """Records that the outcome is unknown: the operation may have taken effect, may take effect later, or may never do so."""
         self._complete(operation, {"status": "unknown"})
 
     def invoked(self) -> int:
-        """How many operations have been invoked."""
+        """Returns the number of operations invoked so far."""
         with self._lock:
             return self._invoked
 
     def close(self) -> None:
-        """Closes the file. What is not completed by then is unknown."""
+        """Closes the file. Operations that are not yet completed have an unknown outcome."""
         with self._lock:
             self._file.close()
 
@@ -275,16 +278,16 @@ class Recorder:
         line = f'{{"complete":{operation._id},{rest},"time":{now:d}}}\n'
         with self._lock:
             if operation._recorder is not self:
-                raise RuntimeError("an operation is completed twice, or by another recorder")
+                raise RuntimeError("cannot complete the operation: it is already completed, or belongs to another recorder")
             operation._recorder = None
             self._in_flight.discard(operation._process)
             self._completed[operation._process] = now
             self._write(line)
 
     def _write(self, line: str) -> None:
-        """Nothing follows a line that could not be written: it would be read as part of that line, or miss the completion before it."""
+        """Writes a line. After a failed write, later lines are rejected: they would be read as part of the torn line, or follow a missing completion."""
         if os.getpid() != self._program:
-            raise RuntimeError("a recorder is used in a forked process, which needs one of its own")
+            raise RuntimeError("this recorder was created before a fork; a forked process needs its own recorder")
         if self._file.closed:
             raise ValueError("the recorder is closed")
         if self._broken:
@@ -306,18 +309,18 @@ def _json(value: Any) -> str:
 
 def _name(name: Name) -> Name:
     if isinstance(name, bool) or not isinstance(name, (int, str)):
-        raise TypeError(f"a process, a key and a node are integers or strings, not {name!r}")
+        raise TypeError(f"a process, key or node must be an integer or a string, not {name!r}")
     _value(name)
     return name
 
 
 def _value(value: Json, depth: int = 0, objects: bool = False) -> Json:
-    """The value, if a history can hold it."""
+    """Returns the value, or raises an exception if a history cannot represent it."""
     if isinstance(value, (list, tuple)) or (objects and isinstance(value, dict)):
         if depth == 16:
             raise ValueError("a value has lists more than 16 levels deep")
         if isinstance(value, dict) and not all(isinstance(name, str) for name in value):
-            raise TypeError(f"a field's name is a string, unlike one of {value!r}")
+            raise TypeError(f"field names must be strings; found another type in {value!r}")
         for element in value.values() if isinstance(value, dict) else value:
             _value(element, depth + 1, objects)
     elif isinstance(value, int):
@@ -327,30 +330,30 @@ def _value(value: Json, depth: int = 0, objects: bool = False) -> Json:
         if not math.isfinite(value):
             raise ValueError(f"{value} is not a finite number")
     elif value is not None and not isinstance(value, str):
-        raise TypeError(f"a value is None, a boolean, a number, a string or a list of values, not {value!r}")
+        raise TypeError(f"a value must be None, a boolean, a number, a string or a list of values, not {value!r}")
     return value
 
 
-# Judging
+# Checking
 
 
 class Verdict:
-    """Whether a history satisfies a model, and why not. True if it is satisfied.
+    """The result of checking a history against one model. A Verdict is true if the model is satisfied.
 
-    model       -- its id, as `clio models` lists it
+    model       -- the model's id, as `clio models` lists it
     answer      -- "satisfied", "violated" or "unknown"
-    explanation -- why it is violated or unknown; empty if it is satisfied
-    cause       -- what the replicas did, if `node` and `version` show it; else empty
+    explanation -- why the verdict is violated or unknown; empty if it is satisfied
+    cause       -- what the replicas did, if `node` and `version` reveal it; otherwise empty
     meanwhile   -- a phrase for each annotation near the violation: "crash of n0, 12 ms before the read"
-    remarks     -- what else was considered, a sentence each
-    proof       -- the chain of reasons behind the explanation, a step a line; may be empty
+    remarks     -- additional notes on the violation, one sentence each
+    proof       -- the chain of reasons behind the explanation, one step per line; may be empty
     blamed      -- the operation that is most likely at fault, or None
     shown       -- the few operations that the explanation is about
-    operations  -- those of the counterexample, which violate the model on their own
-    warnings    -- what makes the answer weaker than it looks
-    warning_codes -- for programs: the code of each warning, such as "no-operations" (docs/lint.md)
-    advice      -- if a limit left it unknown: what in the workload makes the question hard
-    details     -- all that Clio says of this model: the member `results` in docs/schema/check.schema.json
+    operations  -- the operations of the counterexample, which violate the model on their own
+    warnings    -- reasons why the verdict means less than it appears to
+    warning_codes -- the machine-readable code of each warning, such as "no-operations" (docs/lint.md)
+    advice      -- if the verdict is unknown because a limit was reached: the properties of the workload that make the check hard
+    details     -- Clio's complete result for this model: an element of the field `results` in docs/schema/check.schema.json
     """
 
     def __init__(self, result: Dict[str, Any], warnings: List[str], source: "_Source", warning_codes: Iterable[str] = ()) -> None:
@@ -370,23 +373,23 @@ class Verdict:
 
     @property
     def operations(self) -> List[Dict[str, Any]]:
-        """The operations of the counterexample, each with its `id`: its place among the history's operations, from 0.
+        """The operations of the counterexample, each with its `id`: its 0-based position among the history's operations.
 
-        If the history is a list, a recording or a native history, they also have its fields (process, op, key, value, call, return, ...). These are read
-        from the history when they are asked for.
+        If the history is a list, a recording or a native history, the operations also have their fields (process, op, key, value, call, return, ...).
+        The fields are read from the history when this property is accessed.
         """
         ids = self.details["violation"]["operations"] if "violation" in self.details else []
         return _operations(self._source, ids) if ids else []
 
     @property
     def shown(self) -> List[Dict[str, Any]]:
-        """The few operations that the explanation is about, in the form of `operations`."""
+        """The few operations that the explanation is about, in the same form as `operations`."""
         ids = self.details.get("violation", {}).get("shown")
         return _operations(self._source, ids) if ids else []
 
     @property
     def blamed(self) -> Optional[Dict[str, Any]]:
-        """The operation that is most likely at fault, in the form of `operations`."""
+        """The operation that is most likely at fault, in the same form as `operations`."""
         blamed = self.details.get("violation", {}).get("blamed")
         return None if blamed is None else _operations(self._source, [blamed])[0]
 
@@ -404,7 +407,7 @@ _UNTESTED = {"no-operations", "missing-answers", "no-reads", "no-updates", "no-u
 
 
 class Verdicts(Dict[str, Verdict]):
-    """The verdicts on several models, by the models' ids. True if all are satisfied, and the history could have violated them."""
+    """The verdicts for several models, keyed by model id. True if all models are satisfied and the history could have revealed a violation."""
 
     def __init__(self, verdicts: Iterable[Verdict], strongest: List[str], warnings: List[str], warning_codes: Iterable[str] = ()) -> None:
         super().__init__((verdict.model, verdict) for verdict in verdicts)
@@ -414,7 +417,7 @@ class Verdicts(Dict[str, Verdict]):
 
     @property
     def answer(self) -> str:
-        """Violated if one of them is, else unknown if one of them is, else satisfied."""
+        """The overall verdict: "violated" if any model is violated, otherwise "unknown" if any verdict is unknown, otherwise "satisfied"."""
         answers = {verdict.answer for verdict in self.values()}
         return next((answer for answer in ("violated", "unknown") if answer in answers), "satisfied")
 
@@ -452,7 +455,7 @@ def check(history: History, models: Union[List[str], Tuple[str, ...], None] = No
 def check(history: History, models: Union[str, List[str], Tuple[str, ...], None] = None, *, object: Union[str, "os.PathLike[str]", None] = None,
           format: Optional[str] = None, columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None,
           memory: Optional[int] = None, staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None, version_order: bool = False) -> Union[Verdict, Verdicts]:
-    """Judges a history by a model, by a list of models, or by every model that applies.
+    """Checks a history against one model, a list of models, or (by default) every model that applies.
 
         clio.check("history.rec", "linearizable")
         clio.check(recorder, ["linearizable", "sequential"])["sequential"]
@@ -461,22 +464,22 @@ def check(history: History, models: Union[str, List[str], Tuple[str, ...], None]
         clio.check("P1: W(x)1\\nP2:        R(x)1\\n").strongest
 
     history -- a path; a Recorder; a list of operations (or transactions) with the fields of the native format; or text in any format that Clio reads. A
-               string is text if it has a line break, else a path; bytes are always text.
-    object  -- what the operations are on, where it is no built-in object: the path of a text in Lua that says what a correct server would do, or the name of
+               string is treated as text if it contains a line break, and as a path otherwise; bytes are always text.
+    object  -- the object type, if it is not built in: the path of a Lua script that specifies what a correct server would do, or the name of
                an object that ships with Clio
-    format  -- the history's format, as `clio check --format` takes it; without it, it is recognised
-    columns -- what the names of a table or of JSON mean, such as {"process": "user", "write": "save"}; needs the program `clio`
-    timeout -- seconds for each model; the answer is unknown after that
-    memory  -- MiB for the search tables of each model; the answer is unknown beyond that
+    format  -- the history's format, as for `clio check --format`; by default, it is detected
+    columns -- the meaning of the names in a table or in JSON, such as {"process": "user", "write": "save"}; requires the program `clio`
+    timeout -- the time limit for each model, in seconds; if it is reached, the verdict is unknown
+    memory  -- the memory limit for each model's search tables, in MiB; if it is reached, the verdict is unknown
     staleness -- the bound of bounded-staleness: "500ms", or a number in the unit of the history's times
     settled_after -- for eventual: a read is final if it was called at least this long after the last ok update of its key had returned
-    version_order -- the versions order the updates of each key, and name the update that each read observed
+    version_order -- declares that the versions define the order of each key's updates, and identify the update that each read observed
 
-    Raises Error if the history cannot be read or a model is not known.
+    Raises Error if the history cannot be read or a model name is not recognised.
     """
     names = [models] if isinstance(models, str) else list(models or ())
     if models is not None and not names:
-        raise Error("no model is named")
+        raise Error("the list of models is empty")
     for name in names:
         if not name or "," in name:
             raise Error(f'unknown model "{name}"')
@@ -514,11 +517,11 @@ class _Source(NamedTuple):
 
     @property
     def place(self) -> str:
-        """Where an error is, for the beginning of its message."""
+        """The prefix for error messages: the file's path, or nothing for text."""
         return "" if self.path is None else os.fsdecode(self.path) + ": "
 
     def open(self) -> BinaryIO:
-        """Its bytes; none where it is a folder, or is gone."""
+        """Opens the history for reading. The stream is empty if the path is a directory or no longer exists."""
         return io.BytesIO(self.text) if self.path is None or not os.path.isfile(self.path) else open(self.path, "rb")
 
 
@@ -532,7 +535,7 @@ def _source(history: History, format: Optional[str], object: Optional[str] = Non
     if isinstance(history, (str, os.PathLike)):
         path = os.fsencode(history)
         if not path or b"\0" in path:
-            raise Error(f"{history!r} is no path")
+            raise Error(f"{history!r} is not a valid path")
         return _Source(b"./" + path if path.startswith(b"-") else path, b"", format, object)  # "-" is standard input, and a dash begins an option
     lines = []
     for number, operation in enumerate(history, 1):
@@ -545,12 +548,12 @@ def _source(history: History, format: Optional[str], object: Optional[str] = Non
 
 def _duration(duration: Optional[Duration]) -> Optional[str]:
     if duration == "" or "\0" in str(duration):
-        raise Error(f"{duration!r} is no duration")
+        raise Error(f"{duration!r} is not a valid duration")
     return f"{Decimal(repr(duration)):f}" if isinstance(duration, float) else None if duration is None else str(duration)
 
 
 def _near(folder: str, name: str) -> List[str]:
-    """Where a part of Clio may be: beside this file, or, if this is PREFIX/lib/python3/dist-packages/clio.py, in a folder of PREFIX."""
+    """Returns candidate paths for `name`: next to this file and, if this file is PREFIX/lib/python3/dist-packages/clio.py, in PREFIX/`folder`."""
     here = os.path.dirname(os.path.abspath(__file__))
     installed = os.path.basename(here) == "dist-packages"
     return [os.path.join(here, name)] + [os.path.normpath(os.path.join(here, "..", "..", "..", folder, name))] * installed
@@ -585,7 +588,7 @@ def _program() -> str:
         program = program or shutil.which(name)
     if program:
         return program
-    raise Error("neither the library libclio.so.0 nor the program clio is found; put one of them beside clio.py, or set CLIO to the program's path")
+    raise Error("neither the library libclio.so.0 nor the program clio was found; put one of them next to clio.py, or set CLIO to the program's path")
 
 
 def _interruptible(call: Callable[[], Dict[str, Any]]) -> Dict[str, Any]:
@@ -630,7 +633,7 @@ def _judged_by_library(library: ctypes.CDLL, source: _Source, models: str, timeo
             options = _Options(timeout or 0, memory or 0, os.cpu_count() or 1, 0)
             library.clio_check(history, models.encode(), ctypes.byref(options), ctypes.byref(text))
         if not text:
-            raise MemoryError("Clio has no memory for its answer")
+            raise MemoryError("Clio could not allocate memory for its result")
         answer = ctypes.string_at(text.value or 0).decode()
     finally:
         library.clio_free_text(text)
@@ -652,14 +655,14 @@ def _judged_by_program(source: _Source, models: str, columns: Optional[Dict[str,
     try:
         judged: List[Dict[str, Any]] = [json.loads(line) for line in run.stdout.splitlines()]
     except ValueError:
-        raise Error(f"{program} answers no JSON: is it Clio?") from None
+        raise Error(f"{program} did not print JSON; is it Clio?") from None
     if source.path is not None and os.path.isdir(source.path) and [each["history"] for each in judged] != [os.fsdecode(source.path)]:
-        raise Error(source.place + "found a folder; expected a file")
+        raise Error(source.place + "found a directory; expected a file")
     if not judged:
         said = run.stderr.decode(errors="replace").strip().split("\n")[0]
         for prefix in ("clio: ", "--object: "):
             said = said[len(prefix):] if said.startswith(prefix) else said
-        raise Error(said or f"{program} ended with status {run.returncode}")
+        raise Error(said or f"{program} exited with status {run.returncode}")
     return judged[0]
 
 
@@ -670,7 +673,7 @@ _OF_OPERATION = {"process", "op", "key", "expected", "value", "success", "call",
 
 
 def _operations(source: _Source, ids: List[int]) -> List[Dict[str, Any]]:
-    """The operations with these ids; with their fields if the lines are those of a recording or a native history."""
+    """Returns the operations with these ids. They include their fields if the source is a recording or a native history."""
     found: Dict[int, Dict[str, Any]] = {id: {"id": id} for id in ids}
     recording, others = False, source.object is not None  # others: operations have members of their own
     in_flight: Dict[Union[int, str], Dict[str, Any]] = {}  # of a recording, by its own ids
@@ -712,7 +715,7 @@ def _operations(source: _Source, ids: List[int]) -> List[Dict[str, Any]]:
 
 
 def _main() -> None:
-    """`python -m clio` becomes the program."""
+    """Implements `python -m clio` by replacing this process with the clio program."""
     for ignored_by_python in (signal.SIGPIPE, signal.SIGXFSZ):
         signal.signal(ignored_by_python, signal.SIG_DFL)
     try:

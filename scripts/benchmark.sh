@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# Builds the benchmarks and prints the figures that docs/speed.md is taken from, with targets beside the figures and a mark where one is missed.
-# usage: scripts/benchmark.sh [--quick] [--large] [--huge] [--runs N] [--only TEXT] [--beside CLIO]   (what tests/benchmarks/figures.py takes; --large adds growth and 10,000,000 operations, --huge 100,000,000)
+# Builds the benchmarks and prints the figures that docs/speed.md is based on, shows their targets, and marks each missed target.
+# usage: scripts/benchmark.sh [--quick] [--large] [--huge] [--runs N] [--only TEXT] [--beside CLIO]   (the options of tests/benchmarks/figures.py; --large adds growth and 10,000,000 operations, --huge 100,000,000)
 #        scripts/benchmark.sh --micro [BENCHMARK OPTION...]                  the micro-benchmarks of reading, relations and engines instead
 #        scripts/benchmark.sh --instructions [--update]                      instructions of small checks under callgrind, against tests/benchmarks/instructions.json (CI does the same)
-#        scripts/benchmark.sh --hard [--timeout S] [--memory MIB]            histories that no engine decides soon, and how well limits are kept on them
-#        scripts/benchmark.sh --objects [--peer PROGRAM] [--scripts FOLDER] [--grid] objects, beside another checker and as Lua scripts; --objects --help says what a peer reads and prints
-#        scripts/benchmark.sh --lagging [--seeds N] [--only TEXT]            stores with lagging replicas: the share of seeds that is decided within a second
-#        scripts/benchmark.sh --asynchronous [--scale X] [--only TEXT]       eventual, regular and bounded-staleness, beside linearizable and beside reading the file
+#        scripts/benchmark.sh --hard [--timeout S] [--memory MIB]            histories that no engine decides quickly, and how well the limits are respected
+#        scripts/benchmark.sh --objects [--peer PROGRAM] [--scripts FOLDER] [--grid] objects, compared with another checker and as Lua scripts; --objects --help describes what a peer reads and prints
+#        scripts/benchmark.sh --lagging [--seeds N] [--only TEXT]            stores with lagging replicas: the fraction of seeds that are decided within a second
+#        scripts/benchmark.sh --asynchronous [--scale X] [--only TEXT]       eventual, regular and bounded-staleness, compared with linearizable and with only reading the file
 #        scripts/benchmark.sh --clean                                        how long a new user waits: both README commands in clones without a build or a compiler cache
-#        scripts/benchmark.sh --store [BENCHMARK OPTION...]                  simulated messages and judged runs a second, for each protocol
-#        scripts/benchmark.sh --servers [--only TEXT] [--faults LIST]        real servers in the simulator: simulated seconds for each CPU second
+#        scripts/benchmark.sh --store [BENCHMARK OPTION...]                  simulated messages and checked runs per second, for each protocol
+#        scripts/benchmark.sh --servers [--only TEXT] [--faults LIST]        real servers in the simulator: simulated seconds per CPU second
 #        scripts/benchmark.sh --maelstrom [--runs N] [--only TEXT]           Gossip Glomers 3c and 3d with a Go node on one core: seconds and peak memory
 set -euo pipefail
 cd "$(dirname "$0")/.."

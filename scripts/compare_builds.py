@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""Runs two builds of Clio on the same commands, and compares all that they print and write, and their exit statuses.
+"""Runs two builds of Clio on the same commands, and compares everything they print and write, and their exit statuses.
 
     scripts/compare_builds.py ../main/build/bin/clio build/bin/clio --keep /tmp/builds --only 'maelstrom/*'
 
-Only clock times, durations, versions, the program's path, and the names of dated and temporary folders are masked.
+Only clock times, durations, versions, the program's path, and the names of dated and temporary directories are masked.
 Runs in real time are compared without their measured figures and their pages.
-The exit status is 1 if anything else differs, and 2 if the old build does not end a command as expected.
+The exit status is 1 if anything else differs, and 2 if the old build does not exit as expected for a command.
 """
 import argparse
 import collections
@@ -179,7 +179,7 @@ MASKS = [
     *((rf"{before}\d+\.\d+\.\d+ at (?:[0-9a-f]+\+?|unknown)", f"{before}VERSION") for before in ' ">'),
     (r'("fullName": "clio gate, VERSION",\s*"version": )"[^"]*"', r'\1"VERSION"'),
     (r"/tmp/tmp\.\w{10}", "TEMPORARY"),  # of mktemp in repro.sh
-    (r"Seed \d+ after \d+ s: at .*\n", ""),  # a run that takes long says how far it is
+    (r"Seed \d+ after \d+ s(?: of real time)?: at .*\n", ""),  # a run that takes long says how far it is
     (r"clio: \d+ s  .*\n", ""),  # so does a gate
     (r"# about [\d,]+ (?:second|minute|hour)s?", "# about DURATION"),  # the estimate for a gate's next command
     (r'("elapsed_ms": ?)\d+', r"\g<1>0"),

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs what is missing, builds Clio, and checks a short example. Arguments replace the example.
+# Installs missing dependencies, builds Clio, and checks a short example. Arguments replace the example.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 scripts/install-dependencies.sh --only-program

@@ -24,12 +24,12 @@ evidence() {
   local link=pictures/${3##*/}
   if [[ $(answer "$1" "$2") == no ]]; then
     "$clio" draw "$2" -m "$1" --what counterexample --whole -o "$3"
-    echo "![Why $1 is violated]($link)"
+    echo "![Why the history violates the $1 model]($link)"
   elif [[ $1 == causal ]]; then
     "$clio" draw "$2" -o "$3"
     echo "![The history]($link)"
     echo
-    echo "Each client has an order that explains its answers:"
+    echo "For each client, a separate order of the operations explains the values that the client read:"
     echo
     "$clio" check -m causal --witness "$2" | sed -n '/holds in these orders/,$p' | grep -E '^    [A-Z][0-9]+:'
   elif [[ $1 == eventual ]]; then
@@ -37,7 +37,7 @@ evidence() {
     echo "![The final reads agree]($link)"
   else
     "$clio" draw "$2" -m "$1" --what witness -o "$3"
-    echo "![The order that shows why $1 holds]($link)"
+    echo "![An order of the operations that satisfies the $1 model]($link)"
   fi
 }
 
@@ -72,33 +72,91 @@ show() {
 
 {
   cat <<'EOF'
-# The lecture on replication
+# Study replication
 
-This page follows the notes "Lecture 011 - Replication", and reconstructs their examples. Services are replicated to survive failures and to answer faster. The price is that copies can disagree. A *consistency model* says which answers clients may then get:
+This tutorial shows how to answer an exercise on consistency with Clio. It then follows the lecture notes "Lecture 011 - Replication" from causal consistency to Paxos, with reconstructions of their examples.
 
-| model | all answers are explained by |
+Services are replicated so that they survive failures and respond faster. The drawback is that the replicas can disagree. A *consistency model* specifies which results the clients may then see. A *history* records the clients' reads and writes, and it satisfies a model if some order of these operations explains the results:
+
+| model | the results must be explained by |
 | --- | --- |
-| `linearizable` | one order of the operations that respects real time, as with a single copy |
-| `sequential` | one order that respects each client's own order |
-| `causal` | an order for each client, in which causes precede their effects |
-| `eventual` | some order of the writes, but only final reads count |
+| `linearizable` | one order of all operations that respects real time, as if there were a single copy of the data |
+| `sequential` | one order of all operations that respects the order of each client's own operations |
+| `causal` | a separate order for each client, in which causes precede their effects |
+| `eventual` | any order of the writes; only the final reads, made after the store has settled, must match it |
 
-There are [more models](models.md), and a [glossary](../GLOSSARY.md). In a history, each line is a client, and time runs to the right:
+Clio supports [more models](models.md), and the [glossary](../GLOSSARY.md) defines its terms.
+
+## Answer an exercise
+
+Suppose that an exercise asks whether the following history is causally consistent. Type it into a file named `exercise.history`:
+
+    P1: W(x)a
+    P2:       R(x)a W(x)b
+    P3:                   R(x)b R(x)a
+
+Each line is a client, also called a process, and time runs to the right. Operations that overlap horizontally are concurrent, so use spaces to position them as in the exercise. If the exercise gives initial values, begin the file with a line such as `Initially x = y = 0`.
 
 | [notation](../adapters/formats/lecture/README.md) | meaning |
 | --- | --- |
-| `W(x)1`, `R(x)1`, `R(x)-` | wrote 1 to x; read 1; found nothing |
-| `C(x)2>3` | compare-and-set: found 2 in x, and replaced it with 3 |
-| `---`, `?` | still running; timed out |
-| `:final` | read after the store had settled |
+| `W(x)1` | The client wrote 1 to x. |
+| `R(x)1` | The client read 1 from x. |
+| `R(x)-` | The client read x and found no value. |
+| `C(x)2>3` | A compare-and-set found 2 in x, and replaced it with 3. |
+| `W(x)1---` | The operation keeps running until the last dash. |
+| `W(x)1?` | The operation timed out, so it may or may not have taken effect. |
+| `R(x)1:final` | This is a final read. |
 
-Each example says yes or no for these models, and shows why for the one in bold. A violation is usually a cycle of "came before" arrows. Where the model holds, an order explains every answer. `clio check histories/lecture` explains them all.
+Now check the file. Clio prints a verdict for each model, followed by the reason for the violation:
 
-On the manual's site, links to exercises and runs open the [playground](playground.md). Elsewhere, point at a link to see its address, and append that to your `clio.html`.
+    $ clio check exercise.history
+    exercise.history
+      ✗ linearizable  no
+      ✗ sequential    no
+      ✗ causal        no
+    ...
+        P3 read a after it had read the newer b. P2 had read a before it wrote b.
+    ...
+
+The history is not causally consistent. If the exercise asks you to justify a "no", select the model with `-m` and pass `--proof`:
+
+    $ clio check -m causal --proof exercise.history      # exit 1
+    ...
+          - P1 W(x)a came before P2 R(x)a, because P2 read the a that P1 wrote.
+          - P2 R(x)a came before P2 W(x)b in the session of P2.
+          - P2 W(x)b came before P1 W(x)a, because P3 read a after it had read b.
+          - That is a cycle: P1 W(x)a -> P2 R(x)a -> P2 W(x)b -> P1 W(x)a.
+    ...
+
+Most proofs of a violation are cycles like this one. Each operation would have to come before the next, which is impossible.
+
+To justify a "yes", pass `--witness`, which prints an order that explains every result. For example, delete `R(x)a` from the line of P2, so that b no longer depends on a. The history is then sequentially consistent:
+
+    $ clio check -m sequential --witness exercise.history
+    ...
+      sequential holds in this order:
+        P2 W(x)b  operation 1 (line 2)
+        P3 R(x)b  operation 2 (line 3)
+        P1 W(x)a  operation 0 (line 1)
+        P3 R(x)a  operation 3 (line 3)
+
+Clio also helps with other kinds of exercise:
+
+- If the exercise asks which values a read may return, write the read as `R(x)?` and run [`clio outcomes exercise.history`](usage.md#list-the-possible-outcomes-of-a-program).
+- If it asks whether a schedule such as `r1(A) w2(A) w1(A)` is serializable, [check the schedule](models.md#schedules) with `clio check`.
+- If your course uses another notation, such as `W(x,1)`, you can usually [type it unchanged](../adapters/formats/lecture/README.md#other-notations).
+
+If you prefer a browser, type the history into the [playground](playground.md), which updates the verdicts as you type.
+
+## How to read the examples
+
+Each example below lists its verdicts. The verdict in bold is the one that the picture explains. The histories are in `histories/lecture`, and `clio check histories/lecture` explains them all.
+
+On the manual's web site, the links to exercises and runs open the playground. Elsewhere, hover over a link to see a URL fragment such as `#/exercise/4`. Append the fragment to the URL of your local playground (`clio.html`).
 
 ## Causal consistency
 
-A write depends on everything that its client had written or read before. Every client must see a write after those that it depends on, but may see independent writes in any order. So an answer never appears before its question, and yet no write waits for another replica.
+A write depends on everything that its client had written or read before. Every client must see a write after the writes that it depends on, but clients may see independent writes in any order. In a forum, for example, an answer never appears before its question. A store can guarantee this without making any write wait for another replica.
 
 Try [exercise 4](playground.md "#/exercise/4") and [exercise 5](playground.md "#/exercise/5").
 EOF
@@ -107,27 +165,27 @@ EOF
 
 ## Read-only replicas
 
-One origin takes all writes and copies serve the reads, as in a CDN. Writes cannot conflict, but a copy can be stale. How stale depends on what is sent (the new state, the operation or an invalidation) and when: the origin *pushes* each change, or a replica *pulls* when its copy expires.
+One server, the *origin*, accepts all writes, and its replicas serve the reads, as in a CDN. Writes cannot conflict, but a replica can be stale. The staleness depends on whether the origin sends the new state, the operation or an invalidation. It also depends on when updates are sent. Either the origin *pushes* each change, or a replica *pulls* a new copy when its old one expires.
 
-Try [exercise 1](playground.md "#/exercise/1"), or [compare the costs](store.md#push-against-pull).
+Try [exercise 1](playground.md "#/exercise/1"), or [compare the costs of push and pull](store.md#push-versus-pull).
 EOF
   show read_only_push read_only_pull read_only_invalidate read_only_invalidation_overtaken read_only_two_replicas read_only_converges
   cat <<'EOF'
 
 ## Primary-backup
 
-In the remote-write protocol, one primary orders the writes and answers when every backup has them. So a backup can take over without losing an acknowledged write, but each write waits for the slowest backup. Nodes are assumed to stop rather than lie. A manager detects that, with some delay, and replaces them.
+In the remote-write protocol, one node, the *primary*, orders all writes. The primary acknowledges a write only when every *backup* has stored it. A backup can therefore take over without losing an acknowledged write, but each write waits for the slowest backup. The protocol assumes that a faulty node stops, and never sends wrong data. A manager detects a stopped node after some delay, and replaces it.
 
-[Run it by hand](playground.md "#/store/primary-backup"), or [watch the primary crash](playground.md "#/scenario/remote_write_primary_crash").
+[Run the protocol step by step](playground.md "#/store/primary-backup"), or [watch the primary crash](playground.md "#/scenario/remote_write_primary_crash").
 EOF
   show remote_write_at_primary remote_write_at_backups remote_write_change_of_backup remote_write_failover remote_write_failover_undone
   cat <<'EOF'
 
 ## Asynchronous replication
 
-The primary answers before its backups have the write. Writes become fast, but backups lag, and a failover can lose an acknowledged write. [Several real stores](findings.md#asynchronous-replication) do this by default.
+With asynchronous replication, the primary acknowledges a write before the backups have stored it. Writes become fast, but the backups lag behind, and a failover can lose an acknowledged write. [Several real stores](findings.md#asynchronous-replication) replicate this way by default.
 
-[Run it by hand](playground.md "#/store/async-primary-backup"), [watch a failover](playground.md "#/scenario/async_failover"), or [lose a write yourself](playground.md "#/exercise/11").
+[Run the protocol step by step](playground.md "#/store/async-primary-backup"), [watch a failover](playground.md "#/scenario/async_failover"), or [try to lose a write yourself](playground.md "#/exercise/11").
 EOF
   show async_reads_at_primary async_stale_read async_read_your_writes async_reordered_replication async_lost_unacknowledged_write \
     async_lost_write async_lost_write_noticed async_failover_lost_for_good async_two_primaries
@@ -135,45 +193,49 @@ EOF
 
 ## Quorums
 
-Without a primary, an operation goes to all replicas and waits for a majority. So 2f + 1 replicas keep serving while f are down, with no pause for a failover. Any two majorities share a node, so a read finds the newest acknowledged write.
+A quorum protocol has no primary. Each operation is sent to all replicas, and completes when a majority has responded. A store with 2f + 1 replicas therefore keeps working while f of them are down, and never pauses for a failover. Any two majorities have a node in common, so a read always finds the newest acknowledged write.
 
-[Run it by hand](playground.md "#/store/quorum"), or [watch it lose its majority](playground.md "#/scenario/quorum_f_plus_1_down").
+[Run the protocol step by step](playground.md "#/store/quorum"), or [watch the store lose its majority](playground.md "#/scenario/quorum_f_plus_1_down").
 EOF
   show quorum_of_too_few quorum_without_write_back
   cat <<'EOF'
 
 ## Consensus
 
-Replicas that apply the same commands in the same order stay equal: they form a *replicated state machine*. Consensus makes them agree on that order, the log. Fischer, Lynch and Paterson proved that no deterministic algorithm always reaches agreement if messages can take any time and one node may crash. So practical algorithms never disagree, but may stall.
+Replicas that apply the same commands in the same order stay in the same state. They form a *replicated state machine*. A consensus algorithm makes the replicas agree on that sequence of commands, which is called the *log*.
+
+Fischer, Lynch and Paterson proved that no deterministic algorithm always reaches agreement if messages can be delayed arbitrarily and one node may crash. Practical algorithms therefore never let the nodes disagree, but may stall.
 EOF
   show replicated_write_without_order replicated_log
   cat <<'EOF'
 
 ## Paxos
 
-Basic Paxos chooses one of several proposed values, once. Each node is both a *proposer*, which offers values, and an *acceptor*, which votes. Simpler approaches fail:
+Basic Paxos chooses one of several proposed values, and never changes that choice. Each node is both a *proposer*, which offers values, and an *acceptor*, which votes on them. Three simpler approaches do not work:
 
 | approach | what goes wrong |
 | --- | --- |
-| [a single acceptor](playground.md "#/exercise/12") | Nothing is decided while that node is down. |
-| [accept the first value](playground.md "#/exercise/13") | The vote can split, so no value gets a majority. |
-| [accept every value](playground.md "#/exercise/14") | Two values get a majority, one after the other. |
+| [Use a single acceptor](playground.md "#/exercise/12") | Nothing can be decided while that node is down. |
+| [Accept only the first value](playground.md "#/exercise/13") | The votes can split, so that no value gets a majority. |
+| [Accept every value](playground.md "#/exercise/14") | Two different values can get a majority, one after the other. |
 
-So Paxos orders proposals by a unique number, the ProposalSN. A proposer first has a majority promise to refuse lower numbers. If any report accepted values, it adopts the one with the highest ProposalSN. Then it asks a majority to accept. Once a value is chosen, later proposers can propose no other.
+Paxos avoids these problems by giving each proposal a unique number, the *ProposalSN*. A proposer then takes three steps:
 
-[Run it by hand](playground.md "#/store/paxos"), or [try to make it decide two values](playground.md "#/exercise/16"). In a terminal, run a [scenario](store.md#scenarios-and-traces) such as `paxos_back_off.json`, or let [`clio explore`](store.md#all-schedules) try all schedules.
+1. It gets a majority of the acceptors to promise that they will reject proposals with lower numbers.
+2. If any of these acceptors has already accepted a value, the proposer adopts the accepted value with the highest ProposalSN.
+3. It asks a majority to accept its proposal.
+
+Step 2 ensures that later proposers can propose only the value that was already chosen.
+
+[Run Paxos step by step](playground.md "#/store/paxos"), or [try to make it decide two values](playground.md "#/exercise/16"). In a terminal, you can run a [scenario](store.md#scenarios-and-traces) such as `paxos_back_off.json`, or let [`clio explore`](store.md#model-check-a-protocol) try every order of messages and crashes.
 
 ### Paxos is not live
 
-Two proposers can [outbid each other forever](playground.md "#/scenario/paxos_not_live"). [Random back-off](playground.md "#/scenario/paxos_back_off") makes that unlikely, but not impossible. [Start such a duel](playground.md "#/exercise/15").
+Paxos does not guarantee that a value is ever chosen, because two proposers can [outbid each other forever](playground.md "#/scenario/paxos_not_live"). [Random back-off](playground.md "#/scenario/paxos_back_off") makes this unlikely, but not impossible. In [exercise 15](playground.md "#/exercise/15"), you start such a duel yourself.
 
 ### From one value to a log
 
-Multi-Paxos runs one instance for each entry of the log. A leader collects promises once for all entries, so a command then needs one round trip. [Compare it](store.md#synchronous-asynchronous-and-consensus-replication) with the other protocols.
-
-## Your own exercises
-
-Type a diagram [as your course does](../adapters/formats/lecture/README.md#as-courses-write-it). Clio can also [list the possible answers](usage.md#which-outcomes-are-possible), and [judge schedules](models.md#schedules).
+Multi-Paxos runs one instance of Paxos for each entry of the log. A leader collects the promises once for all entries, and after that each command needs only one round trip. [Compare Multi-Paxos](store.md#synchronous-asynchronous-and-consensus-replication) with the other protocols.
 EOF
 } >"$docs/lecture.md"
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Runs the README's two commands on HEAD in a fresh Debian, as a user with sudo. A warning of a compiler or of CMake is a failure.
+# Runs the README's two commands on HEAD in a fresh Debian, as a user with sudo. A compiler or CMake warning is a failure.
 # usage: sudo scripts/fresh-debian.sh SUITE FOLDER
-# A FOLDER from an earlier run is used again, with its packages and its build.
+# A FOLDER from an earlier run is reused, with its packages and its build.
 set -euo pipefail
 [[ $# -eq 2 && $(id -u) -eq 0 ]] || { echo "usage: sudo $0 SUITE FOLDER, as in: sudo $0 trixie build-trixie" >&2; exit 2; }
 tree=$(realpath -m "$2")

@@ -1,8 +1,8 @@
 #!/bin/sh
-# Runs every fuzzer for so many seconds (60 unless told), two at a time, and fails where one finds something. Seeds come from tests/fuzz/corpus and the
-# malformed files of the adapters' tests; what the fuzzers add to them stays in the build folder, and so does an input that breaks a property. What was
-# found comes last: the end of the fuzzer's log, and the input as base64, so that a log alone suffices to repeat it. CLIO_FUZZ_SEED in the environment draws
-# the same inputs again (from the same corpus); without it each run draws others.
+# Runs every fuzzer for SECONDS (default: 60), two at a time, and fails if one finds a bug. Seed inputs come from tests/fuzz/corpus and from the malformed files of the
+# adapters' tests. New inputs, including those that break a property, stay in the build directory. Failures are printed last, with the end of the fuzzer's log and the
+# input as base64, so the log is enough to reproduce them. Set CLIO_FUZZ_SEED to generate the same inputs again from the same corpus; by default, each run generates
+# different inputs.
 # usage: scripts/fuzz.sh [SECONDS] [READER...]
 set -eu
 cd "$(dirname "$0")/.."

@@ -1,10 +1,16 @@
 #!/usr/bin/env bash
-# Installs the Debian (or Ubuntu) packages that Clio needs, where they are missing. With --lint and --tidy also the linters, with --fuzz the compiler of the fuzz targets, with --valgrind what counts instructions, with
-# --browser the browser that the tests of reports drive (as Debian packages it; where there is none, those tests are skipped), with --systems the real stores that `clio record --system` starts,
-# their client libraries, and Go and Node for the small stores of the tests, with --playground the compiler for browsers, with --recipes what the recipes need from Debian beside --systems,
-# with --site what builds the manual's site, with --npm what fetches the packages of tests/applications.
-# With --only-program it installs just what building the program needs, and nothing for tests or packages.
-# Needs root or sudo only if something is missing. Without apt it only says what to install.
+# Installs any missing Debian (or Ubuntu) packages that Clio needs. Root or sudo is required only if a package is missing.
+# Without apt, it only prints what to install. The main options are:
+#   --only-program  only the packages needed to build the program, and none for tests or packaging
+#   --lint, --tidy  the linters
+#   --fuzz          the compiler for the fuzz targets
+#   --valgrind      Valgrind, which counts instructions
+#   --browser       Debian's Chromium, for the tests of reports; if it is not available, those tests are skipped
+#   --systems       the real stores that `clio record --system` starts, their client libraries, and Go and Node for the small test stores
+#   --recipes       the Debian packages that the recipes need in addition to --systems
+#   --playground    the WebAssembly compiler
+#   --site          the tools that build the manual's site
+#   --npm           npm, which downloads the packages of tests/applications
 set -euo pipefail
 
 packages=(g++ cmake ninja-build ccache libboost-dev libcadical-dev libcli11-dev nlohmann-json3-dev libsimdjson-dev libsqlite3-dev libseccomp-dev libdw-dev zlib1g-dev libzstd-dev libxxhash-dev liblua5.4-dev)
@@ -30,16 +36,16 @@ for wanted in "$@"; do
     --site) packages+=(mkdocs mkdocs-material) ;;
     --playground) packages+=(emscripten) ;;
     --browser) browser=(chromium chromium-driver) ;;
-    *) echo "clio: $0 knows --only-program, --lint, --tidy, --fuzz, --valgrind, --browser, --templates, --clients, --systems, --recipes, --npm, --disks, --cross, --emulator, --debootstrap, --site and --playground, not $wanted" >&2; exit 2 ;;
+    *) echo "clio: unknown option $wanted; $0 accepts --only-program, --lint, --tidy, --fuzz, --valgrind, --browser, --templates, --clients, --systems, --recipes, --npm, --disks, --cross, --emulator, --debootstrap, --site and --playground" >&2; exit 2 ;;
   esac
 done
 
 if ! command -v apt-get >/dev/null || ! command -v dpkg-query >/dev/null; then
   cat >&2 <<END
-clio: this system has no apt, so nothing is installed. Clio needs a C++20 compiler, CMake, Ninja and some libraries.
+clio: this system has no apt, so this script installs nothing. Clio needs a C++20 compiler, CMake, Ninja and some libraries.
 With Homebrew (untested):
   brew install cmake ninja boost cadical cli11 nlohmann-json simdjson sqlite zstd xxhash lua@5.4 googletest
-Elsewhere, install what Debian calls:
+On other systems, install the equivalents of these Debian packages:
   ${packages[*]}
 See "What needs Linux" in docs/install.md.
 END
@@ -56,7 +62,7 @@ require_version() {
   fi
   [[ -n $found && $(printf '%s\n' "$found" "$3" | sort -V | head -n 1) != "$3" ]] || return 0
   echo "clio: this system has $1 $found, and Clio needs $3 or later. Build it on Debian 12, Ubuntu 24.04 or a later release." >&2
-  echo "A wheel or tarball that was made on Debian 12 runs on older systems too (docs/install.md)." >&2
+  echo "A wheel or tarball that was built on Debian 12 runs on older systems too (docs/install.md)." >&2
   exit 1
 }
 require_versions() {
@@ -81,7 +87,7 @@ require_versions  # apt may have known no package before
 offered=()
 for package in "${missing[@]}"; do
   if [[ " ${browser[*]} " == *" $package "* ]] && [[ -z $(apt-cache madison "$package") ]]; then
-    echo "clio: no package $package here: the tests in a browser will be skipped" >&2
+    echo "clio: the package $package is not available, so the browser tests will be skipped" >&2
   else
     offered+=("$package")
   fi

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs tools that some tests need and Debian lacks, from conda-forge into build-tools/NAME.
+# Installs tools that some tests need and Debian does not have, from conda-forge into build-tools/NAME.
 # It needs micromamba on PATH. Without it, it installs nothing, and those tests are skipped.
 # usage: scripts/install-test-tools.sh NAME...
 #   schemas       check-jsonschema and actionlint, which check the CI templates and the release workflow
@@ -30,7 +30,7 @@ for name in "$@"; do
     prettier) packages=(prettier=3.8.1) ;;
     uv) packages=(uv) ;;
     applications) install_applications; continue ;;
-    *) echo "clio: $0 does not know '$name'; the script's first lines list the names" >&2; exit 2 ;;
+    *) echo "clio: unknown tool '$name'; the comment at the top of $0 lists the names" >&2; exit 2 ;;
   esac
   folder=$PWD/build-tools/$name
   [[ -f $folder/installed && $(<"$folder/installed") == "${packages[*]}" ]] && continue

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Builds the playground: build/clio.html, one file that judges histories in a browser, without a network. Installs what is missing.
-# CLIO_PLAYGROUND_OPTIMISED=0 takes a third of the time, and makes a large and slow page for tests.
-# Fails if apt has no emscripten, or no source of a library.
+# Builds the playground: build/clio.html, a single file that checks histories in a browser, offline. Installs missing dependencies.
+# CLIO_PLAYGROUND_OPTIMISED=0 takes a third of the time, but produces a large, slow page that is meant for tests.
+# Fails if apt has no emscripten, or no source package for a library.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-missing() { echo "clio: the playground is not built: $1" >&2; exit 1; }
+missing() { echo "clio: cannot build the playground: $1" >&2; exit 1; }
 scripts/install-dependencies.sh --playground
 sources=$PWD/build-playground/sources
 
@@ -17,9 +17,9 @@ fetch_sources() {
   apt-cache madison "${packages[@]}" | awk -F' *[|] *' '{ split($3, at, " "); part = at[2]; sub(".*/", "", part); sub("/[^/]*$", "", at[2]); if (at[2] !~ /security/) print "deb-src", at[1], at[2], part }' | sort -u >"$apt/sources.list"
   [[ -s $apt/sources.list ]] || missing "apt does not know where ${packages[*]} come from; run apt-get update first"
   local own=(-qq -o "Dir::Etc::SourceList=$apt/sources.list" -o Dir::Etc::SourceParts=/dev/null -o "Dir::State::Lists=$apt/lists" -o "Dir::Cache=$apt/cache" -o APT::Sandbox::User=)
-  apt-get "${own[@]}" update || missing "apt has no lists of sources"
+  apt-get "${own[@]}" update || missing "apt could not download the lists of source packages"
   for name in cadical simdjson lua5.4 zlib libzstd; do
-    (cd "$apt/sources" && apt-get "${own[@]}" source --only-source "$name") || missing "apt has no source of $name"
+    (cd "$apt/sources" && apt-get "${own[@]}" source --only-source "$name") || missing "apt has no source package for $name"
     folder=$(find "$apt/sources" -maxdepth 1 -type d -name "$name-*")
     mv "$folder" "$apt/sources/$name"
   done

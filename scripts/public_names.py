@@ -6,7 +6,7 @@ The names and their files are listed in tests/package/released_names.txt.
 usage: scripts/public_names.py               checks the sources; needs no git history
        scripts/public_names.py --add COMMIT  adds the names of a release to the list
 
-A name counts as there if the file that declared it is still installed, and declares the name or includes a header that does. Only names
+A name counts as present if the file that declared it is still installed, and declares the name or includes a header that does. Only names
 are compared, not types or parameters. Universal Ctags reads the sources.
 """
 import argparse

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Writes the manual's reference tables: the options and faults from the program, and the members of configurations from their schemas.
+"""Writes the manual's reference tables: the options and faults from the program, and the configuration fields from their schemas.
 It also writes the index of pages, from mkdocs.yml and their headings.
 
-A table stands between the lines <!-- NAME --> and <!-- end --> of its page. With --check, nothing is written, and a stale page fails.
+Each table goes between the lines <!-- NAME --> and <!-- end --> of its page. With --check, the script writes nothing, and fails if a page is out of date.
 """
 
 import argparse
@@ -55,7 +55,7 @@ def table_of_subjects(definitions: Schema) -> str:
         where = "all" if not lacking else f"all but {', '.join(lacking)}" if len(lacking) < 3 else ", ".join(having)
         meaning = definitions[having[0]]["properties"][name].get("description") or definitions[name]["description"]
         rows.append([f"`{name}`", meaning, where])
-    return table(["field", "meaning", "of"], rows)
+    return table(["field", "meaning", "accepted by"], rows)
 
 
 def row_of_page(title: str, path: str) -> List[str]:

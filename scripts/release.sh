@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds the files of a release into OUT_FOLDER: the tarball, the .deb, the wheel, the playground (clio.html) and SHA256SUMS.
-# Installs what is missing. Run it on Debian 12: the .deb and the libraries need the versions of the system that builds them.
+# Installs missing dependencies. Run it on Debian 12: the .deb and the libraries depend on the library versions of the build system.
 # usage: scripts/release.sh OUT_FOLDER [TAG]    TAG must be the version in CMakeLists.txt, as v1.2.3 or 1.2.3
 set -euo pipefail
 fail() { echo "clio: $*" >&2; exit 2; }

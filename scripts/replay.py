@@ -4,7 +4,7 @@
     scripts/replay.py --runs 100 clio record --system etcd --launch --runtime sim --faults all --seed 7
 
 The script adds -o, --trace and --folder. It compares the history, the trace, the logs and the exit status.
-If a run differs or cannot be made, the script keeps its files and exits with 1.
+If a run differs or cannot be completed, the script keeps its files and exits with 1.
 """
 import argparse
 import concurrent.futures
@@ -29,7 +29,7 @@ def record(command: list[str], folder: Path) -> dict[str, bytes]:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--runs", type=int, default=100, help="default: 100")
-    parser.add_argument("--jobs", type=int, default=2 * len(os.sched_getaffinity(0)), help="runs at a time; default: two for each core, to load the machine")
+    parser.add_argument("--jobs", type=int, default=2 * len(os.sched_getaffinity(0)), help="number of parallel runs; default: two per core, to load the machine")
     parser.add_argument("command", nargs=argparse.REMAINDER)
     options = parser.parse_args()
     if not options.command or options.runs < 2 or options.jobs < 1:
@@ -39,7 +39,7 @@ def main() -> int:
     root.chmod(0o711)  # a server may change its user, as PostgreSQL does under root
     first = record(options.command, root / "1")
     if "history.jsonl" not in first or first["exit status"] not in (b"0", b"1"):
-        print((root / "1/output.txt").read_text(errors="replace"), f"the first run could not be made; see {root / '1'}", sep="")
+        print((root / "1/output.txt").read_text(errors="replace"), f"the first run could not be completed; see {root / '1'}", sep="")
         return 1
 
     def is_same(number: int) -> bool:

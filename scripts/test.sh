@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# Installs what is missing, builds the tests, and runs them.
+# Installs missing dependencies, builds the tests, and runs them.
 # usage: scripts/test.sh [CTEST OPTION...]               the smoke test: tests/smoke and the Python module
 #        scripts/test.sh --all [CTEST OPTION...]         all tests
-#        scripts/test.sh --quick NAME [CTEST OPTION...]  the tests of one directory, in build-dev, where each edited file is compiled alone
+#        scripts/test.sh --quick NAME [CTEST OPTION...]  the tests of one directory, in build-dev, where each edited file is compiled separately
 set -euo pipefail
 cd "$(dirname "$0")/.."
 cores=$(nproc)
 
-# announce CPU_MINUTES: says how long that takes here. docs/speed.md has the measurements.
+# announce CPU_MINUTES: prints how long that much CPU time takes on this machine. docs/speed.md has the measurements.
 announce() {
   local minutes=$((($1 + cores - 1) / cores))
   echo "With $cores processors, the first run after scripts/demo.sh takes up to about $((minutes < 3 ? 3 : minutes)) minutes."
@@ -28,7 +28,7 @@ case ${1:-} in
       echo "clio: --quick needs one of these directories: ${choices[*]}" >&2
       exit 2
     fi
-    targets=(clio clio_c "${path}all")  # for a folder whose tests are scripts
+    targets=(clio clio_c "${path}all")  # for a directory whose tests are scripts
     ! compgen -G "$path*_test.c*" >/dev/null || targets=("clio_${folder}_tests")
     if [[ ! -f build-dev/build.ninja ]]; then
       echo "With $cores processors, the first build takes about $(((21 + cores - 1) / cores)) minutes."
@@ -50,7 +50,7 @@ case ${1:-} in
     ;;
   *)
     announce 7
-    echo "This smoke test leaves out the unit tests, the full brute-force comparison, browsers, real stores and packages."
+    echo "This smoke test skips the unit tests, the full brute-force comparison, browsers, real stores and packages."
     echo "scripts/test.sh --all runs them too. For the real stores, first run scripts/install-dependencies.sh --systems."
     scripts/install-dependencies.sh
     cmake --preset release -DCLIO_BUILD_TESTS=ON >/dev/null

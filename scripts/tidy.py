@@ -9,7 +9,7 @@ Much of clang-tidy's time goes into shared headers, so the sources of one CMake 
 file does not compile, and its halves are checked instead.
 
 A pass is recorded as an empty file in $XDG_CACHE_HOME/clio/tidy (by default below ~/.cache). Its name is a hash of the sources, every file that they
-include, the flags, .clang-tidy, clang-tidy's version and this script. The hash leaves out the checkout's folder, so checkouts share the records.
+include, the flags, .clang-tidy, clang-tidy's version and this script. The hash omits the checkout's path, so checkouts share the records.
 """
 import collections
 import concurrent.futures

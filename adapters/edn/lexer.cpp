@@ -86,7 +86,7 @@ std::string_view typed_for_another(std::string_view character) {
     if (character == quote) return "the typographic quote ";
   }
   for (const std::string_view blank : {"\u00A0", "\u202F", "\u2009", "\u200B", "\uFEFF"}) {
-    if (character == blank) return "a special blank (U+00A0 or the like): ";
+    if (character == blank) return "a non-ASCII space (such as U+00A0): ";
   }
   for (const std::string_view dash : {"\u2012", "\u2013", "\u2014", "\u2212"}) {
     if (character == dash) return "the typographic dash ";
@@ -108,7 +108,7 @@ std::string Lexer::found(std::size_t position) const {
   const std::string_view character = text_.substr(position, length);
   if (syntax_ == Syntax::edn) return quoted(character);
   if (character == "\"") return "a quote";
-  if (text_.substr(position).starts_with("//") || text_.substr(position).starts_with("/*")) return "a comment (JSON has none)";
+  if (text_.substr(position).starts_with("//") || text_.substr(position).starts_with("/*")) return "a comment (JSON does not allow comments)";
   return std::string(typed_for_another(character)) + in_quotes(character);
 }
 
@@ -128,8 +128,8 @@ Token Lexer::wants(std::size_t position, std::string_view expected) { return fai
 
 Token Lexer::ends_early() {
   const std::string place = std::to_string(frames_[depth_ - 1].line);
-  return fail(text_.size(), "found the end of the text within the " + std::string(name_of(frames_[depth_ - 1].bracket, syntax_)) + " that line " + place +
-                                " opens; expected '" + closing(frames_[depth_ - 1].bracket) + "' (was the file cut off?)");
+  return fail(text_.size(), "found the end of the text inside the " + std::string(name_of(frames_[depth_ - 1].bracket, syntax_)) + " opened in line " + place +
+                                "; expected '" + closing(frames_[depth_ - 1].bracket) + "' (was the file truncated?)");
 }
 
 /// Every form but a tag ends here: it fills a place in what it stands in.
@@ -141,7 +141,7 @@ Token Lexer::complete(Token token) {
 }
 
 Token Lexer::open(char bracket, std::size_t length) {
-  if (depth_ == kDepthMax) return fail(at_, "nested deeper than " + std::to_string(kDepthMax) + " levels");
+  if (depth_ == kDepthMax) return fail(at_, "values are nested deeper than " + std::to_string(kDepthMax) + " levels");
   frames_[depth_++] = {bracket, false, static_cast<std::uint32_t>(std::min<std::size_t>(line_, ~std::uint32_t{0}))};
   at_ += length;
   bracket_ = bracket;
@@ -152,13 +152,13 @@ Token Lexer::open(char bracket, std::size_t length) {
 
 Token Lexer::close() {
   const char c = text_[at_];
-  if (depth_ == 0) return fail(at_, "found " + quoted(std::string(1, c)) + ", which closes nothing");
+  if (depth_ == 0) return fail(at_, "found " + quoted(std::string(1, c)) + " without a matching opening bracket");
   const Frame& frame = frames_[depth_ - 1];
   if (c != closing(frame.bracket)) {
-    return fail(at_, "found " + quoted(std::string(1, c)) + "; expected '" + closing(frame.bracket) + "' of the " +
-                         std::string(name_of(frame.bracket, syntax_)) + " that line " + std::to_string(frame.line) + " opens");
+    return fail(at_, "found " + quoted(std::string(1, c)) + "; expected '" + closing(frame.bracket) + "' to close the " +
+                         std::string(name_of(frame.bracket, syntax_)) + " opened in line " + std::to_string(frame.line));
   }
-  if (pending_) return fail(at_, "found " + quoted(std::string(1, c)) + " after a tag or #_; expected the form that it is for");
+  if (pending_) return fail(at_, "found " + quoted(std::string(1, c)) + " after a tag or #_; expected the value that the tag or #_ applies to");
   if (frame.bracket == '{' && frame.odd) return fail(at_, "found the end of a map after a key; expected the key's value");
   ++at_;
   --depth_;
@@ -204,7 +204,7 @@ Token Lexer::next_edn() {
     if (!skip_edn_space()) {
       begin_ = at_;
       if (depth_ != 0) return ends_early();
-      if (pending_) return fail(at_, "found the end of the text after a tag or #_; expected the form that it is for");
+      if (pending_) return fail(at_, "found the end of the text after a tag or #_; expected the value that the tag or #_ applies to");
       return Token::end;
     }
     begin_ = at_;
@@ -252,7 +252,7 @@ Token Lexer::next_edn() {
     }
     if (is_digit(c) || ((c == '-' || c == '+') && at_ + 1 < text_.size() && is_digit(text_[at_ + 1]))) return edn_number();
     if ((class_of(c) & kWord) != 0) return edn_word();
-    return wants(at_, "a form");
+    return wants(at_, "an EDN value");
   }
 }
 
@@ -313,7 +313,7 @@ Token Lexer::unreadable() {
 
 Token Lexer::character() {
   std::size_t end = at_ + 1;
-  if (end >= text_.size() || class_of(text_[end]) == kSpace) return fail(at_, "found a backslash alone; expected a character such as \\a or \\newline");
+  if (end >= text_.size() || class_of(text_[end]) == kSpace) return fail(at_, "found a backslash with nothing after it; expected a character such as \\a or \\newline");
   ++end;
   while (end < text_.size() && (static_cast<unsigned char>(text_[end]) & 0xC0u) == 0x80u) ++end;
   if ((class_of(text_[at_ + 1]) & kWord) != 0) end = word_end(end);
@@ -330,7 +330,7 @@ Token Lexer::edn_string() {
   std::size_t i = at_ + 1;
   for (;; ++i) {
     if (i >= text_.size()) {
-      return fail(text_.size(), "found the end of the text within the string that line " + std::to_string(opening_line) + " opens; expected a quote (was the file cut off?)");
+      return fail(text_.size(), "found the end of the text inside the string opened in line " + std::to_string(opening_line) + "; expected a closing quote (was the file truncated?)");
     }
     const char c = text_[i];
     if (c == '"') break;
@@ -407,8 +407,8 @@ Token Lexer::escape(std::string& out) {
 
 std::string_view Lexer::json_expected() const {
   const bool in_object = depth_ != 0 && frames_[depth_ - 1].bracket == '{', after_name = in_object && frames_[depth_ - 1].odd;
-  if (depth_ == 0 || separated_) return in_object && !after_name ? "a field's name in double quotes" : "a JSON value";
-  return after_name ? "\":\" after a field's name" : in_object ? "\",\" or \"}\" after a field" : "\",\" or \"]\" after an element";
+  if (depth_ == 0 || separated_) return in_object && !after_name ? "a field name in double quotes" : "a JSON value";
+  return after_name ? "\":\" after a field name" : in_object ? "\",\" or \"}\" after a field" : "\",\" or \"]\" after an element";
 }
 
 Token Lexer::next_json() {
@@ -443,16 +443,16 @@ Token Lexer::json_string() {
   std::size_t i = at_ + 1;
   for (;; ++i) {
     if (i >= text_.size()) {
-      fail(opening, "found a string without an end; expected a closing quote on the same line");
+      fail(opening, "found an unterminated string; expected a closing quote on the same line");
       fault_.hint = kCutOff;
       return Token::fault;
     }
     const char c = text_[i];
     if (c == '"') break;
-    if (static_cast<unsigned char>(c) < 0x20) return fail(i, "found " + found(i) + " in a string; expected it as an escape");
+    if (static_cast<unsigned char>(c) < 0x20) return fail(i, "found " + found(i) + " in a string; expected an escape sequence instead");
     if (c == '\\') {
       escapes = true;
-      if (++i >= text_.size()) return wants(i, "the rest of an escape");
+      if (++i >= text_.size()) return wants(i, "the rest of an escape sequence");
     }
   }
   content_ = text_.substr(opening + 1, i - opening - 1);
@@ -520,15 +520,15 @@ Result<Value, std::string> Lexer::json_value() const {
   if (std::optional<Value> value = integer()) return *std::move(value);
   if (std::optional<Value> value = decimal()) return *std::move(value);
   const std::string shown = shortened(content_, kShownCharacters);
-  if (content_.find_first_of(".eE") == std::string_view::npos) return Unexpected("found the integer " + shown + "; expected at most 64 bits");
-  return Unexpected("found " + shown + "; expected a number that a double can hold");
+  if (content_.find_first_of(".eE") == std::string_view::npos) return Unexpected("found the integer " + shown + "; expected a signed 64-bit integer");
+  return Unexpected("found " + shown + "; expected a number in the range of a double");
 }
 
 std::string Lexer::description() const {
   const std::string shown = shortened(content_, kShownCharacters);
   switch (token_) {
     case Token::end: return "the end of the text";
-    case Token::fault: return "a fault";
+    case Token::fault: return "invalid syntax";
     case Token::nil: return syntax_ == Syntax::edn ? "nil" : "null";
     case Token::boolean: return truth_ ? "true" : "false";
     case Token::number: return "the number " + shown;

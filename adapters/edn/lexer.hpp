@@ -46,7 +46,7 @@ struct Fault {
   [[nodiscard]] std::string in_file() const { return "column " + std::to_string(column) + ": " + message + std::string(hint); }
 };
 
-inline constexpr std::string_view kCutOff = " (was the file cut off?)";
+inline constexpr std::string_view kCutOff = " (was the file truncated?)";
 
 inline constexpr std::size_t kDepthMax = 64;                          ///< of brackets and of #_ in a row
 inline constexpr std::size_t kTokenBytesMax = std::size_t{1} << 24;   ///< of EDN; JSON's are as long as the text

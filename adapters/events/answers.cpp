@@ -75,9 +75,9 @@ class ValueSorter {
     for (const auto& [operation, habit] : habits_) {
       if (!habit.unanswered) continue;
       add_note(builder_.header(), {"unanswered-completions",
-                                   "no completion of " + operation + " has an answer, so any answer of " + options_.object->name() +
-                                       " counts as right; to have answers judged, write them in a field \"result\"",
-                                   "no " + operation + " has an answer, so any counts as right; write it in \"result\""});
+                                   "no completion of " + operation + " has a result, so Clio accepts any result that the object " +
+                                       options_.object->name() + " returns; to check the results, record them in a field \"result\"",
+                                   "results of " + operation + " are missing and not checked; record them in a field \"result\""});
     }
     return std::move(errors_);
   }
@@ -158,7 +158,7 @@ class ValueSorter {
       return;
     } else if (!call.invoked && !value->is_null() && !all_are_answers_) {
       errors_.push_back({row.line, "found a completion of " + call.operation + " without its invocation, so " + shown(*value) +
-                                       " may be what was given or what was answered; expected the invocation first"});
+                                       " may be either the argument or the result; expected the invocation first"});
     } else if ((!value->is_null() && (open || *asked != *value)) || (all_are_answers_ && blank_of(row, call) != Blank::nothing)) {
       habits_[call.operation].answered.insert(json_type_of(*value));
       set_member(call.told, kResultMember, *std::move(value));
@@ -183,18 +183,19 @@ class ValueSorter {
     if (!habit.answered.empty() || repeats_are_none_) return;
     habit.unanswered = habit.at_first->size() > habit.at_first->count(JsonType::null);
     if (type == JsonType::null) {
-      if (blank_of(row, call) == Blank::unclear) ask(row, call, "nil", "which may be null or an answer that was not recorded");
+      if (blank_of(row, call) == Blank::unclear) ask(row, call, "nil", "which may mean either a null result or a missing result");
     } else if (fits_script) {
       const std::vector<Value> right = trial_of(row, call).answers;
       if (std::find(right.begin(), right.end(), *value) != right.end())
-        ask(row, call, "the value of its invocation, here " + shown(*value), "which " + options_.object->name() + " may also answer");
+        ask(row, call, "the value of its invocation (here " + shown(*value) + ")",
+            "which may be either a copy of the argument or a real result of the object " + options_.object->name());
     }
   }
 
   void ask(const Operation& row, const Call& call, const std::string& value, const std::string& doubt) {
-    errors_.push_back({row.line, "found that " + call.operation + " is always completed with " + value + ", " + doubt + "." +
-                                     table::offer(options_, {{"these values are answers", {{"result", std::string(field_.name)}}},
-                                                             {"they are not", {{"ignore", "result"}}}})});
+    errors_.push_back({row.line, "found that " + call.operation + " always completes with " + value + ", " + doubt + "." +
+                                     table::offer(options_, {{"these values are results", {{"result", std::string(field_.name)}}},
+                                                             {"they are not results", {{"ignore", "result"}}}})});
   }
 
   static std::string shown(const Value& value) { return shortened(value.to_json(), 40); }
@@ -250,7 +251,8 @@ std::vector<InputError> fill_rows(std::span<Operation> rows, std::span<Call> cal
       errors.push_back({rows[i].line, unknown_operation(*options.object, calls[i].operation)});
     if (errors.size() == 1 && skippable.empty()) skippable = calls[i].operation;
   }
-  if (!skippable.empty()) errors.front().message += "." + table::offer(options, {{"it does not touch the data", {{"ignore", skippable}}}});
+  if (!skippable.empty())
+    errors.front().message += "." + table::offer(options, {{"this operation does not access the data", {{"ignore", skippable}}}});
   if (errors.empty()) errors = ValueSorter(field, options, builder).sort(rows, calls);
   if (!errors.empty()) return errors;
   CallRows filler(options.object);

@@ -15,7 +15,7 @@ namespace clio {
 [[nodiscard]] inline HistoryOrErrors with_some_operation(HistoryOrErrors history, std::string_view text, const std::string& where = {}) {
   if (!history || !history->empty() || text.find_first_not_of(" \t\r\n") == std::string_view::npos) return history;
   return Unexpected(std::vector<InputError>{
-      {0, where + "found no operation; expected at least one (was the file cut off?)", InputError::Kind::no_operation}});
+      {0, where + "found no operation; expected at least one (was the file truncated?)", InputError::Kind::no_operation}});
 }
 
 /// The same check for a directory. The message names the first file that is not blank.

@@ -49,11 +49,11 @@ class Output {
 };
 
 Unexpected<InputError> damaged(std::string_view kind, std::string_view reason) {
-  return Unexpected(InputError{0, "the " + std::string(kind) + " file is damaged or cut off: " + std::string(reason)});
+  return Unexpected(InputError{0, "the " + std::string(kind) + " file is damaged or truncated: " + std::string(reason)});
 }
 
 Unexpected<InputError> too_large(std::string_view kind) {
-  return Unexpected(InputError{0, "the " + std::string(kind) + " file holds more than " + std::to_string(kTimesMax) + " times its size; expected a history"});
+  return Unexpected(InputError{0, "the " + std::string(kind) + " file expands to more than " + std::to_string(kTimesMax) + " times its size; expected a history"});
 }
 
 /// Where the next member or frame begins: blocks of a fixed size, as tapes have, are filled up with zeros.
@@ -62,7 +62,7 @@ std::size_t behind_zeros(std::string_view bytes, std::size_t at) { return std::m
 Result<std::string, InputError> gunzipped(std::string_view bytes) {
   constexpr int kGzipOnly = 16 + MAX_WBITS;
   z_stream stream{};
-  if (inflateInit2(&stream, kGzipOnly) != Z_OK) return damaged("gzip", "zlib cannot begin");
+  if (inflateInit2(&stream, kGzipOnly) != Z_OK) return damaged("gzip", "zlib cannot be initialised");
   const auto end = [](z_stream* s) { inflateEnd(s); };
   const std::unique_ptr<z_stream, decltype(end)> guard(&stream, end);
   Output output(bytes.size());
@@ -81,7 +81,7 @@ Result<std::string, InputError> gunzipped(std::string_view bytes) {
     if (status == Z_STREAM_END) {
       at = behind_zeros(bytes, at);
       if (at == bytes.size()) return output.take();
-      if (inflateReset(&stream) != Z_OK) return damaged("gzip", "zlib cannot go on");
+      if (inflateReset(&stream) != Z_OK) return damaged("gzip", "zlib cannot continue");
     } else if (status != Z_OK && status != Z_BUF_ERROR) {
       return damaged("gzip", stream.msg ? stream.msg : "zlib cannot read it");
     }
@@ -96,13 +96,13 @@ Result<std::string, InputError> gunzipped(std::string_view bytes) {
     const int status = inflate(&stream, Z_NO_FLUSH);
     output.add(room - stream.avail_out);
     if (status == Z_STREAM_END) return output.take();
-    if (status != Z_OK || stream.avail_out != 0) return damaged("gzip", "found its end within a member");
+    if (status != Z_OK || stream.avail_out != 0) return damaged("gzip", "it ends in the middle of the compressed data");
   }
 }
 
 Result<std::string, InputError> unzstd(std::string_view bytes) {
   const std::unique_ptr<ZSTD_DStream, std::size_t (*)(ZSTD_DStream*)> stream(ZSTD_createDStream(), ZSTD_freeDStream);
-  if (!stream) return damaged("Zstandard", "libzstd cannot begin");
+  if (!stream) return damaged("Zstandard", "libzstd cannot be initialised");
   Output output(bytes.size());
   ZSTD_inBuffer in{bytes.data(), bytes.size(), 0};
   while (true) {
@@ -114,7 +114,7 @@ Result<std::string, InputError> unzstd(std::string_view bytes) {
     if (status == 0) in.pos = behind_zeros(bytes, in.pos);  // the frame is read and written
     if (in.pos < in.size) continue;
     if (status == 0) return output.take();
-    if (out.pos < out.size) return damaged("Zstandard", "found its end within a frame");
+    if (out.pos < out.size) return damaged("Zstandard", "it ends in the middle of a frame");
   }
 }
 

@@ -60,7 +60,7 @@ Result<std::vector<std::string>, InputError> folders_in(const std::string& folde
 Result<std::vector<std::string>, InputError> files_at(const std::string& path, const Wanted& look_for) {
   std::error_code error;
   const fs::file_status status = fs::status(path, error);
-  if (status.type() == fs::file_type::not_found) return Unexpected(InputError{0, "there is no file or folder of this name"});
+  if (status.type() == fs::file_type::not_found) return Unexpected(InputError{0, "no such file or directory"});
   if (error) return unreadable(path, error);
   if (!fs::is_directory(status)) return std::vector<std::string>{path};
 

@@ -40,8 +40,8 @@ std::size_t read_at(int descriptor, std::span<char> memory, std::size_t offset) 
 }
 
 Unexpected<InputError> changed(const std::string& how) {
-  return Unexpected(
-      InputError{0, "the file " + how + " while it was read; expected that it is only appended to: check it again when it is complete"});
+  return Unexpected(InputError{
+      0, "the file " + how + " while Clio was reading it; only appending is safe, so run the check again when the file is complete"});
 }
 
 }  // namespace
@@ -51,7 +51,7 @@ Result<OpenedFile, InputError> OpenedFile::open(const std::string& path) {
   if (descriptor < 0) return Unexpected(InputError{0, "the file cannot be opened: " + reason()});
   OpenedFile file(descriptor, {});
   if (::fstat(descriptor, &file.as_opened_) != 0) return Unexpected(InputError{0, "the file cannot be read: " + reason()});
-  if (S_ISDIR(file.as_opened_.st_mode)) return Unexpected(InputError{0, "found a folder; expected a file"});
+  if (S_ISDIR(file.as_opened_.st_mode)) return Unexpected(InputError{0, "found a directory; expected a file"});
   return file;
 }
 

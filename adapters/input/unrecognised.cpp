@@ -78,12 +78,12 @@ Resemblance resemblance_of(std::string_view text) {
   if (begins_with_any_of(line, {"panic: ", "goroutine ", "Exception in ", "Traceback "})) return {"a stack trace"};
   if (begins_with_any_of(outline, {"<a", "<?a", "<!"})) return {"XML or HTML", {kNativeSample, kCsvSample}};
   if (has_any_of(outline, {"{:a", "(:a", "[:a"})) return {"EDN", {kEdnSample, kJepsenLogSample}};
-  if (has_any_of(line, {":invoke", "jepsen"})) return {"a log of Jepsen", {kJepsenLogSample, kEdnSample}};
-  if (is_printed_objects(text)) return {"printed objects", {kNativeSample, kLogfmtSample}};
+  if (has_any_of(line, {":invoke", "jepsen"})) return {"a Jepsen log", {kJepsenLogSample, kEdnSample}};
+  if (is_printed_objects(text)) return {"objects printed by a program", {kNativeSample, kLogfmtSample}};
   if (has_any_of(outline, {"00:00:00"}) || has_any_of(line, {"INFO", "DEBUG", "WARN", "ERROR"})) {
     return {"a log", {kLogfmtSample, kNativeSample, kJepsenLogSample}};
   }
-  if (begins_with_any_of(line, {"{", "[", "("})) return {"JSON, but is not", {kNativeSample, kJsonSample}};
+  if (begins_with_any_of(line, {"{", "[", "("})) return {"malformed JSON", {kNativeSample, kJsonSample}};
   if (has_any_of(outline, {"a(a", "a(0", "a0(a", "a0[a"})) return {"lecture notation", {kLectureSample, kPlumeSample, kNativeSample}};
   if (outline == "a:" || begins_with_any_of(outline, {"---", "- a:", "- {", "a: "})) return {"YAML", {kNativeSample, kJsonSample}};
   const auto cells = [&](char separator) { return std::count(line.begin(), line.end(), separator) + 1; };
@@ -131,7 +131,7 @@ std::string encoding_rows(std::string_view text, const std::string& path) {
   std::string command = conversion_command(path);
   std::replace(command.begin(), command.end(), '\n', '?');  // in the path
   return "\n  line " + std::to_string(error.line) + ", " + error.message +
-         ";\n    if it was saved in an older encoding, Windows-1252 say, convert it:\n    " + command;
+         ";\n    if it was saved in an older encoding, such as Windows-1252, convert it:\n    " + command;
 }
 
 }  // namespace
@@ -152,9 +152,9 @@ std::string about_unrecognised(std::string_view text, const std::string& path) {
     const FirstLine line = first_line_with_text(text);
     message += "\n  line " + std::to_string(line.number) + ": " + quoted_beginning(line.text) + encoding_rows(text, path);
   }
-  message += "\n  The nearest formats are:";
+  message += "\n  The closest formats are:";
   for (const FormatSample& sample : resemblance.nearest) message += sample_rows(sample);
-  return message + "\n  Write the file like a sample, or add its option to see where the file differs.\n  " +
+  return message + "\n  Write the file like one of these samples, or pass a sample's --format to see what differs.\n  " +
          std::string(kAboutConverters) + "\n  'clio convert --help' lists all formats.";
 }
 

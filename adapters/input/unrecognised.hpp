@@ -27,6 +27,6 @@ struct FormatSample {
 
 /// The hint that is printed for a file that the user must convert before Clio can read it.
 inline constexpr std::string_view kAboutConverters =
-    "Ten lines of jq or Python can convert a log: adapters/table/README.md, \"Convert a log\".";
+    "A short jq or Python script can convert a log; see adapters/table/README.md, \"Convert a log\".";
 
 }  // namespace clio

@@ -25,8 +25,8 @@ std::optional<std::string> json_fault(std::string_view text) {
   const JsonFault& fault = json.error();
   const std::string_view before = text.substr(0, fault.position);
   const std::size_t begin = before.rfind('\n') + 1;  // npos + 1 is 0
-  const std::string line = "line " + std::to_string(std::count(before.begin(), before.end(), '\n') + 1) + ": the text is not JSON: ";
-  if (fault.position >= text.size()) return line + "it ends too early (was it cut off?)";
+  const std::string line = "line " + std::to_string(std::count(before.begin(), before.end(), '\n') + 1) + ": the text is not valid JSON: ";
+  if (fault.position >= text.size()) return line + "unexpected end of input (was the file truncated?)";
   return line + "column " + std::to_string(column_of(text.substr(begin), fault.position - begin)) + ": " + fault.message;
 }
 

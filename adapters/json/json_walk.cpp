@@ -21,9 +21,9 @@ bool JsonWalk::note_name(std::size_t first) {
   const std::string_view name = lexer_.text();
   const auto begin = names_.begin() + static_cast<std::ptrdiff_t>(first);
   if (std::find(begin, names_.end(), name) != names_.end()) {
-    return wrong("found the field " + Value(shortened(name, 40)).to_json() + " more than once in one object; expected each once");
+    return wrong("found the field " + Value(shortened(name, 40)).to_json() + " more than once in one object; expected each field once");
   }
-  if (names_.size() - first == kMembersMax) return wrong("found an object of more than " + std::to_string(kMembersMax) + " fields; expected fewer");
+  if (names_.size() - first == kMembersMax) return wrong("found an object with more than " + std::to_string(kMembersMax) + " fields; expected fewer");
   const bool as_written = lexer_.end() - lexer_.begin() == name.size() + 2;  // but for its quotes
   names_.push_back(as_written ? text_.substr(lexer_.begin() + 1, name.size()) : std::string_view(unescaped_.emplace_back(name)));
   return true;

@@ -42,7 +42,7 @@ class TreeReader {
 
   /// The value whose first token the lexer has handed out.
   bool value(Json& json, std::size_t depth) {
-    if (depth > kJsonDepthMax) return fail(lexer_.begin(), "nested deeper than " + std::to_string(kJsonDepthMax) + " levels");
+    if (depth > kJsonDepthMax) return fail(lexer_.begin(), "values are nested deeper than " + std::to_string(kJsonDepthMax) + " levels");
     switch (lexer_.token()) {
       case Token::nil: return true;
       case Token::boolean: json.type = Json::Type::boolean; json.scalar = Value(lexer_.truth()); return true;

@@ -346,7 +346,7 @@ Names::Names(const ReadOptions& options) : object_(options.object) {
     } else if (clio == "exact" || clio == "loose") {
       add(spellings_, clio, words, clio == "exact" ? Spelling::exact : Spelling::loose);
     } else if (wrong_.empty()) {
-      wrong_ = "found the field '" + clio + "' in the mapping; expected " + known_words();
+      wrong_ = "found the unknown name '" + clio + "' in the mapping; expected " + known_words();
     }
   }
 }

@@ -34,7 +34,7 @@ std::string CallRows::take_mark(Operation& row, Value& request) {
   if (!reads_final_) reads_final_ = object_->source() == object_->name() || lua::may_read_member(object_->source(), "final");
   row.final = object_->only_reads(operation);
   if (*reads_final_) return {};
-  if (!row.final) return "found the mark of a final read, but " + not_a_read(*object_, operation) + "; expected the mark on reads only";
+  if (!row.final) return "found an operation marked as a final read, but " + not_a_read(*object_, operation) + "; only reads can be final";
   Value::Members others;
   request.each_member([&](const std::string& name, const Value& value) {
     if (name != "final") others.emplace_back(name, value);

@@ -48,7 +48,7 @@ void ComparedTables::visit(lua_State* state, std::size_t name_begin, int depth) 
     return;
   }
   for (lua_pushnil(state); lua_next(state, -2) != 0; lua_pop(state, 1)) {
-    if (lua_istable(state, -2)) keep(state, -2, name_begin, "that is a key of ");
+    if (lua_istable(state, -2)) keep(state, -2, name_begin, "used as a key in ");
     if (lua_type(state, -2) != LUA_TSTRING) continue;
     names_.append(end > name_begin ? "." : "").append(lua_tostring(state, -2));
     visit(state, name_begin, depth + 1);

@@ -99,17 +99,17 @@ void Interpreter::set_hook() {
 void Interpreter::on_instructions(lua_State* state, lua_Debug* /*event*/) {
   Interpreter& lua = of(state);
   lua.step_.instructions += static_cast<std::uint64_t>(lua_gethookcount(state));
-  if (lua.step_.instructions > kInstructionsMax || lua.out_of_time()) raise_too_long(state, 0, "does a loop never end?");
+  if (lua.step_.instructions > kInstructionsMax || lua.out_of_time()) raise_too_long(state, 0, "is there an infinite loop?");
   if (2 * lua.used_ < lua.used_at_hook_) lua.set_hook();
 }
 
 void Interpreter::expect_rounds(lua_State* state, std::uint64_t rounds) {
-  if (rounds > kRoundsMax) raise_too_long(state, 1, "a range is too large, or a pattern tries too many ways to match");
+  if (rounds > kRoundsMax) raise_too_long(state, 1, "a range is too large, or a pattern needs too much backtracking");
   Interpreter& lua = of(state);
   lua.step_.rounds += rounds;
   if (lua.step_.rounds < kRoundsBetweenClockReadings) return;
   lua.step_.rounds = 0;
-  if (lua.out_of_time()) raise_too_long(state, 1, "does a loop never end?");
+  if (lua.out_of_time()) raise_too_long(state, 1, "is there an infinite loop?");
 }
 
 /// Processor time costs a system call, so short steps read only the wall clock.

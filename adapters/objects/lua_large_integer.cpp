@@ -23,7 +23,7 @@ Wide operand(lua_State* state, int index) {
   if (const std::uint64_t* const large = large_integer(state, index)) return *large;
   if (lua_isinteger(state, index) != 0) return lua_tointeger(state, index);
   if (lua_type(state, index) != LUA_TNUMBER || std::isnan(lua_tonumber(state, index)))
-    luaL_error(state, "uses an integer above 2^63 - 1 with a %s that is no number", luaL_typename(state, index));
+    luaL_error(state, "combines an integer above 2^63 - 1 with a %s value that is not a valid number", luaL_typename(state, index));
   constexpr double kBeyond = 1e20;
   return static_cast<Wide>(std::clamp(lua_tonumber(state, index), -kBeyond, kBeyond));
 }
@@ -115,8 +115,8 @@ void push_unsigned(lua_State* state, std::uint64_t integer) {
   luaL_checkstack(state, 4, "a value is nested too deeply");
   if (lua_rawgetp(state, LUA_REGISTRYINDEX, &kLargeInUse) == LUA_TNIL) {
     luaL_error(state,
-               "gets an integer above 2^63 - 1, but the script has such a number in digits, which Lua rounds; "
-               "write it as tonumber(\"18446744073709551615\")");
+               "receives an integer above 2^63 - 1, but the script also has a literal of that size, which Lua rounds to a float; "
+               "write the literal as tonumber(\"18446744073709551615\")");
   }
   if (lua_rawgeti(state, -1, bits) == LUA_TNIL) {
     lua_pop(state, 1);

@@ -56,10 +56,10 @@ void Machine::guarded_again(std::string_view operation, Body&& body) {
 void Machine::fail(std::string_view operation) {
   std::size_t size = 0;
   const char* const text = lua_type(lua_->state(), -1) == LUA_TSTRING ? lua_tolstring(lua_->state(), -1, &size) : nullptr;
-  std::string message = text == nullptr ? "raised an error that is no text" : std::string(text, size);
+  std::string message = text == nullptr ? "raised an error that is not a string" : std::string(text, size);
   lua_settop(lua_->state(), 0);
   choosing_ = false;
-  if (message == "not enough memory") message = "needs more than " + std::to_string(kMemoryMax >> 20) + " MB";
+  if (message == "not enough memory") message = "needs more than " + std::to_string(kMemoryMax >> 20) + " MB of memory";
   if (!message.starts_with(file_)) message = file_ + ": " + (operation.empty() ? "" : std::string(operation) + ": ") + message;
   throw UserObjectError(message);
 }
@@ -80,10 +80,11 @@ Machine::Machine(const std::string& file, const std::string& text)
   std::sort(operations_.begin(), operations_.end());
   std::sort(reads_.begin(), reads_.end());
   if (operations_.empty())
-    throw UserObjectError(file_ + ": has no operations; expected a function for each, such as: function acquire(state, op) ... end");
+    throw UserObjectError(file_ +
+                          ": defines no operations; expected one function per operation, such as: function acquire(state, op) ... end");
   for (const std::string& name : reads_) {
     if (!std::binary_search(operations_.begin(), operations_.end(), name))
-      throw UserObjectError(file_ + ": `reads` names " + Value(name).to_json() + ", which is no operation");
+      throw UserObjectError(file_ + ": `reads` lists " + Value(name).to_json() + ", which is not an operation");
   }
   functions_.resize(operations_.size() + 1);
   asked_.resize(kRemembered);
@@ -188,7 +189,7 @@ void Machine::freeze() {
   lua_createtable(state, 0, 2);
   lua_pushvalue(state, -3), lua_setfield(state, -2, "__index");
   lua_pushcfunction(state, [](lua_State* inside) {
-    return luaL_error(inside, "sets the global %s: what lasts belongs into the state, and what does not is local",
+    return luaL_error(inside, "sets the global %s: keep persistent data in the state, and declare other variables as local",
                       luaL_tolstring(inside, 2, nullptr));
   });
   lua_setfield(state, -2, "__newindex");
@@ -199,8 +200,8 @@ void Machine::freeze() {
 int Machine::choose(lua_State* state) {
   auto& self = *static_cast<Machine*>(lua_touserdata(state, lua_upvalueindex(1)));
   const int count = lua_gettop(state);
-  if (!self.choosing_ && self.draw_ == nullptr) return luaL_error(state, "choose() is for operations and the workload only");
-  if (count == 0) return luaL_error(state, "choose() has nothing to choose from");
+  if (!self.choosing_ && self.draw_ == nullptr) return luaL_error(state, "choose() may be called only in operations and in the workload");
+  if (count == 0) return luaL_error(state, "choose() needs at least one argument");
   if (self.draw_ != nullptr) {
     lua_pushvalue(state, 1 + static_cast<int>((*self.draw_)(static_cast<std::size_t>(count))));
     return 1;
@@ -325,7 +326,8 @@ void Machine::each_choice(std::string_view state, const UserObject::Call& call, 
     if (choices_.empty()) return;
     ++choices_.back().taken;
     if (combinations == kCombinationsMax)
-      throw UserObjectError(file_ + ": " + operation + ": chooses among more than " + std::to_string(kCombinationsMax) + " combinations");
+      throw UserObjectError(file_ + ": " + operation + ": its calls to choose() have more than " + std::to_string(kCombinationsMax) +
+                            " combinations");
   }
 }
 
@@ -391,12 +393,11 @@ Machine::Function& Machine::function_of(const std::string& operation) {
 bool Machine::Function::to_be_asked_twice() { return ++calls <= kAskedTwiceAtFirst || calls % kAskedTwiceEvery == 0; }
 
 void Machine::expect_same(const std::string& operation, std::string_view before, std::string_view after) {
-  if (after != before) throw UserObjectError(file_ + ": " + operation + ": changes the state, although `reads` names it");
+  if (after != before) throw UserObjectError(file_ + ": " + operation + ": changes the state, although `reads` lists it as read-only");
 }
 
 void Machine::fail_differing(const std::string& operation) {
-  throw UserObjectError(file_ + ": " + operation +
-                        ": does two different things in one state; expected what it does to depend on `state` and `op` alone");
+  throw UserObjectError(file_ + ": " + operation + ": is not deterministic; expected its behaviour to depend only on `state` and `op`");
 }
 
 std::vector<Value> Machine::answers(std::string_view state, const UserObject::Call& call) {
@@ -418,10 +419,10 @@ std::string Machine::initial(const Value& key, const Value& given) {
       given.is_null() ? lua_pushnil(state) : push(state, given);
       lua_call(state, 2, 1);
     } else if (!given.is_null()) {
-      luaL_error(state, "has no initial value but its own; expected a function initial(key, given) to take the one that the history names");
+      luaL_error(state, "cannot use the history's initial value; expected a function initial(key, given) that accepts it");
     }
     if (lua_isnil(state, -1)) lua_createtable(state, 0, 0);
-    if (!lua_istable(state, -1)) luaL_error(state, "is a %s; expected a table", luaL_typename(state, -1));
+    if (!lua_istable(state, -1)) luaL_error(state, "the initial state is a %s; expected a table", luaL_typename(state, -1));
     written_.clear();
     left_ = false;
     states_.write(state, -1, written_);
@@ -457,8 +458,8 @@ Value Machine::workload(const Value& client, const std::function<std::size_t(std
   if (asked.is_null() ||
       (op != nullptr && op->as_string() != nullptr && std::binary_search(operations_.begin(), operations_.end(), *op->as_string())))
     return asked;
-  throw UserObjectError(file_ + ": workload: answers " + asked.to_json() + "; expected an operation, such as { op = \"" +
-                        operations_.front() + "\" }, or nothing");
+  throw UserObjectError(file_ + ": workload: returns " + asked.to_json() + "; expected an operation, such as { op = \"" +
+                        operations_.front() + "\" }, or nil");
 }
 
 Value Machine::key_of(const UserObject::Call& call) {

@@ -132,7 +132,7 @@ bool same_in_any_order(lua_State* state, int index, const Value::Array& expected
 }
 
 bool same_table(lua_State* state, int index, const Value& expected) {
-  luaL_checkstack(state, 8, "an answer is nested too deeply");
+  luaL_checkstack(state, 8, "a result is nested too deeply");
   if (const Value::Array* array = expected.as_array()) {
     if (is_unordered(state, index)) return same_in_any_order(state, index, *array);
     const auto size = static_cast<lua_Integer>(array->size());
@@ -255,7 +255,7 @@ int sorted_pairs(lua_State* state) {
   for (; lua_next(state, 1) != 0; lua_pop(state, 1), ++count) {
     keys[count] = {};
     if (!read_plain(state, -2, keys[count]) || !orderly(keys[count]))
-      luaL_error(state, "pairs() of a table with a %s as a key", luaL_typename(state, -2));
+      luaL_error(state, "pairs() was called on a table with a %s as a key", luaL_typename(state, -2));
     ranks[count] = rank_of(keys[count], count);
   }
   std::sort(ranks, ranks + count, [&](const TableRank& a, const TableRank& b) { return before(a, b, keys[a.at], keys[b.at]); });
@@ -297,8 +297,8 @@ void push_data(lua_State* state, const Value& value, const NullArguments* nulls)
 void push_null_argument(lua_State* state, const std::string& name, NullArguments::Meaning meaning) {
   if (meaning == NullArguments::Meaning::unclear) {
     luaL_error(state,
-               "\"%s\" is null, which may be a value or a missing argument, and to Lua it is neither nil nor false; "
-               "leave it out of the history, or compare it with `null` in the script",
+               "\"%s\" is null, which may be a real value or a missing argument (in Lua, `null` is neither nil nor false); "
+               "omit the field from the history, or compare it with `null` in the script",
                name.c_str());
   }
   meaning == NullArguments::Meaning::absent ? lua_pushnil(state) : push_null(state);
@@ -358,7 +358,7 @@ bool same(lua_State* state, int index, const Value& expected) {
       return std::isfinite(lua_tonumber(state, index)) && expected == Value(lua_tonumber(state, index));
     case LUA_TUSERDATA: return expected == Value(*large_integer(state, index));
     case LUA_TTABLE: return (expected.as_array() != nullptr || expected.is_object()) && same_table(state, index, expected);
-    default: luaL_error(state, "answered a %s", luaL_typename(state, index)); return false;
+    default: luaL_error(state, "returned a %s", luaL_typename(state, index)); return false;
   }
 }
 
@@ -431,8 +431,8 @@ void StateText::write_value(lua_State* state, int index, std::string& out, int d
   Plain plain;
   if (read_plain(state, index, plain)) return write_plain(state, plain, out);
   if (lua_istable(state, index)) return write_table(state, index, out, depth);
-  if (lua_islightuserdata(state, index)) return refuse(state, out, "the state holds `blocked`");
-  refuse(state, out, "the state holds a %s", luaL_typename(state, index));
+  if (lua_islightuserdata(state, index)) return refuse(state, out, "the state contains `blocked`");
+  refuse(state, out, "the state contains a %s", luaL_typename(state, index));
 }
 
 void StateText::write_plain(lua_State* state, const Plain& plain, std::string& out) {
@@ -449,14 +449,16 @@ void StateText::write_plain(lua_State* state, const Plain& plain, std::string& o
   if (plain.rounded) as_if_read_ = false, lost_marks_ = true;
   if (plain.large) return value_bytes::write(Value(static_cast<std::uint64_t>(plain.integer)), out);
   if (plain.whole) return value_bytes::write_integer(plain.integer, out);
-  if (!std::isfinite(plain.number)) return refuse(state, out, "the state holds a number that is infinite or none");
+  if (!std::isfinite(plain.number)) return refuse(state, out, "the state contains a number that is infinite or NaN");
   if (std::abs(plain.number) >= kExact) plain_ = false;
   value_bytes::write_number(plain.number, out);
 }
 
 void StateText::write_table(lua_State* state, int index, std::string& out, int depth) {
   if (const auto refused = refused_.find(lua_topointer(state, index)); !telling_ && refused != refused_.end()) {
-    luaL_error(state, "the state holds the table %s, which the script tells from its copies; a state holds only copies, so use a string",
+    luaL_error(state,
+               "the state contains the table %s, which the script compares by identity; a state stores only copies of tables, so use a "
+               "string instead",
                refused->second.c_str());
   }
   if (!telling_ && write_reference(lua_topointer(state, index), out)) return;

@@ -11,7 +11,7 @@ ObjectWorkload::ObjectWorkload(const UserObject& object)
     : file_(object.name() + ".lua"), text_(object.source()), machine_(std::make_unique<lua::Machine>(file_, text_)) {
   if (!machine_->has_workload()) {
     throw UserObjectError(
-        file_ + ": does not say what clients ask for; expected a function workload(client) that answers an operation, such as { op = \"" +
+        file_ + ": does not define a workload; expected a function workload(client) that returns an operation, such as { op = \"" +
         object.operations().front() + "\" }");
   }
 }

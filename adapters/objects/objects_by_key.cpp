@@ -91,7 +91,7 @@ class ObjectsByKey final : public UserObject {
       most = letters;
     }
     if (closest) return *closest;
-    throw UserObjectError("no kind of object is named for the key " + key.to_json() + "; expected a pattern that it fits, such as \"*\"");
+    throw UserObjectError("no object is specified for the key " + key.to_json() + "; expected a pattern that matches it, such as \"*\"");
   }
   [[nodiscard]] std::size_t kind_of(const Call& call) const {
     const Value* const key = call.request.member("key");
@@ -111,7 +111,7 @@ Result<std::shared_ptr<const UserObject>, std::string> objects_by_key(KindsByKey
   for (const auto& [pattern, kind] : kinds) {
     const Value asked = Value::object({{"key", "?"}, {"op", kind->operations().empty() ? "" : kind->operations().front()}});
     if (!(kind->serve()->key_of({.request = asked, .process = {}}) == Value("?")))
-      return Unexpected(kind->name() + " is one object for all keys; no key can choose it");
+      return Unexpected(kind->name() + " has one state for all keys, so it cannot be selected by a key pattern");
   }
   return std::shared_ptr<const UserObject>(std::make_shared<const ObjectsByKey>(std::move(kinds)));
 }

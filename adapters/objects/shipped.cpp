@@ -26,7 +26,7 @@ std::shared_ptr<const UserObject> made_of(std::span<const ShippedObject> objects
   std::shared_ptr<const UserObject>& object = made[{found->name, role}];
   if (!object) {
     auto read = lua_object(std::string(found->name) + ".lua", std::string(found->text));
-    if (!read) assertion_failed("the object that ships is right: " + read.error().message, __FILE__, __LINE__);
+    if (!read) assertion_failed("the shipped object is valid: " + read.error().message, __FILE__, __LINE__);
     object = std::move(read).value();
   }
   return object;

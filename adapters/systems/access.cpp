@@ -61,7 +61,7 @@ std::string percent_decoded(std::string_view text) {
     }
     bytes += static_cast<char>(byte);
   }
-  if (bytes.find('\0') != kNowhere) refuse_at("a URL must not hold %00");
+  if (bytes.find('\0') != kNowhere) refuse_at("a URL must not contain %00");
   return bytes;
 }
 
@@ -115,7 +115,7 @@ void agree_on_password(Access& access, const std::string& said) {
 }
 
 void read_query(std::string_view query, const UrlForm& form, Access& access) {
-  if (!form.takes_parameters) refuse_at("this system takes nothing after a ?");
+  if (!form.takes_parameters) refuse_at("this system does not accept a query string (the part after ?)");
   for (const std::string_view parameter : split(query, '&')) {
     const std::size_t sign = parameter.find('=');
     if (sign == kNowhere || sign == 0) refuse_at("expected NAME=VALUE after the ? and after each &; in a value, write & as %26");
@@ -125,7 +125,7 @@ void read_query(std::string_view query, const UrlForm& form, Access& access) {
     } else if (name == "user") {
       agree(access.user, value, "user");
     } else {
-      agree(access.parameters[name], value, "same parameter");
+      agree(access.parameters[name], value, "same query parameter");
     }
   }
 }
@@ -158,7 +158,7 @@ void read_url(std::string_view url, const UrlForm& form, bool quotable, Deployme
       url.remove_prefix(end + 1);
     }
   } else if (url.find('@') != kNowhere) {
-    refuse_at(expected_forms(form) + "; a user goes into a URL or --user, and a password into CLIO_PASSWORD or --password-file");
+    refuse_at(expected_forms(form) + "; put the user in a URL or --user, and the password in CLIO_PASSWORD or --password-file");
   }
 
   const bool socket_folders = scheme.empty() && url.starts_with('/');  // as libpq takes them: /run/postgresql:5432
@@ -166,13 +166,13 @@ void read_url(std::string_view url, const UrlForm& form, bool quotable, Deployme
   for (const std::string_view server : split(url.substr(0, path), ',')) {
     const std::optional<std::string> address = address_of(server, scheme.empty() ? 0 : form.default_port);
     if (!address && quotable) refuse_at("found \"" + std::string(server) + "\"; " + expected_forms(form));
-    if (!address) refuse_at("server " + std::to_string(deployment.addresses.size() + 1) + " cannot be read; " + expected_forms(form));
+    if (!address) refuse_at("server " + std::to_string(deployment.addresses.size() + 1) + " cannot be parsed; " + expected_forms(form));
     deployment.addresses.push_back(*address);
   }
   if (path + 1 < query) {
     const std::string_view text = url.substr(path + 1, query - path - 1);
-    if (form.path_means.empty()) refuse_at("this system takes no path after its servers");
-    if (text.find(',') != kNowhere) refuse_at("the " + form.path_means + " follows the last server; in its name, write a comma as %2C");
+    if (form.path_means.empty()) refuse_at("this system does not accept a path after the servers");
+    if (text.find(',') != kNowhere) refuse_at("the " + form.path_means + " must follow the last server; in its name, write a comma as %2C");
     agree(access.path, percent_decoded(text), form.path_means);
   }
   if (query + 1 < url.size()) read_query(url.substr(query + 1), form, access);

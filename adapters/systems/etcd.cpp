@@ -83,7 +83,7 @@ std::string words_of(const Reply& reply, const Access& access) {
 /// Throws Denied for a lasting error that is not etcd's JSON. Such an answer promises nothing, so it is only for reads and logins.
 void deny_if_no_gateway(const std::string& address, const Reply& reply) {
   if (reply.from_gateway || reply.status >= 500 || reply.status == 408 || reply.status == 429) return;
-  std::string hint = "this is no answer of etcd's JSON gateway; is this the client port, and is --enable-grpc-gateway on?";
+  std::string hint = "this response is not from etcd's JSON gateway; is this the client port, and is --enable-grpc-gateway on?";
   if (reply.says("CommonName")) hint = "use a client certificate without a Common Name, and log in with a user and a password";
   if (reply.says("HTTPS")) hint = "write --at https://" + address;
   throw Denied{address + ": " + reply.error + " (" + hint + ")"};
@@ -92,7 +92,7 @@ void deny_if_no_gateway(const std::string& address, const Reply& reply) {
 /// etcd closes a plain port on a TLS handshake, like a server that is shutting down. This tells them apart. It sends no password.
 void deny_if_plain(const std::string& address, int timeout_ms) try {
   if (Connection(address, Access(), timeout_ms).post("/v3/maintenance/status", Json::object()).from_gateway)
-    throw Denied{address + ": the server answers without TLS; write http:// and give no certificates"};
+    throw Denied{address + ": the server does not use TLS; use http:// and pass no certificates"};
 } catch (const Lost&) {
   return;
 }
@@ -102,7 +102,7 @@ class EtcdClient final : public Client {
   explicit EtcdClient(const Settings& settings)
       : settings_(settings), members_(settings.at.size()), random_(random_of_session()), own_(session() % settings.at.size()) {
     if (settings.access.user.empty() == settings.access.password.has_value())
-      throw std::invalid_argument(settings.access.password ? "a password is given, but no user; give --user NAME"
+      throw std::invalid_argument(settings.access.password ? "a password is given, but no user; pass --user NAME"
                                                            : "a user is given, but no password; set CLIO_PASSWORD");
     if (settings.access.user.empty()) token_ = "";
   }
@@ -148,7 +148,7 @@ class EtcdClient final : public Client {
     if (!reply.from_gateway) throw Lost{address + ": " + reply.error, true};
     if (reply.status == 403) throw Denied{address + ": " + reply.error + " (the user must be allowed to read and write " + key + ")"};
     if (reply.says("user name is empty") && settings_.access.user.empty())
-      throw Denied{address + ": " + reply.error + " (give --user NAME, and set CLIO_PASSWORD)"};
+      throw Denied{address + ": " + reply.error + " (pass --user NAME, and set CLIO_PASSWORD)"};
     revision_ = reply.error.empty() ? revision_of(reply.json) : 0;
     if (!reply.error.empty())
       return reply.status == 400 || reply.status == 401 ? Answer::refused(reply.error) : Answer::unknown(words_of(reply, settings_.access));
@@ -187,7 +187,7 @@ class EtcdClient final : public Client {
     } catch (const Lost& lost) {
       throw Lost{lost.why, false};
     } catch (const Json::type_error&) {  // its message would show a byte of the password
-      throw std::invalid_argument("etcd's gateway takes only a user and a password in UTF-8");
+      throw std::invalid_argument("etcd's gateway requires the user and the password to be valid UTF-8");
     }
     deny_if_no_gateway(address, reply);
     if (reply.says("authentication failed")) throw Denied{address + ": " + reply.error};

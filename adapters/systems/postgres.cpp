@@ -87,12 +87,14 @@ class Postgres final : public System {
   }
 
   void add_options(CLI::App& program) override {
-    program.add_option("--replication", options_.replication, "A commit waits until one standby has it (sync), or all show it (apply)")
+    program
+        .add_option("--replication", options_.replication,
+                    "Whether a commit waits until one standby has stored it (sync) or all standbys have applied it (apply)")
         ->check(CLI::IsMember({"async", "sync", "apply"}));
-    program.add_option("--isolation", options_.isolation, "Of transactions")
+    program.add_option("--isolation", options_.isolation, "The isolation level of transactions")
         ->check(CLI::IsMember({"read-committed", "repeatable-read", "serializable"}));
     program.add_option("--connection", options_.connection,
-                       "What else libpq is told, such as 'user=me dbname=test' or a URI; it also reads PGUSER, PGPASSWORD, ...");
+                       "Extra libpq parameters, such as 'user=me dbname=test' or a URI; libpq also reads PGUSER, PGPASSWORD, ...");
   }
 
   Launch servers(const Settings& settings) const override {

@@ -143,7 +143,7 @@ class PostgresClient final : public Client {
   Rows select(Connection& connection, const std::string& what, const std::string& from, const std::vector<std::string>& values) {
     Rows rows = connection.ask("SELECT " + what + ", " + kApplied + ", pg_is_in_recovery() FROM " + from, values);
     // Behind a pooler, a connection can move to another server.
-    if (&connection == primary_.get() && text_at(rows, 2) == "t") throw Refused{connection.address() + " now leads to a standby"};
+    if (&connection == primary_.get() && text_at(rows, 2) == "t") throw Refused{connection.address() + " now connects to a standby"};
     position_ = number_at(rows, 1);
     return rows;
   }

@@ -100,7 +100,7 @@ Keywords keywords_of(const std::string& connection, const Settings& settings) {
   // libpq's message would repeat parts of a password.
   const std::unique_ptr<PQconninfoOption, void (*)(PQconninfoOption*)> parsed(PQconninfoParse(connection.c_str(), nullptr), PQconninfoFree);
   if (parsed == nullptr)
-    throw std::invalid_argument("--connection cannot be read; expected libpq's keywords, as in \"user=me dbname='a b'\", or a URI");
+    throw std::invalid_argument("--connection cannot be parsed; expected libpq's keywords, as in \"user=me dbname='a b'\", or a URI");
   Keywords keywords;
   for (const PQconninfoOption* option = parsed.get(); option->keyword != nullptr; ++option) {
     if (option->val != nullptr) keywords[option->keyword] = option->val;
@@ -115,7 +115,7 @@ Keywords keywords_of(const std::string& connection, const Settings& settings) {
   set("dbname", access.path);
   for (const auto& [name, value] : access.parameters) {
     if (name == "host" || name == "port")
-      throw std::invalid_argument("--at: found the parameter " + name + "; name the servers as in postgresql://a:5432,b:5432/test");
+      throw std::invalid_argument("--at: found the parameter " + name + "; list the servers as in postgresql://a:5432,b:5432/test");
     if (name == "ssl" && value == "true")  // JDBC's spelling, which libpq takes only in a URI
       keywords.emplace("sslmode", "require");
     else
@@ -128,7 +128,7 @@ Keywords keywords_of(const std::string& connection, const Settings& settings) {
   if (access.tls) keywords.emplace("sslmode", "verify-full");
 
   if (keywords.contains("hostaddr") && settings.at.size() > 1)
-    throw std::invalid_argument("hostaddr would lead all servers of --at to one address; leave it out");
+    throw std::invalid_argument("hostaddr would make all servers in --at use the same address; remove it");
   keywords["target_session_attrs"] = "any";  // --reads decides who is asked
   return keywords;
 }

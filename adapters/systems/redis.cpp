@@ -42,17 +42,18 @@ class Redis final : public System {
   }
 
   void add_options(CLI::App& program) override {
-    program.add_option("--wait", options_.wait, "Replicas that must hold a write before it is answered (WAIT)")->check(CLI::Range(0, 8));
-    program.add_option("--appendfsync", appendfsync_, "When servers that Clio starts sync their log")
+    program.add_option("--wait", options_.wait, "Number of replicas that must receive a write before it is acknowledged (WAIT)")
+        ->check(CLI::Range(0, 8));
+    program.add_option("--appendfsync", appendfsync_, "How often Redis calls fsync on its log (only for servers that Clio starts)")
         ->check(CLI::IsMember({"everysec", "always"}));
-    program.add_flag("--repair", repairs_, "Servers that Clio starts first cut off a log's end that a power failure has damaged");
-    program.add_option("--sentinels", options_.sentinels, "HOST:PORT of each Sentinel, if --at names the servers that hold the data")
+    program.add_flag("--repair", repairs_, "Before starting a server, truncate the end of its log if a power failure has damaged it");
+    program.add_option("--sentinels", options_.sentinels, "HOST:PORT of each Sentinel, if --at lists the data servers")
         ->delimiter(',')
         ->check(fault_of_sentinel);
-    program.add_option("--group", options_.group, "Sentinel's name for the primary (default: its only one)");
-    program.add_option("--sentinel-user", options_.sentinel_user, "Sentinel's own user");
+    program.add_option("--group", options_.group, "Sentinel's name for the primary (default: the only one it monitors)");
+    program.add_option("--sentinel-user", options_.sentinel_user, "The user for Sentinel, if different from the servers' user");
     program.add_option("--sentinel-password-file", options_.sentinel_password_file,
-                       "File with Sentinel's own password (default: CLIO_SENTINEL_PASSWORD, or the servers')");
+                       "File that contains Sentinel's password (default: CLIO_SENTINEL_PASSWORD, or the servers' password)");
   }
 
   Launch servers(const Settings& settings) const override {
@@ -84,7 +85,7 @@ class Redis final : public System {
       for (const std::string& sentinel : options_.sentinels) {
         const Reply known = Connection(sentinel, access, settings.timeout_ms).require({"SENTINEL", "master", kPrimary});
         if (!primary.ends_with(":" + known.member("port"))) return sentinel + " does not know the primary";
-        if (known.member("flags") != "master") return sentinel + " finds the primary " + known.member("flags");
+        if (known.member("flags") != "master") return sentinel + " reports the primary's state as " + known.member("flags");
         const std::string servers = known.member("num-slaves"), sentinels = known.member("num-other-sentinels");
         if (std::stoul(servers) + 1 < settings.at.size()) return sentinel + " knows " + servers + " other servers";
         if (std::stoul(sentinels) + 1 < settings.at.size()) return sentinel + " knows " + sentinels + " other Sentinels";

@@ -63,7 +63,8 @@ class RedisClient final : public Client {
         Connection& connection = connections_.to(target.address);
         const Replies replies = exchange(connection, request, target);
         if (!replies.command.failed()) return outcome(connection, request, replies);
-        if (replies.asking.forbidden()) throw Denied{target.address + ": " + replies.asking.text + "; a slot that migrates needs ASKING."};
+        if (replies.asking.forbidden())
+          throw Denied{target.address + ": " + replies.asking.text + "; access to a migrating slot needs the ASKING command."};
         const std::optional<Redirection> next = topology_->redirection(replies.command, target.address);
         if (!next && !replies.command.failed_with("TRYAGAIN")) return failure(target.address, request, replies.command);
         if (attempt == kAttemptsMax) return Answer::refused(target.address + ": " + replies.command.text + " (too many redirections)");
@@ -98,7 +99,7 @@ class RedisClient final : public Client {
   Replies exchange(Connection& connection, const Request& request, const Redirection& target) const {
     const Command& role = connection.role_command();
     if (role.empty() && settings_.reads == "primary") {
-      throw Denied{target.address + ": the server answers neither ROLE nor HELLO, so Clio cannot tell whether it is the primary. " +
+      throw Denied{target.address + ": the server accepts neither ROLE nor HELLO, so Clio cannot tell whether it is the primary. " +
                    "Permit ROLE, or use --reads any."};
     }
     Replies replies;
@@ -153,7 +154,7 @@ class RedisClient final : public Client {
     }
     if (waits(request) && replies.wait.integer < options_.wait)
       return Answer::unknown("WAIT: " + std::to_string(replies.wait.integer) + " of " + std::to_string(options_.wait) +
-                             " replicas have it");
+                             " replicas acknowledged the write");
     Answer answer = result(request, replies.command);
     return versioned ? std::move(answer).by(settings_.node_at(address), after.offset) : std::move(answer).by(settings_.node_at(address));
   }

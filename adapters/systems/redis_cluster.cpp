@@ -68,7 +68,8 @@ class Cluster final : public Topology {
     std::from_chars(text.data() + text.find(' ') + 1, text.data() + text.size(), slot);
     const std::optional<std::string> address =
         colon == std::string::npos || colon < host ? std::nullopt : endpoint(text.substr(host, colon - host), text.substr(colon + 1), from);
-    if (!address) throw Lost{from + ": " + text + "; this names no server. Do all nodes have a cluster-announce-hostname?", false};
+    if (!address)
+      throw Lost{from + ": " + text + "; this redirection has no server address. Do all nodes have a cluster-announce-hostname?", false};
     if (!once) {
       moved_[slot] = *address;
       stale_ = true;

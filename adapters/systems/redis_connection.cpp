@@ -181,14 +181,14 @@ bool answers_without_tls(const std::string& address, int timeout_ms) {
 
 Connections::Connections(const Settings& settings, const Options& options) : settings_(settings), options_(options) {
   if (settings.access.path.find_first_not_of("0123456789") != std::string::npos)
-    throw std::invalid_argument("--at: expected the number of a database after the servers, as in redis://HOST:PORT/2");
+    throw std::invalid_argument("--at: expected a database number after the servers, as in redis://HOST:PORT/2");
 }
 
 Connection& Connections::to(const std::string& address) {
   if (const auto found = open_.find(address); found != open_.end()) return *found->second;
   auto connection = std::make_unique<Connection>(address, settings_.access, settings_.timeout_ms);
   if (connection->first_role().kind == Role::Kind::sentinel)
-    throw Denied{address + ": this is a Sentinel. Let --at name only Sentinels, without --sentinels, or only the servers that hold data."};
+    throw Denied{address + ": this is a Sentinel. In --at, list either only Sentinels (and omit --sentinels) or only data servers."};
   const std::string& database = settings_.access.path;
   if (database.find_first_not_of('0') != std::string::npos) connection->require({"SELECT", database}, " (database " + database + ")");
   if (connection->in_cluster() && settings_.reads != "primary")

@@ -30,7 +30,7 @@ class Group : public Topology {
   virtual std::string primary_according_to(const std::string& address) {
     const Role::Kind kind = connections_.renew(address).first_role().kind;
     if (kind == Role::Kind::unknown && settings_.at.size() > 1)
-      throw Denied{address + ": the server answers neither ROLE nor HELLO, so the primary cannot be found. Permit ROLE."};
+      throw Denied{address + ": the server accepts neither ROLE nor HELLO, so the primary cannot be found. Permit ROLE."};
     if (kind == Role::Kind::replica) throw Lost{"no server says that it is the primary; " + address + " is a replica", false};
     return address;
   }
@@ -107,7 +107,8 @@ class SentinelGroup final : public Group {
 
   static std::vector<std::string> groups_of(Connection& sentinel) {
     std::vector<std::string> groups;
-    for (const Reply& group : sentinel.require({"SENTINEL", "masters"}, "; without it, --group must name a group that exists").elements)
+    for (const Reply& group :
+         sentinel.require({"SENTINEL", "masters"}, "; if SENTINEL masters is not permitted, --group must name an existing group").elements)
       groups.push_back(group.member("name"));
     std::ranges::sort(groups);
     return groups;
@@ -150,14 +151,15 @@ std::unique_ptr<Topology> discover(const Settings& settings, const Options& opti
       if (connection->first_role().kind == Role::Kind::sentinel) {
         topology = std::make_unique<SentinelGroup>(settings, options, connections);
       } else if (!options.group.empty()) {
-        throw Denied{address + ": this is no Sentinel. With --group, name the Sentinels in --at or in --sentinels."};
+        throw Denied{address + ": this is not a Sentinel. With --group, list the Sentinels in --at or in --sentinels."};
       } else {
         topology = connection->in_cluster() ? cluster_at(address, settings, connections) : std::make_unique<Group>(settings, connections);
       }
     });
   } catch (const Lost&) {
     if (settings.access.tls && answers_without_tls(settings.at.front(), settings.timeout_ms))
-      throw Denied{settings.at.front() + ": the server answers without TLS; write redis:// and give no certificates, or name its tls-port"};
+      throw Denied{settings.at.front() +
+                   ": the server does not use TLS on this port; use redis:// without certificates, or connect to its tls-port"};
     throw;
   }
   return topology;

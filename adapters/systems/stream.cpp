@@ -67,7 +67,8 @@ TlsContext new_tls_context(const Access& access) {
   const std::string& key = access.key_file.empty() ? access.certificate_file : access.key_file;
   if (SSL_CTX_use_PrivateKey_file(context.get(), key.c_str(), SSL_FILETYPE_PEM) != 1 || SSL_CTX_check_private_key(context.get()) != 1) {
     if (encrypted) throw std::invalid_argument("--tls-key: " + key + " is encrypted; 'openssl pkey' writes a copy without a passphrase");
-    if (access.key_file.empty()) throw std::invalid_argument("--tls-cert: " + key + " does not hold its key; give --tls-key FILE");
+    if (access.key_file.empty())
+      throw std::invalid_argument("--tls-cert: " + key + " does not contain its private key; pass --tls-key FILE");
     throw refusal("--tls-key", key, "the key of --tls-cert");
   }
   SSL_CTX_set_default_passwd_cb_userdata(context.get(), nullptr);
@@ -172,14 +173,15 @@ class TlsSession {
       const bool name = result == X509_V_ERR_HOSTNAME_MISMATCH || result == X509_V_ERR_IP_ADDRESS_MISMATCH;
       const bool no_hint =
           result == X509_V_ERR_CERT_HAS_EXPIRED || result == X509_V_ERR_CERT_NOT_YET_VALID || result == X509_V_ERR_INVALID_PURPOSE;
-      const std::string hint = name ? "; give --at a host that the certificate names" : "; give its CA with --tls-ca FILE";
+      const std::string hint =
+          name ? "; in --at, use a host name that appears in the certificate" : "; pass its CA certificate with --tls-ca FILE";
       throw Denied{begin + "the server's certificate is not accepted: " + X509_verify_cert_error_string(result) + (no_hint ? "" : hint)};
     }
     if (!answered_ && rejects_certificate(error)) {
       const bool has_own = SSL_get_certificate(ssl_.get()) != nullptr;
       throw Denied{begin + reason +
                    (has_own ? "; the server does not accept the certificate of --tls-cert"
-                            : "; if the server wants a client certificate, give --tls-cert FILE and --tls-key FILE")};
+                            : "; if the server wants a client certificate, pass --tls-cert FILE and --tls-key FILE")};
     }
     if (connected_ || ERR_GET_REASON(error) == SSL_AD_REASON_OFFSET + SSL_AD_INTERNAL_ERROR) socket_.lose(reason);
     throw Denied{begin + "the TLS handshake failed: " + reason + "; does the server use TLS on this port?"};

@@ -70,7 +70,7 @@ Deployment deployment_asked(const AccessOptions& options, const UrlForm& form) {
   Deployment deployment = deployment_of(at, form);
   Access& access = deployment.access;
   if (!options.user.empty() && !access.user.empty() && options.user != access.user)
-    throw std::invalid_argument("--user and the URL of --at name different users; give one of them");
+    throw std::invalid_argument("--user and the URL of --at specify different users; use only one of them");
   if (access.user.empty()) access.user = options.user;
   if (!access.password && !options.password_file.empty()) access.password = password_in_file(options.password_file);
   if (!access.password && !options.launched) access.password = variable("CLIO_PASSWORD");
@@ -81,8 +81,8 @@ Deployment deployment_asked(const AccessOptions& options, const UrlForm& form) {
   const auto tls_file = [&](const std::string& option, const std::string& path) {
     if (path.empty()) return path;
     if (plain_url) {
-      throw std::invalid_argument(option + " asks for TLS, but " + deployment.scheme + ":// is without; write " + form.tls_schemes.front() +
-                                  ":// in --at, or leave " + option + " out");
+      throw std::invalid_argument(option + " requires TLS, but " + deployment.scheme + ":// does not use TLS; write " +
+                                  form.tls_schemes.front() + ":// in --at, or omit " + option);
     }
     if (::access(path.c_str(), R_OK) != 0) throw std::invalid_argument(option + ": " + path + ": " + std::strerror(errno));
     access.tls = true;
@@ -114,7 +114,7 @@ std::string with_hint(const Denied& denied, const Access& access) {
   const auto says = [&](const char* word) { return denied.why.find(word) != std::string::npos; };
   const bool wants_password = says("NOAUTH") || says("WRONGPASS") || says("no password") || says("user name is empty");
   if (access.password || !wants_password || says("CLIO_PASSWORD")) return denied.why;
-  return denied.why + "\nNo password was given. Set CLIO_PASSWORD, or give --password-file FILE. In a URL, it follows a colon.";
+  return denied.why + "\nNo password was given. Set CLIO_PASSWORD, or pass --password-file FILE. In a URL, the password follows a colon.";
 }
 
 /// Answers requests until there are no more. A line that is no request ends the client, which Clio tells.
@@ -207,7 +207,7 @@ std::string Settings::node_at(std::string_view address) const {
   return found == at.end() ? std::string(address) : "n" + std::to_string(found - at.begin());
 }
 
-void System::watch(const Settings&) const { throw std::logic_error(name() + " replaces failed servers itself"); }
+void System::watch(const Settings&) const { throw std::logic_error(name() + " handles failover itself"); }
 
 int run(System& system, int argc, char** argv) {
   platform::set_program_name(argv[0]);
@@ -215,19 +215,19 @@ int run(System& system, int argc, char** argv) {
   AccessOptions options;
   settings.reads = system.reads().front();
   settings.object = system.objects().front();
-  CLI::App program("Lets 'clio record --system " + system.name() + "' ask " + system.name() + " (docs/recipes.md)",
+  CLI::App program("Lets 'clio record --system " + system.name() + "' send requests to " + system.name() + " (docs/recipes.md)",
                    "clio-" + system.name());
   program.require_subcommand(1);
   // Clio looks for the variable's name in this text.
-  program.footer("Arguments that hold a password can be given as CLIO_ARGUMENT_1, CLIO_ARGUMENT_2, ... in the environment.");
-  CLI::App& servers = *program.add_subcommand("servers", "Print, as JSON, the processes of a store that is to be started");
-  CLI::App& ready = *program.add_subcommand("ready", "Wait until all servers take part");
-  CLI::App& client = *program.add_subcommand("client", "Answer requests on standard input (docs/clients.md)");
-  CLI::App& watch = *program.add_subcommand("watch", "Replace a primary that fails, where the store leaves that to others");
+  program.footer("Arguments that contain a password can be passed as CLIO_ARGUMENT_1, CLIO_ARGUMENT_2, ... in the environment.");
+  CLI::App& servers = *program.add_subcommand("servers", "Print the processes that make up the store, as JSON");
+  CLI::App& ready = *program.add_subcommand("ready", "Wait until all servers have joined the cluster");
+  CLI::App& client = *program.add_subcommand("client", "Execute requests from standard input (docs/clients.md)");
+  CLI::App& watch = *program.add_subcommand("watch", "Replace a failed primary, for stores without built-in failover");
   for (CLI::App* action : {&servers, &ready, &client, &watch}) {
-    action->add_option("--nodes", settings.nodes, "Servers that hold the data")->check(CLI::Range(1, 9));
-    action->add_option("--reads", settings.reads, "Who answers reads")->check(CLI::IsMember(system.reads()));
-    action->add_option("--object", settings.object, "What keys hold")->check(CLI::IsMember(system.objects()));
+    action->add_option("--nodes", settings.nodes, "The number of data servers")->check(CLI::Range(1, 9));
+    action->add_option("--reads", settings.reads, "Which servers handle reads")->check(CLI::IsMember(system.reads()));
+    action->add_option("--object", settings.object, "The type of object stored under each key")->check(CLI::IsMember(system.objects()));
     action->add_option("--timeout", settings.timeout_ms, "Milliseconds to wait for a server")->check(CLI::Range(1, 600'000));
     if (action != &servers) add_access_options(*action, options);
     system.add_options(*action);

@@ -66,11 +66,11 @@ std::string server_with(const std::string& address, const std::vector<std::strin
 void check_access(const Access& access) {
   if (access.tls) {
     throw std::invalid_argument(
-        "ZooKeeper cannot be reached with TLS, since its C client does not check a server's name and Debian builds it without TLS; "
+        "TLS is not supported for ZooKeeper, because its C client does not verify host names and Debian builds the client without TLS; "
         "use the plain clientPort, or a tunnel that adds TLS");
   }
   if (access.user.empty() == access.password.has_value()) {
-    throw std::invalid_argument(access.password ? "a password is given, but no user; give --user NAME"
+    throw std::invalid_argument(access.password ? "a password is given, but no user; pass --user NAME"
                                                 : "a user is given, but no password; set CLIO_PASSWORD");
   }
 }
@@ -226,7 +226,7 @@ class ZookeeperClient final : public Client {
       case ZNONODE: return words + " (its parent " + path.substr(0, path.rfind('/')) + " does not exist; create it first)";
       case ZNOAUTH: return words + " (an ACL forbids this; are --user and the password right?)";
       case ZAUTHFAILED:
-      case ZSESSIONCLOSEDREQUIRESASLAUTH: return words + " (Clio logs in with the scheme digest, given --user and a password)";
+      case ZSESSIONCLOSEDREQUIRESASLAUTH: return words + " (Clio supports only the digest scheme, which needs --user and a password)";
       case ZBADARGUMENTS: return words + " (the chroot and --key-prefix must make a valid path)";
       case ZNOCHILDRENFOREPHEMERALS: return words;
       default: return {};
@@ -296,7 +296,8 @@ class Zookeeper final : public System {
   UrlForm url_form() const override { return {.plain_schemes = {"zookeeper", "zk"}, .default_port = 2181, .path_means = "chroot"}; }
 
   void add_options(CLI::App& program) override {
-    program.add_flag("--snapshot-sync", snapshot_sync_, "Servers that Clio starts always bring a follower up to date with a snapshot");
+    program.add_flag("--snapshot-sync", snapshot_sync_,
+                     "Always synchronise followers with a full snapshot (only for servers that Clio starts)");
   }
 
   Launch servers(const Settings& settings) const override {

@@ -35,7 +35,7 @@ std::string form_of(const ReadOptions& options, Mapping mapping) {
 std::string obstacle_text(const InputError& error) {
   const std::string& text = error.message;
   const std::string found = text.substr(0, std::min({text.find("; "), text.find(". "), text.find(".\n"), text.find('\n')}));
-  return " (the next obstacle" + (error.line == 0 ? "" : " is line " + std::to_string(error.line)) + ": " + found + ")";
+  return " (the next error" + (error.line == 0 ? "" : " is on line " + std::to_string(error.line)) + ": " + found + ")";
 }
 
 /// A caller of a bare reader has no Rereading, and gets what is supported.
@@ -65,7 +65,7 @@ std::string offer(const ReadOptions& options, const std::vector<Reading>& readin
     } else {
       text += ", use " + form_of(options, readings[i].mapping);
       const std::string obstacle = error ? obstacle_text(*error) : "";
-      if (error) text += obstacle == last_obstacle ? " (likewise)" : obstacle;
+      if (error) text += obstacle == last_obstacle ? " (same error)" : obstacle;
       last_obstacle = obstacle;
     }
   }
@@ -73,7 +73,7 @@ std::string offer(const ReadOptions& options, const std::vector<Reading>& readin
 }
 
 Reading ignoring(const Columns& columns, const std::vector<std::size_t>& which) {
-  Reading reading{which.size() == 1 ? "it does not matter" : "none of them matters", {}};
+  Reading reading{which.size() == 1 ? "the column can be ignored" : "all these columns can be ignored", {}};
   for (const std::size_t column : which) reading.mapping.emplace_back("ignore", columns[column].name);
   return reading;
 }
@@ -118,13 +118,13 @@ ReadOptions with_mapping(const ReadOptions& options, const Mapping& more) {
 }
 
 std::string only_reads_message(const std::string& initial) {
-  return "found only reads, so the object may be a register, which begins as null, or one that begins as " + initial +
-         ". Say which: --initial null, or --initial " + shell_quoted(initial);
+  return "found only reads, so the object may be a register, which starts as null, or an object that starts as " + initial +
+         ". Pass either --initial null or --initial " + shell_quoted(initial);
 }
 
 std::string offer_for_operation(const ReadOptions& options, const std::string& word) {
   const std::string meaning(names::hinted_operation(word));
-  if (meaning.empty()) return offer(options, {{"it is another word for one of them, such as write", {{"write", ""}}}});
+  if (meaning.empty()) return offer(options, {{"it is another name for a known operation, such as write", {{"write", ""}}}});
   return offer(options, {{"it means " + meaning, {{meaning, word}}}});
 }
 

@@ -39,7 +39,7 @@ bool may_be_json(std::string_view text) {
 }
 
 std::string spreadsheet_error(std::string_view text) {
-  return "found " + shown(text) + ", which a spreadsheet shows instead of what belongs there; expected that (fix the cell before saving)";
+  return "found " + shown(text) + ", which is a spreadsheet's error indicator; expected the actual value (fix the cell before saving)";
 }
 
 std::string rounded_number(std::string_view text) {

@@ -43,7 +43,7 @@ std::string Columns::with_values(const std::vector<std::size_t>& columns) const 
   return some_of(columns, [&](std::size_t c) {
     const std::vector<std::string>& words = columns_[c].words;
     if (words.empty() || columns_[c].used) return shown(columns_[c].name);
-    return shown(columns_[c].name) + " (with " + shown(words[0]) + (words.size() > 1 ? ", " + shown(words[1]) : "") + ")";
+    return shown(columns_[c].name) + " (containing " + shown(words[0]) + (words.size() > 1 ? ", " + shown(words[1]) : "") + ")";
   });
 }
 
@@ -61,11 +61,11 @@ std::string Columns::ask_for(const std::vector<Field>& fields, const std::vector
   Reading reading;
   for (const Field field : fields) {
     const auto& [clio, name] = reading.mapping.emplace_back(name_of(field), hinted(field, columns));
-    reading.condition += (reading.condition.empty() ? "" : " and ") + (name.empty() ? "a column" : shown(name)) + " holds the " + clio;
+    reading.condition += (reading.condition.empty() ? "" : " and ") + (name.empty() ? "a column" : shown(name)) + " contains the " + clio;
   }
   const auto is_named = [](const auto& pair) { return !pair.second.empty(); };
   if (std::any_of(reading.mapping.begin(), reading.mapping.end(), is_named)) return offer(options_, {reading});
-  return choice("Say which with " + tried_option(options_, reading.mapping));
+  return choice("Specify the mapping with " + tried_option(options_, reading.mapping));
 }
 
 std::string Columns::missing() const {
@@ -76,7 +76,7 @@ std::string Columns::missing() const {
     const auto empty = std::find_if(columns_.begin(), columns_.end(),
                                     [&](const Column& column) { return column.filled == 0 && names_.field(column.name) == field; });
     if (empty != columns_.end() && fields.empty())
-      return "found nothing in the column " + shown(empty->name) + "; expected the " + std::string(name_of(field)) + " in each row";
+      return "found no values in the column " + shown(empty->name) + "; expected the " + std::string(name_of(field)) + " in each row";
     text += (fields.empty() ? "found no column for the " : " and no column for the ") + std::string(name_of(field));
     fields.push_back(field);
   }
@@ -86,7 +86,7 @@ std::string Columns::missing() const {
     return is_integer(column.name, integer) || names_.operation(column.name) == Kind::write;
   });
   if (data && fields.size() == 2)
-    return "found no row with the names of the columns; expected one above the others, such as process,op,key,value,call,return";
+    return "found no header row; expected the column names above the other rows, such as process,op,key,value,call,return";
   std::vector<std::size_t> all(columns_.size());
   std::iota(all.begin(), all.end(), 0);
   return text + "; the columns are " + (all.empty() ? "none" : with_values(all)) + "." + ask_for(fields, unknown());
@@ -108,8 +108,9 @@ std::string Columns::perhaps_events() const {
       if (!named && !names_.outcome(word)) events.emplace_back("ignore", word);
     }
     return "found the column " + with_values({c}) +
-           ", which may say of each row whether it is a call or an answer, in words that Clio does not know." +
-           offer(options_, {{"it does", events}, {"it does not", {{"ignore", named ? "" : column.name}}}});
+           ", which may mark each row as a request or a response, but Clio does not recognise its values." +
+           offer(options_,
+                 {{"it marks requests and responses", events}, {"the column can be ignored", {{"ignore", named ? "" : column.name}}}});
   }
   return {};
 }
@@ -120,15 +121,16 @@ std::string Columns::conditions() const {
     const std::string& name = columns_[c].name;
     if (names::plain_word(name).find("savepoint") != std::string::npos)
       return "found the column " + with_values({c}) +
-             ", and Clio does not judge savepoints; remove their rows, and the statements that they undid";
+             ", but Clio does not support savepoints; remove the savepoint rows and the statements that were rolled back";
     const auto has_condition = [](const std::string& cell) {
       return cell.starts_with('{') && cell.find("\"If-") != std::string::npos;
     };  // HTTP's headers
     if (!names::hints_at_condition(name) && std::none_of(columns_[c].words.begin(), columns_[c].words.end(), has_condition)) continue;
-    return "found the condition " + with_values({c}) +
-           ", which Clio does not judge by itself. If it is the value that a write needs, map write.expected=COLUMN; for versions and "
+    return "found the column " + with_values({c}) +
+           ", which looks like the condition of a write. Clio checks a condition only if it is mapped. If the column contains the "
+           "value that a write expects, map write.expected=COLUMN; for versions and "
            "ETags see adapters/table/README.md, \"Fields of one operation\"." +
-           offer(options_, {{"the writes are to be judged without it", {{"ignore", name}}}});
+           offer(options_, {{"the writes should be checked as unconditional writes", {{"ignore", name}}}});
   }
   return {};
 }
@@ -142,8 +144,8 @@ std::string Columns::misspelt() const {
          {Field::value, Field::expected, Field::success, Field::response, Field::status, Field::result, Field::error, Field::key}) {
       const std::string own(name_of(field));
       if (name.size() < 3 || (own.size() == 3 && name.size() == 3) || !nearly(name, own)) continue;
-      return "found the column " + shown(column) + ", which Clio does not know." +
-             offer(options_, {{"it holds the " + own, {{own, column}}}, {"it does not matter", {{"ignore", column}}}});
+      return "found the column " + shown(column) + ", which Clio does not recognise." +
+             offer(options_, {{"it contains the " + own, {{own, column}}}, {"the column can be ignored", {{"ignore", column}}}});
     }
   }
   return {};

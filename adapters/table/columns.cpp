@@ -209,23 +209,24 @@ std::string Columns::take_mapped() {
       for (std::size_t c = 0; c < columns_.size() && found.empty(); ++c) {
         if (names::plain_word(columns_[c].name) == names::plain_word(word) && !names::plain_word(word).empty()) found.push_back(c);
       }
-      if (found.size() > 1) return "found two columns " + shown(word) + "; expected one";
+      if (found.size() > 1) return "found two columns named " + shown(word) + "; expected one";
       if (found.empty()) continue;
       if (field == Field::process && taken != 0) before_process_.push_back(of(field));
       take(field, found.front());
       if (++taken > 1 && field != Field::process && field != Field::error && field != Field::ignore)
-        return "found two columns that the mapping gives " + std::string(name_of(field)) + ", the second " + shown(word) + "; expected one";
+        return "found two columns that are mapped to " + std::string(name_of(field)) + ", the second being " + shown(word) +
+               "; expected one";
     }
     if (taken != 0 || names_.columns_of(field).empty() || field == Field::ignore) continue;
     std::vector<std::size_t> all;
     for (std::size_t c = 0; c < columns_.size(); ++c) all.push_back(c);
-    return "found no column " + shown(names_.columns_of(field).front()) + "; expected it to hold the " + std::string(name_of(field)) +
+    return "found no column " + shown(names_.columns_of(field).front()) + "; expected it to contain the " + std::string(name_of(field)) +
            " (the columns are " + list(all) + ")";
   }
   for (const std::string& word : names_.spelled_columns()) {
     const auto called = [&](const Column& column) { return names::plain_word(column.name) == names::plain_word(word); };
     if (std::none_of(columns_.begin(), columns_.end(), called))
-      return "found no column " + shown(word) + "; expected one, as the mapping names it";
+      return "found no column " + shown(word) + "; expected one, because the mapping refers to it";
   }
   return {};
 }
@@ -237,7 +238,7 @@ std::string Columns::take_own_names() {
       const bool nothing = columns_[c].filled == 0 && rows_ != 0;
       const bool own = columns_[c].name == name_of(field) || (nothing && names::plain_word(columns_[c].name) == name_of(field));
       if (columns_[c].used || !own) continue;
-      if (has(field)) return "found two columns " + shown(columns_[c].name) + "; expected one";
+      if (has(field)) return "found two columns named " + shown(columns_[c].name) + "; expected one";
       const bool time = field == Field::call || field == Field::response;
       const bool needed = field == Field::process || field == Field::op;
       if (nothing ? !needed && field != Field::key && field != Field::call : !time || rows_ == 0 || holds_a_time(columns_[c]))
@@ -403,8 +404,8 @@ std::string Columns::find_status() {
     return !names_.maps_outcome(word) && kVague.find(" " + names::plain_word(word) + " ") != std::string_view::npos;
   });
   if (vague) {
-    return "found the column " + shown(column.name) + ", which may say how operations ended." +
-           offer(options_, {{"it does", {{"status", column.name}}}, {"it does not", {{"ignore", column.name}}}});
+    return "found the column " + shown(column.name) + ", which may contain the outcomes of operations." +
+           offer(options_, {{"it contains outcomes", {{"status", column.name}}}, {"the column can be ignored", {{"ignore", column.name}}}});
   }
   take(Field::status, found.front());
   return {};

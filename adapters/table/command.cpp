@@ -61,7 +61,7 @@ std::string columns_option(const ReadOptions& options, const std::vector<std::pa
 }
 
 std::string command(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more) {
-  if (options.is_for_a_gate) return "give the subject " + columns_option(options, more);
+  if (options.is_for_a_gate) return "set the subject's " + columns_option(options, more);
   const bool named = std::none_of(options.file.begin(), options.file.end(), is_control) && !options.file.empty() && options.file != "-" &&
                      options.file.size() <= kShownInCommand && !first_invalid_utf8(options.file);
   std::string kept;

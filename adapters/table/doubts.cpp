@@ -14,7 +14,7 @@ namespace clio::table {
 namespace {
 
 std::string word_and_column(const Doubt& doubt) {
-  return (doubt.is_rest ? "a text such as " : "") + shown(doubt.word) + " in the column " + shown(doubt.column);
+  return (doubt.is_rest ? "a value such as " : "") + shown(doubt.word) + " in the column " + shown(doubt.column);
 }
 
 std::string further_words(std::span<const Doubt> doubts) {
@@ -22,21 +22,21 @@ std::string further_words(std::span<const Doubt> doubts) {
   std::vector<std::string> words;
   for (std::size_t i = 1; i < doubts.size() && i <= kNamedMax; ++i) words.push_back(shown(doubts[i].word));
   if (doubts.size() > kNamedMax + 1) words.emplace_back("others");
-  return words.empty() ? "" : " (nor " + listed(words) + ")";
+  return words.empty() ? "" : " (the same applies to " + listed(words) + ")";
 }
 
 Reading reading_as(const Doubt& doubt, Doubt::Meaning meaning) {
   const Mapping mapping = doubt.mapping(meaning);
   switch (meaning) {
-    case Doubt::Meaning::unknown: return {"nobody knows how the operation ended", mapping};
-    case Doubt::Meaning::fail: return {"it had no effect", mapping};
+    case Doubt::Meaning::unknown: return {"the outcome is unknown", mapping};
+    case Doubt::Meaning::fail: return {"the operation had no effect", mapping};
     case Doubt::Meaning::no:
-      if (doubt.operations.size() > 1) return {"the answer was no (nothing found, not swapped, no effect)", mapping};
-      return {doubt.operations.contains("cas") ? "it did not swap" : "it found nothing", mapping};
+      if (doubt.operations.size() > 1) return {"the result was negative (nothing found, not swapped, no effect)", mapping};
+      return {doubt.operations.contains("cas") ? "the cas did not swap" : "the operation found nothing", mapping};
     case Doubt::Meaning::ok: break;
   }
-  if (doubt.place == Doubt::Place::answer) return {"that is the value that it found", mapping};
-  return {doubt.only_empty_reads ? "it found nothing" : "it succeeded", mapping};
+  if (doubt.place == Doubt::Place::answer) return {"it is the value that the operation returned", mapping};
+  return {doubt.only_empty_reads ? "the operation found nothing" : "the operation succeeded", mapping};
 }
 
 }  // namespace
@@ -63,22 +63,23 @@ InputError question_about(std::span<const Doubt> doubts, const ReadOptions& opti
   };
   std::stable_sort(meanings.begin(), meanings.end(), [&](Doubt::Meaning a, Doubt::Meaning b) { return rank(a) < rank(b); });
   for (const Doubt::Meaning meaning : meanings) readings.push_back(reading_as(doubt, meaning));
-  if (doubt.place == Doubt::Place::other) readings.push_back({"the column does not matter", {{"ignore", doubt.column}}});
+  if (doubt.place == Doubt::Place::other) readings.push_back({"the column can be ignored", {{"ignore", doubt.column}}});
   const bool sounds_wrong = names::hints_at_error(doubt.word) || names::plain_word(doubt.word) == "false";
   if (doubt.place == Doubt::Place::result && !sounds_wrong)
-    readings.push_back({"no result says how an operation ended", {{"answer", doubt.column}}});
+    readings.push_back({"the column contains only results, never outcomes", {{"answer", doubt.column}}});
   const auto in_its_column = [&](const Doubt& other) { return other.column == doubt.column; };
   if (!doubt.is_rest && doubt.place == Doubt::Place::error && std::count_if(doubts.begin(), doubts.end(), in_its_column) > 1)
-    readings.push_back({"nobody knows after any such text", {{"unknown", doubt.column + ":" + std::string(WordRule::kAnyWord)}}});
+    readings.push_back({"every unrecognised value in the column means that the outcome is unknown",
+                        {{"unknown", doubt.column + ":" + std::string(WordRule::kAnyWord)}}});
   const std::vector<std::string> operations(doubt.operations.begin(), doubt.operations.end());
-  return {doubt.line, "found " + word_and_column(doubt) + ", beside " + listed(operations) + ". Clio does not know what it means" +
+  return {doubt.line, "found " + word_and_column(doubt) + " for " + listed(operations) + " operations. Clio does not recognise this value" +
                           further_words(doubts) + ", and the verdict may depend on it." + offer(options, readings)};
 }
 
 Warning warning_about(std::span<const Doubt> doubts, bool is_certain, const ReadOptions& options) {
   const Doubt& doubt = doubts.front();
   const std::string what = std::string("the verdict ") + (is_certain ? "assumes that " : "may assume that ") + word_and_column(doubt) +
-                           (doubt.assumed() == Doubt::Meaning::ok ? " is not an error" : " leaves the outcome unknown");
+                           (doubt.assumed() == Doubt::Meaning::ok ? " is not an error" : " means an unknown outcome");
   const Mapping confirmed = doubt.place == Doubt::Place::other ? Mapping{{"ignore", doubt.column}} : doubt.mapping(doubt.assumed());
   std::vector<std::string> others;
   for (const Doubt::Meaning meaning : doubt.meanings) {
@@ -86,8 +87,8 @@ Warning warning_about(std::span<const Doubt> doubts, bool is_certain, const Read
     if (meaning != doubt.assumed()) others.push_back(mapping_text({}, reading.mapping) + " if " + reading.condition);
   }
   return {"unknown-word",
-          what + " (line " + std::to_string(doubt.line) + "). Clio does not know what it means" + further_words(doubts) +
-              ". To confirm that reading, add " + columns_option(options, confirmed) + " ; otherwise map " + listed(others, "or"),
+          what + " (line " + std::to_string(doubt.line) + "). Clio does not recognise this value" + further_words(doubts) +
+              ". If the assumption is correct, add " + columns_option(options, confirmed) + " ; otherwise map " + listed(others, "or"),
           what};
 }
 

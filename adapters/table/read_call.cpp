@@ -116,7 +116,7 @@ std::string TableReader::read_empty_result(const Operation& row, const std::stri
   is_null = names_.has_only_answers();
   if (!names_.columns_of(Field::result).empty()) return {};
   const std::string& name = columns_[Field::result].name;
-  return "found an empty result of " + operation + ", which may be null or an answer that was not recorded." +
+  return "found an empty result for " + operation + ", which may be null or a result that was not recorded." +
          offer(options_, {{"it is null", {{"answer", name}}}, {"it was not recorded", {{"result", name}}}});
 }
 
@@ -159,9 +159,9 @@ std::string TableReader::begin_call() {
 /// Of the members that the call lacks, the answer adds those that the object asks for.
 std::string TableReader::finish_call(const Operation& row, events::Call& call) {
   const auto unlike = [&](const std::string& what) {
-    return "found the answer " + what + ", unlike its call in line " + std::to_string(row.line) + "; expected the same";
+    return "found a response " + what + ", which does not match its request in line " + std::to_string(row.line);
   };
-  if (given(Field::op) && names_.call(cell(Field::op).text) != call.operation) return unlike("of " + shown(cell(Field::op).text));
+  if (given(Field::op) && names_.call(cell(Field::op).text) != call.operation) return unlike("to " + shown(cell(Field::op).text));
   if (row.status != Status::ok) return {};
   if (std::string wrong = read_members(call.told); !wrong.empty()) return wrong;
   const Value *const key = events::member_of(call.asked, "key"), *const again = events::member_of(call.told, "key");

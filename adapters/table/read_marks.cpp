@@ -22,7 +22,7 @@ void TableReader::find_marks() {
   const auto leave_out = [&](const std::string& why) {
     const std::string column = "the column " + shown(columns_[std::exchange(marks_, Columns::kNone)].name);
     if (mapped) return errors_.push_back({0, column + " cannot mark final reads: " + why});
-    builder_.header().notes.push_back(column + " was left out: " + why);
+    builder_.header().notes.push_back(column + " was ignored: " + why);
   };
   for (std::size_t c = 0; c < columns_.count(); ++c) {
     const Column& column = columns_[c];
@@ -31,21 +31,22 @@ void TableReader::find_marks() {
       marks_ = c;
   }
   if (marks_ == Columns::kNone) {
-    if (mapped) errors_.push_back({0, "found no column " + shown(name) + "; expected it to mark the final reads, as --columns says"});
+    if (mapped)
+      errors_.push_back({0, "found no column " + shown(name) + "; expected it to mark the final reads, as specified by --columns"});
     return;
   }
   const std::vector<std::string>& words = columns_[marks_].words;
   const auto other = std::find_if(words.begin(), words.end(), [](const std::string& word) { return !mark_of({Cell::Type::bare, word}); });
   if (other != words.end() || columns_[marks_].more) {
-    return leave_out("it holds " + (other != words.end() ? shown(*other) : "many different words") +
-                     "; expected true, yes, 1 or x for a final read, else false, no, 0 or nothing");
+    return leave_out("it contains " + (other != words.end() ? shown(*other) : "many different values") +
+                     "; expected true, yes, 1 or x for a final read, and otherwise false, no, 0 or an empty cell");
   }
   columns_.use(marks_);
   source_.restart();
   while (source_.next(cells_)) {
     const std::string_view word = cell(Field::op).text;
     if (!source_.fault().empty() || !is_marked() || !kind_of(word) || may_be_final(word)) continue;
-    return leave_out("it is true of " + shown(word) + " in line " + std::to_string(source_.line()) + ", and only reads can be final");
+    return leave_out("it is true for " + shown(word) + " in line " + std::to_string(source_.line()) + ", but only reads can be final");
   }
 }
 

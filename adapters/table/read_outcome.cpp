@@ -105,10 +105,11 @@ std::string TableReader::survey_results() {
     if (!never_stored(word) || literals.contains('"' + word + '"') || literals.contains("'" + word + "'") ||
         (outcome(word) == Outcome::ok && !only_outcomes))
       continue;
-    std::vector<Reading> readings{{"the column holds answers", {{"answer", column.name}}}};
-    if (only_outcomes) readings.push_back({"it holds outcomes", {{"status", column.name}}});
-    return "found " + shown(word) + " in the column " + shown(column.name) + ", which may be an answer or say how the operation ended." +
-           offer(options_, readings) + (only_outcomes ? "" : choice("If it is an outcome, move the outcomes to a column 'status'"));
+    std::vector<Reading> readings{{"the column contains results", {{"answer", column.name}}}};
+    if (only_outcomes) readings.push_back({"it contains outcomes", {{"status", column.name}}});
+    return "found " + shown(word) + " in the column " + shown(column.name) + ", which may be the operation's result or its outcome." +
+           offer(options_, readings) +
+           (only_outcomes ? "" : choice("If it is an outcome, move the outcomes to a separate column named 'status'"));
   }
   return {};
 }
@@ -141,9 +142,9 @@ std::string TableReader::read_result_outcome(const Operation& row, std::optional
   } else if (is_outcome) {
     note_meaning(mapped_as(*said), word);
   } else {
-    return "found " + shown(word) + " in the column " + shown(columns_[Field::result].name) + ", which may be the answer of " +
-           std::string(name_of(row.kind)) + " or say how it ended." +
-           offer(options_, {{"it is the answer", {{"answer", columns_[Field::result].name}}},
+    return "found " + shown(word) + " in the column " + shown(columns_[Field::result].name) + ", which may be the result of " +
+           std::string(name_of(row.kind)) + " or its outcome." +
+           offer(options_, {{"it is the result", {{"answer", columns_[Field::result].name}}},
                             {"it is the outcome", {{mapped_as(*said), std::string(word)}}}});
   }
   return {};
@@ -185,8 +186,8 @@ std::string TableReader::look_for_success() const {
   for (const std::size_t column : unknown_) {
     if (columns_.has(Field::success) || column >= cells_.size() || names::plain_word(cells_[column].text) != "false") continue;
     const std::string& name = columns_[column].name;
-    return "found " + shown(cells_[column].text) + " beside a cas in the column " + shown(name) + ", which Clio does not know." +
-           offer(options_, {{"it says whether the cas succeeded", {{"success", name}}}, {"it does not matter", {{"ignore", name}}}});
+    return "found " + shown(cells_[column].text) + " for a cas in the column " + shown(name) + ", which Clio does not recognise." +
+           offer(options_, {{"it says whether the cas succeeded", {{"success", name}}}, {"the column can be ignored", {{"ignore", name}}}});
   }
   return {};
 }
@@ -200,27 +201,30 @@ std::string TableReader::read_error(Operation& row, std::size_t column) {
     return {};
   }
   const auto ask = [&](const std::string& what) {
-    const std::vector<Reading> readings{{"the operation went well", {{"ok", std::string(text)}}},
-                                        {"nobody knows", {{"unknown", std::string(text)}}}};
+    const std::vector<Reading> readings{{"the operation succeeded", {{"ok", std::string(text)}}},
+                                        {"the outcome is unknown", {{"unknown", std::string(text)}}}};
     return "found " + shown(text) + " in the column " + shown(errors.name) + ", " + what + "." + offer(options_, readings);
   };
   const bool read = reads(row.kind) && row.status == Status::ok, answered = given(Field::value) || given(Field::result);
   if (errors.levels) {
     const std::optional<names::Level> level = levels_.of(text, names::level_of);
     if (level == names::Level::harmless) return {};
-    if (!level) return row.status == Status::ok ? ask("a level that Clio does not know or that logs use differently") : std::string();
+    if (!level)
+      return row.status == Status::ok ? ask("a log level that is unknown to Clio or whose meaning depends on the logging library")
+                                      : std::string();
     if (level == names::Level::warning) {
-      if (read && !answered) return ask("and a read without an answer, which may have failed or found nothing");
+      if (read && !answered) return ask("for a read without a result; the read may have failed, or it may have found nothing");
       const bool everywhere = columns_.says_the_same_everywhere(column);
       return read || everywhere || row.status != Status::ok ? std::string()
-                                                            : ask("and an operation that may have failed or only been slow");
+                                                            : ask("which may mean that the operation failed, or only that it was slow");
     }
-    if (read && answered) return ask("and a read with an answer, which may have failed or been logged for what it found");
+    if (read && answered)
+      return ask("for a read with a result; the read may have failed, or the level may only mean that its result was unexpected");
   } else {
     if (names_.status(text)) in_errors_.insert(names::plain_word(text));
     if (names::says_no_error(text) || outcome(text) == Outcome::ok) return {};
     if (row.status == Status::ok && names::plain_word(text).empty() && (errors.filled >= columns_[Field::op].filled || (read && answered)))
-      return ask("which may be an error without words or no error");
+      return ask("which may mean either an error without a message or no error at all");
     Facts facts = facts_of_text(text, true);
     const bool is_clear = names_.status(text) || text == "{}" || names::plain_word(text) == "true" || names::says_no_answer(text);
     // Where the status tells of an error too, the text may still be a negative answer.

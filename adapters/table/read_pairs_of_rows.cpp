@@ -87,7 +87,7 @@ std::string TableReader::ask_about_pairs(std::size_t column) {
   };
   const auto results = std::find_if(read.begin(), read.end(), has_results);
   if (!is_named && results == read.end()) return {};
-  Reading paired{"each row is a call or an answer", {}}, whole{"each row with an operation is complete", {}};
+  Reading paired{"each row is a request or a response", {}}, whole{"each row that names an operation describes the whole operation", {}};
   if (has_column) paired.mapping = {{"type", columns_[column].name}}, whole.mapping = {{"ignore", columns_[column].name}};
   const auto is_response = [](const auto& entry) { return entry.second != Outcome::invoke; };
   const bool has_one_response = std::count_if(events.begin(), events.end(), is_response) == 1;
@@ -105,7 +105,8 @@ std::string TableReader::ask_about_pairs(std::size_t column) {
   if (whole.mapping.empty()) return {};  // such a row is rejected when it is read
   const std::string found = "found rows that look like requests and their responses (first response: line " + std::to_string(line) + ").";
   if (has_column) return found + offer(options_, {paired, whole});
-  return found + choice("If they are, add a column 'type' that says invoke in each request and ok in each response") +
+  return found +
+         choice("If they are requests and responses, add a column 'type' with the value invoke in each request and ok in each response") +
          offer(options_, {whole});
 }
 

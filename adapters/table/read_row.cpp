@@ -16,7 +16,8 @@ namespace {
 std::string a_time_for(std::string_view text) {
   const std::string expected = "a number or a date with a time of day, such as 2024-05-31T12:00:00Z";
   const bool without_hours = std::count(text.begin(), text.end(), ':') == 1;  // 15:01.1
-  return without_hours ? expected + " (a spreadsheet may have left out the hours: show hh:mm:ss.000 before saving)" : expected;
+  return without_hours ? expected + " (a spreadsheet may have hidden the hours: format the column as hh:mm:ss.000 before saving)"
+                       : expected;
 }
 
 bool has_value(Kind kind) { return kind != Kind::erase && kind != Kind::acquire && kind != Kind::release; }
@@ -137,29 +138,33 @@ std::string TableReader::ask_what_words_mean(Field field) const {
   const bool has_queues = names::plain_word(columns_[Field::key].name).starts_with("queue");
   const Mapping form = field == Field::op ? Mapping{{has_queues ? "enqueue" : "read", ""}, {has_queues ? "dequeue" : "write", ""}}
                                           : Mapping{{"invoke", ""}, {"ok", ""}};
-  std::string say = choice("Say what " + listed(all) + (all.size() == 1 ? " means" : " mean") + ", as in " + tried_option(options_, form));
+  std::string say =
+      choice("Specify what " + listed(all) + (all.size() == 1 ? " means" : " mean") + ", as in " + tried_option(options_, form));
   if (field != Field::op) return say;
   const std::string word(cell(field).text);
   const bool may_be_aside = words.size() < columns_[field].words.size() && word.find(' ') == std::string::npos;
-  const std::string skip = may_be_aside ? offer(options_, {{shown(word) + " does not touch the data", {{"ignore", word}}}}) : "";
+  const std::string skip = may_be_aside ? offer(options_, {{shown(word) + " does not read or write data", {{"ignore", word}}}}) : "";
   return (given(Field::key) || given(Field::value) ? say + skip : skip + say) +
          choice("If this is another kind of object, describe it in Lua (docs/objects.md) and " +
-                std::string(options_.is_for_a_gate ? R"(give the subject "object": "FILE.lua")" : "pass --object FILE.lua"));
+                std::string(options_.is_for_a_gate ? R"(set the subject's "object": "FILE.lua")" : "pass --object FILE.lua"));
 }
 
 std::string TableReader::read_kind(Operation& row) {
   const std::string_view word = cell(Field::op).text;
-  if (word.empty()) return "found an empty operation; expected read, write, cas, delete or one of another object";
+  if (word.empty()) return "found an empty operation name; expected read, write, cas, delete or an operation of another object type";
   const std::optional<Kind> kind = kind_of(word);
   if (!kind && Statements::boundary_named(names_.statement(word)))
-    return "found " + shown(word) + " among events; expected one row for each statement where there are transactions";
+    return "found " + shown(word) +
+           " in a table with separate rows for requests and responses; expected one row per statement in a history with transactions";
   if (!kind && !calls_ && is_about_a_savepoint(word)) {
-    return "found " + shown(word) + ", and Clio does not judge savepoints; remove their rows, and the statements that they undid";
+    return "found " + shown(word) +
+           ", but Clio does not support savepoints; remove the savepoint rows and the statements that were rolled back";
   }
   if (!kind && calls_)
-    return unknown_operation(*options_.object, word) + offer(options_, {{"it does not touch the data", {{"ignore", std::string(word)}}}});
+    return unknown_operation(*options_.object, word) +
+           offer(options_, {{"it does not read or write data", {{"ignore", std::string(word)}}}});
   if (!kind)
-    return "found the operation " + shown(word) + "; expected read, write, cas, delete or one of another object." +
+    return "found the operation " + shown(word) + "; expected read, write, cas, delete or an operation of another object type." +
            ask_what_words_mean(Field::op);
   row.kind = *kind == Kind::remove && remove_is_delete_ ? Kind::erase : *kind;
   return {};
@@ -168,8 +173,8 @@ std::string TableReader::read_kind(Operation& row) {
 /// And the line.
 std::string TableReader::read_process(Operation& row) {
   Value name_read;
-  if (!given(Field::process)) return "found an empty process; expected an integer or a name";
-  if (std::string wrong = read_name(cell(Field::process), name_read); !wrong.empty()) return "as the process " + wrong;
+  if (!given(Field::process)) return "found an empty process id; expected an integer or a name";
+  if (std::string wrong = read_name(cell(Field::process), name_read); !wrong.empty()) return "for the process, " + wrong;
   row.process = name_read.as_int() ? builder_.process(*name_read.as_int()) : builder_.process(name_read);
   row.line = static_cast<std::uint32_t>(std::min<std::size_t>(source_.line(), std::numeric_limits<std::uint32_t>::max()));
   return {};
@@ -200,8 +205,8 @@ std::string TableReader::begin(Operation& row) {
   } else {
     const Cell& key = cell(Field::key);
     if (key.type != Cell::Type::string && (key.text.empty() || (key.type == Cell::Type::json && is_blank(key))))
-      return "found an empty key; expected an integer or a name, or no column of keys";
-    if (std::string wrong = read_key(name_read); !wrong.empty()) return "as the key " + wrong;
+      return "found an empty key; expected an integer or a name (if there are no keys, omit the key column)";
+    if (std::string wrong = read_key(name_read); !wrong.empty()) return "for the key, " + wrong;
     note_stray_range(row.kind);
     row.key = name_read.as_int() ? builder_.key(*name_read.as_int()) : builder_.key(name_read);
   }
@@ -234,7 +239,7 @@ std::string TableReader::read_span(Operation& row) {
     return "found the " + std::string(names::name_of(field)) + " " + shown(cell(field).text) + "; expected " + a_time_for(cell(field).text);
   row.call = *given_time;
   if (!given(Field::duration)) {
-    if (field == Field::response) return "found a return without a call or a duration; expected one of them";
+    if (field == Field::response) return "found only a return time; expected a call time or a duration as well";
     row.status = Status::unknown;
     return {};
   }
@@ -260,7 +265,7 @@ std::string TableReader::read_times(Operation& row) {
   if (spans_) return read_span(row);
   if (!timed_) return {};
   const auto call = time(Field::call);
-  if (!call) return "found the call " + shown(cell(Field::call).text) + "; expected " + a_time_for(cell(Field::call).text);
+  if (!call) return "found the call time " + shown(cell(Field::call).text) + "; expected " + a_time_for(cell(Field::call).text);
   row.call = *call;
   if (!given(Field::response)) {
     row.status = Status::unknown;
@@ -268,7 +273,8 @@ std::string TableReader::read_times(Operation& row) {
   }
   const auto response = time(Field::response);
   if (!response || *response == kNever)
-    return "found the return " + shown(cell(Field::response).text) + "; expected nothing, or " + a_time_for(cell(Field::response).text);
+    return "found the return time " + shown(cell(Field::response).text) + "; expected an empty cell, or " +
+           a_time_for(cell(Field::response).text);
   row.response = *response;
   return {};
 }
@@ -285,9 +291,9 @@ std::string TableReader::read_point() {
   if (slot >= last_point_.size()) last_point_.resize(slot + 1, std::numeric_limits<Time>::min());
   if (*now < last_point_[slot]) {
     const std::string& name = columns_[*point_].name;
-    return "found an earlier time than in the process's row before, " + shown(cell(*point_).text) + " in the column " + shown(name) +
-           "; expected rows in the order of their times." +
-           offer(options_, {{"the column holds something else, such as a duration, and the rows are in order", {{"ignore", name}}}}) +
+    return "found the time " + shown(cell(*point_).text) + " in the column " + shown(name) +
+           ", which is earlier than the time in the process's previous row; expected rows sorted by time." +
+           offer(options_, {{"the column contains something else, such as a duration, and the rows are in order", {{"ignore", name}}}}) +
            choice("Otherwise sort the rows by " + shown(name));
   }
   last_point_[slot] = *now;
@@ -300,8 +306,8 @@ std::string TableReader::read_given(Operation& row) {
   const bool named = given(Field::value);
   if (!has_value(row.kind)) {
     if (named && names::plain_word(text.text) != "true" && !outcome(text.text))
-      return "found a value of " + std::string(name_of(row.kind)) + " in the column " + shown(columns_[Field::value].name) +
-             "; expected none";
+      return "found a value for " + std::string(name_of(row.kind)) + " in the column " + shown(columns_[Field::value].name) +
+             "; expected an empty cell, because this operation takes no value";
     return {};
   }
   if (row.kind == Kind::cas) {
@@ -316,14 +322,16 @@ std::string TableReader::read_given(Operation& row) {
       if (std::string wrong = value(text, both); !wrong.empty()) return wrong;
       const Value pair = builder_.value_at(both);
       if (!pair.as_array() || pair.as_array()->size() != 2)
-        return "found a cas without a column for what it expects; expected one (expected=COLUMN), or a value such as [1,2]";
+        return "found a cas without an expected value; map expected=COLUMN, or write the value as an [old,new] pair such as [1,2]";
       row.expected = builder_.value(pair.as_array()->front());
       row.value = builder_.value(pair.as_array()->back());
       return {};
     }
   } else if (given(Field::expected)) {
-    return "found what " + std::string(name_of(row.kind)) + " expects in the column " + shown(columns_[Field::expected].name) +
-           "; expected it of cas only. If a write needs that value, map write.expected=COLUMN; if it returned it, write.result=COLUMN";
+    return "found an expected value for " + std::string(name_of(row.kind)) + " in the column " + shown(columns_[Field::expected].name) +
+           "; only cas has an expected value. If a write is conditional on that value, map write.expected=COLUMN; if it returned that "
+           "value, map "
+           "write.result=COLUMN";
   }
   if (reads(row.kind)) return {};
   const std::string word = row.kind == Kind::add ? names::plain_word(cell(Field::op).text) : std::string();
@@ -334,15 +342,15 @@ std::string TableReader::read_given(Operation& row) {
     return {};
   }
   if (!columns_.has(Field::value)) {
-    return "found no column for the value of " + std::string(name_of(row.kind)) + "; the others are " +
-           (unknown_.empty() ? "known" : columns_.with_values(unknown_)) + "." + columns_.ask_for({Field::value}, unknown_);
+    return "found no column for the value of " + std::string(name_of(row.kind)) + "; the other columns are " +
+           (unknown_.empty() ? "all recognised" : columns_.with_values(unknown_)) + "." + columns_.ask_for({Field::value}, unknown_);
   }
   if (increments && !names_.maps_operation(cell(Field::op).text) && !columns_.has(Field::result) && !columns_.events() &&
       text.text != "1" && text.text != "1.0") {
-    return "found the value " + shown(text.text) + " of " + shown(cell(Field::op).text) +
-           ", which may be what was added or what came out." +
-           offer(options_, {{"it was added", {{"add", std::string(cell(Field::op).text)}}},
-                            {"it came out", {{"result", columns_[Field::value].name}}}});
+    return "found the value " + shown(text.text) + " for " + shown(cell(Field::op).text) +
+           ", which may be the amount added or the result." +
+           offer(options_, {{"it is the amount added", {{"add", std::string(cell(Field::op).text)}}},
+                            {"it is the result", {{"result", columns_[Field::value].name}}}});
   }
   if (!text.text.empty() || text.type == Cell::Type::string) {
     kinds_with_values_ |= 1U << static_cast<unsigned>(row.kind);
@@ -351,7 +359,7 @@ std::string TableReader::read_given(Operation& row) {
   }
   if (!note_unknown(row.kind, named) && text.type == Cell::Type::missing)
     return "found a " + std::string(name_of(row.kind)) + " without its value in the field " + shown(columns_[Field::value].name) +
-           "; expected one, or null";
+           "; expected a value or null";
   return value(Field::value, Spellings::Use::stored, row.value);
 }
 
@@ -400,16 +408,18 @@ std::string TableReader::read_answer(Operation& row) {
   if (said && row.status == Status::ok && *said != Outcome::ok) row.status = *said == Outcome::fail ? Status::fail : Status::unknown;
   if (!said && row.status == Status::ok && in_value && in_result && cell(Field::value).text != cell(Field::result).text &&
       !names_.has_only_answers()) {
-    return "found the value " + shown(cell(Field::value).text) + " and the result " + shown(cell(Field::result).text) + " of one " +
-           std::string(name_of(row.kind)) + "; expected one answer." +
-           offer(options_, {{"the result is the answer, and the value only what was expected", {{"answer", columns_[Field::result].name}}},
-                            {"the results say how operations ended", {{"status", ""}}}});
+    return "found the value " + shown(cell(Field::value).text) + " and the result " + shown(cell(Field::result).text) + " for the same " +
+           std::string(name_of(row.kind)) + "; expected only one returned value." +
+           offer(options_, {{"the result is what was returned, and the value is only what the test expected",
+                             {{"answer", columns_[Field::result].name}}},
+                            {"the result column contains outcomes such as ok and fail", {{"status", ""}}}});
   }
   const Field answer = said ? Field::value : field_of_answer();
   if (row.status == Status::ok) {
     if ((said || !columns_.has(Field::result)) && !columns_.has(Field::value)) {
-      return "found no column for what was read; " +
-             (unknown_.empty() ? std::string("expected one, value or result") : "Clio does not know " + columns_.with_values(unknown_)) +
+      return "found no column for the results of reads; " +
+             (unknown_.empty() ? std::string("expected a column named value or result")
+                               : "Clio does not recognise " + columns_.with_values(unknown_)) +
              "." + columns_.ask_for({said ? Field::value : Field::result}, unknown_);
     }
     if (in_value && !in_result && answer == Field::result && null_results_ == 0) null_results_ = source_.line();
@@ -433,15 +443,15 @@ std::string TableReader::read_success(Operation& row) {
     const bool ok_is_yes = (row.kind == Kind::cas && (given(Field::status) || !said_.empty())) || options_.columns.contains("no") ||
                            options_.columns.contains(operation_ + ".no");
     if (ok_is_yes && !columns_.has(Field::success)) return {};
-    return "found no success of " + std::string(name_of(row.kind)) +
-           "; expected true or false (success=COLUMN), or the word for false (no=WORD)";
+    return "found no success flag for " + std::string(name_of(row.kind)) +
+           "; expected true or false. Map the flag's column with success=COLUMN, or the value that means false with no=WORD";
   }
   const std::optional<bool> truth = truth_of(text);
   if (answers) {
     if (!truth) {
       const std::optional<Outcome> said = outcome(text.text);
       if (!said || (field == Field::success && !names_.maps_outcome(text.text)))
-        return "found the success " + shown(text.text) + " in the column " + shown(columns_[field].name) +
+        return "found the success flag " + shown(text.text) + " in the column " + shown(columns_[field].name) +
                "; expected true or false, or a mapping with ok=WORD, no=WORD or unknown=WORD";
       if (*said != Outcome::ok) row.status = *said == Outcome::fail ? Status::fail : Status::unknown;
     }
@@ -456,9 +466,9 @@ std::string TableReader::read_success(Operation& row) {
   const auto as = [&](const char* outcome) {
     return Mapping{{"status", columns_[Field::success].name}, {"ok", word_for_true()}, {outcome, std::string(text.text)}};
   };
-  return "found the success " + shown(text.text) + " of " + std::string(name_of(row.kind)) +
-         ", which says true or false of cas and contains only." +
-         offer(options_, {{"nobody knows whether such operations took effect", as("unknown")}, {"they did not", as("fail")}});
+  return "found the success flag " + shown(text.text) + " for " + std::string(name_of(row.kind)) +
+         ", but only cas and contains have a true or false result." +
+         offer(options_, {{"it is unknown whether such operations took effect", as("unknown")}, {"they did not take effect", as("fail")}});
 }
 
 /// How the column of successes says that one was.
@@ -519,14 +529,14 @@ std::string TableReader::read_version(Operation& row) {
   if (!given(Field::version) || calls_) return {};
   row.version = Times().of(cell(Field::version).text);
   if (row.version && *row.version != std::numeric_limits<std::int64_t>::min()) return {};
-  return "found the version " + shown(cell(Field::version).text) + "; expected an integer of 64 bits";
+  return "found the version " + shown(cell(Field::version).text) + "; expected a 64-bit integer";
 }
 
 std::string TableReader::add(const Operation& read) {
   Operation row = read;
   Value name_read;
   if (given(Field::node)) {
-    if (std::string wrong = read_name(cell(Field::node), name_read); !wrong.empty()) return "as the node " + wrong;
+    if (std::string wrong = read_name(cell(Field::node), name_read); !wrong.empty()) return "for the node, " + wrong;
     row.node = builder_.node(name_read);
   }
   if (std::string wrong = read_version(row); !wrong.empty()) return wrong;
@@ -548,8 +558,9 @@ std::string TableReader::look_at_id(const Operation& row) const {
   if (id == "x" || (id == "0" && (ids.has_one || is_single)) || !names_.columns_of(Field::txn).empty() ||
       statements_.is_enclosed(row.process))
     return {};
-  return "found the transaction " + shown(id) + " in the column " + shown(ids.name) +
-         ", which may mean none; if so, leave these cells empty." + offer(options_, {{"it is one", {{"txn", ids.name}}}});
+  return "found the transaction id " + shown(id) + " in the column " + shown(ids.name) +
+         ", which may mean that the row is not part of a transaction; if so, leave these cells empty." +
+         offer(options_, {{"it is a real transaction id", {{"txn", ids.name}}}});
 }
 
 /// An operation of that name is no boundary.
@@ -559,7 +570,7 @@ std::optional<Statements::Boundary> TableReader::boundary_of(std::string_view wo
 
 std::string TableReader::read_boundary(Statements::Boundary boundary) {
   if (given(Field::key) || given(Field::value))
-    return "found a key or a value of " + shown(cell(Field::op).text) + "; expected neither. Clio does not judge savepoints";
+    return "found a key or a value for " + shown(cell(Field::op).text) + "; expected neither. Clio does not support savepoints";
   Operation row{.kind = Kind::write};
   if (std::string wrong = read_process(row); !wrong.empty()) return wrong;
   if (std::string wrong = read_times(row); !wrong.empty()) return wrong;
@@ -581,7 +592,7 @@ std::string TableReader::read_event() {
   const std::optional<Outcome> type_read = outcome(cell(Field::type).text);
   if (!type_read) {
     return "found the event " + shown(cell(Field::type).text) + " in the column " + shown(columns_[Field::type].name) +
-           "; expected a call (invoke) or how it ended (ok, fail, unknown)." + ask_what_words_mean(Field::type);
+           "; expected a request (invoke) or an outcome (ok, fail, unknown)." + ask_what_words_mean(Field::type);
   }
   Time now = position_;
   if (point_) {
@@ -603,15 +614,15 @@ std::string TableReader::read_event() {
     return {};
   }
   Value process;
-  if (!given(Field::process)) return "found an empty process; expected an integer or a name";
-  if (std::string wrong = read_name(cell(Field::process), process); !wrong.empty()) return "as the process " + wrong;
+  if (!given(Field::process)) return "found an empty process id; expected an integer or a name";
+  if (std::string wrong = read_name(cell(Field::process), process); !wrong.empty()) return "for the process, " + wrong;
   const events::Match match = pairing_.complete(static_cast<std::int64_t>(index(builder_.process(process))));
   if (match.fault != events::Fault::none) {
     const bool newest_first = point_ && times_.of(columns_[*point_].words.front()) > times_.of(columns_[*point_].words.back());
-    return "found " + shown(cell(Field::type).text) + " of the process " + shown(cell(Field::process).text) +
-           ", which has called nothing; " +
-           (newest_first ? "expected the oldest row first, but the times go back: sort the rows by " + shown(columns_[*point_].name)
-                         : "expected its call first");
+    return "found " + shown(cell(Field::type).text) + " for the process " + shown(cell(Field::process).text) +
+           ", which has no pending request; " +
+           (newest_first ? "expected the oldest row first, but the times decrease: sort the rows by " + shown(columns_[*point_].name)
+                         : "expected the request to appear before its response");
   }
   events_[match.operation].returned_at = position_;
   event.status = *type_read == Outcome::ok ? Status::ok : *type_read == Outcome::fail ? Status::fail : Status::unknown;
@@ -621,7 +632,7 @@ std::string TableReader::read_event() {
 
 std::string TableReader::finish_event(std::size_t position, const Operation& event) {
   Operation& row = operations_[position];
-  const std::string call = ", unlike its call in line " + std::to_string(row.line) + "; expected the same";
+  const std::string call = ", which does not match its request in line " + std::to_string(row.line);
   if (is_marked()) row.final = row.final || may_be_final(calls_ ? event_calls_[position].operation : std::string(name_of(row.kind)));
   if (calls_) {
     row.status = event.status;
@@ -634,12 +645,12 @@ std::string TableReader::finish_event(std::size_t position, const Operation& eve
     if (std::string wrong = read_kind(again); !wrong.empty()) return wrong;
     const bool is_conditional = again.kind == Kind::write && row.kind == Kind::cas && !columns_.rules().fields.empty();
     if (again.kind != row.kind && !is_conditional && !(again.kind == Kind::read && row.kind == Kind::scan))
-      return "found the answer of " + std::string(name_of(again.kind)) + call;
+      return "found a response to " + std::string(name_of(again.kind)) + call;
   }
   if (given(Field::key)) {
     Value key;
     if (!read_key(key).empty() || builder_.key(key) != row.key)
-      return "found the answer for the key " + shown(cell(Field::key).text) + call;
+      return "found a response for the key " + shown(cell(Field::key).text) + call;
   }
   if (std::string wrong = row.kind == Kind::scan ? compare_range(row) : std::string(); !wrong.empty()) return wrong;
   row.status = event.status;

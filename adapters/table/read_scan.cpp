@@ -27,7 +27,7 @@ std::size_t TableReader::first_part_of_scan() const {
 /// Any unknown column may hold a bound, so it is not passed over.
 std::string TableReader::read_range(Operation& row) {
   if (given(Field::key))
-    return R"(found a key of a scan; expected its range in from and to, or prefix, and its rows as pairs such as [["b",1]])";
+    return R"(found a scan with a key; expected a range (columns from and to, or prefix) and key-value results such as [["b",1]])";
   Value::Members request;
   for (const std::size_t c : unknown_) {
     const std::string& column = columns_[c].name;
@@ -35,9 +35,10 @@ std::string TableReader::read_range(Operation& row) {
     const std::optional<std::string> part = names_.part_of_scan(column);
     if (!part) {
       const std::string rows = given(Field::value) || given(Field::result) ? "" : columns_.hinted(Field::result, {c});
-      return "found " + shown(cells_[c].text) + " of a scan in the column " + shown(column) + ", which Clio does not know. " +
-             (rows.empty() ? "Say what it holds with --columns: from, to, prefix, limit, where, descending, result, status, error or ignore"
-                           : offer(options_, {{"it holds the rows", {{"result", rows}}}}));
+      return "found " + shown(cells_[c].text) + " for a scan in the column " + shown(column) + ", which Clio does not recognise. " +
+             (rows.empty()
+                  ? "Use --columns to map the column to one of: from, to, prefix, limit, where, descending, result, status, error or ignore"
+                  : offer(options_, {{"it contains the rows that the scan returned", {{"result", rows}}}}));
     }
     columns_.use(c);
     ValueId member = kNull;
@@ -48,7 +49,8 @@ std::string TableReader::read_range(Operation& row) {
       member = builder_.value(Value(std::string(cells_[c].text)));
     }
     const auto is_it = [&](const auto& other) { return other.first == *part; };
-    if (std::any_of(request.begin(), request.end(), is_it)) return "found two columns " + shown(*part) + " of a scan; expected one";
+    if (std::any_of(request.begin(), request.end(), is_it))
+      return "found two columns for the scan parameter " + shown(*part) + "; expected one";
     request.emplace_back(*part, builder_.value_at(member));
   }
   row.expected = builder_.moved_value(Value::object(std::move(request)));
@@ -69,16 +71,18 @@ std::string TableReader::compare_range(const Operation& call) {
   Operation again;
   if (std::string wrong = read_range(again); !wrong.empty()) return wrong;
   if (again.expected == call.expected) return {};
-  return "found a scan's answer with another range than its call in line " + std::to_string(call.line) + "; expected the same, or none";
+  return "found a scan response with a different range than the request in line " + std::to_string(call.line) +
+         "; expected the same range, or none";
 }
 
 /// Notes the first other operation that has a range or a predicate. That is an error if the table turns out to have scans.
 void TableReader::note_stray_range(Kind kind) {
   const std::size_t column = first_part_of_scan();
   if (stray_range_ || column == Columns::kNone) return;
-  stray_range_ = InputError{source_.line(), "found " + shown(columns_[column].name) + " of a " + std::string(name_of(kind)) +
-                                                "; expected it of scans only. Write a statement on many rows as a scan without a key, "
-                                                "and then one write or delete for each row"};
+  stray_range_ =
+      InputError{source_.line(), "found a value in the column " + shown(columns_[column].name) + " for a " + std::string(name_of(kind)) +
+                                     "; expected one only for scans. Record a statement that affects several rows as a scan without a key, "
+                                     "followed by one write or delete per row"};
 }
 
 }  // namespace clio::table

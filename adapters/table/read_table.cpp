@@ -44,7 +44,7 @@ HistoryOrErrors TableReader::read() {
     if (const Mapping events = wrong.empty() ? events_in_operations() : Mapping(); !events.empty()) {
       const ReadOptions paired = with_mapping(options_, events);
       builder_.header().notes.push_back("the column " + shown(columns_[Field::op].name) +
-                                        " names requests and responses, which were paired");
+                                        " distinguishes requests from responses, so the rows were paired");
       source_.restart();
       return TableReader(source_, paired, builder_.header(), object_known_).read();
     }
@@ -134,19 +134,20 @@ std::string TableReader::prepare() {
   if (std::string wrong = survey_results(); !wrong.empty()) return wrong;
   if (calls_) survey_answers();
   if (columns_.events() && columns_.has(Field::txn)) {
-    return "found events, and transactions in the column " + shown(columns_[Field::txn].name) +
-           "; expected one row an operation where there are transactions";
+    return "found separate rows for requests and responses, and transaction ids in the column " + shown(columns_[Field::txn].name) +
+           "; expected one row per operation in a history with transactions";
   }
   spans_ = !columns_.events() && columns_.has(Field::duration) && columns_.has(Field::call) != columns_.has(Field::response);
   if (columns_.has(Field::response) && !columns_.has(Field::call) && !columns_.events() && !spans_) {
     if (!names_.columns_of(Field::response).empty()) {
-      return "found the returns in the column " + shown(columns_[Field::response].name) +
-             ", and neither the calls nor how long operations took; expected one of them, such as call=COLUMN or duration_ms=COLUMN. "
-             "Without " +
-             typed("return", columns_[Field::response].name) + " everything is judged that needs no real time";
+      return "found return times in the column " + shown(columns_[Field::response].name) +
+             ", but neither call times nor durations; expected call=COLUMN or a duration such as duration_ms=COLUMN. "
+             "If you remove " +
+             typed("return", columns_[Field::response].name) + ", Clio checks only the models that do not need real time";
     }
-    return "found a column " + shown(columns_[Field::response].name) + " without one for the call; expected both or none." +
-           offer(options_, {{"it holds the answers", {{"result", columns_[Field::response].name}}}});
+    return "found a column " + shown(columns_[Field::response].name) +
+           " but no column for the call time; expected both a call time and a return time, or neither." +
+           offer(options_, {{"it contains the results", {{"result", columns_[Field::response].name}}}});
   }
   if (columns_.events()) {
     timed_ = true;
@@ -219,8 +220,8 @@ std::string TableReader::look_at_returns() {
   columns_.select({});
   if (!columns_.has(Field::duration) && (answers_elsewhere || !of_reads)) return {};
   const std::string& name = columns_[Field::response].name;
-  return "found numbers in the column " + shown(name) + ", which may be answers or the times of returns." +
-         offer(options_, {{"they are answers", {{"result", name}}}, {"they are times", {{"return", name}}}});
+  return "found numbers in the column " + shown(name) + ", which may be results or return times." +
+         offer(options_, {{"they are results", {{"result", name}}}, {"they are times", {{"return", name}}}});
 }
 
 std::string TableReader::join_columns() {
@@ -275,9 +276,9 @@ std::string TableReader::join_places() {
   }
   const std::string& name = columns_[process].name;
   if (apart == Columns::kNone) return {};
-  return "found one " + shown(name) + " beside several values of the column " + shown(columns_[apart].name) + "." +
+  return "found rows with the same " + shown(name) + " but different values in the column " + shown(columns_[apart].name) + "." +
          offer(options_, {{"these are different clients", {{"process", columns_[apart].name}, {"process", name}}},
-                          {"it is one client that asked several servers", {{"process", name}}}});
+                          {"it is one client that used several servers", {{"process", name}}}});
 }
 
 /// Finds the scale of the times, where some are no whole numbers or units differ.
@@ -319,20 +320,21 @@ std::string TableReader::look_at_durations() {
   const std::optional<int> named = names_.unit_of(name);
   const std::optional<int> of_times = named ? named : times_.unit_since_1970();
   if (!of_durations && (times_.dates() || (!named && of_times))) {
-    return "found durations without their unit in the column " + shown(duration) +
+    return "found durations without a unit in the column " + shown(duration) +
            "; expected duration_s, duration_ms, duration_us or duration_ns." +
            offer(options_, {{"they are milliseconds", {{"duration_ms", duration}}}});
   }
   const std::string time(names::name_of(field));
   if (of_durations && !of_times && !times_.dates()) {
-    return "found times without their unit in the column " + shown(name) + ", and durations with theirs in " + shown(duration) +
-           "; expected " + time + "_s, " + time + "_ms and so on." + offer(options_, {{"they are milliseconds", {{time + "_ms", name}}}});
+    return "found times without a unit in the column " + shown(name) + ", but durations with a unit in " + shown(duration) + "; expected " +
+           time + "_s, " + time + "_ms and so on." + offer(options_, {{"they are milliseconds", {{time + "_ms", name}}}});
   }
   if (!of_durations && names_.columns_of(Field::duration).empty()) {
-    const Reading other = named ? Reading{"they are, say, milliseconds", {{"duration_ms", duration}}}
-                                : Reading{"they are, say, milliseconds beside seconds", {{time + "_s", name}, {"duration_ms", duration}}};
-    return "found durations without their unit in the column " + shown(duration) + "." +
-           offer(options_, {{"they have the unit of " + shown(name), {{"duration", duration}}}, other});
+    const Reading other = named ? Reading{"they are in another unit, such as milliseconds", {{"duration_ms", duration}}}
+                                : Reading{"they are in another unit, such as milliseconds with times in seconds",
+                                          {{time + "_s", name}, {"duration_ms", duration}}};
+    return "found durations without a unit in the column " + shown(duration) + "." +
+           offer(options_, {{"they are in the same unit as " + shown(name), {{"duration", duration}}}, other});
   }
   times_unit_ = of_times.value_or(0);  // a duration that the mapping names without a unit has that of the times
   duration_unit_ = of_durations.value_or(times_unit_);
@@ -359,9 +361,8 @@ std::string TableReader::look_for_keys() const {
     std::copy_if(unknown_.begin(), unknown_.end(), std::back_inserter(open),
                  [&](std::size_t c) { return !names_.field(columns_[c].name) && !names_.part_of_scan(columns_[c].name); });
     if (open.size() < 2) return {};  // that is where the values are
-    return "found no columns for the key and the value; the others are " + columns_.with_values(open) + "." +
-           columns_.ask_for({Field::key, Field::value}, open) +
-           choice("To skip a column that says nothing of the operations, add ignore=COLUMN");
+    return "found no columns for the key and the value; the other columns are " + columns_.with_values(open) + "." +
+           columns_.ask_for({Field::key, Field::value}, open) + choice("To skip an irrelevant column, add ignore=COLUMN");
   }
   std::vector<std::size_t> suspects;
   std::copy_if(unknown_.begin(), unknown_.end(), std::back_inserter(suspects), [&](std::size_t c) {
@@ -372,12 +373,12 @@ std::string TableReader::look_for_keys() const {
   if (suspects.empty()) return {};
   const std::string name = columns_.hinted(Field::key, suspects);
   const bool is_one = suspects.size() == 1;
-  return std::string("found no column for the key, and ") + (is_one ? "one" : "some") + " that Clio does not know, " +
+  return std::string("found no column for the key; Clio does not recognise the ") + (is_one ? "column" : "columns") + " " +
          columns_.with_values(suspects) + "." +
          offer(options_, {{(is_one         ? "it"
-                            : name.empty() ? "one"
+                            : name.empty() ? "one of them"
                                            : shown(name)) +
-                               " holds the keys",
+                               " contains the keys",
                            {{"key", name}}},
                           ignoring(columns_, suspects)});
 }
@@ -388,7 +389,7 @@ std::string TableReader::look_for_keys() const {
 /// that follows an answer at the same time moves behind it.
 void TableReader::add_events() {
   if (!columns_.events()) return;
-  if (!point_) builder_.header().order_for_times = "no column holds the times of the events";
+  if (!point_) builder_.header().order_for_times = "no column contains the times of the events";
   struct Moment {
     std::uint32_t position;
     bool answer;
@@ -416,9 +417,12 @@ void TableReader::add_events() {
       two_processes = *before.time == *moment.time && (two_processes || before.process != moment.process);
     }
     if (both_kinds && two_processes) {
-      errors_.push_back({0, "found times that go back, as in joined logs, and a call and an answer of two processes at one time." +
-                                offer(options_, {{"nobody knows which came first", {{"ties", "concurrent"}}},
-                                                 {"the rows stand in that order", {{"ties", "ordered"}}}})});
+      errors_.push_back(
+          {0,
+           "found a request and another process's response with the same time. Their order is unclear, because the rows are not sorted by "
+           "time (as in concatenated logs)." +
+               offer(options_, {{"it is unknown which came first", {{"ties", "concurrent"}}},
+                                {"rows with the same time are in the order in which they happened", {{"ties", "ordered"}}}})});
       return;
     }
   }
@@ -444,9 +448,10 @@ void TableReader::look_for_late_ids() {
   const std::size_t line = columns_.has(Field::txn) && names_.columns_of(Field::txn).empty() ? statements_.read_before_late_name() : 0;
   if (line == 0) return;
   errors_.push_back({line,
-                     "found a read without a transaction right before one that begins with a write, as if ids came only with the first "
-                     "write; if so, give the read that id, or add rows begin." +
-                         offer(options_, {{"such a read stands alone", {{"txn", columns_[Field::txn].name}}}})});
+                     "found a read without a transaction id right before a transaction that begins with a write. Perhaps the database "
+                     "assigns ids only at the first "
+                     "write; if so, add the transaction's id to the read, or add begin rows." +
+                         offer(options_, {{"such a read is not part of a transaction", {{"txn", columns_[Field::txn].name}}}})});
 }
 
 void TableReader::settle_object() {
@@ -455,12 +460,11 @@ void TableReader::settle_object() {
     const std::string found =
         "found " + listed(columns_[Field::op].words, "and", shown) + " in the column " + shown(columns_[Field::op].name);
     if (!object) {
-      errors_.push_back(
-          {0,
-           found + ", and no built-in object has all of them. Describe yours in Lua (docs/objects.md) and name it with --object FILE.lua"});
+      errors_.push_back({0, found + ", but no built-in object supports all these operations. Describe your object in Lua (docs/objects.md) "
+                                    "and pass --object FILE.lua"});
     } else if (object == Object::list && scalar_read_ && !arrays_) {
       errors_.push_back(
-          {0, found + ", and reads that return no array, as those of a list do. If appends extend a string, add --object text"});
+          {0, found + ", which suggests a list, but the reads do not return arrays. If appends extend a string, add --object text"});
     }
     builder_.header().object = object.value_or(Object::register_);
   }
@@ -478,7 +482,8 @@ void TableReader::look_at_object() {
   if (builder_.header().object != Object::stack || !columns_.has(Field::key) || std::any_of(words.begin(), words.end(), mapped) ||
       !names::plain_word(columns_[Field::key].name).starts_with("queue"))
     return;
-  errors_.push_back({0, "found push and pop, which are a stack's, and the column " + shown(columns_[Field::key].name) + "." +
+  errors_.push_back({0, "found push and pop, which are stack operations, but the key column is named " + shown(columns_[Field::key].name) +
+                            "." +
                             offer(options_, {{"it is a queue", {{"enqueue", "push"}, {"dequeue", "pop"}}},
                                              {"it is a stack", {{"push", "push"}, {"pop", "pop"}}}})});
 }
@@ -490,70 +495,71 @@ void TableReader::write_notes() {
   if (!left_out.empty()) {
     const bool one = left_out.size() == 1;
     const std::string& first = columns_[left_out.front()].name;
-    const std::string what =
-        "the column" + std::string(one ? " " : "s ") + columns_.list(left_out) + (one ? " was" : " were") + " left out";
+    const std::string what = "the column" + std::string(one ? " " : "s ") + columns_.list(left_out) + (one ? " was" : " were") + " ignored";
     Mapping ignored;  // the file has just been read that way
     for (std::size_t i = 0; i < std::min(left_out.size(), Columns::kListedMax); ++i) {
       ignored.emplace_back("ignore", columns_[left_out[i]].name);
     }
     add_note(header, {"unknown-columns",
-                      what + ", as Clio does not need or know " + (one ? "it" : "them") + ": " +
-                          (options_.is_for_a_gate ? "to confirm that, " : "--columns says what a column holds, such as ") +
+                      what + ", because Clio does not need or recognise " + (one ? "it" : "them") + ": " +
+                          (options_.is_for_a_gate ? "if that is intended, " : "use --columns to specify what a column contains, as in ") +
                           command(options_, {{"ignore", first}}),
-                      what + "; to confirm that, add " + columns_option(options_, ignored)});
+                      what + "; if that is intended, add " + columns_option(options_, ignored)});
   }
   if (errors_said_ != 0) {
-    const std::string what = std::to_string(errors_said_) + (errors_said_ == 1 ? " operation is" : " operations are") + " taken as unknown";
+    const std::string what =
+        std::to_string(errors_said_) + (errors_said_ == 1 ? " operation is" : " operations are") + " treated as unknown";
     add_note(header, {"errors-as-unknown",
-                      what + ", as the column " + shown(columns_[column_of_error_].name) + " says what went wrong, such as " +
-                          shown(an_error_) + "; --columns fail=WORD says that an error certainly means no effect",
-                      what + ", for errors such as " + shown(an_error_)});
+                      what + ", because the column " + shown(columns_[column_of_error_].name) + " reports an error, such as " +
+                          shown(an_error_) + "; if an error guarantees that the operation had no effect, add --columns fail=WORD",
+                      what + " because of errors such as " + shown(an_error_)});
   }
   if (rows_left_out_ != 0) {
     header.notes.push_back(std::to_string(rows_left_out_) + (rows_left_out_ == 1 ? " row was" : " rows were") +
-                           " left out, as no operation stands there (first: line " + std::to_string(first_left_out_) + ")");
+                           " skipped for not containing an operation (first: line " + std::to_string(first_left_out_) + ")");
   }
   std::vector<std::string> skipped;
   for (const auto& [word, count] : ignored_)
     skipped.push_back(std::to_string(count) + (count == 1 ? " operation " : " operations ") + shown(word));
-  if (!skipped.empty()) add_note(header, {"skipped-operations", "skipped " + listed(skipped) + ", as the mapping says"});
+  if (!skipped.empty()) add_note(header, {"skipped-operations", "skipped " + listed(skipped) + ", as specified by the mapping"});
   if (null_results_ != 0) {
-    const std::string what = "a read with a value and a null result found nothing (first: line " + std::to_string(null_results_) + ")";
-    add_note(header, {"null-results", what + "; if the value is its result, add " +
+    const std::string what = "a read that has both a value and a null result was treated as having found nothing (first: line " +
+                             std::to_string(null_results_) + ")";
+    add_note(header, {"null-results", what + "; if the value is what the read returned, add " +
                                           columns_option(options_, {{"read.result", columns_[Field::value].name}})});
   }
   if (results_left_out_ != 0) {
-    const std::string what = "the results of updates were not checked, such as " + shown(a_result_);
-    const std::string they = judge_of_results_ == "tally" ? "sums" : judge_of_results_ == "echo-text" ? "new texts" : "previous values";
+    const std::string what = "the results of updates, such as " + shown(a_result_) + ", were not checked";
+    const std::string they = judge_of_results_ == "tally" ? "sums" : judge_of_results_ == "echo-text" ? "new strings" : "previous values";
     const std::string advice = judge_of_results_.empty() ? "" : "; if they are the " + they + ", add --object " + judge_of_results_;
     add_note(header, {std::string(kReaderNote), what + advice, "results such as " + shown(a_result_) + " were not checked" + advice});
   }
   if (times_.whole_minutes()) {
-    add_note(header,
-             {"whole-minutes",
-              "the times have no seconds, so operations of one minute count as concurrent, which hides violations: show the seconds "
-              "before saving (in a spreadsheet, as hh:mm:ss.000)",
-              "the times have no seconds, which hides violations; save them as hh:mm:ss.000"});
+    add_note(
+        header,
+        {"whole-minutes",
+         "the times have no seconds, so operations in the same minute count as concurrent, which hides violations: include the seconds "
+         "(in a spreadsheet, format the column as hh:mm:ss.000 before saving)",
+         "the times have no seconds, which hides violations; save them as hh:mm:ss.000"});
   }
   if (point_ == Field::time && columns_.has(Field::duration) && !columns_.events()) {
     const std::string& name = columns_[Field::time].name;
     const std::string returns = tried_option(options_, {{"return", name}});
-    add_note(header,
-             {"no-time-columns",
-              "nobody says whether the time in the column " + shown(name) +
-                  " is that of the call or that of the return, so linearizable "
-                  "and all models of real time are left out; with the column " +
-                  shown(columns_[Field::duration].name) + " either is enough: add " + returns + " (as logs have it), or call=COLUMN",
-              "no real time; if the times are of returns, add " + returns + " (else call=COLUMN)"});
+    add_note(header, {"no-time-columns",
+                      "Clio does not know whether the time in the column " + shown(name) +
+                          " is the call time or the return time, so linearizable "
+                          "and all other real-time models are skipped; Clio can compute the other time from the column " +
+                          shown(columns_[Field::duration].name) + ": add " + returns + " (usual for logs), or call=COLUMN",
+                      "no real-time order; if these are return times, add " + returns + " (else call=COLUMN)"});
   } else if (!timed_ && builder_.size() != 0) {
     const std::string first = point_ == Field::call ? columns_[Field::call].name : "COLUMN";
     const std::string both = columns_option(options_, {{"call", first}, {"return", "COLUMN"}});
     add_note(header, {"no-time-columns",
                       (point_ ? "the column " + shown(columns_[*point_].name) +
-                                    " holds one time for each operation, not those of its call and its return"
-                              : std::string("no columns hold the times of calls and returns")) +
-                          ", so linearizable and all models of real time are left out: name them with " + both,
-                      "linearizable needs the times of calls and of returns; name them with " + both});
+                                    " has only one time per operation, not a call time and a return time"
+                              : std::string("no columns contain call and return times")) +
+                          ", so linearizable and all other real-time models are skipped: map the columns with " + both,
+                      "linearizable needs call and return times; map their columns with " + both});
   }
 }
 

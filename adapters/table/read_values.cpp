@@ -54,14 +54,14 @@ std::string TableReader::value_in(std::size_t column, Spellings::Use use, ValueI
   if (std::string wrong = spellings_.see(Spellings::Group::values, column, text, source_.line(), use); !wrong.empty()) return wrong;
   if (std::string wrong = value(text, out); !wrong.empty()) {
     const std::string& name = columns_[column].name;
-    wrong = "in the column " + shown(name) + " " + wrong;
+    wrong = "in the column " + shown(name) + ", " + wrong;
     if (!text.text.starts_with('{')) return wrong;
     const char* const field = column == columns_.of(Field::result)     ? "result"
                               : column == columns_.of(Field::expected) ? "expected"
                                                                        : "value";
     if (text.text.find("\"value\"") == std::string_view::npos)
-      return wrong + ". Name its member, as in --columns " + typed(field, name + ".MEMBER");
-    return wrong + "." + offer(options_, {{"its member 'value' holds it", {{field, name + ".value"}}}});
+      return wrong + ". Select one of its fields, as in --columns " + typed(field, name + ".FIELD");
+    return wrong + "." + offer(options_, {{"its field 'value' contains the value", {{field, name + ".value"}}}});
   }
   if (use == Spellings::Use::stored && out > kNull) {
     if (place_in_table(out) >= stored_.size()) stored_.resize(2 * place_in_table(out));
@@ -78,7 +78,7 @@ std::string TableReader::read_condition(Operation& row) {
     if (rule.operation == "write") row.kind = Kind::cas;
     if (columns_.holds_a_field(rule.column)) continue;
     return "found a write with a condition in the column " + shown(name) + "." +
-           offer(options_, {{"it needs that value", {{"write.expected", name}}}});
+           offer(options_, {{"the write succeeds only if the key has that value", {{"write.expected", name}}}});
   }
   return {};
 }
@@ -126,8 +126,8 @@ void TableReader::look_at_answers() {
     if ((kinds_with_values_ >> static_cast<unsigned>(kind) & 1U) != 0) continue;
     const std::string operation(name_of(kind)), other = columns_[Field::result].name;
     errors_.push_back({line, "found no " + operation + " with a value in the column " + shown(columns_[Field::value].name) +
-                                 "; expected one, or null." +
-                                 offer(options_, {{"it stands in " + shown(other), {{operation + ".value", other}}}})});
+                                 "; expected a value or null." +
+                                 offer(options_, {{"the value is in " + shown(other), {{operation + ".value", other}}}})});
     return;
   }
   for (const auto& [kind, columns] : beside_) {
@@ -148,20 +148,20 @@ void TableReader::look_at_answers() {
       suspects.push_back(unknown_[i]);
     }
     if (suspects.empty()) continue;
-    const std::string what = reads(kind)           ? "reads without an answer"
+    const std::string what = reads(kind)           ? "reads without a result"
                              : kind == Kind::write ? "writes without a value"
                                                    : operation + " without a value";
-    const std::string holds = reads(kind) ? " holds the answers" : " holds the values";
+    const std::string holds = reads(kind) ? " contains the results" : " contains the values";
     const std::string hinted = columns_.hinted(reads(kind) ? Field::result : Field::value, suspects);
     const bool is_one = suspects.size() == 1;
-    errors_.push_back({0, "found " + what + ", and in their rows the column" + (is_one ? " " : "s ") + columns_.with_values(suspects) +
-                              ", which Clio does not know." +
+    errors_.push_back({0, "found " + what + ", but their rows have data in the column" + (is_one ? " " : "s ") +
+                              columns_.with_values(suspects) + ", which Clio does not recognise." +
                               offer(options_, {{(!hinted.empty() ? shown(hinted)
                                                  : is_one        ? "it"
-                                                                 : "one") +
+                                                                 : "one of them") +
                                                     holds,
                                                 {{field, hinted}}},
-                                               {is_one ? "it says what went wrong" : "one says what went wrong", {{"error", ""}}},
+                                               {is_one ? "it contains errors" : "one of them contains errors", {{"error", ""}}},
                                                ignoring(columns_, suspects)})});
     return;
   }

@@ -56,15 +56,16 @@ Result<Rules, std::string> rules_of(const ReadOptions& options, const std::vecto
     if (dot != std::string::npos && operation.empty()) return refuse("an operation before the dot, as in cas.value");
     for (const std::string_view word : lines_of(words)) {
       if (std::optional<WordRule> rule = word_rule(meaning, word, columns)) {
-        if (rule->answer && !options.object) return refuse("it only with --object; a cas that did not swap is no=WORD");
+        if (rule->answer && !options.object)
+          return refuse("this entry only together with --object; for a cas that did not swap, use no=WORD");
         rule->operation = operation;
         if (!operation.empty() || rule->column || rule->says_no) rules.words.push_back(*std::move(rule));  // Names has the others
       } else if (!operation.empty()) {
         if (!options.object && std::string_view(" key value expected success result ").find(" " + meaning + " ") == std::string_view::npos)
           return refuse("key, value, expected, success, result, ok, no, fail or unknown after the dot");
         const auto column = std::find(columns.begin(), columns.end(), word);
-        if (column == columns.end()) return refuse("a column " + shown(word) + " for it, which the file lacks");
-        if (word != words) return refuse("it once");
+        if (column == columns.end()) return refuse("it to name a column, but the file has no column " + shown(word));
+        if (word != words) return refuse("this entry only once");
         rules.fields.push_back({operation, meaning, static_cast<std::size_t>(column - columns.begin())});
       }
     }

@@ -66,10 +66,10 @@ std::optional<InputError> SkippedLines::refusal(const History& history) const {
   for (std::size_t i = 0; i < (keyless ? history.process_count() : history.key_count()); ++i)
     look_up(keyless ? history.process_name(id_at<ProcessId>(i)) : history.key_name(id_at<KeyId>(i)));
   if (first == nullptr) return std::nullopt;
-  const std::string beside = first->neighbour.empty() ? "" : " beside " + shown(first->neighbour);
+  const std::string beside = first->neighbour.empty() ? "" : " next to " + shown(first->neighbour);
   return InputError{first->line, "found " + shown(first->operation) + beside +
-                                     ", which may be an operation; expected it written like the others." +
-                                     offer(options_, {{"lines with this word are no operations", {{"ignore", first->operation}}}})};
+                                     ", which may be an operation; expected it in the same format as the other operations." +
+                                     offer(options_, {{"lines with this word are not operations", {{"ignore", first->operation}}}})};
 }
 
 }  // namespace clio::table

@@ -125,8 +125,10 @@ std::optional<InputError> Spellings::similar_names(const History& history) const
       if (other == i) continue;
       std::size_t op = 0;
       while (op + 1 < history.size() && (keys ? index(history.key(id_at<OpId>(op))) : index(history.process(id_at<OpId>(op)))) != i) ++op;
-      return InputError{history.line(id_at<OpId>(op)), "found " + name(i).to_json() + " and " + name(other).to_json() + " in the column " +
-                                                           shown(columns_[columns.front()].name) + "; expected one spelling." + ask(group)};
+      return InputError{history.line(id_at<OpId>(op)),
+                        "found " + name(i).to_json() + " and " + name(other).to_json() + " in the column " +
+                            shown(columns_[columns.front()].name) +
+                            ", which are two spellings of the same integer; expected a consistent spelling." + ask(group)};
     }
   }
   return std::nullopt;
@@ -138,7 +140,7 @@ std::string Spellings::compare(Group group, std::size_t column, const Cell& cell
   std::string_view spelling = spelling_of(cell);
   if (usual == kNullSpelling && use == Use::stored && spelling != "<nil>") {  // Go prints that for nil, and nobody stores it as a string
     return "found " + shown(spelling) + " in the column " + shown(columns_[column].name) +
-           " as a value that was given, so it may be a string or null." + ask(group, "it is a string", "it is null");
+           " as an operation's argument, where it may be a string or null." + ask(group, "it is a string", "it is null");
   }
   if (usual && may_have_lost_digits(cell.text, *usual)) {
     return "found the number " + shown(spelling) + " in the column " + shown(columns_[column].name) +
@@ -153,7 +155,7 @@ std::string Spellings::compare(Group group, std::size_t column, const Cell& cell
   if (added || first->second.spelling == spelling) return {};
   const std::string other = first->second.spelling == kNullSpelling ? "null or an empty cell" : shown(first->second.spelling);
   return "found " + shown(spelling_of(cell)) + " in the column " + shown(columns_[column].name) + " and " + other + " in line " +
-         std::to_string(first->second.line) + ", which may or may not be the same." + ask(group);
+         std::to_string(first->second.line) + ", which may be two spellings of the same value." + ask(group);
 }
 
 }  // namespace clio::table

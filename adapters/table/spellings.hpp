@@ -56,7 +56,7 @@ class Spellings {
   };
 
   [[nodiscard]] std::string compare(Group group, std::size_t column, const Cell& cell, std::size_t line, Use use);
-  [[nodiscard]] std::string ask(Group group, const char* if_exact = "they differ", const char* if_loose = "they are the same") const;
+  [[nodiscard]] std::string ask(Group group, const char* if_exact = "they are different", const char* if_loose = "they are the same") const;
 
   const ReadOptions& options_;
   const Names& names_;

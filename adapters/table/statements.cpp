@@ -51,7 +51,8 @@ std::size_t Statements::read_before_late_name() const {
 
 std::string Statements::open(const Operation& first, std::string_view name) {
   if (!name.empty() && !names_.emplace(first.process, name).second)
-    return "found transaction " + shown(name) + " of this process again; expected all its rows before the process's next transaction";
+    return "found transaction " + shown(name) +
+           " again after this process had moved on; expected all rows of a transaction before the process's next transaction";
   last_[first.process] = transactions_.size();
   transactions_.push_back({.name = std::string(name), .call = first.call, .last_call = first.call, .response = first.call});
   return {};
@@ -59,7 +60,7 @@ std::string Statements::open(const Operation& first, std::string_view name) {
 
 std::string Statements::extend(Transaction& transaction, const Operation& statement) {
   if (statement.call < transaction.last_call)
-    return "found an earlier call than in the transaction's row before; expected its statements in their order";
+    return "found a call time that is earlier than in the transaction's previous row; expected a transaction's statements in time order";
   transaction.last_call = statement.call;
   transaction.response = std::max(transaction.response, statement.response == kNever ? statement.call : statement.response);
   return {};
@@ -71,7 +72,7 @@ std::string Statements::add(const Operation& statement, std::string_view name) {
   if (is_enclosed && transaction->name.empty()) transaction->name = name;
   if (is_enclosed && !name.empty() && transaction->name != name) {
     return "found transaction " + shown(name) + " between the begin and the end of " + shown(transaction->name) +
-           "; expected one id. If the id comes only with the first write, leave it empty until then";
+           "; expected one id per transaction. If the id is assigned only at the first write, leave it empty until then";
   }
   if (transaction == nullptr || (name.empty() ? !is_enclosed : transaction->name != name)) {
     if (std::string wrong = open(statement, name); !wrong.empty()) return wrong;
@@ -85,11 +86,12 @@ std::string Statements::add(const Operation& statement, std::string_view name) {
 std::string Statements::add(Boundary boundary, const Operation& statement, std::string_view name) {
   if (boundary != Boundary::begin) return end(boundary, statement, name);
   if (statement.status != Status::ok)
-    return "found a begin that did not succeed, so the next statements may have committed one by one; remove its row, or its status";
+    return "found a begin that did not succeed, so the following statements may have run in autocommit mode; remove the begin row, or "
+           "clear its status";
   // MySQL commits the open one then, and PostgreSQL goes on with it.
   if (const Transaction* const earlier = open_one(statement.process);
       earlier != nullptr && earlier->has_begin && (name.empty() || name == earlier->name))
-    return "found begin inside a transaction of this process; expected its commit or rollback first";
+    return "found begin while this process has an open transaction; expected a commit or rollback first";
   if (std::string wrong = open(statement, name); !wrong.empty()) return wrong;
   transactions_.back().has_begin = true;
   return extend(transactions_.back(), statement);
@@ -110,16 +112,17 @@ std::string Statements::end(Boundary boundary, const Operation& statement, std::
       return extend(repeated, statement);
     }
     return std::string("found ") + (commits ? "commit" : "rollback") +
-           " outside of a transaction; expected a row begin before its first statement, or a column txn that names it";
+           " outside of a transaction; expected a begin row before the transaction's first statement, or a txn column that identifies the "
+           "transaction";
   }
   if (!name.empty() && !transaction->name.empty() && name != transaction->name)
-    return "found the end of transaction " + shown(name) + "; expected that of " + shown(transaction->name);
+    return "found the end of transaction " + shown(name) + "; expected the end of " + shown(transaction->name);
   const auto not_ok =
       std::find_if(transaction->rows.begin(), transaction->rows.end(), [](const Operation& row) { return row.status != Status::ok; });
   if (commits && statement.status == Status::ok && not_ok != transaction->rows.end()) {
     return "found a commit after the statement " + in_line(*not_ok) +
-           ", which did not succeed. Some databases then undo the statement, and others the transaction: remove that row, or write "
-           "rollback here";
+           ", which did not succeed. If your database undoes only the failed statement, remove that statement's row; if it aborts the "
+           "whole transaction, change this commit to rollback";
   }
   names_.erase({statement.process, transaction->name});  // a retry may have the same one
   for (Operation& row : transaction->rows) {             // a commit's version is that of its writes
@@ -161,21 +164,21 @@ void Statements::finish(HistoryBuilder& builder) {
   }
   if (!without_end.empty()) {
     add_note(builder.header(),
-             {"no-end", "transactions that neither commit nor roll back are taken as unknown (first: " + without_end + ")",
-              "transactions without a commit or rollback are taken as unknown"});
+             {"no-end", "transactions that neither commit nor roll back are treated as unknown (first: " + without_end + ")",
+              "transactions without a commit or rollback are treated as unknown"});
   }
   if (!repeated_commit_.empty())
     add_note(builder.header(),
-             {"no-end", "a commit that is repeated after an error is taken as unknown (first: " + repeated_commit_ + ")"});
+             {"no-end", "a commit that is retried after an error is treated as unknown (first: " + repeated_commit_ + ")"});
   if (reads_left_out != 0) {
     add_note(builder.header(), {"reads-left-out", std::to_string(reads_left_out) + (reads_left_out == 1 ? " read is" : " reads are") +
-                                                      " not judged, because the transaction rolled back or may not have committed"});
+                                                      " not checked, because the transaction rolled back or may not have committed"});
   }
   if (lacks_commits) {
-    add_note(builder.header(),
-             {"no-commits",
-              "no row says commit, so each transaction ends with its last statement; if it committed later, real time may be wrong",
-              "no row says commit, so each transaction ends with its last statement"});
+    add_note(builder.header(), {"no-commits",
+                                "there are no commit rows, so each transaction ends with its last statement; if it committed later, "
+                                "real-time verdicts may be wrong",
+                                "there are no commit rows, so each transaction ends with its last statement"});
   }
   transactions_.clear();
 }

@@ -498,24 +498,25 @@ std::optional<Time> Times::duration(std::string_view text, int unit, int times_u
 }
 
 std::string Times::settle() {
-  if (numbers_ && dates_) return "found numbers and dates as times; expected one kind";
+  if (numbers_ && dates_) return "found both numbers and dates as times; expected only numbers or only dates";
   if (!rounded_.empty())
     return "found the time " + rounded_ +
            ", which a spreadsheet has rounded; expected all digits (format the column as a whole number before saving)";
   if (!point_.empty() && other_point_.empty() && has_hundreds_)
-    return "found the time " + point_ + " beside times without a point, where it may stand for thousands; expected 1234 or 1234.000";
+    return "found the time " + point_ +
+           " among times without a decimal point, so its point may be a thousands separator; expected 1234 or 1234.000";
   if (!comma_.empty() && !comma_known_ && thousands_ != ',')
-    return "found the time " + comma_ + ", where the comma may stand for thousands or for a point; expected 1234 or 1.234";
-  if (zones_ && no_zones_) return "found times with a zone and times without; expected a zone on all or on none";
+    return "found the time " + comma_ + ", where the comma may be a thousands separator or a decimal separator; expected 1234 or 1.234";
+  if (zones_ && no_zones_) return "found times with and without a time zone; expected a time zone on all times or on none";
   if (!other_zone_.empty())
-    return "found times in the zones " + zone_ + " and " + other_zone_ + "; expected one zone, or its distance to UTC (+01:00)";
-  if (days_given_ && days_missing_) return "found times with a date and times without; expected a date on all or on none";
-  if (past_midnight_) return "found times of day that go back by more than 12 hours, as past midnight; expected times with their dates";
+    return "found times in the zones " + zone_ + " and " + other_zone_ + "; expected one zone, or offsets from UTC (+01:00)";
+  if (days_given_ && days_missing_) return "found times with and without a date; expected a date on all times or on none";
+  if (past_midnight_) return "found times of day that go back by more than 12 hours, as at midnight; expected times with their dates";
   if (first_max_ > 12 && second_max_ > 12)
     return "found dates with the day first and dates with the month first; expected one order, such as 2024-05-31";
   if (!other_ambiguous_.empty() && first_max_ <= 12 && second_max_ <= 12) {
     return "found the dates " + ambiguous_ + " and " + other_ambiguous_ +
-           ", where day and month cannot be told apart; expected dates such as 2024-05-31";
+           ", where the day cannot be distinguished from the month; expected dates such as 2024-05-31";
   }
   month_first_ = second_max_ > 12;
   units_ = !unit_missing_ && unit_max_ != -1;  // where nothing was looked at, all are whole numbers of one unit

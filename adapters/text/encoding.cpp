@@ -113,10 +113,11 @@ Result<std::string, InputError> utf8_from(std::string_view bytes, WideEncoding e
     if (!character) {
       const std::size_t line = text.rfind('\n') + 1;  // npos + 1 is 0
       const std::string name = encoding.unit_bytes == 2 ? "UTF-16" : "UTF-32";
-      return Unexpected(InputError{static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n')) + 1,
-                                   "column " + std::to_string(column_of(std::string_view(text).substr(line), text.size() - line)) +
-                                       ": found what is no character of " + name + "; expected " + name +
-                                       " as at the beginning of the file (was it cut off, or put together from several?)"});
+      return Unexpected(
+          InputError{static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n')) + 1,
+                     "column " + std::to_string(column_of(std::string_view(text).substr(line), text.size() - line)) +
+                         ": found an invalid " + name + " character; expected " + name +
+                         ", the encoding that the file begins with (was the file truncated, or concatenated from several files?)"});
     }
     if (*character != kMarkCharacter || !text.empty()) append_utf8(text, *character);
   }
@@ -176,7 +177,7 @@ std::string conversion_command(const std::string& path) {
 }
 
 std::string conversion_advice(const std::string& path) {
-  return "; if it was saved in an older encoding, Windows-1252 say, convert it: " + conversion_command(path);
+  return "; if the file was saved in an older encoding such as Windows-1252, convert it: " + conversion_command(path);
 }
 
 std::optional<InputError> legacy_encoding(std::string_view text, const std::string& path) {

@@ -56,22 +56,22 @@ std::string why_not_eventual(const History& history) {
   if (std::string why = queue ? "" : why_no_reads(history); !why.empty()) return why;
   const FinalReads finals = final_reads(history);
   if (finals.reads.empty() && !finals.early.empty()) {
-    return "no read is final: each marked one was called before an ok update of its key had returned";
+    return "no read counts as final: every read marked final was called before a successful update of its key had returned";
   }
   if (finals.reads.empty() && !finals.unread.empty()) {
-    return "the drain broke off before the queue was empty: repeat the marked dequeue until it finds nothing";
+    return "the drain stopped before the queue was empty: keep sending dequeues marked final until one returns no value";
   }
   if (finals.reads.empty() && first_operation(history, [&](OpId op) { return history.marked_final(op); }) != kNoOp) {
-    return "none of the final reads was answered";
+    return "none of the final reads returned a result";
   }
   if (finals.reads.empty() && history.header().typed.as == Typed::As::diagram) {
     return queue ? "the queue was never drained: write :final after the results of the drain, as in Q(q)1:final"
-                 : "the history has no final read: write :final after the result of each, as in R(x)1:final or get x -> 1:final";
+                 : "the history has no final read: to mark a read, write :final after its result, as in R(x)1:final or get x -> 1:final";
   }
   if (finals.reads.empty()) {
     return queue ? "the queue was never drained: mark the dequeues of the drain with \"final\":true"
                  : "the history has no final read: read every key after the store has settled, and mark these reads with "
-                   "\"final\":true, or say with --settled-after DURATION how long settling takes";
+                   "\"final\":true, or pass the settling time as --settled-after DURATION";
   }
   const OpId answered = first_operation(history, [&](OpId op) {
     return history.kind(op) == Kind::call && history.status(op) == Status::ok && history.success(op) && !is_read(history, op) &&
@@ -79,7 +79,8 @@ std::string why_not_eventual(const History& history) {
   });
   if (answered == kNoOp) return {};
   return "the update " + describe(history, answered) +
-         " has an answer, which may depend on the order of the updates; updates may answer \"ok\" or nothing";
+         " returned a result, which may depend on the order of the updates; this model supports only updates that return \"ok\" or no "
+         "result";
 }
 
 /// The first ok compare-and-set that found a value which neither was there at first, nor was written by a call before its return.
@@ -195,7 +196,7 @@ class Decision {
     if (finding.answer == Answer::violated) {
       verdict_.counterexample =
           options_.explain ? counterexample_of(history_, *verdict_.model, view, finding, options_.limits)
-                           : Counterexample{.operations = finding.core, .degraded = "not explained and not validated, as was asked"};
+                           : Counterexample{.operations = finding.core, .degraded = "not explained and not validated, as requested"};
     }
     verdict_.answer = finding.answer;
     verdict_.reason = finding.reason;
@@ -216,7 +217,7 @@ bool follows_from_linearizable(const History& history) { return history.object()
 
 std::string without_final_read(const History& history, std::span<const KeyId> keys) {
   if (history.object() == Object::user && history.key_name(keys.front()).is_null())
-    return "a key was written, but no final read asks for it; the other keys show no violation";
+    return "a key was written, but has no final read; the other keys show no violation";
   return "key " + describe(history.key_name(keys.front())) + " was written, but has no final read" +
          (history.object() == Object::set ? " of all its elements" : "") +
          (keys.size() > 1 ? " (" + std::to_string(keys.size()) + " such keys)" : "") + "; the other keys show no violation";
@@ -233,7 +234,7 @@ std::string not_applicable(const History& history, const Model& model) {
   if (model.change == Change::settled) return why_not_eventual(history);
   std::string why = why_no_staleness(history);
   if (!why.empty() || model.change != Change::reads_earlier || history.header().staleness) return why;
-  return "it needs a bound: give one with --staleness DURATION; `clio stats` shows the least that holds";
+  return "it needs a bound: pass --staleness DURATION; `clio stats` shows the smallest bound that this history satisfies";
 }
 
 Verdict decide(const BaseRelations& relations, const Model& model, const CheckOptions& options, Path path, const Verdict* linearizable) {

@@ -119,7 +119,7 @@ class Explainer {
           LeastStaleness{.outcome = LeastStaleness::Outcome::exact, .at_least = age_of(history_, reads[0], reads[1]), .read = reads[1]};
     } else if (many_additions && reads.size() == 1 && !may_rest_on_own_order(reads[0])) {
       sum_only_ = true;
-      result_ = {.operations = core, .degraded = "not minimal: a sum depends on all its additions"};
+      result_ = {.operations = core, .degraded = "not minimal: a counter's value depends on all its additions"};
       result_.validated = unless_refuted(validate::confirm_impossible_sum(view_, reads[0]), model) == Confirmation::confirmed;
       if (!result_.validated) {
         result_.degraded += "; not validated: too many operations to try every case";

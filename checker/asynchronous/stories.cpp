@@ -66,7 +66,7 @@ class EventualTeller : KeyTeller {
     if (reads_.empty()) {
       const OpId last = core_.back();
       if (kind(last) == Kind::cas) return of_cas(last);
-      return make_story(Anomaly::order_violation, "No order of the acknowledged updates allows that " + event(last), last, {});
+      return make_story(Anomaly::order_violation, "No order of the acknowledged updates explains why " + event(last), last, {});
     }
     const OpId read = reads_.front();
     if (history_.object() == Object::queue) return of_queue();
@@ -77,8 +77,10 @@ class EventualTeller : KeyTeller {
       if (std::optional<Story> story = lost(read)) return *story;
     }
     if (is_final(read))
-      return make_story(Anomaly::order_violation, event(read) + ", which no order of the acknowledged updates gives", read, {read});
-    return make_story(Anomaly::thin_air_read, event(read) + ", which no choice and order of the updates before it gives", read, {read});
+      return make_story(Anomaly::order_violation, event(read) + ", but no order of the acknowledged updates produces that result", read,
+                        {read});
+    return make_story(Anomaly::thin_air_read, event(read) + ", but no combination or order of the updates before it produces that result",
+                      read, {read});
   }
 
  private:
@@ -117,7 +119,7 @@ class EventualTeller : KeyTeller {
     if (!is_final(read) || write == core_.end()) return std::nullopt;
     const std::string change = kind(*write) == Kind::erase ? " had deleted it" : " had written " + words_.written(*write);
     Story story = make_story(Anomaly::lost_write,
-                             event(read) + ", though " + whose(*write, read) + change + where(*write) + " and that was acknowledged",
+                             event(read) + ", though " + whose(*write, read) + change + where(*write) + " and that update was acknowledged",
                              *write, {*write, read});
     const std::vector<OpId> sights = of_key([&](OpId op) {
       const bool finds = kind(op) == Kind::read || (kind(op) == Kind::cas && !is_failed_cas(history_, op));
@@ -125,7 +127,7 @@ class EventualTeller : KeyTeller {
     });
     const auto last = std::max_element(sights.begin(), sights.end(), [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); });
     if (last == sights.end()) {
-      story.remarks = {"No read ever showed it."};
+      story.remarks = {"No read ever showed that update."};
     } else if (*last != *write) {
       story.remarks = {last_sight(*last, read)};
       story.shown.push_back(*last);
@@ -141,7 +143,7 @@ class EventualTeller : KeyTeller {
     std::copy_if(shown_by(history_, read).begin(), shown_by(history_, read).end(), std::back_inserter(shown),
                  [&](const Value& one) { return std::binary_search(elements_.begin(), elements_.end(), one); });
     if (history_.object() == Object::set) std::sort(shown.begin(), shown.end());
-    if (shown.empty()) return elements_.size() == 1 ? "lacks it" : "has none of them";
+    if (shown.empty()) return elements_.size() == 1 ? "does not have it" : "has none of them";
     return "has " + some_of(shown) + (history_.object() == Object::list && shown.size() > 1 ? " in this order" : "");
   }
 
@@ -151,17 +153,18 @@ class EventualTeller : KeyTeller {
       return history_.expected(read) == history_.expected(first) && view_of(read) != view_of(first);
     });
     if (other == reads_.end()) {
-      return make_story(
-          Anomaly::order_violation,
-          "No single order of the updates gives what " + how_many(reads_.size(), "final read") + " returned. For one, " + event(first),
-          first, {});
+      return make_story(Anomaly::order_violation,
+                        "No single order of the updates explains what " + how_many(reads_.size(), "final read") +
+                            " returned. For example, " + event(first),
+                        first, {});
     }
     const std::string subject = elements_.empty() ? " differ" : words_.of_key(first, "of") + " differ in " + some_of(elements_);
     const auto says = [&](OpId read) { return process(read) + words_.at_node(read) + " " + view_of(read) + place(read); };
     Story story = make_story(Anomaly::divergence, "The final reads" + subject + ": " + says(first) + ", but " + says(*other), *other,
                              {first, *other});
     const auto timed_out = [&](OpId op) { return history_.status(op) == Status::unknown && !is_read(history_, op); };
-    if (std::any_of(on_key_.begin(), on_key_.end(), timed_out)) story.remarks = {"No update that timed out explains that by coming late."};
+    if (std::any_of(on_key_.begin(), on_key_.end(), timed_out))
+      story.remarks = {"A timed-out update that took effect late cannot explain the difference."};
     return story;
   }
 
@@ -172,22 +175,23 @@ class EventualTeller : KeyTeller {
     const std::int64_t answer = *value_of(read).as_int();
     if (answer < any.least || answer > any.most) {
       const std::string limit = answer > any.most ? "at most " + sum_text(any.most) : "no less than " + sum_text(any.least);
-      return make_story(Anomaly::thin_air_read, event(read) + ", but the additions before it can give " + limit, read, {read});
+      return make_story(Anomaly::thin_air_read, event(read) + ", but the additions before it can bring the counter to " + limit, read,
+                        {read});
     }
     if (!is_final(read)) {
-      return make_story(Anomaly::thin_air_read, event(read) + ", but no choice of the additions before it gives that sum", read, {read});
+      return make_story(Anomaly::thin_air_read, event(read) + ", but no subset of the additions before it produces that sum", read, {read});
     }
     const SumRange range = range_of(
         history_, key_, [&](OpId add) { return ok(add); }, counts);
     const std::string sum =
-        ", but with the " + how_many(range.certain, "acknowledged addition") + " the counter holds " + sum_text(range.sum);
+        ", but after the " + how_many(range.certain, "acknowledged addition") + " the counter should be at " + sum_text(range.sum);
     Story story = make_story(Anomaly::lost_write, event(read) + sum, read, {read});
     if (range.possible > 0)
       story.remarks = {"The " + how_many(range.possible, "addition") + " that timed out cannot make up the difference."};
     const auto right = std::find_if(finals_.begin(), finals_.end(),
                                     [&](OpId other) { return history_.key(other) == key_ && *value_of(other).as_int() == range.sum; });
     if (right != finals_.end()) {
-      story.remarks.push_back(final_read(*right) + " has that sum.");
+      story.remarks.push_back(final_read(*right) + " returned that sum.");
       story.shown.push_back(*right);
     }
     return story;
@@ -209,17 +213,17 @@ class EventualTeller : KeyTeller {
     const auto drain = std::find_if(reads_.rbegin(), reads_.rend(), [&](OpId op) { return is_final(op); });
     const OpId last = drain == reads_.rend() ? kNoOp : *drain;
     const std::string enqueued = ". " + with_capital(process(first)) + " had enqueued " + text(value(first)) + where(first);
-    std::string fate = " never came out: " + some_of(missing) + enqueued;
+    std::string fate = (missing.size() == 1 ? " was never dequeued: " : " were never dequeued: ") + some_of(missing) + enqueued;
     if (const auto out = came_out.find(value(first)); out != came_out.end()) {
       const std::size_t in = of_key([&](OpId op) { return puts(op) && ok(op) && value(op) == value(first); }).size();
-      fate = (missing.size() == 1 ? " is missing" : " are missing") + enqueued + ", which went in " + how_often(in) +
-             " but came out only " + how_often(out->second);
+      fate = (missing.size() == 1 ? " is missing" : " are missing") + enqueued + "; that value was enqueued " + how_often(in) +
+             " but dequeued only " + how_often(out->second);
     }
     Story story = make_story(Anomaly::lost_write,
                              "The queue" + words_.of_key(first, "of") + " was drained" + (last == kNoOp ? "" : place(last)) + ", but " +
                                  how_many(missing.size(), "acknowledged element") + fate,
                              first, {first, last});
-    if (timed_out > 0) story.remarks = {"Only " + how_many(timed_out, "dequeue") + " timed out."};
+    if (timed_out > 0) story.remarks = {"Only " + how_many(timed_out, "dequeue") + " timed out, which is too few to explain the loss."};
     return story;
   }
 
@@ -253,11 +257,11 @@ Story story_of_impossible_sum(const History& history, const History& view, OpId 
   const bool behind =
       range.sum - *history.value_at(history.initial(history.key(read))).as_int() >= 0 ? value < range.least : value > range.most;
   Story story = make_story(behind ? Anomaly::stale_read : Anomaly::order_violation,
-                           words.event(read) + ", but the counter held " + sum_text(range.sum) + " after the " +
+                           words.event(read) + ", but the counter was at " + sum_text(range.sum) + " after the " +
                                how_many(range.certain, "addition") + " that the read must see",
                            read, {read});
   if (range.possible > 0)
-    story.remarks = {"The " + how_many(range.possible, "addition") + " that it may see cannot make up the difference."};
+    story.remarks = {"The " + how_many(range.possible, "addition") + " that the read may have seen cannot make up the difference."};
   return story;
 }
 
@@ -286,7 +290,7 @@ std::optional<Story> story_of_late_read(const History& history, std::span<const 
   Story story = make_story(Anomaly::stale_read,
                            words.event(read) + contrast + words.whose(*missed, read) + " " + words.had_done(*missed) + words.where(*missed),
                            read, {*missed, read});
-  const std::string times = words.returned_before(*missed, read), older = words.deed(read) + ", which does not reflect it";
+  const std::string times = words.returned_before(*missed, read), older = words.deed(read) + ", which does not reflect that operation";
   story.proof = times + ".\nBut " + older + ".";
   if (!is_read(history, *missed)) {  // two reads are no anti-dependency
     story.cycle = {{.from = *missed, .to = read, .relation = Relation::real_time, .because = times},
@@ -306,14 +310,14 @@ Story with_bound(const History& history, const LeastStaleness& needed, Story sto
     // A story about elements has the age already, but with two digits. Close to the bound, that may look like less than the bound.
     const bool is_close = needed.at_least - needed.at_least / 10 <= *history.header().staleness;
     const bool has_age = !is_close && has_elements(history.object()) && unit.exponent && history.header().order_for_times.empty();
-    story.explanation += (has_age ? " The" : " The read is at least " + age + " stale, and the") + " bound is " + bound + ".";
+    story.explanation += (has_age ? " The staleness" : " The read is at least " + age + " stale, and the") + " bound is " + bound + ".";
     return story;
   }
   const bool none = needed.outcome == LeastStaleness::Outcome::none;
   std::vector<std::string> remarks{none ? "No bound on staleness would allow this."
-                                        : "A staleness of " + bound + " does not explain this."};
+                                        : "Allowing reads to be " + bound + " stale does not explain this."};
   if (none && !story.cycle.empty()) {
-    remarks.emplace_back("The model asks for one order of all updates; `clio stats` shows the lag alone as `visible in`.");
+    remarks.emplace_back("The model requires a single order of all updates. To measure only the lag, see `visible in` in `clio stats`.");
   } else if (!story.remarks.empty()) {
     remarks.push_back(story.remarks.front());
   }

@@ -1,7 +1,7 @@
 // Words for the first wrong answer: "Process 2's txn on pods/b (line 7) got revision 3; expected 4."
 //
-// The wording says how much is known. "Expected 4": nothing else fits. "Only 4 or 5 would fit": the list is complete. "4, for example,
-// would fit": there may be others. "Might fit": time ran out before a candidate was confirmed.
+// The wording says how much is known. "Expected 4": nothing else fits. "Only 4 or 5 would be valid": the list is complete. "4, for
+// example, would be valid": there may be others. "Might be valid": time ran out before a candidate was confirmed.
 //
 // Tested by tests/checker/evidence/first_wrong_test.cpp.
 
@@ -32,21 +32,21 @@ std::string no_order(const History& history, const Model& model, std::size_t ans
   std::string keeping;
   switch (model.extends) {
     case Base::real_time:
-      keeping = " that keeps real time";
+      keeping = " that respects real time";
       if (!linearizable::own_order_may_matter(BaseRelations(history))) break;
       keeping += history.header().only_real_time ? " and the order of each process's updates" : " and each process's own order";
       break;
-    case Base::causal_and_real_time: keeping = " that keeps real time and each process's own order"; break;
-    case Base::causal: keeping = all_before ? " that keeps each process's own order" : " that keeps causes before effects"; break;
-    case Base::session_order: keeping = " that keeps each process's own order"; break;
+    case Base::causal_and_real_time: keeping = " that respects real time and each process's own order"; break;
+    case Base::causal: keeping = all_before ? " that respects each process's own order" : " that respects causality"; break;
+    case Base::session_order: keeping = " that respects each process's own order"; break;
     case Base::reads_from: break;
   }
   if (history.header().reads_in_time) keeping += (keeping.empty() ? " that" : " and") + std::string(" has no read from the future");
-  const std::string whose = model.agreed_by == Agreement::everyone ? "" : ", as one process saw it,";
+  const std::string whose = model.agreed_by == Agreement::everyone ? "" : ", as seen by one process,";
   const std::string earlier =
-      answers == 2 ? " along with the one before it" : " along with the " + std::to_string(answers - 1) + " before it";
+      answers == 2 ? " together with the previous result" : " together with the " + std::to_string(answers - 1) + " previous results";
   return "No order" + std::string(model.unit == Unit::transaction ? " of the transactions" : "") + keeping + whose +
-         " explains this answer" + (answers > 1 ? earlier : "") + ".";
+         " explains this result" + (answers > 1 ? earlier : "") + ".";
 }
 
 /// Collects the members named "key", at any depth.
@@ -70,28 +70,29 @@ class AnswerTeller {
                 .blamed = op_,
                 .shown = context()};
     if (right == nullptr) {
-      story.explanation = event() + ". No order explains all answers up to this one; the first wrong answer may be an earlier one.";
+      story.explanation = event() + ". No order explains all results up to this one; the first wrong result may be an earlier one.";
       return story;
     }
-    if (count_ > 1) story.proof += "\nWithout this answer there is such an order.";
+    if (count_ > 1) story.proof += "\nA valid order exists if this result is ignored.";
     if (is_predicate(history_.header())) {
       story.explanation = event() + rejection(*right) + ".";
       return story;
     }
     const std::vector<Value>& offered = right->fitting.empty() ? right->undecided : right->fitting;
     if (offered.empty()) {
-      story.explanation = event() + (right->complete ? impossible() : ", which no order explains along with the earlier answers") + ".";
+      story.explanation =
+          event() + (right->complete ? impossible() : ", but no order explains both this result and the earlier results") + ".";
       return story;
     }
     std::vector<std::string> texts;
     for (std::size_t i = 0; i < offered.size() && i < kRightAnswersMax; ++i) texts.push_back(text_of(offered[i]));
     if (!right->fitting.empty())
-      story.proof += std::string("\nThere is one") + (count_ > 1 ? " too" : "") + " if it answers " + listed(texts, "or") + ".";
+      story.proof += std::string("\nA valid order") + (count_ > 1 ? " also" : "") + " exists if the result is " + listed(texts, "or") + ".";
     const Value wrong = answer_of(history_, op_);
     const auto is_short = [](const Value& value) { return !value.is_object() && whole_text(value).size() <= kWholeAnswerMax; };
     if (const std::optional<WideSum> total = usual_total(wrong, *right)) {
       story.explanation = subject() + " got numbers that sum to " + sum_text(*total_of(wrong)) + ", not " + sum_text(*total) + ".";
-      story.proof += "\nEvery earlier answer, and every alternative that was found, sums to " + sum_text(*total) + ".";
+      story.proof += "\nEvery earlier result, and every alternative that was found, sums to " + sum_text(*total) + ".";
       story.shown = {op_};
     } else if (is_short(wrong) && is_short(offered.front())) {
       story.explanation = event() + "; " + alternatives(std::move(texts), *right) + ".";
@@ -132,17 +133,18 @@ class AnswerTeller {
   [[nodiscard]] static std::string rejection(const RightAnswers& right) {
     const std::string states = listed(right.rejecting_states, "or");
     if (right.complete && !states.empty())
-      return ", but the model rejects that: its state " + std::string(right.rejecting_states.size() == 1 ? "is " : "can only be ") + states;
-    return ", which no order explains along with the earlier answers" +
-           (states.empty() ? "" : ". The model rejects it in states such as " + states);
+      return ", but the model rejects that operation: the model's state " +
+             std::string(right.rejecting_states.size() == 1 ? "is " : "can only be ") + states;
+    return ", but no order explains both this result and the earlier results" +
+           (states.empty() ? "" : ". The model rejects this operation in states such as " + states);
   }
 
   [[nodiscard]] std::string impossible() const {
     const Kind kind = history_.kind(op_);
     if (kind != Kind::call && kind != Kind::acquire && kind != Kind::release)
-      return ", but no answer there fits along with the earlier ones";
+      return ", but at that point no possible result is consistent with the earlier results";
     if (object_name(history_.header()) == "ids" && operation_name(history_, op_) == "generate") return ", but that id was already taken";
-    return ", but at that point a correct " + std::string(object_name(history_.header())) + " would have waited or refused";
+    return ", but at that point a correct " + std::string(object_name(history_.header())) + " would have blocked or rejected the request";
   }
 
   [[nodiscard]] std::string text_of(const Value& answer) const {
@@ -161,7 +163,7 @@ class AnswerTeller {
     const bool all = right.complete && right.fitting.size() + right.undecided.size() == texts.size();
     std::sort(texts.begin(), texts.end(),
               [](const std::string& a, const std::string& b) { return std::pair(a.size(), a) < std::pair(b.size(), b); });
-    const std::string fit = right.fitting.empty() ? " might fit" : " would fit";
+    const std::string fit = right.fitting.empty() ? " might be valid" : " would be valid";
     return all ? "only " + listed(texts, "or") + fit : listed(texts, "or") + ", for example," + fit;
   }
 
@@ -170,17 +172,18 @@ class AnswerTeller {
     if (found.empty()) found.push_back({.got = describe(wrong), .expected = describe(nearest)});
     const bool more = found.size() > kDifferencesMax;
     if (more) {
-      story.remarks.push_back("The two answers differ in " + how_many(found.size() - kDifferencesMax, "more place") + ".");
+      story.remarks.push_back("The actual and expected results differ in " + how_many(found.size() - kDifferencesMax, "more place") + ".");
       found.resize(kDifferencesMax);
     }
-    const std::string fit = right.fitting.empty() && !only_one(right) ? "might fit" : "would fit";
+    const std::string fit = right.fitting.empty() && !only_one(right) ? "might be valid" : "would be valid";
     std::string ending;
     if (std::none_of(found.begin(), found.end(), [](const Difference& difference) { return difference.expected.empty(); })) {
       const std::string expected = listed(found, "and", &Difference::expected);
-      ending = only_one(right) ? "; expected " + expected : ", where " + expected + " " + fit + (more ? " along with other changes" : "");
+      ending =
+          only_one(right) ? "; expected " + expected : ", whereas " + expected + " " + fit + (more ? " if other parts changed too" : "");
     } else {
       for (Difference& difference : found) difference.got += difference.expected.empty() ? "" : " instead of " + difference.expected;
-      ending = more ? ", compared with an answer that " + fit : "; otherwise its answer " + fit;
+      ending = more ? ", compared with a result that " + fit : "; apart from that, its result " + fit;
     }
     story.explanation = subject() + " got " + listed(found, "and", &Difference::got) + ending + ".";
   }
@@ -266,7 +269,8 @@ Story story_of_first_wrong(const AnswerPrefixes& prefixes, const FirstWrong& fir
     if (!other.fitting.empty()) return AnswerTeller(prefixes, count, op).story(&other);
   }
   Story story = teller.story(&right);
-  if (!alone) story.explanation = teller.event() + " in a transaction whose answers no order explains along with the earlier ones.";
+  if (!alone)
+    story.explanation = teller.event() + " in a transaction. No order explains both that transaction's results and the earlier results.";
   return story;
 }
 

@@ -177,7 +177,7 @@ class CauseFinder {
       if (survives(write, lowest)) continue;
       const std::string version = std::to_string(*history_.version(lowest));
       return "a failover lost " + named(write) + ": " + words_.node(lowest) + " took over from " + words_.node(write) +
-             (jumps                                                 ? " and went on without it at version "
+             (jumps                                                 ? " and continued without that update at version "
               : history_.version(lowest) == history_.version(write) ? " and reused version "
                                                                     : " and went back to version ") +
              version + words_.line(lowest) + ".";

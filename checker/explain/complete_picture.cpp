@@ -36,7 +36,7 @@ void complete_picture(const History& history, const Model& model, const Decide& 
   if (all.size() <= kDrawnMax) {
     shown = std::move(all);
   } else {
-    counterexample.remarks.emplace_back("The violation needs more operations than are drawn.");
+    counterexample.remarks.emplace_back("The violation involves more operations than the picture shows.");
   }
 }
 

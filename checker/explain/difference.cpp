@@ -118,7 +118,7 @@ class ValueComparison {
     }
     found.insert(found.end(), by_element.begin(), by_element.end());
     if (only_once_in_both(got, expected) != only_once_in_both(expected, got))
-      found.push_back({.got = "another order" + place, .expected = {}});
+      found.push_back({.got = "a different order" + place, .expected = {}});
   }
 };
 

@@ -60,7 +60,7 @@ void leave_unvalidated(Counterexample& counterexample, Budget& budget) {
     degrade(counterexample, "not validated: too many operations to try every case");
   } else if (budget.time_left() == std::chrono::nanoseconds(0)) {
     counterexample.unvalidated = Counterexample::Unvalidated::out_of_time;
-    degrade(counterexample, "not validated: the time for explaining was over");
+    degrade(counterexample, "not validated: the time limit for explaining was reached");
   } else {
     degrade(counterexample, "not validated: " + budget.reason());
   }
@@ -73,14 +73,14 @@ void confirm(const History& history, const History& judged, const Model& model, 
     case Confirmation::confirmed: counterexample.validated = true; break;
     case Confirmation::confirmed_on_built_in:
       counterexample.unvalidated = Counterexample::Unvalidated::only_as_built_in;
-      degrade(counterexample, "not validated on the script itself, only on the built-in " + std::string(name_of(judged.object())) + " that it was recognised as");
+      degrade(counterexample, "not validated against the script itself, only against the equivalent built-in " + std::string(name_of(judged.object())));
       break;
     case Confirmation::refuted:
     case Confirmation::too_large: leave_unvalidated(counterexample, own); break;
   }
   if (const std::string wrong = validate_cycle(history, model, counterexample); !wrong.empty()) {
     counterexample.disputed = true;
-    degrade(counterexample, "no cycle: the validator found that " + wrong + " (a bug of Clio: please report it)");
+    degrade(counterexample, "no cycle: the validator found that " + wrong + " (a bug in Clio: please report it)");
     counterexample.cycle.clear();
   }
 }
@@ -93,15 +93,15 @@ std::string remark_on_cas(const History& history, const History& weaker, std::sp
     if (history.kind(op) != weaker.kind(op)) names.push_back(words.full(op));
   }
   if (names.empty()) return {};
-  if (names.size() == 1) return with_capital(names.front()) + " counts as a plain write here: what it found does not matter.";
-  return (names.size() <= 3 ? with_capital(listed(names)) : "The compare-and-sets") + " count as plain writes here: what they found does not matter.";
+  if (names.size() == 1) return with_capital(names.front()) + " is treated as a plain write here, because its comparison does not matter.";
+  return (names.size() <= 3 ? with_capital(listed(names)) : "The compare-and-sets") + " are treated as plain writes here, because their comparisons do not matter.";
 }
 
 /// Says so if the violation may rest on what the model asks beyond its source (Model::caveat). Otherwise empty.
 std::string remark_on_source(const History& history, const Model& model, std::span<const OpId> operations, const Story& story) {
   const auto is_of_session = [](const Edge& edge) { return edge.relation == Relation::session_order; };
   if (model == kPrefix && std::any_of(story.cycle.begin(), story.cycle.end(), is_of_session))
-    return "This rests on the order of a session, which Cosmos DB's consistent prefix does not promise.";
+    return "This violation depends on session order, which Cosmos DB's consistent prefix level does not guarantee.";
   if ((model != kMonotonicWrites && model != kWritesFollowReads) || story.blamed == kNoOp) return {};
   const auto may_be_elsewhere = [&](OpId op) {
     const OpId read = story.blamed;
@@ -109,7 +109,7 @@ std::string remark_on_source(const History& history, const Model& model, std::sp
     return has_answer(history, op) && history.process(op) == history.process(read) && history.transaction(op) != history.transaction(read) && !same_node;
   };
   if (std::none_of(operations.begin(), operations.end(), may_be_elsewhere)) return {};
-  return "This model includes a part of monotonic reads. Terry et al. ask it only of reads at one server.";
+  return "Clio's definition includes part of monotonic reads; the original by Terry et al. applies only within each server.";
 }
 
 /// The operations on the keys of the core. If the model orders all keys together and the history is small, all operations.
@@ -193,7 +193,7 @@ class Explainer {
     // If the search for the answer was too hard, so are the searches of shrinking.
     if (static_cast<std::size_t>(updates) > (first.found() && !telling.spent_now() ? kShrunkUpdatesMax : kFewOperations)) {
       tell(history_, std::move(story), counterexample_);
-      degrade(counterexample_, "not minimal: an answer may depend on all earlier updates");
+      degrade(counterexample_, "not minimal: a result may depend on all earlier updates");
       confirm(history_, judged_, model_, counterexample_, telling);
       return;
     }
@@ -214,7 +214,7 @@ class Explainer {
     const FirstWrong first = find_first_wrong(prefixes, finding.first_wrong == kNoOp ? kNoOp : part.origin[index(finding.first_wrong)], decide_, telling);
     if (!first.found()) return std::nullopt;
     Story story = story_of_first_wrong(prefixes, first, true, decide_, telling);
-    story.proof += "\nThis goes by real time; without it there were too many orders to try.";
+    story.proof += "\nThis explanation assumes real-time order, because otherwise there were too many orders to try.";
     return story;
   }
 
@@ -374,7 +374,7 @@ Counterexample unexplained_core(const History& history, const Model& model, std:
     Budget budget(limits);
     unless_refuted(validate_counterexample(part.history, model, all_operations(part.history), kStepsMax, &budget), model);
   }
-  return {.operations = std::move(core), .degraded = "not explained and not validated, as was asked"};
+  return {.operations = std::move(core), .degraded = "not explained and not validated, as requested"};
 }
 
 Counterexample explain(const History& history, const Model& model, std::span<const OpId> core, const Decide& decide, const Limits& limits, const History& judged,
@@ -386,7 +386,7 @@ Counterexample explain(const History& history, const Model& model, std::span<con
     throw;
   } catch (const std::exception& problem) {
     if (counterexample.explanation.empty()) tell_last_answer(history, model, limits, counterexample);
-    degrade(counterexample, std::string("explaining was given up: ") + problem.what());
+    degrade(counterexample, std::string("explaining failed: ") + problem.what());
   }
   return counterexample;
 }

@@ -148,7 +148,7 @@ void note_few_elements(const History& history, const History& projected, std::sp
            shown_by(projected, op).size() < shown_by(history, op).size();
   };
   if (std::none_of(operations.begin(), operations.end(), shortened)) return;
-  proof += (proof.empty() ? "" : "\n") + std::string("The elements that do not matter are left out of the reads here.");
+  proof += (proof.empty() ? "" : "\n") + std::string("Irrelevant elements are omitted from the reads here.");
 }
 
 }  // namespace clio

@@ -46,7 +46,7 @@ class HeadlineWriter {
     if (it_.orders > 1) return answers_that_clash();
     Headline headline = it_.other.empty() ? of_cycle(it_.cycle) : of_either_order();
     const std::vector<OpId> untold = untold_reads();
-    if (untold.size() > 2) headline.text += "; " + how_many(untold.size(), "other read") + " matter too";
+    if (untold.size() > 2) headline.text += "; the violation also involves " + how_many(untold.size(), "other read");
     if (untold.empty() || untold.size() > 2) return headline;
     headline.text += "; it also matters that " + say_.finding(untold.front(), kNoOp);
     if (untold.size() == 2) headline.text += ", and that " + say_.finding(untold.back(), kNoOp);
@@ -312,7 +312,7 @@ class HeadlineWriter {
       // Without a clock, "newer" needs a reason.
       const bool needs_reason = newer && source >= 0 && only(miss.known, Relation::real_time).empty();
       if (const Link* other = needs_reason ? miss_that_orders(miss) : nullptr) {
-        return read_after(miss, newer) + ". If " + words_.written(write) + " were older, " + say_.who(other->op_from) +
+        return read_after(miss, newer) + ". If " + words_.written(write) + " were the older value, " + say_.who(other->op_from) +
                " could not have missed " + write_for(other->op_from, other->op_to);
       }
       const bool caused = needs_reason && !own(read, write) && by_facts(miss.newer) && !by_time(miss.newer);
@@ -334,7 +334,7 @@ class HeadlineWriter {
     const Link& last = link(miss.known.back());
     if (miss.known.size() == 1 && last.relation == Relation::write_order) {
       return missed + ", though its own " + say_.change(last.op_to) + " took effect after " +
-             (last.op_from == write ? "it" : "that transaction");
+             (last.op_from == write ? "the missed " + say_.noun(write) : "that transaction");
     }
     if (const std::string steps = steps_of(miss.known); !steps.empty()) return missed + ". But " + steps;
     return missed + ", though it" + came_after(write, read) + "that " + say_.noun(write) + by_way_of(miss.known);
@@ -359,7 +359,7 @@ class HeadlineWriter {
       return words_.deed(a.read) + say_.where(a.read) + ", and " + words_.whose(b.read, a.read) + " replaced the same " +
              words_.text(history_.expected(b.read)) + " with " + words_.written(b.read) + say_.where(b.read);
     }
-    const std::string both = own(a.read, b.read) ? actor(a.read) + " and another of its own" + say_.where(b.read)
+    const std::string both = own(a.read, b.read) ? actor(a.read) + " and another one by the same process" + say_.where(b.read)
                                                  : say_.who(a.read) + " and " + say_.who(b.read);
     const std::string key = words_.key(a.read);
     const ValueId value = observed_value(history_, a.read);
@@ -396,7 +396,8 @@ class HeadlineWriter {
     const bool one_key = name_in_file(history_.key_name(history_.key(a.read))) == name_in_file(history_.key_name(history_.key(b.read)));
     if (a.link->place == b.link->place || one_key) return read_twice(a.read, b.read, a.write);
     return actor(a.read) + " " + say_.answer(a.read, a.write) + " and " + say_.answer(b.read, b.write, {.after = a.read}) + ". " +
-           with_capital(say_.who(b.write)) + " and " + say_.who(a.write) + " each changed both in one transaction, so it saw half of each";
+           with_capital(say_.who(b.write)) + " and " + say_.who(a.write) +
+           " each changed both keys in one transaction, so the reader saw only half of each transaction";
   }
   [[nodiscard]] std::optional<std::string> two_missed(const Trail& cycle, const MissedWrite& a, const MissedWrite& b) const {
     if (std::optional<std::string> lost = lost_update(a, b)) return lost;
@@ -443,11 +444,12 @@ class HeadlineWriter {
     const std::string told = clause(misses.front()) + ", and " + clause(second) + (steps.empty() ? "" : ", though " + steps);
     for (const MissedWrite& miss : misses) say_.note_told(miss.read);
     const bool is_whole = (between.empty() || !steps.empty()) && untold_reads().empty();
-    const std::string what = misses.size() > 2 ? "these and " + how_many(misses.size() - 2, "more such read")
-                             : !is_whole       ? std::string("both and the dependencies between them")
+    const std::string what = misses.size() > 2 ? "these two reads and " + how_many(misses.size() - 2, "similar read")
+                             : !is_whole       ? std::string("both reads together with the dependencies between them")
                              : steps.empty()   ? "both"
                                                : "all of that";
-    return about_misses(told + ". No single order " + (timed ? "that keeps real time " : "") + "allows " + what, {misses.front(), second});
+    return about_misses(told + ". No single order " + (timed ? "that respects real time " : "") + "allows " + what,
+                        {misses.front(), second});
   }
   /// The reads-from and orders of writes on the ways to these reads, unless a miss's own clause tells them.
   [[nodiscard]] Trail untold_between(const std::vector<MissedWrite>& misses) const {

@@ -126,7 +126,7 @@ class ImpossibleRead {
     const std::string text = words_.text(*value), there = words_.of_key(read_, "").empty() ? "" : " there";
     const std::string found = is_register() ? say_.finding(read_, kNoOp)
                                             : words_.process(read_) + " found " + text + words_.of_key(read_, "in") + words_.where(read_);
-    if (is_failed_cas(history_, read_)) return told(Anomaly::thin_air_read, found + ", but nothing else was ever written" + there);
+    if (is_failed_cas(history_, read_)) return told(Anomaly::thin_air_read, found + ", but no other value was ever written" + there);
     if (const std::vector<OpId> failed = failed_writes(*value); !failed.empty()) {
       const OpId write = failed.back();
       const std::string unit = has_transactions_in_file(history_) ? "transaction" : say_.noun(write);
@@ -136,7 +136,7 @@ class ImpossibleRead {
       if (has_unfailed_twin(write)) {
         but = words_.process(write) + "'s " + attempt + words_.where(write) + " failed";
       } else if (failed.size() > 1) {
-        but = "every " + attempt + " failed, such as " + words_.process(write) + "'s" + words_.where(write);
+        but = "every " + attempt + " failed, including " + words_.process(write) + "'s" + words_.where(write);
       }
       return told(Anomaly::aborted_read, found + ", but " + but, {write},
                   core_.over_transactions() ? std::optional(Phenomenon::g1a) : std::nullopt);
@@ -144,8 +144,8 @@ class ImpossibleRead {
     if (!others_.empty() && history_.kind(others_.front()) == Kind::cas && !core_.over_transactions()) {
       const OpId cas = others_.front();
       return told(Anomaly::thin_air_read,
-                  found + ". " + with_capital(say_.subject(cas)) + words_.place(cas) + " could have written that, but the " +
-                      words_.text(history_.expected(cas)) + " that it expected was never there",
+                  found + ". " + with_capital(say_.subject(cas)) + words_.place(cas) + " could have written that value, but it expected " +
+                      words_.text(history_.expected(cas)) + ", which the key never contained",
                   {cas});
     }
     const bool own = sets_register(history_, read_) && value_of(read_) == *value;
@@ -164,7 +164,7 @@ class ImpossibleRead {
       const OpId last = *std::find_if(all.rbegin(), all.rend(), [&](OpId op) { return same_place(op, write); });
       if (say_.agrees(read_, last)) continue;
       return told(Anomaly::intermediate_read,
-                  say_.finding(read_, write) + (is_miss_of_scan(history_, read_) ? ", which fits only" : ",") +
+                  say_.finding(read_, write) + (is_miss_of_scan(history_, read_) ? ", which is consistent only with" : ",") +
                       " a value from the middle of a transaction: " + words_.process(write) + " " + say_.wrote(write, {.after = read_}) +
                       " and then " + say_.wrote(last, {.after = read_}) + words_.place(write),
                   {write, last}, Phenomenon::g1b);
@@ -195,10 +195,10 @@ class ImpossibleRead {
     const auto [append, element] = std::mismatch(own.rbegin(), own.rend(), elements_.rbegin(), elements_.rend(),
                                                  [&](OpId op, const Value& shown) { return value_of(op) == shown; });
     if (append == own.rend() || element == elements_.rend())
-      return told(Anomaly::own_write_missed, words_.event(read_) + ", which misses a change of the same transaction");
+      return told(Anomaly::own_write_missed, words_.event(read_) + ", which does not reflect an earlier update in the same transaction");
     return told(Anomaly::own_write_missed,
                 say_.the_read(read_) + " has " + words_.text(*element) + " where " + words_.written(*append) +
-                    " belongs. The list should end with what the same transaction had appended, in that order",
+                    " was expected. The list should end with the transaction's own appends, in order",
                 {*append});
   }
 
@@ -208,7 +208,7 @@ class ImpossibleRead {
     const std::string shows = say_.the_read(read_) + " shows " + words_.text(*twice) + " " +
                               how_often(static_cast<std::size_t>(std::count(elements_.begin(), elements_.end(), *twice)));
     const auto append = std::find_if(others_.begin(), others_.end(), [&](OpId op) { return changes(op) && value_of(op) == *twice; });
-    if (!is_list() || append == others_.end()) return told(Anomaly::duplicate_elements, shows + "; a set holds each element once");
+    if (!is_list() || append == others_.end()) return told(Anomaly::duplicate_elements, shows + "; a set contains each element only once");
     return told(Anomaly::duplicate_elements, shows + "; it was appended once" + words_.place(*append), {*append});
   }
 
@@ -225,7 +225,7 @@ class ImpossibleRead {
                 say_.the_read(read_) +
                     (start ? " starts with " + words_.text(*here) : " has " + words_.text(*here) + " after " + words_.text(*(here - 1))) +
                     ", but " + say_.the_read(other, {.after = read_}) +
-                    (start ? " starts with " + words_.text(*there) : " has " + words_.text(*there) + " there"),
+                    (start ? " starts with " + words_.text(*there) : " has " + words_.text(*there) + " at that position"),
                 std::move(shown));
   }
 

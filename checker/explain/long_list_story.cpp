@@ -37,7 +37,7 @@ std::optional<Story> story_of_few_elements(const History& history, const Model& 
   story->shown = in_whole(few, story->shown.empty() ? smallest : story->shown);
   if (story->blamed != kNoOp) story->blamed = few.origin[index(story->blamed)];
   story->proof.clear();
-  story->remarks.emplace_back("This leaves out the elements that do not matter.");
+  story->remarks.emplace_back("Irrelevant elements are omitted.");
   return story;
 }
 

@@ -61,7 +61,7 @@ class Speaker {
   std::string proof(std::set<OpId>& named, bool instead = false) {
     named_ = std::move(named);
     suppose_sources(instead);
-    if (it_.viewer) add("These steps are about the order that " + describe(history(), *it_.viewer) + " saw");
+    if (it_.viewer) add("The following steps describe the order in which " + describe(history(), *it_.viewer) + " saw the operations");
     if (it_.other.empty()) {
       prove_cycle(it_.cycle);
     } else {
@@ -193,13 +193,13 @@ class Speaker {
   [[nodiscard]] std::string source_reason(const Link& link) const {
     const std::string what = written_by(link.op_from, link.op_to), who = process(link.op_to);
     if (is_miss_of_scan(case_.core().history(), link.op_to))
-      return who + " found " + words_.answer(link.op_to, false) + ", which fits " + what;
+      return who + " found " + words_.answer(link.op_to, false) + ", which is consistent with " + what;
     if (object() == Object::list) return who + (case_.read(*link.read).inner ? " read a list that has " : " read a list that ends with ") + what;
     if (object() == Object::set)
       return who + (history().kind(link.op_from) == Kind::remove ? " did not find " : " found ") + what + words_.of_key(link.op_to, "in");
     return who +
            (history().kind(link.op_to) == Kind::read ? " read "
-            : is_failed_cas(history(), link.op_to)   ? " met "
+            : is_failed_cas(history(), link.op_to)   ? " found "
                                                      : " replaced ") +
            what + version(link.op_from);
   }
@@ -236,7 +236,7 @@ class Speaker {
   /// Which list showed the order.
   [[nodiscard]] std::string list_reason(const Link& link) const {
     const OpId read = say_.read_that_orders(case_.core().operations(), link.op_from, link.op_to);
-    return read == kNoOp ? "the lists that were read say so" : say_.order_in_list(read, link.op_from, link.op_to);
+    return read == kNoOp ? "the lists that were read show this order" : say_.order_in_list(read, link.op_from, link.op_to);
   }
 
   /// Why a reading's transaction has not seen a write.
@@ -437,7 +437,7 @@ std::string excluded_sources(const Core& core, const Words& words) {
   const bool one_value =
       std::all_of(left_out.begin(), left_out.end(), [&](const auto& other) { return other.first == left_out.front().first; });
   return proof_line("The history has " + std::to_string(left_out.size()) + " more writes of " + (one_value ? words.written(write) : "these values") +
-                    ", but each was overwritten before the read was called, or was called after it returned") +
+                    ", but each was overwritten before the read was called, or was called after the read returned") +
          proof_line("For example, " + example);
 }
 

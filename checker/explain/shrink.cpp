@@ -70,7 +70,7 @@ class Shrinker {
   [[nodiscard]] Shrunk result(bool minimal) const {
     Shrunk result{.operations = members(kept_), .minimal = minimal && removal_.exact(), .degraded = {}};
     if (minimal && !removal_.exact()) {
-      result.degraded = "not minimal: what its reads may have found is too much to list, so every write of their values is kept";
+      result.degraded = "not minimal: the reads have too many possible sources to list, so every write of their values is kept";
     } else if (!minimal) {
       result.degraded = "not minimal: " + (budget_.spent_now() ? budget_.reason() : "a smaller history could not be decided (" + open_reason_ + ")") +
                         " while shrinking " + std::to_string(result.operations.size()) + " operations";
@@ -171,7 +171,7 @@ class Shrinker {
     const Finding finding = decide_(part.history, model_, budget);
     if (finding.answer == Answer::unknown) {
       const std::optional<SpentLimit> limit = finding.limit ? finding.limit : budget.limit();
-      open_reason_ = limit && limit->kind == SpentLimit::Kind::time ? "its share of the time for explaining was over" : finding.reason;
+      open_reason_ = limit && limit->kind == SpentLimit::Kind::time ? "that attempt used up its share of the time limit for explaining" : finding.reason;
       return undecided_ = true, false;
     }
     if (finding.answer == Answer::satisfied) return false;

@@ -30,9 +30,9 @@ Story story_of_mismatch(const History& history, OpId read, OpId latest) {
   const bool is_own_version = versions::is_update(history, read);
   const std::string named = is_own_version ? "below that version" : "up to that version";
   const std::string state =
-      latest == kNoOp ? "no update " + named + " was acknowledged" : "the latest update " + named + " is that " + words.event(latest);
+      latest == kNoOp ? "no update " + named + " was acknowledged" : "in the latest update " + named + ", " + words.event(latest);
   Story story = make_story(Anomaly::version_mismatch, words.event(read) + ", but " + state, read, {read, latest});
-  story.remarks.emplace_back("No timed-out update can explain it.");
+  story.remarks.emplace_back("No timed-out update can explain the mismatch.");
   return story;
 }
 
@@ -121,7 +121,7 @@ std::optional<Headline> headline_by_versions(std::span<const Edge> cycle, const 
           words.version(older).empty() || words.version(newer).empty() ? ". But " + main->because : ", but got a lower version";
   } else {
     headline.text +=
-        (is_missed ? ", so it missed that " : ", so that took effect before ") + words.event(newer) + ". But " + listed(reasons);
+        (is_missed ? ", so it missed that " : ", so that update took effect before ") + words.event(newer) + ". But " + listed(reasons);
   }
   return headline;
 }
@@ -131,8 +131,8 @@ Story story_of_unplaceable_updates(const History& history, std::span<const OpId>
   const OpId blamed = last_read_among(history, operations);
   if (blamed == kNoOp) return make_story(Anomaly::other_cycle, "The versions of these updates contradict their order", kNoOp, {});
   return make_story(Anomaly::other_cycle,
-                    reads_among(history, operations, words) + ". No order of the updates that follows their versions explains that, " +
-                        "wherever those without a version are placed",
+                    reads_among(history, operations, words) + ". No order that respects the versions explains that, " +
+                        "no matter where the updates without a version are placed",
                     blamed, {});
 }
 
@@ -154,9 +154,9 @@ Counterexample counterexample_of_final_versions(const BaseRelations& relations, 
   std::erase_if(shown, [&](OpId op) { return op != highest && history.kind(op) != Kind::read; });
   const Words words = Words(history, shown).with_keys();
   const std::string sentence =
-      stale != core.end() ? "In a final read, " + words.event(*stale) + ". But the highest version wins, and " + words.event(highest)
-                          : "In final reads, " + reads_among(history, shown, words) +
-                                ". No order of the updates that follows their versions ends like that";
+      stale != core.end()
+          ? "In a final read, " + words.event(*stale) + ". But the update with the highest version should have won: " + words.event(highest)
+          : "In final reads, " + reads_among(history, shown, words) + ". No order that respects the versions produces that final state";
   const Story story = stale != core.end() ? make_story(Anomaly::lost_write, sentence, highest, shown)
                                           : make_story(Anomaly::divergence, sentence, kNoOp, shown);
   if (version(highest)) core.push_back(highest);

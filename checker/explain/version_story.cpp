@@ -93,7 +93,7 @@ std::optional<Story> proven_story(const History& history, const Model& model, st
       story = story_of_case(core, *likeliest, suspect, {});
       story->proof = std::move(proof);
     }
-    if (contradiction->cases > 1) story->remarks.emplace_back("Other writes of the values that were read fit no better.");
+    if (contradiction->cases > 1) story->remarks.emplace_back("Other writes of the same values do not explain the results any better.");
     if (model.extends == Base::real_time && !by_versions) story->proof += excluded_sources(core, words);
   }
   story->proof += remarks_of(history, operations, words);
@@ -114,12 +114,12 @@ void count_the_rest(const History& history, std::span<const OpId> operations, Op
     if (op != reading && takes_part(history, op) && sets_register(history, op) && left_out(op)) ++others;
   }
   if (others > 0 && observed_value(history, reading) == kNull) {
-    story.remarks = {"No delete of the key can explain it."};
+    story.remarks = {"No delete of the key can explain the missing value."};
   } else if (others > 0) {
     const std::string value = describe(history.value_at(observed_value(history, reading)));
     const std::string of = value.size() > kValueInRemarkMax ? " of that value" : " of " + value;
-    story.remarks = {(others == 1 ? "The other write" + of + " fits" : "The " + std::to_string(others) + " other writes" + of + " fit") +
-                     " no better."};
+    story.remarks = {(others == 1 ? "The other write" + of + " does" : "The " + std::to_string(others) + " other writes" + of + " do") +
+                     " not explain the result any better."};
   }
   std::set<TxnId> timed_out;
   for (const OpId op : operations) {
@@ -128,7 +128,7 @@ void count_the_rest(const History& history, std::span<const OpId> operations, Op
   for (const OpId op : shown) timed_out.erase(history.transaction(op));
   if (timed_out.empty()) return;
   story.remarks.push_back(how_many(timed_out.size(), has_transactions_in_file(history) ? "timed-out transaction" : "timed-out operation") +
-                          " cannot explain it either.");
+                          " cannot explain the violation either.");
 }
 
 /// Tells the violation of a register without transactions, where the operations around the counterexample say more than it does.

@@ -180,7 +180,7 @@ std::string Words::phrase(OpId op, bool past) const {
     case Kind::scan: {
       const std::string request = request_text(*history_, op, shown_);
       const bool answered = history_->status(op) == Status::ok && history_->success(op);
-      return answered ? verb("got", "got") + " " + given + " from " + request : verb("asked for", "asked for") + " " + request;
+      return answered ? verb("got", "got") + " " + given + " from " + request : verb("requested", "requested") + " " + request;
     }
   }
   return {};

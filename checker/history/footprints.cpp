@@ -18,7 +18,7 @@ constexpr ValueId kAbsent{0}, kPresent{1};  // of a set's element
 
 Footprints::Footprints(const History& h, Options options) : history(h), built_in(as_built_in(h)), unit_of(h.size(), kNone), options_(options) {
   const bool lists = h.object() == Object::list, sets = h.object() == Object::set;
-  if (!lists && !sets && h.object() != Object::register_) sourceless = "a " + std::string(name_of(h.object())) + " has no sources";
+  if (!lists && !sets && h.object() != Object::register_) sourceless = "the results of a " + std::string(name_of(h.object())) + " do not identify their sources";
   for (std::size_t i = 0; i < h.size(); ++i) {
     const OpId op = id_at<OpId>(i);
     if (h.status(op) == Status::fail) continue;
@@ -111,7 +111,7 @@ void Footprints::observe(OpId op, ValueId element, ValueId wanted, bool other) {
   reading.initial = (initial == wanted) != other;
   const auto& own = units[reading.unit].writes;
   const auto written = own.find(reading.cell);
-  if (written != own.end()) reading.wrong = (written->second == wanted) != other ? "" : "it is not what its own transaction has written";
+  if (written != own.end()) reading.wrong = (written->second == wanted) != other ? "" : "its result contradicts an earlier write of its own transaction";
   if (written == own.end() || !reading.wrong.empty()) add(std::move(reading));
 }
 
@@ -128,7 +128,7 @@ void Footprints::observe_set(OpId op, const Value::Array* elements) {
     found += there;
   }
   if (elements != nullptr && found == elements->size()) return;
-  add({.op = op, .unit = unit_of[index(op)], .cell = cell(history.key(op)), .wrong = "it is no set of elements, each once, that were added"});
+  add({.op = op, .unit = unit_of[index(op)], .cell = cell(history.key(op)), .wrong = "its result is not a set of distinct elements that were added"});
 }
 
 /// A list ends with what its own unit has appended so far; what stands before that came from outside.
@@ -141,13 +141,13 @@ void Footprints::observe_list(OpId op, const Value::Array* list) {
     const auto append = history.values().find((*list)[i], id) ? appends_.find({history.key(op), id}) : appends_.end();
     right = append != appends_.end();
     if (!right) break;
-    if (append->second.size() > 1) sourceless = "a list that was read shows a value that was appended twice: whose it is cannot be told";
+    if (append->second.size() > 1) sourceless = "a list that was read shows a value that was appended twice, so its source is ambiguous";
     const OpId appended = append->second.front();
     const std::size_t left = list->size() - i;
     if (left > own.size()) reading.shown.push_back(appended);
     right = left > own.size() ? unit_of[index(appended)] != reading.unit : appended == own[own.size() - left];
   }
-  if (!right) reading.wrong = "it is no list of what others have appended, and then its own transaction";
+  if (!right) reading.wrong = "its result is not a list of other transactions' appends followed by its own transaction's appends";
   const auto own_future = [&](OpId append) { return options_.no_own_future && session_ordered(reading.unit, unit_of[index(append)]); };
   if (std::any_of(reading.shown.begin(), reading.shown.end(), own_future)) reading.wrong = "it shows a later append of its own process";
   add(std::move(reading));
@@ -180,11 +180,11 @@ void Footprints::compare_lists(Index cell, const std::vector<Index>& reads) {
       if (i < all.size()) right = append == all[i++] && right;
     }
   }
-  if (!right) readings[longest].wrong = "it shows a transaction's appends more than once, apart, in part or in another order";
+  if (!right) readings[longest].wrong = "its result duplicates, separates, omits or reorders some appends of one transaction";
   if (!right) cells[cell].version.clear();  // then it says nothing about their order
   for (const Index read : reads) {
     Reading& reading = readings[read];
-    if (!std::equal(reading.shown.begin(), reading.shown.end(), all.begin())) reading.wrong = "it is no beginning of the longest list of its key";
+    if (!std::equal(reading.shown.begin(), reading.shown.end(), all.begin())) reading.wrong = "its result is not a prefix of the longest list that was read from its key";
     reading.initial = reading.shown.empty();
     reading.wanted = reading.initial ? kNull : history.value(reading.shown.back());
   }

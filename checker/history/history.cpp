@@ -45,7 +45,7 @@ std::string wrong_value(Object object, Kind kind, Status status, const Value& va
   };
   const bool observed = status == Status::ok;  // what an unknown or failed read returned is not looked at
   switch (object) {
-    case Object::counter: return value.as_int() || (kind == Kind::read && !observed) ? std::string() : found("an integer of 64 bits");
+    case Object::counter: return value.as_int() || (kind == Kind::read && !observed) ? std::string() : found("a 64-bit integer");
     case Object::set:
     case Object::list: return kind != Kind::read || !observed || value.as_array() ? std::string() : found("an array");
     case Object::queue: return kind == Kind::enqueue && value.is_null() ? found("anything but null, which stands for an empty queue") : std::string();
@@ -499,7 +499,7 @@ void HistoryBuilder::check_rows(std::vector<InputError>& errors) {
       if (const std::optional<Value> pairs = rows_as_pairs(h, op, keys)) history_.columns_.value.at(i) = value(*pairs);
       if (std::string wrong = wrong_scan(h, op); !wrong.empty()) errors.push_back({h.line(op), std::move(wrong)});
     } else if (h.marked_final(op) && h.kind(op) != Kind::read && h.kind(op) != Kind::contains && h.kind(op) != Kind::dequeue && h.kind(op) != Kind::call) {
-      errors.push_back({h.line(op), "\"" + std::string(name_of(h.kind(op))) + "\" is marked final; expected the mark on reads and dequeues only"});
+      errors.push_back({h.line(op), "\"" + std::string(name_of(h.kind(op))) + "\" is marked final, but only reads and dequeues can be final"});
     }
     if (!any_value) {
       const ValueId id = h.value(op);
@@ -510,7 +510,7 @@ void HistoryBuilder::check_rows(std::vector<InputError>& errors) {
     if (!h.timed() || h.status(op) == Status::unknown) continue;
     if (h.response(op) == kNever) {
       errors.push_back({h.line(op), operation_text(h, op) + " is " + std::string(name_of(h.status(op))) +
-                                        " but has no return time; expected one, or the status unknown"});
+                                        " but has no return time; expected a return time, or the status unknown"});
     } else if (h.response(op) < h.call(op)) {
       errors.push_back({h.line(op), operation_text(h, op) + " returns at " + std::to_string(h.response(op)) + ", before its call at " +
                                         std::to_string(h.call(op))});
@@ -533,14 +533,14 @@ void HistoryBuilder::check_sessions(std::vector<InputError>& errors) const {
     const OpId before = session.before;
     const bool overlaps = before != kNoOp && session.free > h.call(op) && h.transaction(before) != h.transaction(op);
     if (overlaps && h.header().typed.as == Typed::As::diagram) {
-      errors.push_back({h.line(op), operation_text(h, op) + " overlaps one of the same process (line " + std::to_string(h.line(before)) +
-                                        "); expected one after the other: move it, number the lines if each is one step, or write \"# untimed\""});
+      errors.push_back({h.line(op), operation_text(h, op) + " overlaps another operation of the same process (line " + std::to_string(h.line(before)) +
+                                        "); they must not overlap. Move one of them, number the lines if each line is a single step, or add the line \"# untimed\""});
     } else if (overlaps) {
       errors.push_back({h.line(op), operation_text(h, op) + " is called at " + std::to_string(h.call(op)) + ", before operation " +
                                         std::to_string(index(before)) + " of the same process" +
                                         (h.line(before) != 0 ? " (line " + std::to_string(h.line(before)) + ")" : "") +
                                         " returns at " + std::to_string(h.response(before)) +
-                                        "; expected the operations of a process one after the other"});
+                                        "; the operations of one process must not overlap"});
     }
     if (h.status(op) == Status::unknown) return;
     session.before = op;

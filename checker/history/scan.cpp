@@ -73,12 +73,12 @@ std::string wrong_member(const std::string& name, const Value& value) {
     return right ? std::string() : "\"" + name + "\" of a scan is " + cut_text(value) + "; expected " + expected;
   };
   if (name == "from") return unless(is_key(value), "a key: an integer or a string");
-  if (name == "to") return unless(is_key(value) && value != Value(""), "a key: an integer or a string that is not empty");
+  if (name == "to") return unless(is_key(value) && value != Value(""), "a key: an integer or a non-empty string");
   if (name == "prefix") return unless(value.as_string() != nullptr, "a string");
-  if (name == "limit") return unless(value.as_int() != nullptr && *value.as_int() > 0, "an integer above 0, or no limit");
-  if (name == "where") return unless(is_predicate(value), R"(a test of the value, such as ["=",2], [">=",10] or ["mod",5,0])");
+  if (name == "limit") return unless(value.as_int() != nullptr && *value.as_int() > 0, "a positive integer (omit the field for no limit)");
+  if (name == "where") return unless(is_predicate(value), R"(a predicate on the value, such as ["=",2], [">=",10] or ["mod",5,0])");
   if (name == "descending") return unless(value.as_bool() != nullptr, "true or false");
-  return unless(false, "only from, to, prefix, limit, where and descending");
+  return unless(false, "only the fields from, to, prefix, limit, where and descending");
 }
 
 bool holds_object(const Value& value) {
@@ -92,12 +92,13 @@ std::string wrong_rows(const Scan& scan, const Value& answer) {
   };
   const Value::Array* const rows = answer.as_array();
   if (rows == nullptr || !std::all_of(rows->begin(), rows->end(), is_row))
-    return "a scan has the rows " + cut_text(answer) +
+    return "a scan returned " + cut_text(answer) +
            R"(; expected keys with their values: pairs such as [["b",1]], objects with just the fields key and value, )"
-           R"(or a map such as {"b":1} of keys that are written or have an initial value)";
+           R"(or a map such as {"b":1} in which every key is written in the history or has an initial value)";
   for (const Value& row : *rows) {
     if (row.as_array()->back().is_null())
-      return "a scan returned the row " + cut_text(row) + "; expected another value, because a key that holds null is no row";
+      return "a scan returned the row " + cut_text(row) +
+             "; expected a non-null value, because a key whose value is null does not count as a row";
   }
   const auto less = [&](const Value& a, const Value& b) {
     return scan.descending ? b.as_array()->front() < a.as_array()->front() : a.as_array()->front() < b.as_array()->front();
@@ -108,7 +109,7 @@ std::string wrong_rows(const Scan& scan, const Value& answer) {
   std::sort(sorted.begin(), sorted.end(), less);
   if (std::adjacent_find(sorted.begin(), sorted.end(), same) != sorted.end()) return "";  // a violation in any order
   return "a scan with a limit returned the rows " + cut_text(answer) + "; expected their keys in " +
-         (scan.descending ? "descending order" : R"(ascending order, or "descending":true)");
+         (scan.descending ? "descending order" : R"(ascending order, or "descending":true in the request)");
 }
 
 }  // namespace
@@ -175,7 +176,7 @@ OpId first_scan(const History& history) {
 std::string wrong_scan(const History& history, OpId scan) {
   Value small;
   const Value& request = history.values().at(history.expected(scan), small);
-  if (!request.is_object()) return "a scan has no request; expected its range";
+  if (!request.is_object()) return "a scan does not specify what it requested; expected a range of keys";
   std::string wrong;
   request.each_member([&](const std::string& name, const Value& value) {
     if (wrong.empty()) wrong = wrong_member(name, value);
@@ -184,7 +185,7 @@ std::string wrong_scan(const History& history, OpId scan) {
   const Scan asked(history, scan);
   if (asked.from != nullptr && asked.to != nullptr && *asked.to < *asked.from)
     return "a scan goes from " + cut_text(*asked.from) + " down to " + cut_text(*asked.to) +
-           R"(; expected the lower key in "from", also with "descending":true)";
+           R"(; expected the lower key in "from", even with "descending":true)";
   return history.status(scan) == Status::ok ? wrong_rows(asked, history.values().at(history.value(scan), small)) : "";
 }
 
@@ -207,8 +208,8 @@ void name_scanned_keys(const History& history, HistoryBuilder& builder) {
 std::optional<InputError> ambiguity_of_scans(const History& history) {
   if (!history.header().initial.is_null()) {
     return InputError{history.line(first_scan(history)),
-                      "found a scan, and the initial value " + cut_text(history.header().initial) +
-                          R"( for all keys; expected it only for the rows that exist at first, such as --initial '{"a":0}')"};
+                      "found a scan, but every key has the initial value " + cut_text(history.header().initial) +
+                          R"(; expected initial values only for the rows that exist at the start, such as --initial '{"a":0}')"};
   }
   bool has_integers = false;
   bool has_strings = false;
@@ -220,20 +221,23 @@ std::optional<InputError> ambiguity_of_scans(const History& history) {
     const OpId op = id_at<OpId>(i);
     if (history.kind(op) != Kind::scan) {
       if (is_key(history.key_name(history.key(op)))) continue;
-      return InputError{history.line(op), "found an operation without a key beside scans; expected an integer or a string as its key"};
+      return InputError{history.line(op),
+                        "found an operation without a key in a history with scans; expected an integer or a string as its key"};
     }
     const Scan scan(history, op);
     if (has_integers && has_strings && (scan.from != nullptr || scan.to != nullptr || scan.prefix != nullptr || scan.limit != 0)) {
-      return InputError{history.line(op),
-                        "found a range or a limit, but some keys are integers and others strings; expected one type. In a table, "
-                        "--columns exact=COLUMN reads that column's keys, and the ranges, as strings"};
+      return InputError{
+          history.line(op),
+          "found a scan with a range or a limit, but some keys are integers and others are strings; expected keys of one type. In a table, "
+          "pass --columns exact=COLUMN to read that column's keys and the ranges as strings"};
     }
     for (const Value* bound : {scan.from, scan.to, scan.prefix}) {
       if (bound == nullptr || has_integers == has_strings || is_integer(*bound) == has_integers) continue;
-      return InputError{history.line(op),
-                        "found " + cut_text(*bound) + " in the range of a scan, but all keys are " +
-                            (has_integers ? "integers; expected an integer"
-                                          : "strings; expected a string. In a table, add --columns exact=COLUMN for the keys")};
+      return InputError{
+          history.line(op),
+          "found " + cut_text(*bound) + " in the range of a scan, but all keys are " +
+              (has_integers ? "integers; expected an integer"
+                            : "strings; expected a string. In a table, pass --columns exact=COLUMN with the name of the key column")};
     }
   }
   return std::nullopt;

@@ -65,26 +65,26 @@ class CallParser {
   }
 
   [[nodiscard]] Offset offset(const Value& number) const {
-    if (number.as_int() == nullptr) refuse(number, "an offset, which is an integer of 64 bits");
+    if (number.as_int() == nullptr) refuse(number, "an offset, which is a 64-bit integer");
     return *number.as_int();
   }
 
   [[nodiscard]] Call::Offsets offsets(const Value& by_key) const {
-    if (!by_key.is_object()) refuse(by_key, "offsets by key");
+    if (!by_key.is_object()) refuse(by_key, "a map from keys to offsets");
     Call::Offsets all;
     by_key.each_member([&](const std::string& name, const Value& number) { all.emplace_back(name, offset(number)); });
     return all;
   }
 
   [[nodiscard]] std::vector<Batch> batches(const Value& by_key) const {
-    if (!by_key.is_object()) refuse(by_key, "messages by key");
+    if (!by_key.is_object()) refuse(by_key, "a map from keys to lists of messages");
     std::vector<Batch> all;
     by_key.each_member([&](const std::string& name, const Value& list) {
       all.push_back({.key = name, .messages = {}});
       if (list.is_null()) return;  // Go writes an empty list so
-      if (list.as_array() == nullptr) refuse(list, "a list of [offset, message]");
+      if (list.as_array() == nullptr) refuse(list, "a list of [offset, message] pairs");
       for (const Value& pair : *list.as_array()) {
-        if (pair.as_array() == nullptr || pair.as_array()->size() != 2) refuse(pair, "[offset, message]");
+        if (pair.as_array() == nullptr || pair.as_array()->size() != 2) refuse(pair, "an [offset, message] pair");
         all.back().messages.emplace_back(offset(pair.as_array()->front()), pair.as_array()->back());
       }
     });

@@ -27,10 +27,10 @@ namespace {
 
 constexpr Offset kOffsetMax = std::numeric_limits<Offset>::max();
 
-constexpr std::string_view kCheckerCrashes = "Maelstrom's checker crashes on a message that nobody sent, and says unknown";
-constexpr std::string_view kFirstPoll = "Maelstrom does not compare a poll with the offsets that it asked for";
+constexpr std::string_view kCheckerCrashes = "Maelstrom's checker crashes on a message that nobody sent, and reports unknown";
+constexpr std::string_view kFirstPoll = "Maelstrom does not compare a poll with the offsets that it requested";
 constexpr std::string_view kEmptyPoll = "Maelstrom forgets a client's position when a poll returns an empty list";
-constexpr std::string_view kAssignBetween = "Maelstrom forgets a client's sends at an assign of other keys";
+constexpr std::string_view kAssignBetween = "Maelstrom forgets a client's sends when the client is assigned other keys";
 constexpr std::string_view kCommitsUnchecked = "Maelstrom does not check committed offsets";
 
 class Examiner {
@@ -109,7 +109,7 @@ class Examiner {
     if (message.send != kNoOp && !failed(message.send)) {
       throw UserObjectError("operations " + std::to_string(index(history_.id_in_file(message.send))) + " and " +
                             std::to_string(index(history_.id_in_file(call.op))) + " both send the message " + describe(call.message) +
-                            of(call.key) + "; expected each message once for a key");
+                            of(call.key) + "; expected each message at most once per key");
     }
     message.send = call.op;
     if (call.offset) collect(call.key, logs_[call.key], message, {*call.offset, &call.message, call.op});
@@ -373,14 +373,16 @@ class Examiner {
 
   [[nodiscard]] std::string doubt() const {
     if (lacks_answers_) {
-      return "the history lacks what some ok polls returned. Maelstrom writes the final polls only to history.txt: check that file, or "
-             "the run's folder";
+      return "the history is missing the results of some ok polls. Maelstrom writes the final polls only to history.txt; run clio check on "
+             "that file or on the run's directory";
     }
     if (doubtful_ == 0) {
-      return vanished_.empty() ? "" : vanished_ + ", and a poll returned it. But the final polls asked for it in vain, so it may be gone";
+      return vanished_.empty()
+                 ? ""
+                 : vanished_ + ", and a poll returned it. But the final polls requested it and did not receive it, so it may be lost";
     }
-    return "no poll shows " + std::to_string(doubtful_) + " acknowledged " + (doubtful_ == 1 ? "message (" : "messages (first: ") +
-           first_doubtful_ + "), and no final poll got that far";
+    return std::to_string(doubtful_) + " acknowledged " + (doubtful_ == 1 ? "message (" : "messages (first: ") + first_doubtful_ +
+           ") did not appear in any poll, and no final poll reached that part of the log";
   }
 
   const BaseRelations& relations_;

@@ -38,12 +38,12 @@ Counterexample counterexample_of(const std::vector<Cases>& faults) {
   Counterexample counterexample{.anomaly = kFaultNames[static_cast<std::size_t>(faults.front().fault)].nearest,
                                 .explanation = example.sentence,
                                 .operations = example.operations,
-                                .degraded = "not validated: the validator does not know this model",
+                                .degraded = "not validated: the validator does not support this model",
                                 .blamed = example.blamed,
                                 .shown = example.operations};
   if (faults.size() > 1 || faults.front().count > 1) {
     const auto counted = [](const Cases& cases) { return std::to_string(cases.count) + " " + std::string(name_of(cases.fault)); };
-    counterexample.remarks.push_back("In all: " + listed(faults, "and", counted) + ".");
+    counterexample.remarks.push_back("Anomalies found: " + listed(faults, "and", counted) + ".");
   }
   if (!example.stricter.empty()) counterexample.remarks.push_back("Clio is stricter here: " + std::string(example.stricter) + ".");
   return counterexample;

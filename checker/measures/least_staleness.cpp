@@ -76,7 +76,7 @@ class BoundSearch {
     if (finding.answer == Answer::violated) rule_out(bound, stalest_read(finding, bound));
     if (finding.answer == Answer::unknown) {
       const bool late = share.time_left() == std::chrono::nanoseconds(0);
-      result_.reason = late ? "the time for measuring was over" : finding.reason.empty() ? share.reason() : finding.reason;
+      result_.reason = late ? "the time limit for measuring was reached" : finding.reason.empty() ? share.reason() : finding.reason;
       hard_ = bound;
       ++undecided_;
     }

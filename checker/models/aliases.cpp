@@ -35,30 +35,30 @@ constexpr std::array kAliases{
 };
 
 constexpr std::array kNoRows{
-    NoRow{"PL-1", "writes are never interleaved, reads are free", &kAdyaReadCommitted, nullptr},
-    NoRow{"read-uncommitted", "writes are never interleaved, reads are free", &kAdyaReadCommitted, nullptr},
-    NoRow{"PL-CS", "no lost update of what a cursor is on", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
-    NoRow{"cursor-stability", "no lost update of what a cursor is on", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
-    NoRow{"PL-2L", "a transaction sees everything of whom it depends on, from when it does", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
-    NoRow{"monotonic-view", "a transaction sees everything of whom it depends on, from when it does", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
-    NoRow{"monotonic-atomic-view", "a transaction sees everything of whom it has read from, from when it has", &kReadCommitted, &kAdyaReadCommitted},
-    NoRow{"PL-MSR", "each operation reads a snapshot, none older than the one before", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
-    NoRow{"monotonic-snapshot-read", "each operation reads a snapshot, none older than the one before", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
+    NoRow{"PL-1", "writes are never interleaved, reads are unconstrained", &kAdyaReadCommitted, nullptr},
+    NoRow{"read-uncommitted", "writes are never interleaved, reads are unconstrained", &kAdyaReadCommitted, nullptr},
+    NoRow{"PL-CS", "no lost update of the row under a cursor", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
+    NoRow{"cursor-stability", "no lost update of the row under a cursor", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
+    NoRow{"PL-2L", "once a transaction depends on another, it sees all of the other's effects", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
+    NoRow{"monotonic-view", "once a transaction depends on another, it sees all of the other's effects", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
+    NoRow{"monotonic-atomic-view", "once a transaction has read from another, it sees all of the other's writes", &kReadCommitted, &kAdyaReadCommitted},
+    NoRow{"PL-MSR", "each operation reads a snapshot that is no older than the previous one", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
+    NoRow{"monotonic-snapshot-read", "each operation reads a snapshot that is no older than the previous one", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
     NoRow{"PL-2+", "no cycle with a single anti-dependency", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
     NoRow{"consistent-view", "no cycle with a single anti-dependency", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
-    NoRow{"PL-FCV", "consistent view, of what had committed before the transaction's start", &kStrictSerializable, &kAdyaReadCommitted},
-    NoRow{"forward-consistent-view", "consistent view, of what had committed before the transaction's start", &kStrictSerializable, &kAdyaReadCommitted},
+    NoRow{"PL-FCV", "a consistent view that includes what had committed before the transaction started", &kStrictSerializable, &kAdyaReadCommitted},
+    NoRow{"forward-consistent-view", "a consistent view that includes what had committed before the transaction started", &kStrictSerializable, &kAdyaReadCommitted},
     NoRow{"PL-3U", "serializable for transactions that write", &kAdyaSerializable, &kAdyaReadCommitted},
     NoRow{"update-serializable", "serializable for transactions that write", &kAdyaSerializable, &kAdyaReadCommitted},
-    NoRow{"repeatable-read", "Adya's and Elle's is PL-2.99, others' are weaker", &kAdyaSerializable, &kAdyaReadCommitted},
-    NoRow{"parallel-snapshot-isolation", "snapshots that need not grow in one order", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
-    NoRow{"strong-session-PL-2", "PL-2 with each session in its own order", &kReadCommitted, &kAdyaReadCommitted},
-    NoRow{"strong-session-read-committed", "PL-2 with each session in its own order", &kReadCommitted, &kAdyaReadCommitted},
-    NoRow{"convergence", "replicas end up equal, whatever they have lost or shown before", &kEventual, nullptr},
-    NoRow{"strict", "in courses on replication, each read returns the most recent write", nullptr, &kLinearizable},
-    NoRow{"strong", "courses mean one of two models", &kLinearizable, &kSequential},
+    NoRow{"repeatable-read", "Adya and Elle define it as PL-2.99; other definitions are weaker", &kAdyaSerializable, &kAdyaReadCommitted},
+    NoRow{"parallel-snapshot-isolation", "snapshot isolation without a single commit order", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
+    NoRow{"strong-session-PL-2", "PL-2 with session order", &kReadCommitted, &kAdyaReadCommitted},
+    NoRow{"strong-session-read-committed", "PL-2 with session order", &kReadCommitted, &kAdyaReadCommitted},
+    NoRow{"convergence", "replicas end up equal, even if they lose writes or return wrong values first", &kEventual, nullptr},
+    NoRow{"strict", "as defined in courses on replication: each read returns the most recent write", nullptr, &kLinearizable},
+    NoRow{"strong", "courses use this name for two different models", &kLinearizable, &kSequential},
     NoRow{"processor", "pram, with one order of the writes of each key", &kSequential, &kPram},
-    NoRow{"safe", "a read that overlaps no write returns the last one", &kRegular, nullptr},
+    NoRow{"safe", "a read that does not overlap a write returns the latest value", &kRegular, nullptr},
 };
 
 bool same(std::string_view a, std::string_view b) {
@@ -89,16 +89,16 @@ const Model* model_called(std::string_view name) {
 
 std::string nearest_models(std::string_view name) {
   if (asks_about_recovery(name)) {
-    return "Clio has no model \"" + std::string(name) + "\": it does not judge whether a schedule is recoverable, cascadeless, strict or rigorous" +
+    return "Clio has no model \"" + std::string(name) + "\": it does not check whether a schedule is recoverable, cascadeless, strict or rigorous" +
            (same(name, "strict") ? "; for replicas, see -m strict-consistency" : "");
   }
   if (same(name, "strict-consistency")) name = "strict";
   const auto found = std::find_if(kNoRows.begin(), kNoRows.end(), [&](const NoRow& row) { return same(row.name, name); });
   if (found == kNoRows.end()) return {};
   if (found->stronger == &kEventual) return "Clio has no model " + std::string(name) + "; use -m eventual";
-  std::string text = "Clio has no model \"" + std::string(name) + "\" (" + std::string(found->meaning) + "); the nearest: ";
+  std::string text = "Clio has no model \"" + std::string(name) + "\" (" + std::string(found->meaning) + "); the closest you can check is ";
   if (found->stronger != nullptr) text += std::string(found->stronger->id) + ", which is at least as strong";
-  if (found->stronger != nullptr && found->weaker != nullptr) text += ", and ";
+  if (found->stronger != nullptr && found->weaker != nullptr) text += ", or ";
   if (found->weaker != nullptr) text += std::string(found->weaker->id) + ", which is weaker";
   return text;
 }

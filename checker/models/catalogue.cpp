@@ -8,7 +8,7 @@
 namespace clio {
 
 constexpr std::string_view kPartOfMonotonicReads =
-    "It includes a part of monotonic reads: this also binds the reader's later reads, while Terry et al. ask it of each server alone.";
+    "Clio's definition also constrains the reader's later reads, as monotonic reads does. The original by Terry et al. applies only within each server.";
 
 const Model kLinearizable{
     .id = "linearizable", .title = "Linearizability", .abbreviation = "LIN", .cite = "Herlihy and Wing 1990",
@@ -17,7 +17,7 @@ const Model kLinearizable{
     .unit = Unit::operation, .needs_times = true, .judged = Judged::any_object, .unknown_cas = UnknownCas::found_expected};
 const Model kSequential{
     .id = "sequential", .title = "Sequential consistency", .abbreviation = "SEQ", .cite = "Lamport 1979",
-    .meaning = "One order of all operations, with each process in its own order, explains every answer.",
+    .meaning = "A single order of all operations, which preserves each process's order, explains every result.",
     .sees = Visibility::arbitrated_before, .extends = Base::causal, .agreed_by = Agreement::everyone, .scope = Scope::all_keys,
     .unit = Unit::operation, .needs_times = false, .judged = Judged::any_object, .unknown_cas = UnknownCas::found_expected};
 const Model kCache{
@@ -33,7 +33,7 @@ const Model kCausalConvergent{
     .sees_whole_lists = true};
 const Model kCausal{
     .id = "causal", .title = "Causal memory (CM)", .abbreviation = "CM", .cite = "Ahamad, Neiger, Burns, Kohli and Hutto 1995",
-    .meaning = "Each process sees all writes in one order of its own that respects causality.",
+    .meaning = "Each process sees all writes in one order that respects causality; the order may differ between processes.",
     .sees = Visibility::arbitrated_before, .extends = Base::causal, .agreed_by = Agreement::each_process, .scope = Scope::all_keys,
     .unit = Unit::operation, .needs_times = false, .judged = Judged::registers};
 const Model kWeakCausal{
@@ -58,12 +58,12 @@ const Model kMonotonicReads{
     .unit = Unit::either, .needs_times = false, .judged = Judged::versioned};
 const Model kMonotonicWrites{
     .id = "monotonic-writes", .title = "Monotonic writes", .abbreviation = "MW", .cite = "Terry et al. 1994",
-    .meaning = "Who sees a write sees the earlier writes of that write's process.",
+    .meaning = "A process that sees a write also sees the writer's earlier writes.",
     .sees = Visibility::session_then_read, .extends = Base::session_order, .agreed_by = Agreement::each_process, .scope = Scope::all_keys,
     .unit = Unit::either, .needs_times = false, .judged = Judged::versioned, .caveat = kPartOfMonotonicReads};
 const Model kWritesFollowReads{
     .id = "writes-follow-reads", .title = "Writes follow reads", .abbreviation = "WFR", .cite = "Terry et al. 1994",
-    .meaning = "Who sees a write sees what that write's process had read before it.",
+    .meaning = "A process that sees a write also sees what the writer had read before it.",
     .sees = Visibility::read_then_session_then_read, .extends = Base::session_order, .agreed_by = Agreement::each_process,
     .scope = Scope::all_keys,
     .unit = Unit::either, .needs_times = false, .judged = Judged::versioned, .caveat = kPartOfMonotonicReads};
@@ -74,81 +74,81 @@ const Model kStrictSerializable{
     .unit = Unit::transaction, .needs_times = true, .judged = Judged::any_object};
 const Model kSerializable{
     .id = "serializable", .title = "Serializability", .abbreviation = "SER", .cite = "Papadimitriou 1979; Biswas and Enea 2019",
-    .meaning = "Transactions seem to run one after the other, each session's in its own order.",
+    .meaning = "Transactions seem to run one after the other, in an order that preserves each session's order.",
     .sees = Visibility::arbitrated_before, .extends = Base::causal, .agreed_by = Agreement::everyone, .scope = Scope::all_keys,
     .unit = Unit::transaction, .needs_times = false, .judged = Judged::any_object};
 const Model kStrongSnapshotIsolation{
     .id = "strong-snapshot-isolation", .title = "Strong snapshot isolation", .abbreviation = "Strong SI", .cite = "Daudjee and Salem 2006",
-    .meaning = "Snapshot isolation in which a snapshot holds every transaction that returned before its own was called.",
+    .meaning = "Snapshot isolation in which a transaction's snapshot includes every transaction that returned before it was called.",
     .sees = Visibility::snapshot, .extends = Base::causal_and_real_time, .agreed_by = Agreement::everyone, .scope = Scope::all_keys,
     .unit = Unit::transaction, .needs_times = true, .judged = Judged::versioned};
 const Model kSnapshotIsolation{
     .id = "snapshot-isolation", .title = "Snapshot isolation", .abbreviation = "SI", .cite = "Berenson et al. 1995; Biswas and Enea 2019",
-    .meaning = "Each transaction reads from a snapshot, and of two that overlap and write one key only one commits.",
+    .meaning = "Each transaction reads from a snapshot, and if two concurrent transactions write the same key, only one commits.",
     .sees = Visibility::snapshot, .extends = Base::causal, .agreed_by = Agreement::everyone, .scope = Scope::all_keys,
     .unit = Unit::transaction, .needs_times = false, .judged = Judged::versioned};
 const Model kPrefix{
     .id = "prefix", .title = "Prefix consistency", .abbreviation = "PC", .cite = "Terry et al. 1995; Biswas and Enea 2019",
-    .meaning = "Each transaction reads from a snapshot: the effects of some first part of the order in which all commit.",
+    .meaning = "Each transaction reads from a snapshot: the effects of a prefix of the commit order.",
     .sees = Visibility::prefix, .extends = Base::causal, .agreed_by = Agreement::everyone, .scope = Scope::all_keys,
     .unit = Unit::transaction, .needs_times = false, .judged = Judged::versioned,
-    .caveat = "It asks more than Cosmos DB's consistent prefix: a snapshot also holds all that its session has written or seen."};
+    .caveat = "It is stronger than Cosmos DB's consistent prefix: a snapshot also includes everything that its session has written or seen."};
 const Model kReadAtomic{
     .id = "read-atomic", .title = "Read atomicity", .abbreviation = "RA", .cite = "Bailis et al. 2014; Biswas and Enea 2019",
-    .meaning = "A transaction that sees one write of another sees all of them, or newer ones.",
+    .meaning = "A transaction that sees one write of another transaction sees all of that transaction's writes, or newer values.",
     .sees = Visibility::adjacent, .extends = Base::causal, .agreed_by = Agreement::everyone, .scope = Scope::all_keys,
     .unit = Unit::transaction, .needs_times = false, .judged = Judged::versioned};
 const Model kReadCommitted{
     .id = "read-committed", .title = "Read committed", .abbreviation = "RC", .cite = "Berenson et al. 1995; Biswas and Enea 2019",
-    .meaning = "Transactions read committed values only, and within a transaction never go back behind what was read before.",
+    .meaning = "Transactions read committed values only, and a transaction's reads never go back to an older state.",
     .sees = Visibility::read_earlier, .extends = Base::causal, .agreed_by = Agreement::everyone, .scope = Scope::all_keys,
     .unit = Unit::transaction, .needs_times = false, .judged = Judged::versioned,
-    .caveat = "It asks more than Berenson's, which lets reads go back and has no sessions; adya-read-committed is nearer to that."};
+    .caveat = "It is stronger than Berenson's definition, which lets reads return older values and ignores sessions; adya-read-committed is closer to Berenson's."};
 const Model kAdyaSerializable{
     .id = "adya-serializable", .title = "Adya's PL-3", .abbreviation = "PL-3", .cite = "Adya 1999",
-    .meaning = "Transactions seem to run one after the other, whatever the sessions' orders.",
+    .meaning = "Transactions seem to run one after the other, regardless of session order.",
     .sees = Visibility::arbitrated_before, .extends = Base::reads_from, .agreed_by = Agreement::everyone, .scope = Scope::all_keys,
     .unit = Unit::transaction, .needs_times = false, .judged = Judged::any_object};
 const Model kAdyaSnapshotIsolation{
     .id = "adya-snapshot-isolation", .title = "Adya's PL-SI", .abbreviation = "PL-SI", .cite = "Adya 1999; Cerone and Gotsman 2016",
-    .meaning = "Snapshot isolation, whatever the sessions' orders.",
+    .meaning = "Snapshot isolation, regardless of session order.",
     .sees = Visibility::snapshot, .extends = Base::reads_from, .agreed_by = Agreement::everyone, .scope = Scope::all_keys,
     .unit = Unit::transaction, .needs_times = false, .judged = Judged::versioned};
 const Model kAdyaReadCommitted{
     .id = "adya-read-committed", .title = "Adya's PL-2", .abbreviation = "PL-2", .cite = "Adya 1999",
-    .meaning = "Transactions read committed final values only, and information flows in no circle.",
+    .meaning = "Transactions read only the final writes of committed transactions, and information never flows in a cycle.",
     .sees = Visibility::nothing, .extends = Base::reads_from, .agreed_by = Agreement::everyone, .scope = Scope::all_keys,
     .unit = Unit::transaction, .needs_times = false, .judged = Judged::versioned};
 const Model kRegular{
     .id = "regular", .title = "Regularity", .abbreviation = "REG", .cite = "Lamport 1986; Shao, Welch, Pierce and Lee 2011",
-    .meaning = "Every read, taken alone with all updates, is linearizable; reads need not agree with each other.",
+    .meaning = "Each read on its own is linearizable with respect to all updates; reads need not agree with each other.",
     .sees = Visibility::arbitrated_before, .extends = Base::real_time, .agreed_by = Agreement::each_read, .scope = Scope::per_key,
     .unit = Unit::operation, .needs_times = true, .judged = Judged::any_object, .unknown_cas = UnknownCas::found_expected, .change = Change::each_read_alone};
 const Model kBoundedStaleness{
     .id = "bounded-staleness", .title = "Bounded staleness", .abbreviation = "BS", .cite = "Golab, Li and Shah 2011",
-    .meaning = "Linearizable, except that a read may return what was current up to a given time before its call.",
+    .meaning = "Like linearizability, except that a read may be stale by up to a given amount of time.",
     .sees = Visibility::arbitrated_before, .extends = Base::real_time, .agreed_by = Agreement::everyone, .scope = Scope::per_key,
     .unit = Unit::operation, .needs_times = true, .judged = Judged::any_object, .unknown_cas = UnknownCas::found_expected, .change = Change::reads_earlier};
 const Model kEventual{
     .id = "eventual", .title = "Eventual consistency", .abbreviation = "EC", .cite = "Terry et al. 1995; Vogels 2009",
-    .meaning = "The final reads agree and reflect all acknowledged updates in some order (a register's older write may win), and no read returns what no updates would give.",
+    .meaning = "The final reads agree and reflect all acknowledged updates in some order, so a register's older write may win. Every read returns a value that some updates can produce.",
     .sees = Visibility::arbitrated_before, .extends = Base::real_time, .agreed_by = Agreement::each_read, .scope = Scope::per_key,
     .unit = Unit::operation, .needs_times = false, .judged = Judged::any_object, .change = Change::settled};
 // The columns do not define this row: checker/kafka does.
 const Model kKafka{
     .id = "kafka", .title = "Kafka-style logs", .abbreviation = "KAFKA", .cite = "Maelstrom's kafka workload",
-    .meaning = "Each message has one offset, clients send and poll in the order of offsets and skip nothing, and every acknowledged message is polled in the end.",
+    .meaning = "Each message has one offset. Clients send and poll in offset order and skip nothing. Every acknowledged message is eventually polled.",
     .sees = Visibility::nothing, .extends = Base::session_order, .agreed_by = Agreement::each_process, .scope = Scope::all_keys,
     .unit = Unit::operation, .needs_times = false, .judged = Judged::registers};
 // The columns do not define these two rows either: checker/textbook does.
 const Model kConflictSerializable{
     .id = "conflict-serializable", .title = "Conflict serializability", .abbreviation = "CSR", .cite = "Eswaran, Gray, Lorie and Traiger 1976",
-    .meaning = "Some serial order of a schedule's transactions keeps the order of all conflicting steps: the precedence graph has no cycle.",
+    .meaning = "Some serial order of a schedule's transactions preserves the order of all conflicting steps: the precedence graph has no cycle.",
     .sees = Visibility::nothing, .extends = Base::reads_from, .agreed_by = Agreement::everyone, .scope = Scope::all_keys,
     .unit = Unit::transaction, .needs_times = false, .judged = Judged::registers};
 const Model kViewSerializable{
     .id = "view-serializable", .title = "View serializability", .abbreviation = "VSR", .cite = "Silberschatz, Korth and Sudarshan 2011",
-    .meaning = "Some serial order of a schedule's transactions gives each read the same write, and each key the same last write.",
+    .meaning = "Some serial order of a schedule's transactions preserves which write each read observes, and which write of each key is last.",
     .sees = Visibility::nothing, .extends = Base::reads_from, .agreed_by = Agreement::everyone, .scope = Scope::all_keys,
     .unit = Unit::transaction, .needs_times = false, .judged = Judged::registers};
 

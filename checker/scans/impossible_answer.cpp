@@ -39,7 +39,8 @@ std::optional<Counterexample> wrong_answer_of(const History& history, OpId op) {
       found.remarks.emplace_back(R"(A range includes "from" but not "to", and strings are ordered by their bytes.)");
       return found;
     }
-    if (!matches(scan.where, value)) return wrong(describe(value) + " for key " + describe(key) + ", which does not match");
+    if (!matches(scan.where, value))
+      return wrong(describe(value) + " for key " + describe(key) + ", which does not match the scan's predicate");
     keys.push_back(&key);
   }
   std::sort(keys.begin(), keys.end(), [](const Value* a, const Value* b) { return *a < *b; });

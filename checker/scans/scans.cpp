@@ -281,8 +281,8 @@ class ScanDecisions {
     if (added <= kReadsMax && !budget.spent_now()) return true;
     const std::string why = budget.spent_now() && !budget.out_of_memory()
                                 ? budget.reason()
-                                : "the ranges of the scans hold " + std::to_string(expander_.covered()) +
-                                      " keys in all, which is too many for this model; scan narrower ranges, or record shorter histories";
+                                : "the ranges of the scans contain " + std::to_string(expander_.covered()) +
+                                      " keys in total, which is too many for this model; scan narrower ranges, or record shorter histories";
     for (Row* row : rows) close(*row, {.reason = why, .limit = budget.limit()});
     return false;
   }
@@ -320,7 +320,8 @@ class ScanDecisions {
       } else if (has_states(*row.verdict.model)) {
         replay(row, std::move(verdict), misses.all);
       } else if (misses.all && reading == Reading::twice && !has_certain_sources(relations)) {
-        close(row, {.reason = "a scan has several possible sources for a key, and then this model is decided only if sequential holds"});
+        close(row, {.reason =
+                        "a scan may have read a key from any of several writes; Clio can then decide this model only if sequential holds"});
       } else if (misses.all || (has_seen_misses_ && sees_few_writes(*row.verdict.model))) {
         close(row, std::move(verdict));
       }
@@ -346,7 +347,9 @@ class ScanDecisions {
       row.verdict.spent += Budget::Clock::now() - start;
       if (!outcome.missed.empty()) return;
       if (model.unknown_cas == UnknownCas::found_expected && !cas_finds_expected(verdict.witness, budget))
-        verdict = {.reason = "in the order that was found, a timed-out compare-and-set writes without finding what it expects"};
+        verdict = {.reason =
+                       "the order that Clio found proves nothing, because it lets a timed-out compare-and-set write although its "
+                       "comparison fails"};
     } catch (const LimitReached&) {
       verdict = {.reason = budget.reason(), .limit = budget.limit()};
     }
@@ -398,8 +401,8 @@ class ScanDecisions {
     }
     sort_and_unique(keys);
     if (keys.empty() || !options_.explain) return;
-    found.proof += std::string(found.proof.empty() ? "" : "\n") + "Each scan counts here as reads of " +
-                   (keys.size() > kNamedMax ? std::to_string(keys.size()) + " keys" : listed(keys)) + " at most.";
+    found.proof += std::string(found.proof.empty() ? "" : "\n") + "In this proof, the scans count only as reads of " +
+                   (keys.size() > kNamedMax ? std::to_string(keys.size()) + " keys" : listed(keys)) + ".";
   }
 
   /// Whether a history that satisfies the first model satisfies the second. Eventual may turn out not to apply, so it is always decided.

@@ -49,7 +49,8 @@ class TimeAccount {
   /// The verdict of a model whose time has run out. Precondition: there is a limit.
   [[nodiscard]] Verdict out_of_time() const {
     if (shared_)
-      return {.reason = "without -m it gets little time", .limit = SpentLimit{.time = std::chrono::ceil<std::chrono::seconds>(*shared_)}};
+      return {.reason = "this model gets only a short time limit unless it is selected with -m",
+              .limit = SpentLimit{.time = std::chrono::ceil<std::chrono::seconds>(*shared_)}};
     std::array<char, 64> reason{};
     std::snprintf(reason.data(), reason.size(), "the time limit of %g s was reached", std::chrono::duration<double>(*limits_.time).count());
     return {.reason = reason.data(), .limit = SpentLimit{.time = *limits_.time}};

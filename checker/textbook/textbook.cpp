@@ -41,7 +41,7 @@ std::string not_applicable(const History& history) {
            std::string(history.transactional() ? "; use -m serializable" : "");
   const OpId read = read_of_another_version(history);
   if (read == kNoOp) return {};
-  return "it assumes that each read returns the last write before it, and " + step_text(history, read) + " does not; use -m serializable";
+  return "it assumes that each read returns the latest preceding write, but " + step_text(history, read) + " does not; use -m serializable";
 }
 
 Verdict decide(const History& history, const Model& model, const CheckOptions& options) {
@@ -55,7 +55,7 @@ Verdict decide(const History& history, const Model& model, const CheckOptions& o
   if (verdict.counterexample && model == kConflictSerializable)
     CLIO_ASSERT(validate::is_cycle_of_conflicts(history, verdict.counterexample->cycle));
   if (verdict.counterexample && !options.explain) {
-    verdict.counterexample = Counterexample{.operations = verdict.counterexample->operations, .degraded = "not explained, as was asked"};
+    verdict.counterexample = Counterexample{.operations = verdict.counterexample->operations, .degraded = "not explained, as requested"};
   }
   verdict.spent = std::chrono::steady_clock::now() - start;
   return verdict;

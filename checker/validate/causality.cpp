@@ -51,13 +51,13 @@ class CausalWalk {
     budget_ = bounds.budget;
     if (!accesses_.wrong().empty()) return {.wrong = accesses_.wrong()};
     if (std::uint64_t{sessions_} * std::max<std::uint64_t>(order_.size(), 128 * std::uint64_t{sessions_}) > bounds.work_max) {
-      return {.undecided = "too many operations of too many processes to compare what each read saw"};
+      return {.undecided = "too many operations and processes to compare what each read saw"};
     }
     Writers writers(order_, accesses_);
     writers_ = &writers;
     place_in_sessions();
     if (std::string text = count_readers(); !text.empty()) return {.wrong = std::move(text)};
-    if (std::uint64_t{sessions_} * kept_for_good_ > bounds.work_max / 32) return {.undecided = "too many operations of too many processes to compare what each read saw"};
+    if (std::uint64_t{sessions_} * kept_for_good_ > bounds.work_max / 32) return {.undecided = "too many operations and processes to compare what each read saw"};
     const std::vector<std::uint32_t> left = choices_matter_ ? left_ : std::vector<std::uint32_t>();
     for (std::uint64_t steps = 0;;) {
       std::string text = walk_once();
@@ -134,7 +134,7 @@ class CausalWalk {
           wrong = given_source(order_, *writers_, sources_, op, wanted, place, source);
         } else {
           source = only_source(variable, wanted, place);
-          if (source == kNoPlace && !wanted.fits(accesses_.initial(variable))) wrong = named(op) + " has no source that the order has before its transaction";
+          if (source == kNoPlace && !wanted.fits(accesses_.initial(variable))) wrong = named(op) + " has no source that precedes its transaction in the order";
         }
         if (source == kChosen) {
           choices_matter_ = kept[variable] = true;
@@ -249,7 +249,7 @@ class CausalWalk {
         const std::uint32_t seen = last_seen(read.variable, clock);
         if (read.wanted.fits(seen == kNoPlace ? accesses_.initial(read.variable) : writers_->of(read.variable)[seen].value)) continue;
         const std::uint32_t source = choose(read, seen == kNoPlace ? 0 : seen + 1);
-        if (source == kNoPlace) return named(read.op) + " has no source that the order and what it sees allow";
+        if (source == kNoPlace) return named(read.op) + " has no source that is consistent with the order and with the writes visible to it";
         join(source, clock, reader);
         joined = reader.position != 0;  // what stands aside reads once, and need not see what else does
       }
@@ -273,11 +273,11 @@ class CausalWalk {
     const auto later = std::partition_point(adds.begin(), adds.end(), [&](const Add& add) { return add.place < place; });
     for (auto add = std::make_reverse_iterator(later); add != adds.rend(); ++add) {
       const bool found = found_[add->variable] != 0, seen = sees(clock, add->place);
-      if (seen && !found) return named(op) + " sees " + named(order_.first(add->place)) + ", but did not return its element";
+      if (seen && !found) return named(op) + " sees " + named(order_.first(add->place)) + ", but did not return the element added there";
       if (found && !seen) join(add->place, clock, {static_cast<std::uint32_t>(order_.process(place)), position_[place]});
       if (found) --without_source;
     }
-    return without_source == 0 ? std::string() : named(op) + " has no source that the order and what it sees allow";
+    return without_source == 0 ? std::string() : named(op) + " has no source that is consistent with the order and with the writes visible to it";
   }
   /// The same of a single operation whose source is known: what most histories consist of.
   std::string take_operation(std::uint32_t place, std::uint32_t* clock) {
@@ -297,8 +297,8 @@ class CausalWalk {
     const std::uint32_t last = seen == kNoPlace ? kNoPlace : writers_->of(variable)[seen].place;
     if (last == source) return {};
     if (reader.position == 0 && source != kNoPlace && (last == kNoPlace || last < source)) return {};  // it stands aside, and so may what it read
-    return named(op) + " is said to have read " + (source == kNoPlace ? std::string("the initial value") : "from " + named(order_.first(source))) + ", but sees " +
-           named(order_.first(last)) + (source == kNoPlace ? "" : ", which overwrote it");
+    return named(op) + " is claimed to have read " + (source == kNoPlace ? std::string("the initial value") : "from " + named(order_.first(source))) + ", but sees " +
+           named(order_.first(last)) + (source == kNoPlace ? "" : ", which overwrote that value");
   }
 
   void join(std::uint32_t source, std::uint32_t* clock, Seat reader) {
@@ -446,7 +446,7 @@ class CausalWalk {
 }  // namespace
 
 WitnessCheck check_causality(const Order& order, const Model& model, std::span<const OpId> sources, const WitnessBounds& bounds, UnknownCas unknown_cas) {
-  if (!sources.empty() && sources.size() != order.history().size()) return {.wrong = "the sources are not those of all operations"};
+  if (!sources.empty() && sources.size() != order.history().size()) return {.wrong = "the list of sources does not have one entry for each operation"};
   return CausalWalk(order, model, sources, unknown_cas).check(bounds);
 }
 
@@ -454,7 +454,7 @@ WitnessCheck check_arbitration(const History& history, std::span<const OpId> wit
   std::vector<bool> listed(history.size());
   for (const OpId op : witness) {
     if (index(op) >= history.size()) return {.wrong = named(op) + " does not exist"};
-    if (history.status(op) == Status::fail || !writes_register(history, op)) return {.wrong = named(op) + " is listed, but it is not a write that took effect"};
+    if (history.status(op) == Status::fail || !writes_register(history, op)) return {.wrong = named(op) + " is in the witness, but is not a write that took effect"};
     listed[index(op)] = true;
   }
   std::vector<std::vector<OpId>> readings(history.process_count());
@@ -462,7 +462,7 @@ WitnessCheck check_arbitration(const History& history, std::span<const OpId> wit
   for (std::size_t i = 0; i < history.size(); ++i) {
     const OpId op = id_at<OpId>(i);
     if (listed[i] || history.status(op) != Status::ok) continue;
-    if (writes_register(history, op)) return {.wrong = named(op) + " is a write that took effect, but is not listed"};
+    if (writes_register(history, op)) return {.wrong = named(op) + " is a write that took effect, but is missing from the witness"};
     readings[index(history.process(op))].push_back(op);
   }
   for (std::vector<OpId>& session : readings) {

@@ -41,7 +41,7 @@
 namespace clio::validate {
 namespace {
 
-std::string missing(OpId op, OpId because) { return named(op) + " is left out, but " + named(because) + " may depend on it"; }
+std::string missing(OpId op, OpId because) { return named(op) + " is missing from the counterexample, although " + named(because) + " may depend on it"; }
 
 bool failed_cas(const History& history, OpId op) {
   return history.kind(op) == Kind::cas && history.status(op) == Status::ok && !history.success(op);

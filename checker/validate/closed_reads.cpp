@@ -48,7 +48,7 @@ namespace {
 using OpenVariable = std::pair<KeyId, ValueId>;  // of a set the element, of a list the appended value, otherwise null
 using Cell = std::pair<OpenVariable, std::uint32_t>;
 
-std::string missing_transaction(OpId op, OpId because) { return named(op) + " is left out, but " + named(because) + " may depend on it"; }
+std::string missing_transaction(OpId op, OpId because) { return named(op) + " is missing from the counterexample, although " + named(because) + " may depend on it"; }
 
 class Part {
  public:

@@ -78,10 +78,10 @@ bool observes(const History& history, OpId op) {
 
 std::string wrong_edge(const History& history, const Model& model, const Edge& edge) {
   const std::string name = "the " + std::string(name_of(edge.relation)) + " edge from " + named(edge.from) + " to " + named(edge.to);
-  if (!knows(history, model, edge)) return name + " is of a kind that " + std::string(model.id) + " does not know";
+  if (!knows(history, model, edge)) return name + " is of a kind that " + std::string(model.id) + " does not use";
   const bool same_key = history.key(edge.from) == history.key(edge.to);
-  if (!same_key && (model.scope == Scope::per_key)) return name + " connects two keys";
-  if (edge.key && (history.key(edge.from) != *edge.key || !same_key)) return name + " is not about its key";
+  if (!same_key && (model.scope == Scope::per_key)) return name + " connects operations on different keys";
+  if (edge.key && (history.key(edge.from) != *edge.key || !same_key)) return name + " is labelled with a key that one of these operations does not use";
   bool holds = true;
   switch (edge.relation) {
     case Relation::session_order: holds = session_ordered(history, edge.from, edge.to); break;
@@ -91,7 +91,7 @@ std::string wrong_edge(const History& history, const Model& model, const Edge& e
     case Relation::anti_dependency: holds = same_key && observes(history, edge.from) && changes_object(history, edge.to); break;
     case Relation::visibility: holds = same_key && changes_object(history, edge.from) && observes(history, edge.to); break;
   }
-  return holds ? std::string() : name + " is not true of the history";
+  return holds ? std::string() : name + " does not hold in the history";
 }
 
 // ---- over transactions
@@ -162,9 +162,9 @@ bool observes_within(const History& history, OpId op) {
 
 std::string wrong_edge_of_transactions(const History& history, const Model& model, const Edge& edge) {
   const std::string name = "the " + std::string(name_of(edge.relation)) + " edge from " + named(edge.from) + " to " + named(edge.to);
-  if (!knows(history, model, edge)) return name + " is of a kind that " + std::string(model.id) + " does not know";
+  if (!knows(history, model, edge)) return name + " is of a kind that " + std::string(model.id) + " does not use";
   if (together(history, edge.from, edge.to)) return name + " stays within one transaction";
-  if (edge.key && (history.key(edge.from) != *edge.key || history.key(edge.to) != *edge.key)) return name + " is not about its key";
+  if (edge.key && (history.key(edge.from) != *edge.key || history.key(edge.to) != *edge.key)) return name + " is labelled with a key that one of these operations does not use";
   const bool same = about_the_same(history, edge.from, edge.to);
   bool holds = true;
   switch (edge.relation) {
@@ -175,7 +175,7 @@ std::string wrong_edge_of_transactions(const History& history, const Model& mode
     case Relation::anti_dependency: holds = same && observes_within(history, edge.from) && changes_object(history, edge.to); break;
     case Relation::visibility: holds = same && changes_object(history, edge.from) && observes_within(history, edge.to); break;
   }
-  return holds ? std::string() : name + " is not true of the history";
+  return holds ? std::string() : name + " does not hold in the history";
 }
 
 /// What the row does not compose, or nothing. Precondition: a cycle of right edges.
@@ -190,14 +190,14 @@ std::string wrong_shape(const Model& model, const std::vector<Edge>& cycle) {
     const bool after_another = is(before, Relation::anti_dependency), after_write = is(before, Relation::write_order);
     const std::string here = "the anti-dependency edge from " + named(cycle[i].from) + " to " + named(cycle[i].to) + " follows ";
     const bool prefix = model.sees == Visibility::prefix;
-    if (after_another && (prefix || model.sees == Visibility::snapshot)) return here + "another one, which " + std::string(model.id) + " does not compose";
-    if (after_write && prefix) return here + "a write-order edge, which " + std::string(model.id) + " does not compose";
-    if (model.sees == Visibility::read_earlier && is(before, Relation::reads_from) && cycle[before % cycle.size()].to >= cycle[i].from) return here + "no earlier read of its transaction";
+    if (after_another && (prefix || model.sees == Visibility::snapshot)) return here + "another anti-dependency edge, which " + std::string(model.id) + " does not count as a violation";
+    if (after_write && prefix) return here + "a write-order edge, which " + std::string(model.id) + " does not count as a violation";
+    if (model.sees == Visibility::read_earlier && is(before, Relation::reads_from) && cycle[before % cycle.size()].to >= cycle[i].from) return here + "a reads-from edge whose read does not come earlier in the same transaction";
   }
   const bool alone = model.sees == Visibility::causal || model.sees == Visibility::adjacent || model.sees == Visibility::read_earlier;
   if (!alone || anti_dependencies == 0) return {};
   const bool two_edges = model.sees != Visibility::causal;
-  if (anti_dependencies > 1 || write_orders > 0 || (two_edges && cycle.size() != 2)) return "the cycle holds an anti-dependency edge in a way that " + std::string(model.id) + " does not compose";
+  if (anti_dependencies > 1 || write_orders > 0 || (two_edges && cycle.size() != 2)) return "the cycle combines an anti-dependency edge with other edges in a pattern that " + std::string(model.id) + " does not count as a violation";
   return {};
 }
 
@@ -210,7 +210,7 @@ std::string validate_cycle(const History& history, const Model& model, const Cou
     const Edge& edge = cycle[i];
     for (const OpId op : {edge.from, edge.to}) {
       if (!std::binary_search(counterexample.operations.begin(), counterexample.operations.end(), op)) {
-        return "the cycle goes through " + named(op) + ", which is not among the operations";
+        return "the cycle goes through " + named(op) + ", which is not in the counterexample";
       }
       if (!participates(history, op)) return "the cycle goes through " + named(op) + ", which had no effect";
     }

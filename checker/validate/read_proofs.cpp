@@ -177,11 +177,12 @@ std::string ReadProofs::check(const ReadProof& proof) {
   const History& history = state_->history;
   const KeyId key = history.key(proof.read);
   if (proof.instant < history.call(proof.read) || proof.instant > latest_end(history, proof.read)) {
-    return named(proof.read) + " is not open at its instant";
+    return named(proof.read) + " is not in progress at its linearization point";
   }
   if (!state_->excluded && (!state_->moment || state_->moment->key() != key))
     state_->moment.emplace(history, key, state_->updates[index(key)]);
-  if (!(state_->excluded ? state_->has_source(proof) : state_->moment->allows(proof))) return named(proof.read) + " cannot have its answer";
+  if (!(state_->excluded ? state_->has_source(proof) : state_->moment->allows(proof)))
+    return named(proof.read) + " cannot have its recorded result";
   state_->proved[index(proof.read)] = true;
   return {};
 }
@@ -190,7 +191,8 @@ std::string ReadProofs::check(const SubHistory& part, std::span<const OpId> witn
   std::map<KeyId, std::size_t> updates;
   for (const OpId op : part.origin) updates[state_->history.key(op)] += is_read(state_->history, op) ? 0 : 1;
   for (const auto& [key, count] : updates) {
-    if (count != state_->updates[index(key)].size()) return "an update of key " + state_->history.key_name(key).to_json() + " is left out";
+    if (count != state_->updates[index(key)].size())
+      return "an update of key " + state_->history.key_name(key).to_json() + " is missing from the proof";
   }
   for (const OpId op : part.origin) state_->proved[index(op)] = true;
   return wrong_order_of_keys(part.history, kLinearizable, witness);

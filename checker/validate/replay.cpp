@@ -36,14 +36,14 @@ Members members(const History& history, std::span<const OpId> witness) {
   std::vector<bool> listed(history.size(), false);
   for (const OpId op : witness) {
     if (index(op) >= history.size()) return {named(op) + " does not exist", {}};
-    if (listed[index(op)]) return {named(op) + " is listed twice", {}};
+    if (listed[index(op)]) return {named(op) + " appears twice in the witness", {}};
     listed[index(op)] = true;
   }
   std::vector<std::uint32_t> begin(history.key_count() + 1, 0);
   for (std::size_t i = 0; i < history.size(); ++i) {
     const OpId op = id_at<OpId>(i);
-    if (listed[i] && !participates(history, op)) return {named(op) + " is listed, but it had no effect", {}};
-    if (!listed[i] && history.status(op) == Status::ok) return {named(op) + " took effect, but is not listed", {}};
+    if (listed[i] && !participates(history, op)) return {named(op) + " is in the witness, but had no effect", {}};
+    if (!listed[i] && history.status(op) == Status::ok) return {named(op) + " took effect, but is missing from the witness", {}};
     begin[index(history.key(op)) + 1] += listed[i] ? 1 : 0;
   }
   for (std::size_t k = 0; k < history.key_count(); ++k) begin[k + 1] += begin[k];
@@ -99,7 +99,7 @@ class Objects {
 };
 
 std::string wrong_result(const Objects& objects, const History& history, OpId op) {
-  return named(op) + " cannot have its result where key " + history.key_name(history.key(op)).to_json() + " is " + objects.state_text(history.key(op));
+  return named(op) + " cannot have its recorded result when key " + history.key_name(history.key(op)).to_json() + " is " + objects.state_text(history.key(op));
 }
 
 /// Watches that an order extends session order.
@@ -166,9 +166,9 @@ class KeyWalk {
     if (history_.key(op) != id_at<KeyId>(k)) {
       wrong = out_of_key_order();
     } else if (real_time_ && latest_end(history_, op) < latest_call_[k]) {
-      wrong = named(op) + " stands after an operation that was called only when it had returned";
+      wrong = named(op) + " returned before another operation was called, but is ordered after that operation";
     } else if (!real_time_ && !sessions_->in_order(op, k)) {
-      wrong = named(op) + " stands after an operation that follows it in its process";
+      wrong = named(op) + " is ordered after a later operation of its process";
     } else if (!objects_.apply(op)) {
       wrong = wrong_result(objects_, history_, op);
     }
@@ -181,7 +181,7 @@ class KeyWalk {
 
   [[nodiscard]] std::string out_of_key_order() const {
     const auto descent = std::adjacent_find(witness_.begin(), witness_.end(), [&](OpId a, OpId b) { return history_.key(b) < history_.key(a); });
-    return named(*(descent + 1)) + " stands after the operations of a later key";
+    return named(*(descent + 1)) + " is ordered after the operations of a later key";
   }
 
   const History& history_;
@@ -205,7 +205,7 @@ std::string wrong_order_of_keys(const History& history, const Model& model, std:
   if (std::string wrong = walk.wrong(); !wrong.empty() || !walk.may_break_sessions()) return wrong;
   Sessions sessions(history, 1);
   for (const OpId op : witness) {
-    if (keeps_its_place(history, op) && !sessions.in_order(op, static_cast<std::uint32_t>(history.key(op)))) return named(op) + " stands after an operation that follows it in its process";
+    if (keeps_its_place(history, op) && !sessions.in_order(op, static_cast<std::uint32_t>(history.key(op)))) return named(op) + " is ordered after a later operation of its process";
   }
   return {};
 }
@@ -215,7 +215,7 @@ std::string wrong_order_of_all(const History& history, std::span<const OpId> wit
   Objects objects(history);
   Sessions sessions(history, 1);
   for (const OpId op : witness) {
-    if (!sessions.in_order(op, 0)) return named(op) + " stands after an operation that follows it in its process";
+    if (!sessions.in_order(op, 0)) return named(op) + " is ordered after a later operation of its process";
     if (!objects.apply(op)) return wrong_result(objects, history, op);
   }
   return {};

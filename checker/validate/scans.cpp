@@ -49,24 +49,26 @@ std::string ScanReplay::wrong_timed_order(std::span<const OpId> order, Budget& b
   for (const OpId first : order) {
     const TxnId transaction = history_.transaction(first);
     if (history_.first_of(transaction) != first || history_.status(first) == Status::fail || listed[index(transaction)])
-      return named(first) + " may not be listed there";
+      return named(first) + " is not allowed at this position in the order";
     listed[index(transaction)] = true;
-    if (latest_end(history_, first) < latest_call) return named(first) + " stands after one that was called only when it had returned";
+    if (latest_end(history_, first) < latest_call)
+      return named(first) + " returned before another transaction was called, but is ordered after that transaction";
     latest_call = std::max(latest_call, history_.call(first));
     const std::pair place(history_.call(first), first);
     auto& of_session = furthest[index(history_.process(first))];
-    if (history_.status(first) == Status::ok && place < of_session) return named(first) + " stands after a later one of its process";
+    if (history_.status(first) == Status::ok && place < of_session)
+      return named(first) + " is ordered after a later transaction of its process";
     of_session = std::max(of_session, place);
   }
   for (std::size_t t = 0; t < listed.size(); ++t) {
     const OpId first = history_.first_of(id_at<TxnId>(t));
-    if (!listed[t] && history_.status(first) == Status::ok) return named(first) + " took effect, but is not listed";
+    if (!listed[t] && history_.status(first) == Status::ok) return named(first) + " took effect, but is missing from the witness";
   }
   // Models differ on whether a timed-out compare-and-set has to find what it expects.
   const auto is_timed_out = [&](OpId first) { return history_.status(first) == Status::unknown; };
   for (const UnknownCas unknown_cas : {UnknownCas::wrote, UnknownCas::found_expected}) {
     const Outcome outcome = run(order, {}, unknown_cas, budget);
-    if (!outcome.missed.empty()) return named(outcome.missed.front().first) + " lacks a row";
+    if (!outcome.missed.empty()) return named(outcome.missed.front().first) + " is a scan that should have returned another row";
     if (!outcome.wrong.empty() || std::none_of(order.begin(), order.end(), is_timed_out)) return outcome.wrong;
   }
   return {};
@@ -109,7 +111,7 @@ void ScanReplay::check_transaction(OpId first, Outcome& outcome) {
     const bool fits = kind == Kind::scan   ? check_scan(op, outcome)
                       : kind == Kind::read ? state_[place] == history_.value(op)
                                            : kind != Kind::cas || (state_[place] == history_.expected(op)) == history_.success(op);
-    if (!fits) outcome.wrong = named(op) + " cannot have its result where the order puts it";
+    if (!fits) outcome.wrong = named(op) + " cannot have its recorded result at this position in the order";
     if (takes_effect(op, UnknownCas::wrote)) overwritten.emplace_back(place, write(place, history_.value(op)));
   }
   for (auto undo = overwritten.rbegin(); undo != overwritten.rend(); ++undo) write(undo->first, undo->second);

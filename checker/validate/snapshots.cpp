@@ -81,7 +81,7 @@ class SnapshotWalk {
         const std::uint32_t held = held_within(writers, read.variable, snapshot);
         if (read.wanted.fits(held == 0 ? accesses_.initial(read.variable) : writers.of(read.variable)[held - 1].value)) continue;
         const std::uint32_t source = writers.next(read.variable, read.wanted, held);
-        if (source == kNoPlace || source >= walked_[read.variable]) return named(read.op) + " did not return the last write of any snapshot that its transaction may have";
+        if (source == kNoPlace || source >= walked_[read.variable]) return named(read.op) + " returned a value that matches none of its transaction's possible snapshots";
         snapshot = writers.of(read.variable)[source].place + 1;
         pushed = true;
         if (--steps_ == 0) return {};

@@ -31,14 +31,14 @@ std::string Order::wrong_members() {
     const OpId op = witness_[i];
     if (index(op) >= history_.size()) return named(op) + " does not exist";
     const TxnId txn = history_.transaction(op);
-    if (history_.first_of(txn) != op) return named(op) + " is listed, but it does not begin a transaction";
-    if (history_.status(op) == Status::fail) return named(op) + " is listed, but it had no effect";
-    if (place_[index(txn)] != kNoPlace) return named(op) + " is listed twice";
+    if (history_.first_of(txn) != op) return named(op) + " is in the witness, but is not the first operation of a transaction";
+    if (history_.status(op) == Status::fail) return named(op) + " is in the witness, but had no effect";
+    if (place_[index(txn)] != kNoPlace) return named(op) + " appears twice in the witness";
     place_[index(txn)] = static_cast<std::uint32_t>(i);
   }
   for (std::size_t t = 0; t < place_.size(); ++t) {
     const OpId op = history_.first_of(id_at<TxnId>(t));
-    if (place_[t] == kNoPlace && history_.status(op) == Status::ok) return named(op) + " took effect, but its transaction is not listed";
+    if (place_[t] == kNoPlace && history_.status(op) == Status::ok) return named(op) + " took effect, but its transaction is missing from the witness";
   }
   return {};
 }
@@ -52,13 +52,13 @@ std::string Order::wrong(const Model& model) {
       const std::pair here{history_.timed() ? history_.call(op) : 0, static_cast<std::uint32_t>(index(op) + 1)};
       auto& before = furthest[index(history_.process(op))];
       if (before < here) before = here;
-      else if (history_.status(op) == Status::ok) return named(op) + " stands after an operation that follows it in its process";
+      else if (history_.status(op) == Status::ok) return named(op) + " is ordered after a later operation of its process";
     }
   }
   if (extends_real_time(model)) {
     Time latest_call = std::numeric_limits<Time>::min();
     for (const OpId op : witness_) {
-      if (latest_end(history_, op) < latest_call) return named(op) + " stands after an operation that was called only when it had returned";
+      if (latest_end(history_, op) < latest_call) return named(op) + " returned before another operation was called, but is ordered after that operation";
       latest_call = std::max(latest_call, history_.call(op));
     }
   }
@@ -116,7 +116,7 @@ void Accesses::find_members(OpId op) {
     ValueId id{};
     const auto found = history_.values().find(member, id) ? find_element(first, last, id) : last;
     if (found == last || *found != id) {
-      if (wrong_.empty()) wrong_ = named(op) + " returned " + member.to_json() + ", which nobody added";
+      if (wrong_.empty()) wrong_ = named(op) + " returned " + member.to_json() + ", which was never added";
       continue;
     }
     std::uint32_t& seen = member_[static_cast<std::size_t>(found - element_.begin())];
@@ -137,7 +137,7 @@ void Accesses::compare_plain_lists(const Order& order) {
       ValueId id{};
       static_cast<void>(history_.values().find(member, id));
       const std::uint32_t here = place_of[static_cast<std::size_t>(find_element(first, last, id) - element_.begin())];
-      if (here < std::exchange(previous, here)) wrong_ = named(op) + " returned a list that the order contradicts";
+      if (here < std::exchange(previous, here)) wrong_ = named(op) + " returned a list that is inconsistent with the witness's order";
     }
   }
 }
@@ -185,7 +185,7 @@ std::string Accesses::lower_list_read(OpId op, const std::vector<ValueId>& list,
     return named(op) + " does not return what its own transaction had written";
   }
   if (length > list.size() || !std::equal(read.begin(), read.begin() + static_cast<std::ptrdiff_t>(length), list.begin(), same)) {
-    return named(op) + " returned a list that the order contradicts";
+    return named(op) + " returned a list that is inconsistent with the witness's order";
   }
   lowered_[index(op)] = static_cast<std::uint32_t>(length);
   return {};
@@ -298,7 +298,7 @@ std::string given_source(const Order& order, const Writers& writers, std::span<c
                      wanted.fits(static_cast<std::uint32_t>(history.value(given)));
   if (right) source = order.place(history.transaction(given));
   if (!right || source == place) return named(op) + " cannot have read from " + named(given);
-  if (source > place) return named(op) + " is said to have read from " + named(given) + ", which the order has later";
+  if (source > place) return named(op) + " is claimed to have read from " + named(given) + ", which comes later in the order";
   return {};
 }
 
@@ -335,7 +335,7 @@ std::string wrong_serial_order(const Order& order) {
       const OpId op = id_at<OpId>(i);
       if (apply(op, order.certain(place))) continue;
       const std::string state = registers ? history.value_at(current[index(history.key(op))]).to_json() : objects[index(history.key(op))].state_text();
-      return named(op) + " cannot have its result where key " + history.key_name(history.key(op)).to_json() + " is " + state;
+      return named(op) + " cannot have its recorded result when key " + history.key_name(history.key(op)).to_json() + " is " + state;
     }
   }
   return {};
@@ -351,7 +351,7 @@ WitnessCheck check_transactions(const History& history, const Model& model, std:
     case Visibility::snapshot: return check_snapshots(order, model, bounds);
     default: break;
   }
-  if (!sources.empty() && sources.size() != history.size()) return {.wrong = "the sources are not those of all operations"};
+  if (!sources.empty() && sources.size() != history.size()) return {.wrong = "the list of sources does not have one entry for each operation"};
   if (history.object() != Object::register_) sources = {};  // a set's read has many; a list's is told by the order
   if (judged_as_plain_lists(model, history) && wrong_serial_order(order).empty()) return {};  // also if a value was appended twice
   if (model.sees == Visibility::causal) return check_causality(order, model, sources, bounds);

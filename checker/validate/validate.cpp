@@ -73,7 +73,7 @@ Confirmation confirm_on_script(const History& history, const Model& model, std::
 WitnessCheck check_witness(const History& history, const Model& model, std::span<const OpId> witness, std::span<const OpId> sources, unsigned jobs, Budget* budget) try {
   CLIO_ASSERT(model.change == Change::none);
   if (history.has_scans()) return {.undecided = "the history has scans"};
-  if (model.agreed_by != Agreement::everyone) return {.wrong = "the row " + std::string(model.id) + " has no order for everyone"};
+  if (model.agreed_by != Agreement::everyone) return {.wrong = "the model " + std::string(model.id) + " does not have a single order for all processes"};
   if (history.header().version_order && !witness.empty()) {
     const bool names_operations = std::all_of(witness.begin(), witness.end(), [&](OpId op) { return index(op) < history.size(); });
     if (std::string wrong = names_operations ? validate::wrong_by_versions(history, model, witness, sources) : ""; !wrong.empty()) return {.wrong = std::move(wrong)};

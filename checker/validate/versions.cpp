@@ -155,8 +155,10 @@ bool is_final_update(const History& history, OpId op) {
 
 std::string wrong_by_versions(const History& history, const Model& model, std::span<const OpId> witness, std::span<const OpId> sources) {
   const bool is_serial = model.sees == Visibility::arbitrated_before && model.agreed_by == Agreement::everyone;
-  if (!is_serial && sources.size() != history.size()) return "it has no sources";
-  return (is_serial ? serial_order_fits(history, witness) : sources_fit(history, witness, sources)) ? "" : "it contradicts the versions";
+  if (!is_serial && sources.size() != history.size()) return "the witness does not list the sources of the reads";
+  return (is_serial ? serial_order_fits(history, witness) : sources_fit(history, witness, sources))
+             ? ""
+             : "the witness contradicts the recorded versions";
 }
 
 bool contradict_versions(const History& history, std::span<const OpId> operations) {

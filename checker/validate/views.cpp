@@ -37,15 +37,15 @@ class ViewChecker {
   }
 
   std::string wrong(Budget* budget) {
-    if (witness_.sources.size() != history_.size()) return "the sources are not those of this history";
+    if (witness_.sources.size() != history_.size()) return "the list of sources does not have one entry for each operation";
     for (std::size_t i = 0; i < history_.size(); ++i) {
-      if (!source_fits(id_at<OpId>(i))) return named(id_at<OpId>(i)) + " cannot have read from its source";
+      if (!source_fits(id_at<OpId>(i))) return named(id_at<OpId>(i)) + " cannot have read from the source that the witness claims";
     }
     explained_.assign(history_.size(), false);
     std::vector<bool> has_view(sessions_.size());
     for (const ProcessView& view : witness_.views) {
       stop_if_spent_now(budget);
-      if (index(view.process) >= sessions_.size()) return "a view has no process";
+      if (index(view.process) >= sessions_.size()) return "a view belongs to a process that does not exist";
       if (has_view[index(view.process)] && model_.agreed_by != Agreement::each_read) return "a process has two orders";
       has_view[index(view.process)] = true;
       if (std::string why = wrong_view(view); !why.empty()) return why;
@@ -85,12 +85,13 @@ class ViewChecker {
   }
 
   std::string wrong_view(const ProcessView& view) {
-    if (!view.serial && model_.sees == Visibility::arbitrated_before) return "an order leaves out the reads of its process";
+    if (!view.serial && model_.sees == Visibility::arbitrated_before) return "an order omits the reads of its process";
     if (std::string why = wrong_order(view); !why.empty()) return why;
     if (model_.agreed_by == Agreement::everyone && !keeps_agreed_order(view))
-      return "a view differs from the order that everyone agrees on";
+      return "a view contradicts the write order that all processes must share";
     const std::vector<OpId>& session = sessions_[index(view.process)];
-    if (view.serial && !session.empty() && !placed(session.back())) return named(session.back()) + " is missing from its own view";
+    if (view.serial && !session.empty() && !placed(session.back()))
+      return named(session.back()) + " is missing from the view of its own process";
     seen_.assign(history_.size(), false);
     walked_.assign(history_.size(), false);
     newest_.assign(history_.key_count(), {kNoOp, kNoOp});
@@ -103,7 +104,7 @@ class ViewChecker {
       }
       if (model_.sees == Visibility::session) see(op);
     }
-    return next == view.reads.end() ? "" : "a view names a read that its process did not make there";
+    return next == view.reads.end() ? "" : "a view lists a read that its process did not perform at that point";
   }
 
   /// Ranks the operations, and checks that the order extends the base. In a serial order each read must return the last write.
@@ -124,7 +125,7 @@ class ViewChecker {
       }
       if (!placed(before) && !walked_[index(before)]) return named(op) + " comes before an earlier operation of its process";
       OpId& last = last_write[index(history_.key(op))];
-      if (own_read(op) && last != source(op)) return named(op) + " does not return the last write before it";
+      if (own_read(op) && last != source(op)) return named(op) + " does not return the last write that precedes it in the view";
       if (writes(op)) last = op;
       rank_[index(op)] = rank++;
     }

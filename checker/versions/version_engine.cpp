@@ -137,7 +137,8 @@ Finding Engine::guess_linearization(Budget& budget) const {
   Finding finding = Finding::satisfied(kSweep);
   Sweep sweep(relations_, budget);
   for (std::size_t key = 0; key < relations_.history().key_count(); ++key) {
-    if (!guess_key(sweep, relations_, id_at<KeyId>(key), budget, finding.witness)) return Finding::unknown(kSweep, "no guess fits");
+    if (!guess_key(sweep, relations_, id_at<KeyId>(key), budget, finding.witness))
+      return Finding::unknown(kSweep, "none of the guessed orders is valid");
   }
   return finding;
 }

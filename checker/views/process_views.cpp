@@ -90,9 +90,9 @@ ProcessViews process_views(const BaseRelations& relations, const Verdict& verdic
   const Model& model = *verdict.model;
   const auto none = [&](std::string why) { return ProcessViews{.model = &model, .missing = std::move(why)}; };
   if (history.object() != Object::register_ || history.transactional())
-    return none("Clio gives them only for registers without transactions");
-  if (history.header().version_order) return none("Clio gives none with the version order");
-  if (history.has_scans()) return none("Clio gives none for scans");
+    return none("they are available only for registers without transactions");
+  if (history.header().version_order) return none("they are not available with the version order");
+  if (history.has_scans()) return none("they are not available for scans");
   if (!has_ok_operation(history)) return none("no operation is known to have taken effect");
   Limits one_thread = limits;  // threads that share a turn would end it by chance
   one_thread.jobs = 1;
@@ -110,7 +110,7 @@ ProcessViews process_views(const BaseRelations& relations, const Verdict& verdic
     const std::size_t attempts_max = steps_max / history.size();
     views.witness.views = build_views(relations, model, views.witness, attempts_max, budget);
     if (views.witness.views.empty()) {
-      return none("Clio tries at most " + std::to_string(attempts_max) + " orders in a history of this length, and it needs more");
+      return none("Clio tries at most " + std::to_string(attempts_max) + " orders in a history of this length, which was not enough");
     }
     validate_views(history, views, limits);
     return views;
@@ -126,7 +126,7 @@ std::string validate_by_views(const BaseRelations& relations, const Model& model
   const History& history = relations.history();
   if (!has_ok_operation(history)) return {};
   if (history.object() != Object::register_ || history.transactional()) return kOnlyForRegisters;
-  const char* const too_large = steps_max < kViewStepsMax ? "too large; --witness tries longer" : "too large";
+  const char* const too_large = steps_max < kViewStepsMax ? "history too large; --witness raises the limit" : "history too large";
   const std::size_t attempts_max = steps_max / history.size();
   if (attempts_max < relations.session_count()) return too_large;
   Budget budget(limits);
@@ -135,7 +135,7 @@ std::string validate_by_views(const BaseRelations& relations, const Model& model
   try {
     if (sources.empty()) {
       causal::CertainSources certain = causal::certain_sources(causal::Candidates(relations, model));
-      if (certain.open != 0) return "the engine gave no sources";
+      if (certain.open != 0) return "the engine did not return the sources of the reads";
       views.witness.sources = causal::as_in_finding(std::move(certain.of));
     }
     views.witness.views = build_views(relations, model, views.witness, attempts_max, budget);

@@ -8,5 +8,5 @@ gate:
   artifacts:
     when: always
     paths: [clio-gate/, server-*.log]
-    exclude: ['clio-gate/**/*.pcapng']  # captures hold secrets
+    exclude: ['clio-gate/**/*.pcapng']  # packet captures may contain secrets
     reports: {junit: clio-gate/latest/junit.xml}

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Gates one side of a change: gate.sh CLIO OUT [BASE_RESULT]. Exit status as `clio gate`. The evidence is in OUT/latest, for the job to keep.
-# Do not publish its *.pcapng, because captures hold secrets.
+# Runs the gate on the base or head of a change: gate.sh CLIO OUT [BASE_RESULT]. Exits like `clio gate`. The job should keep the evidence in OUT/latest.
+# Do not publish the *.pcapng files, because packet captures may contain secrets.
 set -u
 clio=$1
 out=$2

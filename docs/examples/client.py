@@ -4,7 +4,7 @@ import fcntl, json, sys
 
 
 def ask(path, request):
-    """Carries out one operation. What it raises may have happened or not: OSError is indefinite."""
+    """Runs one operation. If it raises OSError, the outcome is unknown: the operation may have taken effect."""
     with open(path, "a+") as file:
         fcntl.flock(file, fcntl.LOCK_EX)
         file.seek(0)

@@ -1,10 +1,10 @@
-# A store to try docs/own-server.md with: GET, PUT and POST (append) of /KEY. Reads see writes only after LAG seconds, as at a replica that lags behind.
+# An example store for docs/own-server.md: GET, PUT and POST (append) on /KEY. Reads see a write only after LAG seconds, as on a lagging replica.
 #     python3 docs/examples/http_server.py 8080 0.1
 import http.server
 import sys
 import time
 
-writes: dict[str, list[tuple[float, bytes]]] = {}  # of each key: when, and what
+writes: dict[str, list[tuple[float, bytes]]] = {}  # the time and value of each write, by key
 lists: set[str] = set()
 
 
@@ -32,7 +32,7 @@ class Store(http.server.BaseHTTPRequestHandler):
         pass
 
 
-http.server.ThreadingHTTPServer.request_queue_size = 100  # clients that connect at the same time
+http.server.ThreadingHTTPServer.request_queue_size = 100  # allow many clients to connect at the same time
 server = http.server.ThreadingHTTPServer(("127.0.0.1", int(sys.argv[1])), Store)
 print(server.server_port, flush=True)
 server.serve_forever()

@@ -1,4 +1,4 @@
-# The client of client.py with a bug: reads are answered from a copy that is renewed at every tenth operation only. Clio finds it:
+# client.py with a bug: reads are served from a cache that is refreshed only at every tenth operation. Clio finds the bug:
 #     clio record --client 'python3 docs/examples/stale_client.py registers.json' -o run.jsonl; clio check -m linearizable run.jsonl
 import fcntl, json, sys
 

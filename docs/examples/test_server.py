@@ -1,4 +1,4 @@
-"""Tests a key-value server with four clients at once: are its answers linearizable?"""
+"""Tests a key-value server with four concurrent clients, and checks that the history is linearizable."""
 import concurrent.futures
 import socket
 import socketserver
@@ -10,7 +10,7 @@ import clio
 
 
 class Server(socketserver.StreamRequestHandler):
-    """Under test: answers `set x 1` and `get x` with the value of x."""
+    """The server under test. It responds to `set x 1` and `get x` with the value of x."""
     values: Dict[str, str] = {}
 
     def handle(self) -> None:

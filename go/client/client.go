@@ -1,4 +1,4 @@
-// Package client does all that a client for Clio has to do, except its requests (docs/clients.md).
+// Package client implements Clio's client protocol (docs/clients.md). You supply only the functions that send requests to your store.
 //
 //	func main() {
 //		store := kv.Open(os.Args[1])
@@ -22,29 +22,30 @@ import (
 	"time"
 )
 
-// A Client is the requests of one session. Set the functions that your server has; other operations fail.
+// A Client contains the functions that send the requests of one session. Set those that your server supports; other operations fail.
 //
-// An operation whose function returns an error is unknown, because it may have taken effect. It fails instead if the error comes from
-// Refused, from Connect, from a read, or from before Commit.
+// If a function returns an error, the outcome of the operation is unknown, because it may have taken effect. The operation is recorded as
+// failed instead if the error is marked with Refused, comes from Connect or from a read, or occurs in a transaction before Commit.
 type Client struct {
-	// Connect is called before the first request, and again after an error that may have left a request under way. It should close
-	// the old connection.
+	// Connect is called before the first request, and again after an error that may have left a request in flight. It should close the old
+	// connection.
 	Connect func(ctx context.Context) error
 	// Read returns nil for a missing register, and an empty slice for a missing list.
 	Read   func(ctx context.Context, key string) (any, error)
 	Write  func(ctx context.Context, key string, value int64) error
 	Append func(ctx context.Context, key string, value int64) error
-	// ReadList is for a client of both registers and lists. It replaces Read in runs with another object or with transactions.
+	// ReadList is for clients that support both registers and lists. It replaces Read in runs with transactions or with an object other
+	// than registers.
 	ReadList func(ctx context.Context, key string) ([]int64, error)
-	// Cas gets nil if the key must be missing.
+	// Cas is called with a nil expected value if the key must not exist.
 	Cas func(ctx context.Context, key string, expected *int64, value int64) (bool, error)
-	// Scan returns the registers from start up to, not including, end.
+	// Scan returns the registers whose keys are in the range from start (inclusive) to end (exclusive).
 	Scan func(ctx context.Context, start, end string) (map[string]int64, error)
-	// Other gets every other operation with all its fields, and returns its answer or nil.
+	// Other is called for every other operation, with all its fields. It returns the operation's result, or nil.
 	Other func(ctx context.Context, operation map[string]any) (any, error)
-	// Begin and Commit surround the operations of a transaction. After an error between them, Connect must end it.
+	// Begin and Commit surround the operations of a transaction. After an error between them, Connect must abort the transaction.
 	Begin, Commit func(ctx context.Context) error
-	// Timeout ends the context of a request. It must be shorter than Clio's deadline; 0 means one second.
+	// Timeout is the timeout of each request's context. It must be shorter than Clio's deadline; 0 means one second.
 	Timeout time.Duration
 }
 
@@ -52,7 +53,7 @@ type refusal struct{ error }
 
 func (r refusal) Unwrap() error { return r.error }
 
-// Refused marks the error of a request that has certainly not taken effect, and never will. It returns nil for nil.
+// Refused wraps an error to indicate that the request definitely did not take effect and never will. Refused(nil) returns nil.
 func Refused(err error) error {
 	if err == nil {
 		return nil
@@ -72,7 +73,7 @@ func isRefusal(err error) bool {
 
 type object = map[string]any
 
-// Serve answers requests until they end. It returns an error only if it cannot read or write.
+// Serve handles requests until the end of its input. It returns an error only if it cannot read or write.
 func (c Client) Serve(requests io.Reader, answers io.Writer) error {
 	if c.Timeout == 0 {
 		c.Timeout = time.Second

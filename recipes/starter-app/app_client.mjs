@@ -1,8 +1,8 @@
-// One user of the web service.
+// A Clio client that acts as one user of the web service.
 //     app_client.mjs HOST:PORT
 import { Unknown, fetchText, serve, valueOf } from "./clio_client.cjs";
 
-// The user keeps these when serve() connects anew.
+// The cookies are global, so that the user keeps them when serve() reconnects.
 const cookies = new Map();
 
 async function ask(path, options) {
@@ -12,13 +12,13 @@ async function ask(path, options) {
 }
 
 serve(() => ({
-  // EDIT: how a user saves a value.
+  // EDIT: send the request with which a user saves a value.
   async write({ key, value }, signal) {
     const reply = await ask(`/${key}`, { method: "PUT", body: String(value), signal });
     if (!reply.ok) throw new Unknown(`HTTP ${reply.status}: ${reply.text}`);
   },
 
-  // EDIT: how they read it. Return null if there is none, and otherwise the number that was written.
+  // EDIT: send the request that reads the value. Return the number that was written, or null if there is no value.
   async read({ key }, signal) {
     const reply = await ask(`/${key}`, { signal });
     if (reply.status === 404) return null;

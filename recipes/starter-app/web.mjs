@@ -1,4 +1,4 @@
-// A web service that writes to a Redis primary and reads from its replica: PUT and GET of /KEY.
+// An example web service. PUT /KEY writes to a Redis primary, and GET /KEY normally reads from its replica.
 //     web.mjs HOST PORT PRIMARY REPLICA buggy|fixed
 import { createServer } from "node:http";
 import { connect } from "node:net";
@@ -6,7 +6,7 @@ import { text } from "node:stream/consumers";
 
 const [host, port, primary, replica, mode] = process.argv.slice(2);
 
-/** Stands in for a driver. It sends one command, whose words and reply have no line breaks. */
+/** A minimal Redis driver that sends one command. The arguments and the reply must not contain line breaks. */
 async function redis(address, ...words) {
   const [host, port] = address.split(":");
   const socket = connect({ host, port, timeout: 800 }).setEncoding("utf8");

@@ -1,4 +1,4 @@
-# A client for a server that answers each line with a line.
+# A Clio client for a TCP server whose requests and responses are single lines of text.
 #     lines_client.py HOST:PORT
 import sys
 from typing import Any, List
@@ -9,13 +9,13 @@ from clio_client import Connection, Refused, Unknown, serve, value_of
 class Client:
     def __init__(self) -> None:
         self.server = Connection(sys.argv[1])
-        # EDIT: if your server greets, read that here with self.server.line(). If it wants a login, send it.
+        # EDIT: if your server sends a greeting, read it here with self.server.line(). Then log in, if necessary.
 
-    # EDIT: how your server writes a key.
+    # EDIT: send your server's request for writing a key.
     def write(self, key: str, value: int) -> None:
         self.update(f"SET {key} {value}")
 
-    # EDIT: how it reads one. Return None if the key is missing, and otherwise the number that was written.
+    # EDIT: send the request for reading a key. Return the number that was written, or None if the key is missing.
     def read(self, key: str) -> Any:
         answer = self.ask(f"GET {key}")
         if answer == "MISSING":
@@ -24,7 +24,7 @@ class Client:
             raise Unknown(answer)
         return value_of(answer[len("VALUE "):])
 
-    # EDIT: how it appends to a list, and reads one. Delete both methods if it cannot append in one atomic step.
+    # EDIT: append to a list, and read a list. Delete both methods if your server cannot append atomically.
     def append(self, key: str, value: int) -> None:
         self.update(f"APPEND {key} {value}")
 
@@ -32,11 +32,11 @@ class Client:
         found = self.read(key)
         return [] if found is None else [value_of(item) for item in str(found).split()]
 
-    # If it has compare-and-set, add cas(self, key, expected, value), which returns True or False.
+    # If your server supports compare-and-set, add cas(self, key, expected, value), which returns True or False.
 
     def update(self, line: str) -> None:
         answer = self.ask(line)
-        if answer.startswith("REFUSED"):  # EDIT: the answers after which the update has certainly not happened
+        if answer.startswith("REFUSED"):  # EDIT: match only responses that guarantee that the update had no effect
             raise Refused(answer)
         if answer != "OK":
             raise Unknown(answer)

@@ -1,4 +1,4 @@
-# Stands in for your server: one node with a file for each key. Delete it once yours runs.
+# A placeholder server with one node, which stores each key in a file. Delete it once your own server runs.
 #     stand_in.py lines|http PORT FOLDER [no-sync]
 import http.server
 import os
@@ -13,7 +13,7 @@ lock = threading.RLock()
 
 
 def sync(path: pathlib.Path) -> None:
-    if "no-sync" not in sys.argv:  # the bug that losses.json must catch
+    if "no-sync" not in sys.argv:  # no-sync is the deliberate bug that losses.json must catch
         file = os.open(path, os.O_RDONLY)
         os.fsync(file)
         os.close(file)
@@ -41,7 +41,7 @@ class Lines(socketserver.StreamRequestHandler):
     def handle(self) -> None:
         for line in self.rfile:
             if not line.endswith(b"\n"):
-                return  # the connection broke in the middle of it
+                return  # the connection broke in the middle of the line
             command, key, *value = line.decode().split()
             if command in ("SET", "APPEND"):
                 (put if command == "SET" else append)(key, value[0])

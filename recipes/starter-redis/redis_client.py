@@ -1,4 +1,4 @@
-# A client for a server that speaks the protocol of Redis.
+# A Clio client for a server that uses the Redis protocol.
 #     redis_client.py HOST:PORT
 import sys
 from typing import Any, List, Optional
@@ -6,7 +6,7 @@ from typing import Any, List, Optional
 from clio_client import Connection, Refused, Unknown, serve, value_of
 
 CAS = "if (redis.call('get', KEYS[1]) or '') ~= ARGV[1] then return 0 end redis.call('set', KEYS[1], ARGV[2]) return 1"
-# EDIT: the errors after which a command has certainly not happened.
+# EDIT: list only errors that guarantee that the command had no effect.
 REFUSALS = ("READONLY", "LOADING", "MOVED", "NOAUTH", "ERR unknown command")
 
 
@@ -14,7 +14,7 @@ class Client:
     def __init__(self) -> None:
         self.server = Connection(sys.argv[1])
 
-    # EDIT: your server's commands. Delete cas if it has no such thing.
+    # EDIT: use your server's commands. Delete cas if your server does not support compare-and-set.
     def write(self, key: str, value: int) -> None:
         self.ask("SET", key, value)
 
@@ -24,7 +24,7 @@ class Client:
     def cas(self, key: str, expected: Optional[int], value: int) -> bool:
         return bool(self.ask("EVAL", CAS, 1, key, "" if expected is None else expected, value))
 
-    # EDIT: how it appends to a list, and reads one. Delete both methods if it cannot append in one atomic step.
+    # EDIT: append to a list, and read a list. Delete both methods if your server cannot append atomically.
     def append(self, key: str, value: int) -> None:
         self.ask("RPUSH", key, value)
 

@@ -1,20 +1,20 @@
-# A client for a server that speaks SQL. Each key is a row: of lists for append and read, of numbers for write and scan.
+# A Clio client for an SQL database, with one row per key. append and read use the table lists; write and scan use the table numbers.
 #     dbapi_client.py PORT
 import sys
 from typing import Any, List
 
-import pymysql as driver  # type: ignore[import]  # EDIT: any driver with Python's DB-API, such as psycopg2
+import pymysql as driver  # type: ignore[import]  # EDIT: import any DB-API driver, such as psycopg2
 
 from clio_client import serve, value_of
 
 
 class Client:
     def __init__(self) -> None:
-        # EDIT: how to log in, and the isolation level. Statements outside begin() and commit() must commit by themselves.
+        # EDIT: set the login and the isolation level. Keep autocommit enabled for statements outside begin() and commit().
         self.cursor = driver.connect(host="127.0.0.1", port=int(sys.argv[1]), user="root", database="clio", autocommit=True).cursor()
         self.cursor.execute("SET SESSION TRANSACTION ISOLATION LEVEL SERIALIZABLE")
 
-    # EDIT: your dialect. That of PostgreSQL has: ON CONFLICT (name) DO UPDATE SET items = lists.items || ' ' || %s
+    # EDIT: use your SQL dialect. For PostgreSQL, write: ON CONFLICT (name) DO UPDATE SET items = lists.items || ' ' || %s
     def append(self, key: str, value: int) -> None:
         self.cursor.execute("INSERT INTO lists VALUES (%s, %s) ON DUPLICATE KEY UPDATE items = CONCAT(items, ' ', %s)", (key, value, value))
 
@@ -22,7 +22,7 @@ class Client:
         self.cursor.execute("SELECT items FROM lists WHERE name = %s", (key,))
         return [value_of(item) for items, in self.cursor.fetchall() for item in items.split()]
 
-    # Beside scans, Clio writes only keys that are new.
+    # In a workload with scans, Clio writes only new keys, so a plain INSERT is enough.
     def write(self, key: str, value: int) -> None:
         self.cursor.execute("INSERT INTO numbers VALUES (%s, %s)", (key, value))
 

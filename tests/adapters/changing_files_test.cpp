@@ -44,7 +44,7 @@ class ChangingFiles : public testing::Test {
 TEST_F(ChangingFiles, ThatBecomeShorterAreRefused) {
   const std::string path = old_file();
   EXPECT_EQ(read_after(path, [&] { fs::resize_file(path, 100); }),
-            "the file became shorter while it was read; expected that it is only appended to: check it again when it is complete");
+            "the file became shorter while Clio was reading it; only appending is safe, so run the check again when the file is complete");
 }
 
 TEST_F(ChangingFiles, ThatAreRewrittenAreNoticedAndThoseThatGrowAreNotMistakenForThem) {

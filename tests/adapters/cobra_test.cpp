@@ -113,15 +113,15 @@ TEST(Cobra, LogsAreJudged) {
 }
 
 TEST(Cobra, RefusesRecordsOutOfPlaceWithTheirByte) {
-  EXPECT_EQ(read_alone(Log().start(1).start(2).bytes()), "byte 9: found the beginning of a transaction within that of byte 0; expected 'C' and its id first");
-  EXPECT_EQ(read_alone(Log().write(1, 1, 1).bytes()), "byte 0: found 'W' outside of a transaction; expected 'S' and its id first");
-  EXPECT_EQ(read_alone(Log().start(1).commit(2).bytes()), "byte 9: found the end of transaction 2; expected that of 1, which byte 0 began");
-  EXPECT_EQ(read_alone(Log().start(1).bytes()), "byte 9: found the end of the file within the transaction of byte 0; expected 'C' and its id (was the file cut off?)");
-  EXPECT_EQ(read_alone(Log().start(1).commit(1).bytes().substr(0, 12)), "byte 9: found the end of the file within a record; expected 8 bytes after 'C' (was the file cut off?)");
-  EXPECT_EQ(read_alone(Log().start(1).commit(1).bytes() + "x"), "byte 18: found the byte 120; expected 'S', 'W', 'R' or 'C', the beginning of a record");
-  EXPECT_EQ(read_alone(Log().start(1).write(kBeginning, 1, 1).bytes()), "byte 9: found a write with the id 3200183278, which stands for no write; expected another");
+  EXPECT_EQ(read_alone(Log().start(1).start(2).bytes()), "byte 9: found the beginning of a transaction within the transaction that begins at byte 0; expected 'C' and the transaction's id first");
+  EXPECT_EQ(read_alone(Log().write(1, 1, 1).bytes()), "byte 0: found 'W' outside of a transaction; expected 'S' and a transaction id first");
+  EXPECT_EQ(read_alone(Log().start(1).commit(2).bytes()), "byte 9: found the end of transaction 2; expected the end of transaction 1, which begins at byte 0");
+  EXPECT_EQ(read_alone(Log().start(1).bytes()), "byte 9: found the end of the file within the transaction that begins at byte 0; expected 'C' and the transaction's id (was the file truncated?)");
+  EXPECT_EQ(read_alone(Log().start(1).commit(1).bytes().substr(0, 12)), "byte 9: found the end of the file within a record; expected 8 bytes after 'C' (was the file truncated?)");
+  EXPECT_EQ(read_alone(Log().start(1).commit(1).bytes() + "x"), "byte 18: found the byte 120; expected 'S', 'W', 'R' or 'C' at the beginning of a record");
+  EXPECT_EQ(read_alone(Log().start(1).write(kBeginning, 1, 1).bytes()), "byte 9: found a write with the id 3200183278, which is reserved for \"no write\"; expected a different id");
   EXPECT_EQ(read_together({{Value(1), Log().start(1).commit(1).bytes()}, {Value(3), "S"}}),
-            "T3.log: byte 0: found the end of the file within a record; expected 8 bytes after 'S' (was the file cut off?)");
+            "T3.log: byte 0: found the end of the file within a record; expected 8 bytes after 'S' (was the file truncated?)");
 }
 
 TEST(Cobra, IsRecognisedByItsRecords) {

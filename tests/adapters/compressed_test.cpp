@@ -77,7 +77,7 @@ TEST_P(Compressed, FileThatIsCutOffAnywhereIsRefused) {
   const std::string bytes = GetParam().compress("w(1,7,0,0)\nr(1,7,1,1)\n");
   for (std::size_t size = 4; size < bytes.size(); ++size) {
     EXPECT_TRUE(held_by(bytes.substr(0, size)).starts_with("error: the ")) << size;
-    EXPECT_NE(held_by(bytes.substr(0, size)).find("is damaged or cut off: "), std::string::npos) << size;
+    EXPECT_NE(held_by(bytes.substr(0, size)).find("is damaged or truncated: "), std::string::npos) << size;
   }
 }
 
@@ -125,7 +125,7 @@ TEST(CompressedInput, SkippableFramesOfZstandardArePassedOverWhereverTheyStand) 
   EXPECT_EQ(text_or_why(skippable('\x50', "1234") + one), "one");
   EXPECT_EQ(text_or_why(skippable('\x5f', "") + skippable('\x51', "x") + one + skippable('\x50', "1234") + two + skippable('\x5a', "behind")), "onetwo");
   EXPECT_EQ(text_or_why(skippable('\x50', "1234")), "");
-  EXPECT_TRUE(text_or_why(one + skippable('\x50', "1234").substr(0, 10)).starts_with("the Zstandard file is damaged or cut off: "));
+  EXPECT_TRUE(text_or_why(one + skippable('\x50', "1234").substr(0, 10)).starts_with("the Zstandard file is damaged or truncated: "));
   EXPECT_EQ(text_or_why("\x60*M\x18"), "not compressed");
 }
 
@@ -133,7 +133,7 @@ TEST_P(Compressed, ZerosBehindAPartArePadding) {
   const std::string one = GetParam().compress("one"), two = GetParam().compress("two"), zeros(700, '\0');
   EXPECT_EQ(held_by(one + zeros), "one");
   EXPECT_EQ(held_by(one + std::string(1, '\0') + two + zeros), "onetwo");
-  EXPECT_NE(held_by(one + zeros + "x").find("is damaged or cut off: "), std::string::npos);
+  EXPECT_NE(held_by(one + zeros + "x").find("is damaged or truncated: "), std::string::npos);
 }
 
 TEST(CompressedInput, BombIsRefusedBeforeItFillsTheMemory) {
@@ -141,7 +141,7 @@ TEST(CompressedInput, BombIsRefusedBeforeItFillsTheMemory) {
   for (int i = 0; i < 5; ++i) bytes += zstd(std::string(std::size_t{20} << 20, 'a'));
   const auto text = decompressed(bytes);
   ASSERT_FALSE(text);
-  EXPECT_EQ(text.error().message, "the Zstandard file holds more than 1100 times its size; expected a history");
+  EXPECT_EQ(text.error().message, "the Zstandard file expands to more than 1100 times its size; expected a history");
 }
 
 }  // namespace

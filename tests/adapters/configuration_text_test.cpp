@@ -17,21 +17,23 @@ TEST(ConfigurationText, IsUtf8HoweverItWasSaved) {
             (folder / "none.json") + ": the file cannot be opened: No such file or directory");
   const std::string latin = folder.write("latin.json", "{\n\"name\":\"caf\xE9\"}");
   EXPECT_EQ(configuration_text(latin).error(), latin +
-                                                   ":2: column 12: found a byte that is not UTF-8; expected text in UTF-8; if it was saved "
-                                                   "in an older encoding, Windows-1252 say, convert it: " +
+                                                   ":2: column 12: found a byte that is not UTF-8; expected text in UTF-8; if the file was "
+                                                   "saved in an older encoding such as Windows-1252, convert it: " +
                                                    "iconv -f WINDOWS-1252 -t UTF-8 " + latin + " > " + (folder / "utf8-latin.json"));
 }
 
 TEST(ConfigurationText, ThatIsNotJsonIsNamedWithItsPlaceAndWhatStandsThere) {
   const auto fault = [](const char* text) { return json_fault(text).value_or("none"); };
   EXPECT_EQ(fault("{\"a\": [1, 2]}"), "none");
-  EXPECT_EQ(fault("{\n  \"a\": 1,\n}"), "line 3: the text is not JSON: column 1: found \"}\"; expected another field after the comma");
+  EXPECT_EQ(fault("{\n  \"a\": 1,\n}"),
+            "line 3: the text is not valid JSON: column 1: found \"}\"; expected another field after the comma");
   EXPECT_EQ(fault("{“a”: 1}"),
-            "line 1: the text is not JSON: column 2: found the typographic quote \"“\"; expected a field's name in double quotes");
-  EXPECT_EQ(fault("{\"a\": 1"), "line 1: the text is not JSON: it ends too early (was it cut off?)");
+            "line 1: the text is not valid JSON: column 2: found the typographic quote \"“\"; expected a field name in double quotes");
+  EXPECT_EQ(fault("{\"a\": 1"), "line 1: the text is not valid JSON: unexpected end of input (was the file truncated?)");
   EXPECT_EQ(
       fault("{} // all"),
-      "line 1: the text is not JSON: column 4: found a comment (JSON has none) after the end of the value; expected the end of the line");
+      "line 1: the text is not valid JSON: column 4: found a comment (JSON does not allow comments) after the end of the value; expected "
+      "the end of the line");
 }
 
 }  // namespace

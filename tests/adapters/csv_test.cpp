@@ -52,9 +52,9 @@ TEST(Csv, TakesOtherNamesOfColumns) {
   EXPECT_EQ(written_native(csv("when,verb,client,arg\n5,write,a,1\n", options)),
             "{\"clio\":1}\n{\"process\":\"a\",\"op\":\"write\",\"value\":1}\n");
   EXPECT_EQ(csv_complaint("client,op\n0,read\n", options),
-            "found no column 'verb'; expected it to hold the op (the columns are 'client' and 'op')");
+            "found no column 'verb'; expected it to contain the op (the columns are 'client' and 'op')");
   EXPECT_TRUE(csv_complaint("process,op\n0,read\n", {.columns = {{"verb", "op"}}})
-                  .starts_with("found the field 'verb' in the mapping; expected process, op, "));
+                  .starts_with("found the unknown name 'verb' in the mapping; expected process, op, "));
 }
 
 TEST(Csv, TellsTheObjectByItsOperations) {
@@ -128,7 +128,7 @@ TEST(Csv, PassesOverWhatStandsAroundTheRows) {
        }) {
     EXPECT_EQ(test::difference(expected, csv(text)), "") << text;
   }
-  EXPECT_EQ(csv_complaint("process,op,key,value\n0,write,x,1\n1\n"), "found 1 cells; expected 4, as in the row of names")
+  EXPECT_EQ(csv_complaint("process,op,key,value\n0,write,x,1\n1\n"), "found 1 cells; expected 4, as in the header row")
       << "a row that was cut off";
   EXPECT_EQ(csv("process,op,value\ntotal,write,1\n").size(), 1u);
 }
@@ -148,7 +148,7 @@ TEST(Csv, PassesOverUnitsBelowTheNames) {
   EXPECT_EQ(written_native(csv("process,op,key,value,call,return\n,,,-,(ms),[ms]\n0,write,x,1,0,5\n")),
             written_native(csv("process,op,key,value,call,return\n0,write,x,1,0,5\n")));
   EXPECT_EQ(csv_complaint("process,op,key,value,start,latency\n,,,,s,ms\n0,write,x,1,0,5\n"),
-            "found different units below the names of the columns; expected them in the names, such as start_s and latency_ms");
+            "found a row of mixed units below the header row; expected each unit in its column's name, such as start_s and latency_ms");
 }
 
 TEST(Csv, TakesNumbersAsPeopleTypeThem) {
@@ -158,14 +158,14 @@ TEST(Csv, TakesNumbersAsPeopleTypeThem) {
       << "in full width";
   EXPECT_EQ(csv("process,op,key,value\n0,write,x,\"1,200\"\n1,read,x,\"1,200\"\n").size(), 2u) << "one spelling is one value";
   EXPECT_EQ(csv_complaint("process,op,key,value\n0,write,x,\"1,200\"\n1,read,x,1200\n"),
-            "found '1200' in the column 'value' and '1,200' in line 2, which may or may not be the same.\n  - If they differ: clio check --columns exact=value FILE\n  - If they are the same: clio check --columns loose=value FILE");
+            "found '1200' in the column 'value' and '1,200' in line 2, which may be two spellings of the same value.\n  - If they are different: clio check --columns exact=value FILE\n  - If they are the same: clio check --columns loose=value FILE");
   EXPECT_EQ(written_native(csv(std::string_view("process,op,key,value\n0\0,write,x,ann\0\n", 37))),
             written_native(csv("process,op,key,value\n0,write,x,ann\n")))
       << "fields of a fixed width";
   for (const char* error : {"#DIV/0!", "#NAME?", "#####"}) {
     EXPECT_EQ(csv_complaint("process,op,key,value\n0,write,x," + std::string(error) + "\n"),
-              "in the column 'value' found '" + std::string(error) +
-                  "', which a spreadsheet shows instead of what belongs there; expected that (fix the cell before saving)");
+              "in the column 'value', found '" + std::string(error) +
+                  "', which is a spreadsheet's error indicator; expected the actual value (fix the cell before saving)");
   }
   EXPECT_EQ(csv("process,op,key,value\n0,write,x,#5\n").size(), 1u);
 }
@@ -173,8 +173,8 @@ TEST(Csv, TakesNumbersAsPeopleTypeThem) {
 TEST(Csv, SaysWhatIsEmpty) {
   EXPECT_TRUE(csv("client,action,key,value\n").empty()) << "names alone are a table without operations";
   EXPECT_EQ(csv_complaint("client,action,key,value\n,put,x,1\n,get,x,1\n"),
-            "found nothing in the column 'client'; expected the process in each row");
-  EXPECT_EQ(csv_complaint("process,op,key,value\n0,,x,1\n1,,x,1\n"), "found nothing in the column 'op'; expected the op in each row");
+            "found no values in the column 'client'; expected the process in each row");
+  EXPECT_EQ(csv_complaint("process,op,key,value\n0,,x,1\n1,,x,1\n"), "found no values in the column 'op'; expected the op in each row");
   EXPECT_EQ(csv("Process,Op,Value,Expected,Success\n0,cas,1,null,true\n").size(), 1u) << "what a cas expects may be null in all rows";
 }
 
@@ -188,9 +188,9 @@ TEST(Csv, NamesWhatItCannotHold) {
   const History h = native(
       "{\"name\":\"n\",\"object\":\"set\",\"clock\":{\"uncertainty\":2}}\n{\"process\":\"\",\"op\":\"add\",\"value\":1,\"call\":1,"
       "\"return\":2}\n");
-  const std::vector<std::string> expected{"that the object is a set, which the operations do not show",
-                                          "names of processes that are neither integers nor words",
-                                          "the header's name, description and expectations", "the header's clock"};
+  const std::vector<std::string> expected{"the object type set, because it cannot be inferred from the operations",
+                                          "process names that are neither integers nor non-empty strings",
+                                          "the header's name, description and expectations", "the header's clock settings"};
   EXPECT_EQ(write_csv(h, out), expected);
   EXPECT_EQ(out.str(), "");
   EXPECT_EQ(write_csv(native("{\"initial\":5}\n{\"process\":0,\"op\":\"read\",\"value\":5}\n"), out),
@@ -217,8 +217,8 @@ TEST(Csv, RefusesAMappingThatIsNone) {
     const auto columns = read_columns(path);
     return columns ? std::string("read") : std::to_string(columns.error().line) + ": " + columns.error().message;
   };
-  EXPECT_EQ(message("[1]"), "0: found an array; expected an object of fields and their columns, such as {\"process\":\"client\"}");
-  EXPECT_EQ(message("{\"process\":1}"), "0: the column of \"process\" is the number 1; expected a column's name");
+  EXPECT_EQ(message("[1]"), "0: found an array; expected an object that maps fields to column names, such as {\"process\":\"client\"}");
+  EXPECT_EQ(message("{\"process\":1}"), "0: the column for \"process\" is the number 1; expected a column name");
   EXPECT_EQ(message("{\"op\":\"a\",\n\"op\":\"b\"}"),
             "1: column 1: found the field \"op\" more than once in one object; expected each field once");
   EXPECT_EQ(message("{\"op\":\"\xff\"}"), "1: column 8: found a byte that is not UTF-8; expected text in UTF-8");

@@ -91,9 +91,9 @@ TEST(DbcopText, NamesAllThatItCannotHoldAndNumbersWhatItMay) {
 {"process":7,"op":"delete","key":"x","call":15,"return":16}
 {"process":"p","op":"read","key":"x","value":1,"call":10,"return":null}
 )");
-  const std::vector<std::string> expected{"times", "cas", "delete", "unknown operations", "nodes and versions", "an initial value other than null",
-                                          "values that are no integers", "names of processes that are no numbers below 1000000",
-                                          "names of keys that are neither integers nor words", "the header's name, description and expectations"};
+  const std::vector<std::string> expected{"times", "cas", "delete", "operations with an unknown outcome", "nodes and versions", "an initial value other than null",
+                                          "values that are not integers", "process names that are not numbers below 1000000",
+                                          "key names that are neither integers nor words", "the header's name, description and expectations"};
   std::ostringstream out;
   EXPECT_EQ(write_dbcop_text(h, out), expected);
   EXPECT_EQ(out.str(), "");
@@ -120,7 +120,7 @@ TEST(DbcopJson, TakesAReadOfZeroForTheBeginningUnlessSomebodyWritesIt) {
 TEST(DbcopText, NamesAZeroThatNobodyWroteSinceItWouldStandForTheBeginning) {
   const History h = native("{\"process\":0,\"op\":\"read\",\"key\":\"x\",\"value\":0}\n");
   std::ostringstream out;
-  EXPECT_EQ(write_dbcop_text(h, out), std::vector<std::string>{"reads of a 0 that nobody wrote, which means the initial value there"});
+  EXPECT_EQ(write_dbcop_text(h, out), std::vector<std::string>{"reads of a 0 that was never written, because 0 means the initial value in this format"});
   EXPECT_FALSE(write_dbcop_text(h, out, {.lossy = true}).empty());
   EXPECT_EQ(out.str(), "[x==1]\n");
 }

@@ -141,7 +141,7 @@ TEST(UnknownWords, NeverChangeAVerdictWithoutBeingNamed) {
     const std::string names = "client,key,op,value,start,end," + style.column + "\n";
     const TableAnswer before = answer_to(names + rows), after = answer_to(names + changed);
     if (before.verdict == "refused" || after.verdict == before.verdict) continue;
-    if (after.says("may be the answer of read")) continue;  // no verdict, but a question about a known word
+    if (after.says("may be the result of read")) continue;  // no verdict, but a question about a known word
     ++changes;
     ASSERT_TRUE(after.says(word)) << "seed " << seed << "\n" << names << changed << after.verdict << ": " << after.said;
   }

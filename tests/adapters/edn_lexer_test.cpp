@@ -34,7 +34,7 @@ TEST(EdnLexer, LeavesOutCommentsAndDiscardedForms) {
 TEST(EdnLexer, HandsOutTagsBeforeTheirForms) {
   EXPECT_EQ(tokens("#jepsen.history.Op{:index 0} #inst \"2026\""),
             "the tag #jepsen.history.Op\na map\nthe keyword :index\nthe number 0\n'}'\nthe tag #inst\nthe string \"2026\"\n");
-  EXPECT_EQ(tokens("[#inst]"), "a vector\nthe tag #inst\n1:7 found ']' after a tag or #_; expected the form that it is for");
+  EXPECT_EQ(tokens("[#inst]"), "a vector\nthe tag #inst\n1:7 found ']' after a tag or #_; expected the value that the tag or #_ applies to");
 }
 
 TEST(EdnLexer, NumbersAreReadWhereAValueHoldsThem) {
@@ -63,19 +63,19 @@ TEST(EdnLexer, NumbersAreReadWhereAValueHoldsThem) {
 }
 
 TEST(EdnLexer, SaysWhereAndWhyATextIsNotWellFormed) {
-  EXPECT_EQ(tokens("[1)"), "a vector\nthe number 1\n1:3 found ')'; expected ']' of the vector that line 1 opens");
-  EXPECT_EQ(tokens("}"), "1:1 found '}', which closes nothing");
+  EXPECT_EQ(tokens("[1)"), "a vector\nthe number 1\n1:3 found ')'; expected ']' to close the vector opened in line 1");
+  EXPECT_EQ(tokens("}"), "1:1 found '}' without a matching opening bracket");
   EXPECT_EQ(tokens("{:a}"), "a map\nthe keyword :a\n1:4 found the end of a map after a key; expected the key's value");
-  EXPECT_EQ(tokens("\n [1 2"), "a vector\nthe number 1\nthe number 2\n2:6 found the end of the text within the vector that line 2 opens; expected ']' (was the file cut off?)");
-  EXPECT_EQ(tokens("\"a\nb"), "2:2 found the end of the text within the string that line 1 opens; expected a quote (was the file cut off?)");
+  EXPECT_EQ(tokens("\n [1 2"), "a vector\nthe number 1\nthe number 2\n2:6 found the end of the text inside the vector opened in line 2; expected ']' (was the file truncated?)");
+  EXPECT_EQ(tokens("\"a\nb"), "2:2 found the end of the text inside the string opened in line 1; expected a closing quote (was the file truncated?)");
   EXPECT_EQ(tokens("\"a\\q\n\""), "1:3 found 'q' after a backslash in a string; expected one of \" \\ b f n r t u");
   EXPECT_EQ(tokens("\"\\ud800\""), "1:2 found half of a surrogate pair; expected both halves, \\uD8xx\\uDCxx");
   EXPECT_EQ(tokens("012"), "1:1 found '012'; expected a number such as 12, -3 or 1.5");
   EXPECT_EQ(tokens("12a"), "1:1 found '12a'; expected a number such as 12, -3 or 1.5");
   EXPECT_EQ(tokens(": x"), "1:1 found a colon without a name; expected a keyword such as :read");
-  EXPECT_EQ(tokens("^a"), "1:1 found '^'; expected a form");
-  EXPECT_EQ(tokens("#_"), "1:3 found the end of the text after a tag or #_; expected the form that it is for");
-  EXPECT_EQ(tokens("#inst"), "the tag #inst\n1:6 found the end of the text after a tag or #_; expected the form that it is for");
+  EXPECT_EQ(tokens("^a"), "1:1 found '^'; expected an EDN value");
+  EXPECT_EQ(tokens("#_"), "1:3 found the end of the text after a tag or #_; expected the value that the tag or #_ applies to");
+  EXPECT_EQ(tokens("#inst"), "the tag #inst\n1:6 found the end of the text after a tag or #_; expected the value that the tag or #_ applies to");
 }
 
 TEST(EdnLexer, HasLimitsThatItSaysAloud) {
@@ -84,7 +84,7 @@ TEST(EdnLexer, HasLimitsThatItSaysAloud) {
   Token token = lexer.next();
   while (token == Token::open) token = lexer.next();
   EXPECT_EQ(token, Token::fault);
-  EXPECT_EQ(lexer.fault().message, "nested deeper than 64 levels");
+  EXPECT_EQ(lexer.fault().message, "values are nested deeper than 64 levels");
   std::string discards;
   for (int i = 0; i < 65; ++i) discards += "#_";
   EXPECT_EQ(tokens(discards), "1:129 found more than 64 #_ in a row");
@@ -109,15 +109,15 @@ TEST(JsonLexer, WantsCommasAndColonsWhereTheyHaveToStand) {
   EXPECT_EQ(json("[1 2]"), "an array\nthe number 1\n1:4 found \"2\"; expected \",\" or \"]\" after an element");
   EXPECT_EQ(json("[1,]"), "an array\nthe number 1\n1:4 found \"]\"; expected another element after the comma");
   EXPECT_EQ(json("[,1]"), "an array\n1:2 found \",\"; expected a JSON value");
-  EXPECT_EQ(json("{\"a\" 1}"), "an object\nthe string \"a\"\n1:6 found \"1\"; expected \":\" after a field's name");
+  EXPECT_EQ(json("{\"a\" 1}"), "an object\nthe string \"a\"\n1:6 found \"1\"; expected \":\" after a field name");
   EXPECT_EQ(json("{\"a\":}"), "an object\nthe string \"a\"\n1:6 found \"}\"; expected a JSON value");
-  EXPECT_EQ(json("{1:2}"), "an object\n1:2 found \"1\"; expected a field's name in double quotes");
+  EXPECT_EQ(json("{1:2}"), "an object\n1:2 found \"1\"; expected a field name in double quotes");
   EXPECT_EQ(json("[nil]"), "an array\n1:2 found \"nil\" without quotes; expected a JSON value");
   EXPECT_EQ(json("[01]"), "an array\n1:2 found the number 01; expected one without leading zeros, or a string in quotes");
   EXPECT_EQ(json("[1.]"), "an array\n1:4 found \"]\"; expected a digit after the decimal point");
-  EXPECT_EQ(json("{\"a\""), "an object\nthe string \"a\"\n1:5 found the end of the text within the object that line 1 opens; expected '}' (was the file cut off?)");
-  EXPECT_EQ(json("[\"a"), "an array\n1:2 found a string without an end; expected a closing quote on the same line");
-  EXPECT_EQ(json("[\"a\tb\"]"), "an array\n1:4 found the control character U+0009 in a string; expected it as an escape");
+  EXPECT_EQ(json("{\"a\""), "an object\nthe string \"a\"\n1:5 found the end of the text inside the object opened in line 1; expected '}' (was the file truncated?)");
+  EXPECT_EQ(json("[\"a"), "an array\n1:2 found an unterminated string; expected a closing quote on the same line");
+  EXPECT_EQ(json("[\"a\tb\"]"), "an array\n1:4 found the control character U+0009 in a string; expected an escape sequence instead");
 }
 
 }  // namespace

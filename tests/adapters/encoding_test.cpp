@@ -48,8 +48,8 @@ TEST(Encoding, MayMarkAnEmptyText) {
 
 TEST(Encoding, ThatBreaksOffIsRefusedWithItsPlace) {
   EXPECT_EQ(text_of(wide<char16_t>(u"\uFEFFone\ntwo", false) + "x"),
-            "error: 2: column 4: found what is no character of UTF-16; expected UTF-16 as at the beginning of the file (was it cut off, or "
-            "put together from several?)");
+            "error: 2: column 4: found an invalid UTF-16 character; expected UTF-16, the encoding that the file begins with (was the file "
+            "truncated, or concatenated from several files?)");
 }
 
 TEST(Encoding, LeavesMarksEndingsAndOldLineBreaksOut) {
@@ -83,8 +83,8 @@ TEST(Encoding, OfACodePageIsNotGuessedButNamedWithTheCommandThatConvertsIt) {
   ASSERT_FALSE(loaded);
   EXPECT_EQ(loaded.error().front().line, 2u);
   EXPECT_EQ(loaded.error().front().message,
-            "column 37: found the byte 0xE9; expected UTF-8; if it was saved in an older encoding, Windows-1252 say, convert it: iconv -f "
-            "WINDOWS-1252 -t UTF-8 '" +
+            "column 37: found the byte 0xE9; expected UTF-8; if the file was saved in an older encoding such as Windows-1252, convert it: "
+            "iconv -f WINDOWS-1252 -t UTF-8 '" +
                 path + "' > '" + (folder / "utf8-two cafes.jsonl") + "'");
 }
 

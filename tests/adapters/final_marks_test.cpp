@@ -72,8 +72,8 @@ TEST(FinalMarks, DurationsAreRefusedWhereBreakingTiesMovedTheTimes) {
     }
   }
   ReadOptions options{.staleness = typed_duration("5")};
-  EXPECT_NE(error_in("csv", table, options).find("moved times by up to 36ms"), std::string::npos);
-  EXPECT_NE(error_in("jepsen-edn", edn, options).find("moved times by up to 36,"), std::string::npos);
+  EXPECT_NE(error_in("csv", table, options).find("shifted times by up to 36ms"), std::string::npos);
+  EXPECT_NE(error_in("jepsen-edn", edn, options).find("shifted times by up to 36,"), std::string::npos);
   EXPECT_FALSE(history_in("csv", table).header().time_unit.exponent) << "a converted file must not state the unit";
   options.columns["ties"] = "concurrent";
   EXPECT_EQ(history_in("csv", table, options).header().staleness, 5);
@@ -125,8 +125,9 @@ TEST(FinalMarks, OnlyTheReadsOfAScriptCanBeMarked) {
   EXPECT_EQ(marks_of(history), "FF");
   for (const char* format : {"native", "csv", "jepsen-edn"})
     EXPECT_EQ(marks_of(history_in(format, text_in(format, history), map)), "FF") << format;
-  EXPECT_EQ(error_in("native", R"({"process":0,"op":"put","key":1,"value":2,"final":true})", map),
-            "found the mark of a final read, but the object sorted-map does not list \"put\" in `reads`; expected the mark on reads only");
+  EXPECT_EQ(
+      error_in("native", R"({"process":0,"op":"put","key":1,"value":2,"final":true})", map),
+      "found an operation marked as a final read, but the object sorted-map does not list \"put\" in `reads`; only reads can be final");
   EXPECT_EQ(marks_of(history_in("native", R"({"process":0,"op":"put","key":1,"value":2,"final":"draft"})", map)), ".");
 }
 
@@ -150,7 +151,7 @@ TEST(FinalMarks, TheLectureNotationHasThemBehindTheAnswer) {
   EXPECT_EQ(marks_of(history), ".FFFF");
   EXPECT_EQ(text_in("lecture", history), text);
   const History brief = history_in("native", "{\"staleness\":1}\n{\"process\":0,\"op\":\"read\",\"value\":1,\"call\":0,\"return\":1}");
-  EXPECT_EQ(objections_of("lecture", brief), "the staleness bound, since the times do not fit columns as they are; ");
+  EXPECT_EQ(objections_of("lecture", brief), "the staleness bound, because the times cannot be used unchanged as column numbers; ");
 }
 
 TEST(FinalMarks, ATableHasThemInAColumn) {
@@ -165,17 +166,17 @@ TEST(FinalMarks, TheMappingNamesTheirColumn) {
   const ReadOptions mapped{.columns = {{"final", "Final read?"}}};
   EXPECT_EQ(marks_of(history_in("csv", text + "x\n", mapped)), "..F");
   EXPECT_EQ(error_in("csv", text + "last\n", mapped),
-            "the column 'Final read?' cannot mark final reads: it holds 'last'; expected true, yes, 1 or x for a final read, else false, "
-            "no, 0 or nothing");
+            "the column 'Final read?' cannot mark final reads: it contains 'last'; expected true, yes, 1 or x for a final read, and "
+            "otherwise false, no, 0 or an empty cell");
   EXPECT_EQ(error_in("csv", "process,op,value\n0,write,1\n", mapped),
-            "found no column 'Final read?'; expected it to mark the final reads, as --columns says");
+            "found no column 'Final read?'; expected it to mark the final reads, as specified by --columns");
 }
 
 TEST(FinalMarks, AColumnOfThatNameWithOtherContentIsLeftOut) {
   for (const char* rows : {"0,write,x,1,draft\n0,read,x,1,true\n", "0,write,x,1,true\n0,read,x,1,true\n"}) {
     const History history = history_in("csv", std::string("process,op,key,value,final\n") + rows);
     EXPECT_EQ(marks_of(history), "..");
-    EXPECT_TRUE(has_note(history, "left out")) << rows;
+    EXPECT_TRUE(has_note(history, "was ignored")) << rows;
   }
   EXPECT_EQ(recognise("a.jsonl", R"({"process":0,"op":"read","value":1,"final":"draft"})")->id, "json");
   EXPECT_EQ(recognise("a.jsonl", R"({"process":0,"op":"read","value":1,"final":true})")->id, "native");
@@ -199,7 +200,7 @@ TEST(TimeUnits, TheBoundOfATableIsScaledWithItsTimes) {
   const std::string rows = R"("operations":[{"client":0,"op":"put","value":1,"start":0.25,"end":1}]})";
   EXPECT_EQ(history_in("json", "{\"staleness\":2," + rows).header().staleness, 200);
   EXPECT_EQ(history_in("json", "{\"time_unit\":\"s\"," + rows, {.staleness = typed_duration("500ms")}).header().staleness, 50);
-  EXPECT_TRUE(has_note(history_in("json", "{\"time_unit\":\"ticks\"," + rows), "left out"));
+  EXPECT_TRUE(has_note(history_in("json", "{\"time_unit\":\"ticks\"," + rows), "ignored these fields"));
   EXPECT_EQ(history_in("json", "{" + rows, {.staleness = typed_duration("0.5")}).header().staleness, 50);
 }
 
@@ -208,17 +209,18 @@ TEST(AskedDurations, TheyOverrideTheBoundAndAddMarks) {
   EXPECT_EQ(history_in("native", text, {.staleness = typed_duration("2.9ms")}).header().staleness, 2);
   EXPECT_EQ(marks_of(history_in("native", text, {.settled_after = typed_duration("5ms")})), ".FF");
   EXPECT_EQ(marks_of(history_in("native", text, {.settled_after = typed_duration("5.1ms")})), "..F");
-  EXPECT_TRUE(has_note(history_in("native", text, {.settled_after = typed_duration("1s")}), "; 25ms would mark one"));
+  EXPECT_TRUE(has_note(history_in("native", text, {.settled_after = typed_duration("1s")}), "; with 25ms it would mark a read"));
   const History plain = history_in("native", text, {.settled_after = typed_duration("5")});
-  EXPECT_TRUE(has_note(plain, "it is 5ms"));
+  EXPECT_TRUE(has_note(plain, "time unit, as 5ms"));
   EXPECT_EQ(marks_of(plain), ".FF");
 }
 
 TEST(AskedDurations, WhatWasLikelyMeantInAnotherUnitIsRefused) {
   const std::string text = kHeaderWithBound + kOneMarkedRead;
-  const std::string finer = " cannot be applied: it is finer than the history's times, which count in steps of 1ms; ";
+  const std::string finer = " cannot be applied: the value is more precise than the history's times, whose resolution is 1ms; ";
   EXPECT_EQ(error_in("native", text, {.staleness = typed_duration("0.5")}), "--staleness" + finer + "add a unit, as in 0.5s or 500ms");
-  EXPECT_EQ(error_in("native", text, {.staleness = typed_duration("500us")}), "--staleness" + finer + "give 0, or at least one step");
+  EXPECT_EQ(error_in("native", text, {.staleness = typed_duration("500us")}),
+            "--staleness" + finer + "use 0, or a value no smaller than the resolution");
   EXPECT_EQ(error_in("native", text, {.settled_after = typed_duration("1.5")}),
             "--settled-after" + finer + "add a unit, as in 0.5s or 500ms");
   EXPECT_EQ(history_in("native", text, {.staleness = typed_duration("0.0")}).header().staleness, 0);
@@ -239,7 +241,7 @@ TEST(AskedDurations, TheyNeedTimesOfAClock) {
   const ReadOptions five{.staleness = typed_duration("5")};
   EXPECT_EQ(error_in("native", R"({"process":0,"op":"read","value":1})", five), "--staleness cannot be applied: the history has no times");
   EXPECT_EQ(error_in("jepsen-edn", "{:process 0 :type :invoke :f :read}", five),
-            "--staleness cannot be applied: the history has only the order of its events, and no times of a clock (no event has a :time)");
+            "--staleness cannot be applied: the history has no clock times, only the order of its events (no event has a :time)");
 }
 
 TEST(FinalMarks, LintNamesEarlyReadsUnreadKeysAndALongBound) {

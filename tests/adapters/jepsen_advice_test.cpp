@@ -20,7 +20,7 @@ HistoryOrErrors read_advised(const std::string& events, const ReadOptions& optio
 TEST(JepsenAdvice, NamesTheShippedObjectThatHasTheOperations) {
   const HistoryOrErrors history = read_advised(advised_operation("resolve", "17", "17"));
   ASSERT_FALSE(history);
-  EXPECT_TRUE(history.error().front().message.ends_with("add --object promise")) << history.error().front().message;
+  EXPECT_TRUE(history.error().front().message.ends_with("pass --object promise")) << history.error().front().message;
 }
 
 testing::AssertionResult advises(const std::string& events, const std::string& option, const ReadOptions& options = {}) {
@@ -48,7 +48,7 @@ TEST(JepsenAdvice, OffersToSkipAnOperationThatDoesNotTouchTheData) {
     const HistoryOrErrors history = read_advised(compact + data + compact, {.columns = {{"ignore", "compact"}}});
     ASSERT_TRUE(history) << data;
     EXPECT_EQ(history->size(), read_advised(data)->size());
-    EXPECT_EQ(history->header().coded_notes.at(0).text, "skipped 2 operations 'compact', as the mapping says");
+    EXPECT_EQ(history->header().coded_notes.at(0).text, "skipped 2 operations 'compact', as --columns specifies");
   }
   EXPECT_FALSE(advises(compact, "ignore=")) << "nothing would be left";
   EXPECT_EQ(read_advised(keyed, {.columns = {{"ignore", "write"}}})->size(), 2U);

@@ -54,7 +54,7 @@ TEST(JepsenEvents, ANemesisIsKnownByItsNameOrByWhatItDoes) {
       client + "{:process :chaos, :type :invoke, :f :kill, :value \"n1\"} {:process :chaos, :type :info, :f :kill, :value \"n1\"}");
   EXPECT_EQ(other.size(), 1u);
   EXPECT_EQ(other.annotations().size(), 1u);
-  EXPECT_NE(notes_of(other).find("the process chaos does nothing that a client does (first in line 1) and is taken for a nemesis\n"),
+  EXPECT_NE(notes_of(other).find("the process chaos performs no client operations (first in line 1) and is treated as a nemesis\n"),
             std::string::npos)
       << notes_of(other);
 }
@@ -89,9 +89,10 @@ TEST(JepsenEvents, TheMappingOfColumnsComesFirst) {
 TEST(JepsenEvents, MembersThatNobodyKnowsAreNamed) {
   const std::string_view known = "{:process 0, :type :invoke, :f :write, :value 1, :node \"n1\", :clock {:a 1}, :debug nil, :link [1]}";
   EXPECT_EQ(notes_of(edn_events(known)), "");
-  EXPECT_EQ(notes_of(edn_events("{:process 0, :type :invoke, :f :write, :value 1, :colour :red, :shape 5}")),
-            "the fields :colour and :shape are not known and left out (first in line 1); of an event, :process, :type, :f, :value, :key, "
-            ":time and :error count\n");
+  EXPECT_EQ(
+      notes_of(edn_events("{:process 0, :type :invoke, :f :write, :value 1, :colour :red, :shape 5}")),
+      "the fields :colour and :shape are unknown and ignored (first in line 1); Clio reads the fields :process, :type, :f, :value, :key, "
+      ":time and :error\n");
   EXPECT_EQ(notes_of(json_events(R"({"client":7,"process":0,"type":"invoke","f":"write","value":1})")).substr(0, 22),
             "the field \"client\" is ");
 }

@@ -53,7 +53,8 @@ TEST(JepsenFinalReads, EventsMarkThemOrTheirFunctionDoes) {
 TEST(JepsenFinalReads, OneReadOfEachClientAfterALongPauseIsFinal) {
   const History history = StoredRun().add(1).read(1).add(1).read(1).sleep(10).read(0).read(1).history();
   EXPECT_EQ(marks_of(history), "....FF");
-  EXPECT_TRUE(has_note(history, "2 reads are taken as final (first in line 9): no client was active for 10 s, and then each read once"));
+  EXPECT_TRUE(
+      has_note(history, "2 reads are treated as final (first in line 9): no client was active for 10 s, and then each client read once"));
 }
 
 TEST(JepsenFinalReads, AReadThatMerelyComesLastIsNot) {

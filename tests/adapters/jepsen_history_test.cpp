@@ -175,12 +175,12 @@ TEST(JepsenHistory, WithoutProcessesEachOperationIsAProcessOfItsOwn) {
       "{:index 1, :type :invoke, :f :read} {:index 2, :type :invoke, :f :write, :value 1} {:index 3, :type :ok, :f :write, :value 1} {:index 4, :type :ok, :f :read, :value 1}";
   EXPECT_EQ(draw_lecture(edn(kRun)), "0: R()1\n1: W()1\n");
   EXPECT_EQ(errors("{:type :invoke, :f :read} {:type :invoke, :f :read} {:type :ok, :f :read, :value 1}"),
-            "1 found :ok of no process, which may complete several of the operations that run; expected :process\n");
+            "1 found :ok from no process, which matches several of the running operations; expected :process on each event\n");
 }
 
 TEST(JepsenHistory, AKeywordAndAStringOfOneNameAreNotMixed) {
   EXPECT_EQ(errors("{:process 0, :type :invoke, :f :write, :value :x} {:process 0, :type :ok, :f :write, :value :x} {:process 0, :type :invoke, :f :write, :value \"x\"}"),
-            "0 found the keyword :x and the string \"x\" as values or keys; expected one of them, since both would be \"x\"\n");
+            "0 found the keyword :x and the string \"x\" as values or keys; expected only one of these spellings, because Clio reads both as \"x\"\n");
 }
 
 TEST(JepsenHistory, RecognisesItselfByContent) {

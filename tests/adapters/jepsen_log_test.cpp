@@ -81,7 +81,7 @@ TEST(JepsenLog, SaysThatALineWasBrokenInTwo) {
       "  4\n", {});
   ASSERT_FALSE(history);
   EXPECT_EQ(history.error().front().line, 2u);
-  EXPECT_NE(history.error().front().message.find("expected each event in one line"), std::string::npos) << history.error().front().message;
+  EXPECT_NE(history.error().front().message.find("expected each event on one line"), std::string::npos) << history.error().front().message;
 }
 
 TEST(JepsenLog, FindsEveryErrorWhereAsked) {
@@ -96,8 +96,8 @@ TEST(JepsenLog, FindsEveryErrorWhereAsked) {
   std::string found;
   for (const InputError& e : all.error()) found += std::to_string(e.line) + " " + e.message + "\n";
   EXPECT_EQ(found,
-            "2 process 0 invokes an operation while that of line 1 is not completed; expected :ok, :fail or :info first\n"
-            "4 found :ok of process 0, which has invoked nothing; expected :invoke first\n"
+            "2 process 0 invokes an operation while its operation in line 1 has not completed; expected :ok, :fail or :info first\n"
+            "4 found :ok from process 0, which has no running operation; expected :invoke first\n"
             "5 found the type :okay; expected :invoke, :ok, :fail or :info\n");
   const HistoryOrErrors first = read_jepsen_log(kBad);
   ASSERT_FALSE(first);
@@ -200,7 +200,7 @@ TEST(JepsenLog, MayEndWithoutALineBreak) {
   EXPECT_TRUE(whole.header().notes.empty());
   const History doubtful = read_log("0\t:invoke\t:read\tnil\n0\t:ok\t:read\t1");
   ASSERT_EQ(doubtful.header().notes.size(), 1u);
-  EXPECT_EQ(doubtful.header().notes[0], "the last line has no line break: if the text was cut off there, the value in line 2 may have been longer");
+  EXPECT_EQ(doubtful.header().notes[0], "the last line has no line break: if the text was truncated there, the value in line 2 may have been longer");
   for (const char* half : {"0\t:o", "0\t:ok\t:wri"})
     EXPECT_EQ(read_log("INFO  jepsen.util - 0\t:invoke\t:write\t1\nINFO  jepsen.util - " + std::string(half)).status(op(0)), Status::unknown) << half;
 }

@@ -75,8 +75,8 @@ TEST(JepsenKeys, StandOnAllThatAskOrOnNone) {
       read_jepsen_edn, text_of({{0, "invoke", "write", "[1 4]"}, {1, "invoke", "read", "[1 nil]"}, {2, "invoke", "read", "nil"}}));
   ASSERT_FALSE(read);
   EXPECT_EQ(read.error().front().message,
-            "found an operation that is called without a key, but that in line 2 has one; expected [KEY nil] as the value of all that ask, "
-            "or of none");
+            "found an operation that is invoked without a key, but the operation in line 2 has one; expected operations without an "
+            "argument, such as reads, to use [KEY nil] either always or never");
 }
 
 TEST(JepsenKeys, ACasMayHaveItsTwoValuesWithoutBracketsBehindTheKey) {
@@ -128,8 +128,9 @@ TEST(JepsenValues, AnOkSaysWhatWasWritten) {
       edn_of({{0, "invoke", "write", "1"}, {0, "ok", "write", "2"}, {1, "invoke", "read", "nil"}, {1, "ok", "read", "2"}});
   EXPECT_EQ(check(other, kLinearizable).answer, Answer::satisfied);
   ASSERT_EQ(other.header().notes.size(), 1u);
-  EXPECT_EQ(other.header().notes[0],
-            "1 operation was completed with another value than called with (first in line 2): the completion says what was done");
+  EXPECT_EQ(
+      other.header().notes[0],
+      "1 operation was completed with a value that differs from the invocation's (first in line 2): Clio uses the value of the completion");
 }
 
 TEST(JepsenValues, MayHaveVersionsAsInTestsOfEtcd) {
@@ -314,7 +315,7 @@ TEST(JepsenLocks, WhatNoModelLooksAtIsNoted) {
                               {process, "ok", "acquire", second}});
     return h.header().notes.empty() ? std::string() : h.header().notes.front();
   };
-  EXPECT_NE(note("2", "1", 1).find("with 1 (line 6) after 2 (line 2)"), std::string::npos);
+  EXPECT_NE(note("2", "1", 1).find("returned 1 (line 6) after an earlier acquire returned 2 (line 2)"), std::string::npos);
   EXPECT_NE(note("{:client \"a\", :fence 2}", "{:client \"b\", :fence 2}", 1).find("fencing tokens"), std::string::npos);
   EXPECT_EQ(note("2", "2", 0), "") << "a reentrant lock's";
   EXPECT_EQ(note("{:fence 2}", "{:fence 3}", 1), "");
@@ -333,7 +334,7 @@ TEST(JepsenDrain, SaysWhatCameOutNowhere) {
                             {0, "invoke", "drain", "nil"},
                             {0, "ok", "drain", "[1]"}});
   ASSERT_EQ(h.header().notes.size(), 1u);
-  EXPECT_NE(h.header().notes.front().find("at least 1 element was put in before the drain in line 5"), std::string::npos);
+  EXPECT_NE(h.header().notes.front().find("at least 1 element was added before the drain in line 5"), std::string::npos);
 }
 
 TEST(JepsenCounters, CountByOneWhereTheCallNamesNoAmount) {

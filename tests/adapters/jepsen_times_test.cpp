@@ -52,9 +52,10 @@ TEST(JepsenTimes, AtOneTimeAnAnswerAfterACallIsConcurrent) {
 }
 
 TEST(JepsenTimes, WhereAllAreEqualOrNoneThePositionsCount) {
-  const std::array<std::pair<const char*, const char*>, 3> rows{{{"-1", "6 of 6 events have the :time -1, which stands for none"},
-                                                                 {"0", "all events have the :time 0"},
-                                                                 {"", "no event has a :time"}}};
+  const std::array<std::pair<const char*, const char*>, 3> rows{
+      {{"-1", "6 of 6 events have the :time -1, which means that the time is unknown"},
+       {"0", "all events have the :time 0"},
+       {"", "no event has a :time"}}};
   for (const auto& [time, why] : rows) {
     const History h = timed_edn(stale({time, time, time, time, time, time}));
     EXPECT_EQ(times_of(h), "1-2 3-4 5-6") << time;
@@ -93,7 +94,7 @@ TEST(JepsenTimes, OfCompletionsAloneAreUnknown) {
   EXPECT_EQ(check(h, kSerializable).answer, Answer::satisfied);
   EXPECT_NE(check(h, kStrictSerializable).answer, Answer::violated);
   ASSERT_EQ(h.header().notes.size(), 1u);
-  EXPECT_EQ(h.header().notes[0].substr(0, 49), "no operation has an invocation (:type :invoke): n");
+  EXPECT_EQ(h.header().notes[0].substr(0, 49), "no operation has an invocation (:type :invoke): t");
 }
 
 TEST(JepsenTimes, OfACallThatIsMissingAreAsEarlyAsTheyMayBe) {
@@ -114,7 +115,7 @@ TEST(JepsenTimes, AFileIsReadInItsOrderWhateverItsIndexesSay) {
   const History h = timed_edn(text);
   EXPECT_EQ(times_of(h), "1-2 3-4");
   ASSERT_EQ(h.header().notes.size(), 1u);
-  EXPECT_EQ(h.header().notes[0].substr(0, 62), ":index does not grow from event to event (first in line 3), as");
+  EXPECT_EQ(h.header().notes[0].substr(0, 66), ":index does not increase from event to event (first in line 3), as");
 }
 
 }  // namespace

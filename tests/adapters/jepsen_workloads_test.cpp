@@ -32,8 +32,8 @@ HistoryOrErrors read_workload(const std::string& events, const ReadOptions& opti
 /// The initial state and whether the history is linearizable, or the end of the message that refuses it.
 std::string workload_verdict(const std::string& events, const ReadOptions& options = {}) {
   const HistoryOrErrors history = read_workload(events, options);
-  if (!history) return history.error().front().message.substr(history.error().front().message.find("expected"));
-  EXPECT_NE(history->header().notes.back().find("judged with --object"), std::string::npos);
+  if (!history) return history.error().front().message.substr(history.error().front().message.find("pass "));
+  EXPECT_NE(history->header().notes.back().find("checked with --object"), std::string::npos);
   return history->header().initial.to_json() + (check(*history, kLinearizable).answer == Answer::satisfied ? " holds" : " is violated");
 }
 
@@ -56,7 +56,7 @@ TEST(JepsenWorkloads, LaterReadsGiveThemIfTheyLeaveOneUsualSetup) {
 }
 
 TEST(JepsenWorkloads, FirstBalancesAreNotGuessed) {
-  const std::string asks = "expected the first balances, such as --initial ";
+  const std::string asks = "pass them with an option such as --initial ";
   EXPECT_EQ(workload_verdict(kTransferOfThree + balances_of_two(10, 10)), asks + R"('{"0":13,"1":7}')") << "the transfer may be lost";
   EXPECT_EQ(workload_verdict(transfer_of_three("invoke") + balances_of_two(10, 10)), asks + R"('{"0":10,"1":10}')");
   EXPECT_EQ(workload_verdict(kTransferOfThree), asks + R"('{"0":10,"1":10}')");
@@ -65,14 +65,14 @@ TEST(JepsenWorkloads, FirstBalancesAreNotGuessed) {
 TEST(JepsenWorkloads, ANegativeBalanceNeedsTheUsersWord) {
   const std::string events = balances_of_two(1, 1) + kTransferOfThree + balances_of_two(-2, 4);
   EXPECT_EQ(workload_verdict(events),
-            R"(expected --initial '{"0":1,"1":1,"overdraft":true}' if they may, and --initial '{"0":1,"1":1}' if not)");
+            R"(pass --initial '{"0":1,"1":1,"overdraft":true}' if overdrafts are allowed, or --initial '{"0":1,"1":1}' if not)");
   EXPECT_EQ(workload_verdict(events, {.initial = Value::object({{"0", 1}, {"1", 1}})}), R"({"0":1,"1":1} is violated)");
   EXPECT_TRUE(workload_verdict(events, {.initial = Value::object({{"0", 1}, {"1", 1}, {"overdraft", true}})}).ends_with("holds"));
 }
 
 TEST(JepsenWorkloads, TheNoteNamesAReadWithAnotherTotal) {
   const HistoryOrErrors history = read_workload(balances_of_two(5, 5) + kTransferOfThree + balances_of_two(5, 8));
-  EXPECT_NE(history->header().notes.back().find("The read in line 6 has another total"), std::string::npos);
+  EXPECT_NE(history->header().notes.back().find("The read in line 6 has a different total"), std::string::npos);
 }
 
 TEST(JepsenWorkloads, ALongChainOfTransfersIsNotShrunkOneByOne) {
@@ -80,7 +80,7 @@ TEST(JepsenWorkloads, ALongChainOfTransfersIsNotShrunkOneByOne) {
   for (int i = 0; i < 1100; ++i) events += kTransferOfThree;
   const Verdict verdict = check(*read_workload(events + balances_of_two(0, 0)), kLinearizable);
   ASSERT_TRUE(verdict.counterexample);
-  EXPECT_TRUE(verdict.counterexample->degraded.starts_with("not minimal: an answer may depend")) << verdict.counterexample->degraded;
+  EXPECT_TRUE(verdict.counterexample->degraded.starts_with("not minimal: a result may depend")) << verdict.counterexample->degraded;
 }
 
 TEST(JepsenWorkloads, AddsThatRepeatAnAmountAreACountersIfNobodyReads) {

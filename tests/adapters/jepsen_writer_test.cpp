@@ -86,7 +86,7 @@ TEST(JepsenWriter, SaysWhereTheOrderOfEventsWouldSayTooMuch) {
   const std::vector<std::string> lost = write_jepsen_edn(native_history("{\"process\":0,\"op\":\"write\",\"value\":1,\"call\":0,\"return\":5}\n{\"process\":1,\"op\":\"write\",\"value\":2,\"call\":1,\"return\":5}\n"
                                                                 "{\"process\":0,\"op\":\"read\",\"value\":1,\"call\":5,\"return\":6}\n{\"process\":1,\"op\":\"read\",\"value\":1,\"call\":5,\"return\":6}\n"),
                                                          out, {});
-  EXPECT_EQ(lost, std::vector<std::string>{"that several processes end one operation and begin the next at the same time (5), since the order of events says who was first"});
+  EXPECT_EQ(lost, std::vector<std::string>{"several processes that each end one operation and begin the next at time 5, because the file would have to put one process first"});
 }
 
 TEST(JepsenWriter, EveryObjectReadsBackTheSame) {
@@ -131,24 +131,24 @@ TEST(JepsenWriter, SaysWhatTheFormatCannotHold) {
   EXPECT_EQ(objections("{\"clio\":1,\"name\":\"n\",\"initial\":0,\"expect\":{\"sequential\":true},\"clock\":{\"uncertainty\":1}}\n"
                        "{\"process\":\"a\",\"op\":\"write\",\"value\":1,\"call\":0,\"return\":null,\"node\":\"n1\"}\n"
                        "{\"process\":\"a\",\"op\":\"read\",\"value\":1,\"call\":1,\"return\":2}\n"),
-            "initial values, which are an option of whoever reads it\n"
+            "initial values, which must be passed as an option when the file is read\n"
             "the expected verdicts\n"
-            "what is known of the clocks\n"
+            "information about the clocks\n"
             "the name and description\n"
-            "the process \"a\", which is no integer of 64 bits (processes are numbered anew)\n"
-            "the replicas that answered\n"
-            "processes that go on after an unknown operation, which there end with it\n");
-  EXPECT_EQ(objections("{\"process\":0,\"op\":\"write\",\"value\":1}\n"), "an untimed history, since the order of events is real time there\n");
-  EXPECT_EQ(objections("{\"process\":0,\"op\":\"write\",\"value\":[1,2],\"call\":0,\"return\":1}\n"), "values that would all be read as a key and a value\n");
+            "the process \"a\", which is not a 64-bit integer (processes are renumbered)\n"
+            "the replicas that responded\n"
+            "a process that continues after an operation with an unknown outcome, because :info ends a process in this format\n");
+  EXPECT_EQ(objections("{\"process\":0,\"op\":\"write\",\"value\":1}\n"), "an untimed history, because this format treats the order of events as real time\n");
+  EXPECT_EQ(objections("{\"process\":0,\"op\":\"write\",\"value\":[1,2],\"call\":0,\"return\":1}\n"), "values that would all be misread as [KEY VALUE] pairs\n");
   EXPECT_EQ(objections("{\"process\":0,\"op\":\"write\",\"value\":[[\"r\",1,2]],\"call\":0,\"return\":1}\n{\"process\":0,\"op\":\"read\",\"value\":1,\"call\":2,\"return\":3}\n"),
-            "values that would be read as transactions\n");
+            "values that would be misread as transactions\n");
   EXPECT_EQ(objections("{\"clio\":1,\"object\":\"counter\"}\n{\"process\":0,\"op\":\"add\",\"value\":1,\"call\":0,\"return\":1}\n"),
-            "the counter, since no operation shows that it is one\n");
+            "the object type counter, because it cannot be inferred from the operations\n");
   EXPECT_EQ(objections("{\"process\":0,\"op\":\"read\",\"value\":0,\"call\":0,\"return\":1}\n"),
-            "the register, since no operation shows that it is one\n");
+            "the object type register, because it cannot be inferred from the operations\n");
   EXPECT_EQ(objections("{\"clio\":1,\"object\":\"set\"}\n{\"process\":0,\"op\":\"add\",\"value\":1,\"call\":0,\"return\":1}\n"
                        "{\"process\":0,\"op\":\"contains\",\"value\":1,\"success\":true,\"call\":2,\"return\":3}\n"),
-            "the operation contains\n");
+            "the operation 'contains'\n");
 }
 
 TEST(JepsenWriter, LossyWritesTheRest) {

@@ -40,16 +40,16 @@ TEST(Json, TakesWhatAnObjectAroundTheOperationsSays) {
   EXPECT_EQ(h.header().name, "run 5");
   EXPECT_EQ(h.object(), Object::queue);
   ASSERT_FALSE(h.header().notes.empty());
-  EXPECT_EQ(h.header().notes.front(), "what stands beside the operations was left out: 'seed'");
+  EXPECT_EQ(h.header().notes.front(), "ignored these fields outside the array of operations: 'seed'");
   EXPECT_EQ(written_native(
                 json(R"([{"client":0,"start":1,"end":2,"ops":[{"op":"put","key":"x","value":1},{"op":"get","key":"y","value":null}]}])")),
             "{\"clio\":1}\n{\"process\":0,\"txn\":[{\"op\":\"write\",\"key\":\"x\",\"value\":1},{\"op\":\"read\",\"key\":\"y\",\"value\":"
             "null}],\"call\":1,\"return\":2}\n");
   EXPECT_EQ(json(R"({"history":[{"client":0,"op":"get","value":null}],"faults":[{"at":5}]})").header().notes.front(),
-            "what stands beside the operations was left out: 'faults'");
+            "ignored these fields outside the array of operations: 'faults'");
   EXPECT_TRUE(json(R"([{"client":0,"txn":[{"op":"put","key":"x","value":1}]}])").transactional());
   EXPECT_TRUE(json_complaint(R"([{"client":0,"ops":[{"op":"put","key":"x","value":1}]}])")
-                  .ends_with("call the field operations.\n  - If it is a transaction: clio check --columns txn=ops FILE"));
+                  .ends_with("rename the field to \"operations\".\n  - If they form a transaction: clio check --columns txn=ops FILE"));
   EXPECT_TRUE(json(R"([{"client":0,"ops":[{"op":"put","key":"x","value":1}]}])", {.columns = {{"txn", "ops"}}}).transactional());
 }
 
@@ -65,7 +65,7 @@ TEST(Json, TakesTheNativeFormatInAnArrayOrSpreadOut) {
   }
   EXPECT_EQ(recognise("", lines), format_named("native"));
   EXPECT_EQ(json_complaint("[{\"clio\":2}," + read + "]"),
-            "\"clio\" is the number 2; expected 1, the only version of the format that this program reads");
+            "\"clio\" is the number 2; expected 1, the only version of the format that Clio supports");
 }
 
 TEST(Json, NamesACommentAboveTheOperations) {

@@ -193,19 +193,19 @@ TEST(LectureReader, FindsEveryErrorWhereAsked) {
   for (const InputError& e : all.error()) found += std::to_string(e.line) + " " + e.message + "\n";
   EXPECT_EQ(found,
             "2 found the header \"# object:\" again; expected it once\n"
-            "3 column 9: found a blank; expected a value: an integer, a word or a JSON literal; a correct line is \"P1: W(x)1 R(x)1\"\n"
-            "3 column 16: found 'Z(x)1'; expected an operation of a register: W (write), R (read), C (cas) or D (delete), then its key in parentheses\n"
-            "4 column 11: found '+R(x)1'; expected an operation of a register: W (write), R (read), C (cas) or D (delete), then its key in parentheses\n"
-            "5 column 1: found ':'; expected a process: a word, an integer or a string in quotes, and a colon\n"
-            "6 column 10: found 'R(x)1'; expected a blank between operations\n"
-            "6 column 21: found ':no'; expected \":final\" or no colon, since only C (cas) and H (contains) answer \":no\"\n");
+            "3 column 9: found a space; expected a value: an integer, a word or a JSON literal; a correct line looks like \"P1: W(x)1 R(x)1\"\n"
+            "3 column 16: found 'Z(x)1'; expected an operation of a register: W (write), R (read), C (cas) or D (delete), followed by its key in parentheses\n"
+            "4 column 11: found '+R(x)1'; expected an operation of a register: W (write), R (read), C (cas) or D (delete), followed by its key in parentheses\n"
+            "5 column 1: found ':'; expected a process name (a word, an integer or a quoted string) followed by a colon\n"
+            "6 column 10: found 'R(x)1'; expected a space between operations\n"
+            "6 column 21: found ':no'; expected \":final\" or no colon, since only C (cas) and H (contains) can return \":no\"\n");
 }
 
 TEST(LectureReader, DeeplyNestedArraysAreRefusedNotOverflown) {
   const std::string text = "P: W(x)" + std::string(1'000'000, '[');
   const HistoryOrErrors read = read_lecture(text);
   ASSERT_FALSE(read);
-  EXPECT_EQ(read.error().front().message, "column 24: found an array in 16 others; expected at most as many; a correct line is \"P1: W(x)1 R(x)1\"");
+  EXPECT_EQ(read.error().front().message, "column 24: found arrays nested deeper than 16 levels; expected fewer levels; a correct line looks like \"P1: W(x)1 R(x)1\"");
 }
 
 TEST(LectureReader, ATransactionHasOneIntervalAndOneOutcome) {

@@ -116,7 +116,8 @@ TEST(LectureSpellings, TheLayoutSaysWhatRealTimeIs) {
     const HistoryOrErrors history = read_lecture(text);
     ASSERT_TRUE(history) << text;
     ASSERT_EQ(history->header().notes.size(), std::string_view(text).starts_with("w1") ? 2U : 1U) << text;  // that may be a schedule
-    EXPECT_NE(history->header().notes.front().find("real time was read"), std::string::npos);
+    const std::string& note = history->header().notes.front();
+    EXPECT_TRUE(note.starts_with("real time was inferred") || note.starts_with("real time is ignored")) << note;
   }
 }
 
@@ -165,8 +166,8 @@ TEST(LectureSpellings, WordsAreValuesIfNoOperationHasAKey) {
   EXPECT_EQ(spelled_operations("A: push(a)---pop() -> a"), "A U()a; A O()a");
   EXPECT_EQ(spelled_operations("A: write(a) read():a"), "A W()a; A R()a");
   EXPECT_NE(spelled_operations("A: write(x) read(x)").find("x was read as the key"), std::string::npos);
-  EXPECT_NE(spelled_operations("A: enq(a) deq(q)").find("may be the key"), std::string::npos);
-  EXPECT_NE(spelled_operations("A: enq(q,a) deq(q)").find("others have a key"), std::string::npos);
+  EXPECT_NE(spelled_operations("A: enq(a) deq(q)").find("may be a key"), std::string::npos);
+  EXPECT_NE(spelled_operations("A: enq(q,a) deq(q)").find("other operations have a key"), std::string::npos);
 }
 
 TEST(LectureSpellings, AValueThatLooksLikeALineOrAnEmptyQueueSurvivesWriting) {
@@ -219,7 +220,7 @@ TEST(LectureSpellings, ExplanationsKeepTheSpellingOfTheInitialValue) {
     const History history = test::history_of(text);
     EXPECT_EQ(draw_lecture(history), text);
     EXPECT_EQ(history.header().notes,
-              std::vector{"the initial value is written as " + spelling + "; a line \"# initial: VALUE\" can name another"});
+              std::vector{"the initial value is written as " + spelling + "; to change that, add a line \"# initial: VALUE\""});
   }
 }
 
@@ -264,7 +265,7 @@ TEST(LectureSpellings, PlacesAndErrorsCountTheColumnsOfTheFile) {
   EXPECT_EQ(places.at(0).value.begin, 15U);
   EXPECT_EQ(places.at(0).value.end, 17U);
   EXPECT_EQ(spelled_operations("A: W(x)1\n**B**: W(x,1"),
-            "line 2, column 13: found the end of the line; expected ')' after the value; a correct line is \"P1: W(x)1 R(x)1\"");
+            "line 2, column 13: found the end of the line; expected ')' after the value; a correct line looks like \"P1: W(x)1 R(x)1\"");
 }
 
 TEST(LectureSpellings, WhatCouldMeanTwoThingsIsRefused) {

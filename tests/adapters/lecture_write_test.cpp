@@ -152,10 +152,10 @@ TEST(LectureWriter, NamesWhatTheNotationCannotHold) {
   const auto history = std::move(builder).build();
   ASSERT_TRUE(history);
   const std::vector<std::string> expected{
-      "the nodes that answered", "the versions that nodes had applied",
+      "the nodes that responded", "the versions that nodes had applied",
       "a clock uncertainty that makes operation 0 (W(x)1) concurrent with the next operation of its process",
-      "a name with line breaks, tabs or outer blanks",
-      "a description with an empty first line, blanks at the end of a line or a line that looks like a header"};
+      "a name with line breaks, tabs, or leading or trailing spaces",
+      "a description with an empty first line, spaces at the end of a line or a line that looks like a header"};
   std::ostringstream out;
   EXPECT_EQ(write_lecture(*history, out), expected);
   EXPECT_EQ(out.str(), "");
@@ -177,7 +177,7 @@ TEST(LectureWriter, AnOperationOfNoLengthBetweenTwoThatItTouchesIsPulledApart) {
   const auto history = std::move(builder).build();
   ASSERT_TRUE(history);
   std::ostringstream out;
-  EXPECT_EQ(write_lecture(*history, out), std::vector<std::string>{"an operation of no length that touches the one before and the one after it in "
+  EXPECT_EQ(write_lecture(*history, out), std::vector<std::string>{"an operation of zero duration that touches both the previous and the next operation of "
                                                                   "its process: operation 1 (W(x)2)"});
   EXPECT_EQ(write_lecture(*history, out, {.lossy = true}).size(), 1u);
   EXPECT_EQ(out.str(), "0: W(x)1 W(x)2 W(x)3\n1: W(x)4--------\n");
@@ -195,7 +195,7 @@ TEST(LectureWriter, RefusesPicturesThatNobodyCouldLookAt) {
   std::ostringstream out;
   const auto missing = write_lecture(*history, out, {.lossy = true});
   ASSERT_EQ(missing.size(), 1u);
-  EXPECT_NE(missing.front().find("the picture would be of"), std::string::npos) << missing.front();
+  EXPECT_NE(missing.front().find("the diagram would take"), std::string::npos) << missing.front();
   EXPECT_EQ(out.str(), "");
 }
 
@@ -260,7 +260,7 @@ TEST(LectureWriter, RandomHistoriesComeBackWithAllTheirRelations) {
     if (!missing.empty()) {  // an unknown operation may stand between three that touch
       ++separated;
       EXPECT_EQ(missing.size(), 1u);
-      EXPECT_NE(missing.front().find("of no length"), std::string::npos) << missing.front();
+      EXPECT_NE(missing.front().find("of zero duration"), std::string::npos) << missing.front();
       continue;
     }
     const History again = history_of(out.str());

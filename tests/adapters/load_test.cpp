@@ -77,7 +77,7 @@ TEST_F(Loading, ReadsAPipe) {
 }
 
 TEST_F(Loading, SaysWhatAPathIsInsteadOfAFile) {
-  EXPECT_EQ(message_of(load(folder_.string())), "found a folder; expected a file");
+  EXPECT_EQ(message_of(load(folder_.string())), "found a directory; expected a file");
   EXPECT_EQ(message_of(load(path("missing.jsonl"))), "the file cannot be opened: No such file or directory");
 }
 
@@ -112,9 +112,9 @@ TEST_F(Loading, TellsAnArchiveFromATextThatBeginsLikeOne) {
 TEST_F(Loading, NamesTheHistoryBesideJepsensOwnFile) {
   const std::string test = file("test.jepsen", std::string("JEPSEN\0\0\0\x01 and more", 19));
   EXPECT_EQ(message_of(load(test)),
-            "found a whole test in Jepsen's binary format; expected its history as text: history.edn, history.txt or jepsen.log, which Jepsen keeps beside it");
+            "found a Jepsen test in binary format; expected the test's history as a text file: history.edn, history.txt or jepsen.log, which Jepsen saves in the same directory");
   const std::string log = file("jepsen.log", "0\t:invoke\t:read\tnil\n");
-  EXPECT_TRUE(message_of(load(test)).ends_with("which stands beside it. Type: clio check " + log)) << message_of(load(test));
+  EXPECT_TRUE(message_of(load(test)).ends_with("which is in the same directory. Run: clio check " + log)) << message_of(load(test));
 }
 
 TEST_F(Loading, RecognisesNativeTextByItsFirstLine) {
@@ -142,7 +142,7 @@ TEST_F(Loading, TakesAFileThatIsNamedWhateverItsExtension) {
   file("notes.txt", "");
   EXPECT_EQ(found("notes.txt"), std::vector<std::string>{"notes.txt"});
   EXPECT_EQ(histories_at("-").value(), std::vector<std::string>{"-"});
-  EXPECT_EQ(found("missing"), std::vector<std::string>{"error: there is no file or folder of this name"});
+  EXPECT_EQ(found("missing"), std::vector<std::string>{"error: no such file or directory"});
 }
 
 TEST_F(Loading, GoesRoundNoCircleOfLinks) {
@@ -167,7 +167,7 @@ TEST_F(Loading, NamesAnUnreadableFolderAndFindsWhatStandsBesideIt) {
   const std::string message = message_of(load(path("b")));
   fs::permissions(folder_ / "b", fs::perms::owner_all);
   EXPECT_EQ(files, (std::vector<std::string>{"a.jsonl", root ? "b/c.jsonl" : "b"}));
-  EXPECT_EQ(message, root ? "found a folder; expected a file" : path("b") + " cannot be read: Permission denied");
+  EXPECT_EQ(message, root ? "found a directory; expected a file" : path("b") + " cannot be read: Permission denied");
 }
 
 TEST_F(Loading, KeepsALinkToNowhereSoThatItsReaderComplains) {

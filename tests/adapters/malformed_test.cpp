@@ -65,7 +65,7 @@ std::vector<std::string> errors_of(const BadFile& file, std::size_t errors_max) 
     std::string message = error.message;
     for (std::size_t at = message.find(path); at != std::string::npos; at = message.find(path)) message.replace(at, path.size(), file.name);  // in a command to type
     for (std::size_t at = message.find('\n'); at != std::string::npos; at = message.find('\n')) message.replace(at, 1, "\\n");
-    rows.push_back(std::to_string(error.line) + "\t" + message.substr(0, message.find("; if it was saved in an older encoding")));
+    rows.push_back(std::to_string(error.line) + "\t" + message.substr(0, message.find("; if the file was saved in an older encoding")));
   }
   return rows;
 }

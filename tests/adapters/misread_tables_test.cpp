@@ -90,8 +90,8 @@ TEST(SideOperations, CanBeIgnored) {
 TEST(Rejections, AskAboutAllUnknownColumnsAtOnce) {
   const std::string rows = "client,op,key,value,round,label\na,put,x,1,1,store\na,get,x,,1,verify\na,get,y,,2,verify\n";
   const TableAnswer answer = answer_to(rows, {}, kSequential);
-  EXPECT_TRUE(answer.says("\n  - If none of them matters: clio check --columns ignore=label,ignore=round") ||
-              answer.says("\n  - If none of them matters: clio check --columns ignore=round,ignore=label"))
+  EXPECT_TRUE(answer.says("\n  - If all these columns can be ignored: clio check --columns ignore=label,ignore=round") ||
+              answer.says("\n  - If all these columns can be ignored: clio check --columns ignore=round,ignore=label"))
       << answer.said;
 }
 
@@ -103,7 +103,7 @@ TEST(Rejections, NameTheColumnOfATimeThatGoesBack) {
 
 TEST(Rejections, ShowJsonInAGate) {
   const TableAnswer answer = answer_to("client,op,value,start,end,err\na,put,1,0,1,\nb,get,,2,3,ErrNoKey\n", {.is_for_a_gate = true});
-  EXPECT_TRUE(answer.says(R"(If it found nothing: give the subject "columns": {"ok":"ErrNoKey"})")) << answer.said;
+  EXPECT_TRUE(answer.says(R"(If the operation found nothing: set the subject's "columns": {"ok":"ErrNoKey"})")) << answer.said;
   EXPECT_FALSE(answer.says("clio check"));
 }
 

@@ -234,7 +234,7 @@ TEST(NativeReader, LetsAnOptionOverrideTheInitialValue) {
   EXPECT_EQ(h.value_at(h.initial(id_at<KeyId>(0))), Value(0));
   const HistoryOrErrors queue = test::read_padded(read_native, "{\"object\":\"queue\"}", {.initial = Value(0)});
   ASSERT_FALSE(queue);
-  EXPECT_EQ(queue.error().front().message, "the initial value that was asked for is 0; expected none, because a queue is empty before any operation");
+  EXPECT_EQ(queue.error().front().message, "the requested initial value is 0; expected no initial value, because a queue is empty before any operation");
 }
 
 TEST(NativeReader, ReadsTheClockUncertainty) {

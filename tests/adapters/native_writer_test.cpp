@@ -56,8 +56,8 @@ TEST(NativeWriter, SaysWhatTheFormatCannotHold) {
   builder.add({.kind = Kind::dequeue, .process = builder.process(0), .key = builder.key("x"), .value = builder.value(0)});
   const History h = std::move(builder).build().value();
   std::ostringstream out;
-  const std::vector<std::string> expected{"the process true, which is neither an integer nor a string", "operations without a key beside operations with one",
-                                          "an initial value that is 1; expected none, because a queue is empty before any operation"};
+  const std::vector<std::string> expected{"the process true, which is neither an integer nor a string", "a mix of operations with and without a key",
+                                          "an initial value that is 1; expected no initial value, because a queue is empty before any operation"};
   EXPECT_EQ(write_native(h, out), expected);
   EXPECT_EQ(out.str(), "");
   EXPECT_EQ(write_native(h, out, {.lossy = true}), expected) << "what was left out is said";

@@ -150,9 +150,9 @@ TEST(PlumeWriter, WritesRandomHistoriesSoThatTheyReadBackTheSame) {
 
 TEST(PlumeWriter, NamesAllThatTheFormatCannotHold) {
   EXPECT_EQ(lost_of("{\"initial\":0}\n{\"process\":0,\"op\":\"write\",\"key\":1,\"value\":1}\n"), std::vector<std::string>());
-  const std::vector<std::string> expected{"times", "cas", "delete", "unknown operations", "which aborted operations made one transaction", "nodes and versions",
-                                          "an initial value other than 0", "the value 0, which means the initial value there", "values that are no integers",
-                                          "names of processes that are no integers", "names of keys that are no integers",
+  const std::vector<std::string> expected{"times", "cas", "delete", "operations with an unknown outcome", "the grouping of aborted operations into transactions", "nodes and versions",
+                                          "an initial value other than 0", "the value 0, which means the initial value in this format", "values that are not integers",
+                                          "process names that are not integers", "key names that are not integers",
                                           "the header's name, description and expectations"};
   EXPECT_EQ(lost_of(R"({"name":"all"}
 {"process":"p","txn":[{"op":"write","key":"x","value":0},{"op":"cas","key":1,"expected":0,"value":"a","success":true,"node":1}],"call":1,"return":2}

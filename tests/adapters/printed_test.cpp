@@ -43,8 +43,8 @@ INSTANTIATE_TEST_SUITE_P(
                          "12:00:01 INFO {\"client\":\"ann\",\"op\":\"put\",\"key\":\"x\",\"value\":\"a b\",\"start\":0,\"end\":5}\n"
                          "12:00:02 INFO ready\n"
                          "12:00:03 INFO {\"client\":\"bob\",\"op\":\"get\",\"key\":\"x\",\"value\":null,\"start\":6,\"end\":9}\n",
-                         {"what stands before the operations in their lines was left out, such as '12:00:01 INFO'",
-                          "1 line holds no operation and was left out (first: line 2)"}},
+                         {"the text before the operation on each line was ignored, such as '12:00:01 INFO'",
+                          "1 line contains no operation and was skipped (first: line 2)"}},
                     Case{"Pairs",
                          "level=info client=ann op=put key=x value=\"a b\" start=0 end=5\n"
                          "level=info client=bob op=get key=x value=null, start=6, end=9\r\n",
@@ -56,7 +56,7 @@ INSTANTIATE_TEST_SUITE_P(
                     Case{"PythonsDictsBehindLevels",
                          "INFO:bench:{'client': \"ann\", 'op': 'put', 'key': 'x', 'value': 'a b', 'start': 0, 'end': 5}\n"
                          "INFO:bench:{'client': 'bob', 'op': 'get', 'key': 'x', 'value': None, 'start': 6, 'end': 9}\n",
-                         {"what stands before the operations in their lines was left out, such as 'INFO:bench:'"}}),
+                         {"the text before the operation on each line was ignored, such as 'INFO:bench:'"}}),
     [](const auto& of) { return std::string(of.param.name); });
 
 TEST(Printed, KeepsQuotesAndTuplesOfPython) {
@@ -86,7 +86,7 @@ TEST(Json, FindsOperationsInObjectsAroundThem) {
   const std::string write = R"({"client":"ann","op":"put","key":"x","value":"a b","start":0,"end":5})",
                     read = R"({"client":"bob","op":"get","key":"x","value":null,"start":6,"end":9})";
   EXPECT_EQ(operations("{\"status\":\"ok\",\"data\":{\"items\":[" + write + "," + read + "]}}", notes), kExpected);
-  EXPECT_EQ(notes, std::vector<std::string>{"what stands beside the operations was left out: 'status'"});
+  EXPECT_EQ(notes, std::vector<std::string>{"ignored these fields outside the array of operations: 'status'"});
   EXPECT_EQ(operations("{\"level\":\"info\",\"event\":" + write + "}\n{\"level\":\"info\",\"event\":" + read + "}\n", notes), kExpected);
   EXPECT_EQ(
       operations("{\"hits\":{\"total\":2,\"hits\":[{\"_id\":\"1\",\"_source\":" + write + "},{\"_id\":\"2\",\"_source\":" + read + "}]}}",

@@ -99,13 +99,13 @@ TEST(Recording, SaysAloudThatItsEndIsTorn) {
   const std::vector<LintFinding> findings = lint(history);
   ASSERT_FALSE(findings.empty());
   EXPECT_EQ(findings.front().rule, "cut-off");
-  EXPECT_EQ(findings.front().message, "line 12 is cut off and was left out: was the recorder stopped? What was not recorded as completed is unknown");
+  EXPECT_EQ(findings.front().message, "line 12 is truncated and was skipped: was the recorder stopped? Operations without a recorded completion are treated as unknown");
   EXPECT_EQ(history.status(id_at<OpId>(4)), Status::unknown);
 }
 
 TEST(Recording, MayBeTornBeforeALineBreakThatAnEditorAdded) {
   for (const char* end : {"\n", "\r\n", "\n\n  \n"}) {
-    EXPECT_EQ(recording(std::string(kRecording) + "{\"complete\":4,\"sta" + end).header().cut_off, "line 12 is cut off and was left out");
+    EXPECT_EQ(recording(std::string(kRecording) + "{\"complete\":4,\"sta" + end).header().cut_off, "line 12 is truncated and was skipped");
   }
 }
 

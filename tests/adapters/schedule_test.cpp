@@ -61,14 +61,14 @@ TEST(Schedules, CommitEveryTransactionOnlyIfNoneDoes) {
 }
 
 TEST(Schedules, RefuseKeysThatAreVersions) {
-  EXPECT_NE(scheduled_operations("w1[s1=3] c1 r2[s1=3] w2[s2=4] c2").find("seem to name versions"), std::string::npos);
+  EXPECT_NE(scheduled_operations("w1[s1=3] c1 r2[s1=3] w2[s2=4] c2").find("seem to include a version number"), std::string::npos);
   EXPECT_EQ(scheduled_operations("r1(x2) w1(x1) w2(x2)"), "T1 R(x2)-; T1 W(x1)x1_1; T2 W(x2)x2_2");
 }
 
 TEST(Schedules, RefuseWhatWouldBeMisreadWithoutValues) {
   EXPECT_EQ(scheduled_operations("r1(A) w1(A-50)"), "found the key A-50; expected one word, as in w1(A)");
   EXPECT_EQ(scheduled_operations("r1(x₀) w1(x₁)"), "found the key x₀; expected one word, as in w1(A)");
-  EXPECT_EQ(scheduled_operations("r1(B) w2(A,B) c1 c2"), "found a step of T2 with two keys; expected a step for each");
+  EXPECT_EQ(scheduled_operations("r1(B) w2(A,B) c1 c2"), "found a step of T2 with two keys; expected a separate step for each key");
   EXPECT_TRUE(scheduled_operations("r1(A)         w1(A)\n      w2(A)").starts_with("found rows with gaps"));
 }
 

@@ -83,7 +83,7 @@ TEST_F(SessionFiles, BesideOthersOfTheirExtensionAreReadOneByOne) {
   file("J0.jsonl", kViperWrite);
   file("run.jsonl", "{\"process\":0,\"op\":\"write\",\"key\":\"x\",\"value\":1}\n");
   EXPECT_EQ(found(), (SessionNames{"J0.jsonl", "run.jsonl"}));
-  EXPECT_EQ(message(), "found a folder; expected a file");
+  EXPECT_EQ(message(), "found a directory; expected a file");
 }
 
 TEST_F(SessionFiles, MayLieBesideALogThatIsNoHistory) {
@@ -109,16 +109,16 @@ TEST_F(SessionFiles, OfAForcedFormatAreItsByNameOrAllOfThem) {
 TEST_F(SessionFiles, OfOneSessionAreRefused) {
   file("J1.log", kViperWrite);
   file("K1.log", kViperWrite);
-  EXPECT_EQ(message(), "found J1.log and K1.log; expected one file a session");
+  EXPECT_EQ(message(), "found J1.log and K1.log; expected one file per session");
 }
 
 TEST_F(SessionFiles, ThatAreBrokenNameTheFile) {
   file("J1.log", kViperWrite);
   file("J2.log", kViperWrite + "{");
-  EXPECT_EQ(message(), "J2.log: line 2: column 2: found the end of the text within the object that line 2 opens; expected '}' (was the file cut off?)");
+  EXPECT_EQ(message(), "J2.log: line 2: column 2: found the end of the text inside the object opened in line 2; expected '}' (was the file truncated?)");
 }
 
-TEST_F(SessionFiles, FolderWithoutFilesIsNoHistory) { EXPECT_EQ(message(format_named("viper")), "found an empty folder; expected files, one a session"); }
+TEST_F(SessionFiles, FolderWithoutFilesIsNoHistory) { EXPECT_EQ(message(format_named("viper")), "found an empty directory; expected one file per session"); }
 
 TEST_F(SessionFiles, FolderWithAForcedFormatKeepsToItsExtensionsWhereFilesHaveThem) {
   file("a.txt", "w(1,7,0,0)\n");

@@ -54,26 +54,27 @@ TEST(StatementLogs, TakeTheOutcomeOfTheEnd) {
 TEST(StatementLogs, RefuseWhatCouldChangeTheVerdict) {
   const std::string begun = "session,txn,op,key,value,result\na,0,begin,,,\na,0,write,x,1,\n";
   for (const char* result : {"could not serialize access", "40001", "retry"}) {
-    EXPECT_NE(error_in_log(begun + "a,0,commit,,," + result + "\nb,1,begin,,,\nb,1,commit,,,\n").find("Clio does not know what it means"),
+    EXPECT_NE(error_in_log(begun + "a,0,commit,,," + result + "\nb,1,begin,,,\nb,1,commit,,,\n").find("Clio does not recognise this value"),
               std::string::npos)
         << result;
   }
   EXPECT_EQ(error_in_log(begun + "a,0,commit,,,8812734\n"), "");
-  EXPECT_NE(error_in_log(begun + "a,0,write,y,1,disk is full\n").find("Clio does not know what it means"), std::string::npos);
+  EXPECT_NE(error_in_log(begun + "a,0,write,y,1,disk is full\n").find("Clio does not recognise this value"), std::string::npos);
   EXPECT_EQ(error_in_log(begun + "a,0,write,y,1,INSERT 0 1\n"), "");
   EXPECT_TRUE(error_in_log(begun + "a,701,write,y,1,\n").starts_with("found transaction '701' between the begin and the end of '0'"));
-  EXPECT_NE(error_in_log(begun + "a,0,rollback to savepoint,,,\n").find("does not judge savepoints"), std::string::npos);
-  EXPECT_TRUE(error_in_log("session,txn,op,key,value\na,0,write,x,1\na,0,write,x,2\n").starts_with("found the transaction '0'"));
+  EXPECT_NE(error_in_log(begun + "a,0,rollback to savepoint,,,\n").find("does not support savepoints"), std::string::npos);
+  EXPECT_TRUE(error_in_log("session,txn,op,key,value\na,0,write,x,1\na,0,write,x,2\n").starts_with("found the transaction id '0'"));
   EXPECT_EQ(error_in_log("session,txn,op,key,value\na,0,write,x,1\na,1,write,x,2\n"), "");
-  EXPECT_TRUE(error_in_log("session,op,key,value,If-None-Match\na,put,x,1,*\n").starts_with("found the condition 'If-None-Match'"));
+  EXPECT_TRUE(error_in_log("session,op,key,value,If-None-Match\na,put,x,1,*\n")
+                  .starts_with("found the column 'If-None-Match' (containing '*'), which looks like the condition of a write"));
 }
 
 TEST(StatementLogs, AskAboutIdsThatComeLateOrMayMeanNone) {
   const std::string head = "session,txn,op,key,value\n";
-  EXPECT_TRUE(error_in_log(head + "a,,read,x,\na,731,write,x,1\na,731,commit,,\n").starts_with("found a read without a transaction"));
+  EXPECT_TRUE(error_in_log(head + "a,,read,x,\na,731,write,x,1\na,731,commit,,\n").starts_with("found a read without a transaction id"));
   EXPECT_EQ(error_in_log(head + "a,,read,x,\na,731,read,x,\na,731,write,x,1\na,731,commit,,\n"), "");
-  EXPECT_TRUE(error_in_log(head + "a,-1,write,x,1\na,-1,write,x,2\n").starts_with("found the transaction '-1'"));
-  EXPECT_TRUE(error_in_log(head + "a,731,begin,,\na,731,commit,,\na,0,write,x,1\n").starts_with("found the transaction '0'"));
+  EXPECT_TRUE(error_in_log(head + "a,-1,write,x,1\na,-1,write,x,2\n").starts_with("found the transaction id '-1'"));
+  EXPECT_TRUE(error_in_log(head + "a,731,begin,,\na,731,commit,,\na,0,write,x,1\n").starts_with("found the transaction id '0'"));
 }
 
 TEST(StatementLogs, AskAboutWritesThatMayHaveHadNoEffect) {
@@ -83,7 +84,7 @@ TEST(StatementLogs, AskAboutWritesThatMayHaveHadNoEffect) {
   const std::pair<const char*, const char*> results[] = {{"UPDATE 1", "UPDATE 0"}, {"OK", "(nil)"}, {"STORED", "NOT_STORED"},
                                                          {"200", "412"},           {"", "40001"},   {"", "-1"}};
   for (const auto& [first, second] : results)
-    EXPECT_TRUE(error("result", first, second).find("in the column 'result', beside write") != std::string::npos) << second;
+    EXPECT_TRUE(error("result", first, second).find("in the column 'result' for write operations") != std::string::npos) << second;
   EXPECT_EQ(error("result", "", "5"), "");  // the previous value
   EXPECT_EQ(error("result", "17", "18"), "");
   EXPECT_TRUE(error("rows_affected", "1", "0").starts_with("found '0' in the column 'rows_affected'"));
@@ -97,7 +98,7 @@ TEST(StatementLogs, AreReadAlikeHoweverLongTheyAre) {
     ids += "a," + std::to_string(i) + ",write,x,5\n";
     texts += "a,write,x,some text " + std::to_string(i) + ",some text " + std::to_string(i - 1) + "\n";
   }
-  EXPECT_TRUE(error_in_log(ids + "a,0,write,x,6\n").starts_with("found the transaction '0'"));
+  EXPECT_TRUE(error_in_log(ids + "a,0,write,x,6\n").starts_with("found the transaction id '0'"));
   EXPECT_EQ(error_in_log(texts), "");
 }
 
@@ -114,13 +115,14 @@ TEST(StatementLogs, CountTheReadsThatAreNotJudged) {
   const History history = test::history_of(read_csv, "session,op,key,value\na,begin,,\na,read,x,1\na,read,x,2\na,rollback,,\n", {});
   const Warning* const note = find_note(history.header(), "reads-left-out");
   ASSERT_NE(note, nullptr);
-  EXPECT_TRUE(note->text.starts_with("2 reads are not judged"));
+  EXPECT_TRUE(note->text.starts_with("2 reads are not checked"));
 }
 
 TEST(StatementLogs, RefuseWhatDatabasesReadDifferently) {
   const std::string head = "session,op,key,value,status\n";
   EXPECT_TRUE(error_in_log(head + "a,write,x,1,ok\na,commit,,,ok\n").starts_with("found commit outside of a transaction"));
-  EXPECT_TRUE(error_in_log(head + "a,begin,,,ok\na,write,x,1,ok\na,begin,,,ok\n").starts_with("found begin inside"));
+  EXPECT_TRUE(error_in_log(head + "a,begin,,,ok\na,write,x,1,ok\na,begin,,,ok\n")
+                  .starts_with("found begin while this process has an open transaction"));
   EXPECT_TRUE(
       error_in_log(head + "a,begin,,,ok\na,write,x,1,fail\na,commit,,,ok\n").starts_with("found a commit after the statement in line 3"));
 }

@@ -96,19 +96,19 @@ TEST(StepLines, NamesBeforeADotAreObjectsOnlyIfTheirReadsFitTheirOwnWrites) {
 TEST(StepLines, WhatIsNotUnderstoodIsRefusedWithAWayOn) {
   for (const auto& [step, advice] : {std::pair<const char*, const char*>{"3. B: get x -> ErrNoKey", "-> nil"},
                                      {"3. B: get x again", "'again'"},
-                                     {"3. B: get x -> nil!", "a # before"},
-                                     {"3. B: get x -> \"2\"", "quotes everywhere or nowhere"},
+                                     {"3. B: get x -> nil!", "with # before"},
+                                     {"3. B: get x -> \"2\"", "quoted either in all steps or in none"},
                                      {"3. B: get x -> \"\"", "-> nil"},
                                      {"3. B: get x", "-> VALUE"},
                                      {"3. B: get -> 1", "a key in every step"},
                                      {"3. B: put x 3 -> failed", "-> timeout"},
                                      {"3. B: put x 3 -> 2", "swap-register"},
                                      {"3. B: put x 3 NX", "one step such as"},
-                                     {"3. B: pop x -> 2", "one object"},
+                                     {"3. B: pop x -> 2", "the same type of object"},
                                      {"3. Meanwhile get x -> 1", "one step such as"},
-                                     {"3. the leader crashes", "a # before"},
-                                     {"3. Client A: get x -> 1", "one name"},
-                                     {"2. B: get x -> 1", "a higher number"}}) {
+                                     {"3. the leader crashes", "with # before"},
+                                     {"3. Client A: get x -> 1", "the same name"},
+                                     {"2. B: get x -> 1", "a step number higher"}}) {
     EXPECT_TRUE(report_is_refused(std::string("1. A: put x 1\n2. A: put x 2\n") + step, advice));
   }
 }
@@ -123,7 +123,7 @@ TEST(TypedAnswers, OfUpdatesAcknowledgeOrNameTheirObject) {
 TEST(TypedAnswers, InOtherLayoutsAreRefusedWithTheRightOne) {
   EXPECT_TRUE(report_is_refused("A: y.write(7)\nA: ok", "x:void"));
   EXPECT_TRUE(report_is_refused("A: y.read()\nA: 7", "x:4"));
-  EXPECT_TRUE(report_is_refused("A:enq(7), A:ok()", "a line for each"));
+  EXPECT_TRUE(report_is_refused("A:enq(7), A:ok()", "the call and the response on separate lines"));
   EXPECT_TRUE(report_is_refused("| time | T1 | T2 |\n|-|-|-|\n| 1 | Begin | |\n| 2 | | Updates(B) |\n", "one sequence"));
 }
 
@@ -136,8 +136,8 @@ std::string similar_names_in(const std::string& text) {
 
 TEST(LookAlikes, ArePointedOutInRecordingsToo) {
   const std::string written = "process,op,key,value\nal,write,x,red\n";
-  EXPECT_TRUE(similar_names_in(written + "Al,read,x,red\n").starts_with("al and Al differ only in capitals"));
-  EXPECT_TRUE(similar_names_in(written + "al,read,x,Red\n").starts_with("red and Red differ only in capitals"));
+  EXPECT_TRUE(similar_names_in(written + "Al,read,x,red\n").starts_with("al and Al differ only in letter case"));
+  EXPECT_TRUE(similar_names_in(written + "al,read,x,Red\n").starts_with("red and Red differ only in letter case"));
   EXPECT_NE(similar_names_in(written + "a\u200bl,read,x,red\n").find("invisible"), std::string::npos);
   EXPECT_NE(similar_names_in(written + "al,read,x,r\u00aded\n").find("invisible"), std::string::npos);
   EXPECT_NE(similar_names_in("A: enq(q,red) deq(q)RED"), "");
@@ -145,7 +145,7 @@ TEST(LookAlikes, ArePointedOutInRecordingsToo) {
 }
 
 TEST(LookAlikes, IncludeKeysThatCountVersions) {
-  EXPECT_TRUE(similar_names_in("r1(y4) r2(y4) w1(y5) w2(y6)").starts_with("y4 and y5 are judged as two keys"));
+  EXPECT_TRUE(similar_names_in("r1(y4) r2(y4) w1(y5) w2(y6)").starts_with("y4 and y5 are treated as two keys"));
   EXPECT_EQ(similar_names_in("r1(y4) r2(y5) w1(y5) w2(y4)"), "");
 }
 

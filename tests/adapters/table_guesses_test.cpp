@@ -165,7 +165,7 @@ TEST(TableGuesses, ADurationNeedsItsUnit) {
   EXPECT_TRUE(is_refused_with(text, "call_s=start,duration_ms=took"));
   std::string late = "client,op,value,start_s,took\n";
   for (int i = 0; i < 50; ++i) late += "a,put,1," + std::to_string(10 * i) + "," + std::to_string(i + 1) + "ms\n";
-  EXPECT_TRUE(is_refused_with(late + "a,put,1,900,5\n", "durations without their unit"));
+  EXPECT_TRUE(is_refused_with(late + "a,put,1,900,5\n", "durations without a unit"));
 }
 
 TEST(TableGuesses, ErrorsAndLevels) {
@@ -212,7 +212,7 @@ TEST(TableGuesses, Pairs) {
       {"client=a op=put value=12\nclient=a op=get value=12", {"write 12; read 12"}},
   });
   for (const char* torn : {"op=get", "op=get va", "op=get value=", "op=get value=1", "op=get value=\"1"})
-    EXPECT_TRUE(is_refused_with(std::string("client=a op=put value=12\nclient=a ") + torn, "cut off")) << torn;
+    EXPECT_TRUE(is_refused_with(std::string("client=a op=put value=12\nclient=a ") + torn, "truncated")) << torn;
 }
 
 TEST(TableGuesses, TheOrderOfLinesBreaksTiesOnlyIfTimesNeverGoBack) {

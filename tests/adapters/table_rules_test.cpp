@@ -45,7 +45,7 @@ TEST(TableRules, MakeAWriteWithAConditionACas) {
 TEST(TableRules, AreRefusedIfTheyNameNothing) {
   for (const std::string mapping : {"frob.value=v", "cas.colour=v", "cas.value=missing", "write.returns.ok=200"})
     EXPECT_TRUE(answer_to("client,op,v\nc,put,1\n", typed_options(mapping)).says(" in the mapping; expected ")) << mapping;
-  EXPECT_TRUE(answer_to("{:process 0, :type :invoke, :f :read}\n", typed_options("no=412")).says("only for tables"));
+  EXPECT_TRUE(answer_to("{:process 0, :type :invoke, :f :read}\n", typed_options("no=412")).says("only to tables"));
 }
 
 TEST(TableRules, NoMappingTurnsAllWritesIntoWritesOfNull) {
@@ -92,7 +92,7 @@ TEST(AnswersOfUpdates, PutAppendAndGetAreAText) {
 
 TEST(WayOn, NamesTheFieldAndItsMember) {
   const std::string table = R"({"client":1,"op":"get","start":1,"end":2,"output":{"kind":"hit","value":4}})";
-  EXPECT_TRUE(answer_to(table).says("in the column 'output' found an object"));
+  EXPECT_TRUE(answer_to(table).says("in the column 'output', found an object"));
   EXPECT_EQ(verdicts_of_readings(table), "asks: violated");
 }
 

@@ -32,23 +32,24 @@ TEST(Table, TakesNamesWithOneMeaning) {
 }
 
 TEST(Table, AsksWhereANameIsMissingOrCouldMeanTwoThings) {
-  EXPECT_EQ(read("who,what,key\nann,get,x\n", {.file = "my log.csv"}),
-            "found no column for the process and no column for the op; the columns are 'who' (with 'ann'), 'what' (with 'get') and "
-            "'key'.\n  - If 'who' holds the process and 'what' holds the op: clio check --columns process=who,op=what 'my log.csv'");
+  EXPECT_EQ(
+      read("who,what,key\nann,get,x\n", {.file = "my log.csv"}),
+      "found no column for the process and no column for the op; the columns are 'who' (containing 'ann'), 'what' (containing 'get') and "
+      "'key'.\n  - If 'who' contains the process and 'what' contains the op: clio check --columns process=who,op=what 'my log.csv'");
   EXPECT_EQ(read("client,thread,op\n1,2,get\n"),
             "found the columns 'client' and 'thread', each of which may be the process.\n  - If it is 'client': clio check --columns "
             "process=client FILE\n  - If it is 'thread': clio check --columns process=thread FILE");
   EXPECT_EQ(read("client,op,item,value\n1,put,a,1\n1,put,b,2\n2,get,a,1\n"),
-            "found no column for the key, and one that Clio does not know, 'item' (with 'a', 'b').\n  - If it holds the keys: clio check "
-            "--columns key=item FILE\n  - If it does not matter: clio check --columns ignore=item FILE");
+            "found no column for the key; Clio does not recognise the column 'item' (containing 'a', 'b').\n  - If it contains the keys: "
+            "clio check --columns key=item FILE\n  - If the column can be ignored: clio check --columns ignore=item FILE");
   EXPECT_EQ(read("client,op,value,staus\n1,put,1,fail\n"),
-            "found the column 'staus', which Clio does not know.\n  - If it holds the status: clio check --columns status=staus FILE\n  - "
-            "If it does not matter: clio check --columns ignore=staus FILE");
+            "found the column 'staus', which Clio does not recognise.\n  - If it contains the status: clio check --columns status=staus "
+            "FILE\n  - If the column can be ignored: clio check --columns ignore=staus FILE");
   EXPECT_EQ(read("a,op,\"b,c\"\n1,upsert,1\n", {.columns = {{"process", "a"}, {"value", "b,c"}}}),
-            "found the operation 'upsert'; expected read, write, cas, delete or one of another object.\n  - If 'upsert' means write: clio "
-            "check --columns '{\"process\":\"a\",\"value\":\"b,c\",\"write\":\"upsert\"}' FILE");
+            "found the operation 'upsert'; expected read, write, cas, delete or an operation of another object type.\n  - If 'upsert' "
+            "means write: clio check --columns '{\"process\":\"a\",\"value\":\"b,c\",\"write\":\"upsert\"}' FILE");
   EXPECT_EQ(read("0,write,x,1\n1,read,x,1\n"),
-            "found no row with the names of the columns; expected one above the others, such as process,op,key,value,call,return");
+            "found no header row; expected the column names above the other rows, such as process,op,key,value,call,return");
 }
 
 TEST(Table, TakesAnAnswerFromItsOwnColumn) {
@@ -61,14 +62,15 @@ TEST(Table, TakesAnAnswerFromItsOwnColumn) {
             "{\"process\":0,\"op\":\"write\",\"value\":1}\n{\"process\":1,\"op\":\"read\",\"value\":1}\n{\"process\":1,\"op\":\"read\","
             "\"status\":\"unknown\"}\n");
   EXPECT_TRUE(read("process,op,value,got\n0,write,1,\n1,read,,1\n")
-                  .starts_with("found reads without an answer, and in their rows the column 'got' (with '1'), which Clio does not know.\n  "
-                               "- If 'got' holds the answers: "));
+                  .starts_with("found reads without a result, but their rows have data in the column 'got' (containing '1'), which Clio "
+                               "does not recognise.\n  - If 'got' contains the results: "));
   EXPECT_TRUE(read("process,op,payload,value\n0,write,1,\n1,read,,1\n")
-                  .starts_with("found writes without a value, and in their rows the column 'payload'"));
-  EXPECT_EQ(read("process,op,value,result\n0,write,1,denied\n"),
-            "found 'denied' in the column 'result', beside write. Clio does not know what it means, and the verdict may depend on it.\n  - "
-            "If nobody knows how the operation ended: clio check --columns write.unknown=result:denied FILE\n  - If it succeeded: clio "
-            "check --columns write.ok=result:denied FILE\n  - If it had no effect: clio check --columns write.fail=result:denied FILE");
+                  .starts_with("found writes without a value, but their rows have data in the column 'payload'"));
+  EXPECT_EQ(
+      read("process,op,value,result\n0,write,1,denied\n"),
+      "found 'denied' in the column 'result' for write operations. Clio does not recognise this value, and the verdict may depend on it.\n "
+      " - If the outcome is unknown: clio check --columns write.unknown=result:denied FILE\n  - If the operation succeeded: clio check "
+      "--columns write.ok=result:denied FILE\n  - If the operation had no effect: clio check --columns write.fail=result:denied FILE");
 }
 
 TEST(Table, KnowsTheCodesOfHttpInAColumnOfOutcomes) {
@@ -76,8 +78,9 @@ TEST(Table, KnowsTheCodesOfHttpInAColumnOfOutcomes) {
       "{\"process\":0,\"op\":\"write\",\"value\":1}\n{\"process\":0,\"op\":\"write\",\"value\":2,\"status\":\"unknown\"}\n";
   for (const char* name : {"status", "Status Code", "http_status", "code"})
     EXPECT_EQ(read("process,op,value," + std::string(name) + "\n0,write,1,201\n0,write,2,503\n"), expected) << name;
-  EXPECT_NE(read("process,op,value,status\n0,read,,404\n").find(".\n  - If it found nothing: clio check --columns ok=status:404 FILE"),
-            std::string::npos);
+  EXPECT_NE(
+      read("process,op,value,status\n0,read,,404\n").find(".\n  - If the operation found nothing: clio check --columns ok=status:404 FILE"),
+      std::string::npos);
   EXPECT_EQ(read("process,op,value,result\n0,write,503,\n0,read,,503\n"),
             "{\"process\":0,\"op\":\"write\",\"value\":503}\n{\"process\":0,\"op\":\"read\",\"value\":503}\n");
 }
@@ -93,22 +96,22 @@ TEST(Table, AddsUpATimeAndADuration) {
   EXPECT_EQ(read("process,op,value,start,took\n0,write,1,1970-01-01T00:00:00Z,2\n", {.columns = {{"duration_us", "took"}}}),
             "{\"process\":0,\"op\":\"write\",\"value\":1,\"call\":0,\"return\":2000}\n");
   EXPECT_EQ(read("process,op,value,start,took\n0,write,1,1766045701,2\n"),
-            "found durations without their unit in the column 'took'; expected duration_s, duration_ms, duration_us or duration_ns.\n  - "
+            "found durations without a unit in the column 'took'; expected duration_s, duration_ms, duration_us or duration_ns.\n  - "
             "If they are milliseconds: clio check --columns duration_ms=took FILE");
   EXPECT_EQ(read("process,op,value,start,took_ms\n0,write,1,5,2\n"),
-            "found times without their unit in the column 'start', and durations with theirs in 'took_ms'; expected call_s, call_ms and so "
+            "found times without a unit in the column 'start', but durations with a unit in 'took_ms'; expected call_s, call_ms and so "
             "on.\n  - If they are milliseconds: clio check --columns call_ms=start FILE");
   EXPECT_TRUE(
-      notes("process,op,value,ts,latency\n0,write,1,5,2\n").front().ends_with("add --columns return=ts (as logs have it), or call=COLUMN"));
+      notes("process,op,value,ts,latency\n0,write,1,5,2\n").front().ends_with("add --columns return=ts (usual for logs), or call=COLUMN"));
 }
 
 TEST(Table, SaysWhyTimesCannotBeRead) {
   EXPECT_EQ(read("process,op,value,start,end\n0,write,1,15:01.1,15:02.0\n"),
-            "found the call '15:01.1'; expected a number or a date with a time of day, such as 2024-05-31T12:00:00Z (a spreadsheet may "
-            "have left out the hours: show hh:mm:ss.000 before saving)");
+            "found the call time '15:01.1'; expected a number or a date with a time of day, such as 2024-05-31T12:00:00Z (a spreadsheet "
+            "may have hidden the hours: format the column as hh:mm:ss.000 before saving)");
   EXPECT_TRUE(
       notes("process,op,value,start,end\n0,write,1,12/18/2026 8:15,12/18/2026 8:15\n").front().starts_with("the times have no seconds"));
-  EXPECT_EQ(read("process,op,value,extra\n0,write,1\n"), "found 3 cells; expected 4, as in the row of names");
+  EXPECT_EQ(read("process,op,value,extra\n0,write,1\n"), "found 3 cells; expected 4, as in the header row");
 }
 
 TEST(Table, FindsTheColumnThatTellsCallsFromAnswers) {
@@ -123,7 +126,7 @@ TEST(Table, FindsTheColumnThatTellsCallsFromAnswers) {
 TEST(Table, NamesTheRowsWithoutAnOperation) {
   const char* text = "message,client,op,value,start,end\nstarting,,,,,\n,a,write,1,1,2\nstopped,,,,,\n";
   EXPECT_EQ(read(text), "{\"process\":\"a\",\"op\":\"write\",\"value\":1,\"call\":1,\"return\":2}\n");
-  EXPECT_EQ(notes(text).back(), "2 rows were left out, as no operation stands there (first: line 2)");
+  EXPECT_EQ(notes(text).back(), "2 rows were skipped for not containing an operation (first: line 2)");
 }
 
 TEST(Table, TakesALockThatWasNotGivenForFailed) {
@@ -137,17 +140,19 @@ TEST(Table, TakesATextInErrorForAnUnknownOutcome) {
   EXPECT_EQ(read(text),
             "{\"process\":0,\"op\":\"write\",\"value\":1,\"call\":0,\"return\":null}\n{\"process\":1,\"op\":\"read\",\"value\":null,"
             "\"call\":6,\"return\":9}\n");
-  EXPECT_EQ(notes(text), std::vector<std::string>{"1 operation is taken as unknown, as the column 'error' says what went wrong, such as "
-                                                  "'refused'; --columns fail=WORD says that an error certainly means no effect"});
+  EXPECT_EQ(notes(text),
+            std::vector<std::string>{"1 operation is treated as unknown, because the column 'error' reports an error, such as "
+                                     "'refused'; if an error guarantees that the operation had no effect, add --columns fail=WORD"});
   EXPECT_TRUE(read(text, {.columns = {{"fail", "refused"}}})
                   .starts_with("{\"process\":0,\"op\":\"write\",\"value\":1,\"call\":0,\"return\":5,\"status\":\"fail\"}\n"));
 }
 
 TEST(Table, AsksWhatFalseSaysOfAWrite) {
   EXPECT_EQ(read("process,op,value,ok\n0,write,1,true\n"), "{\"process\":0,\"op\":\"write\",\"value\":1}\n");
-  EXPECT_TRUE(read("process,op,value,ok\n0,write,1,false\n")
-                  .ends_with("clio check --columns status=ok,ok=true,unknown=false FILE\n  - If they did not: clio check --columns "
-                             "status=ok,ok=true,fail=false FILE"));
+  EXPECT_TRUE(
+      read("process,op,value,ok\n0,write,1,false\n")
+          .ends_with("clio check --columns status=ok,ok=true,unknown=false FILE\n  - If they did not take effect: clio check --columns "
+                     "status=ok,ok=true,fail=false FILE"));
   EXPECT_EQ(read("process,op,value,ok\n0,write,1,false\n", {.columns = {{"status", "ok"}, {"ok", "true"}, {"unknown", "false"}}}),
             "{\"process\":0,\"op\":\"write\",\"value\":1,\"status\":\"unknown\"}\n");
 }
@@ -162,8 +167,8 @@ TEST(Table, SuggestsMappingsThatKeepTheUsers) {
 
 TEST(Table, SuggestsNoColumnForItsPlaceOrForBeingLeftOver) {
   EXPECT_EQ(read("app,op,key,value\na,read,x,1\nb,write,x,1\n"),
-            "found no column for the process; the columns are 'app' (with 'a', 'b'), 'op', 'key' and 'value'.\n  - Say which with "
-            "--columns process=COLUMN");
+            "found no column for the process; the columns are 'app' (containing 'a', 'b'), 'op', 'key' and 'value'.\n  - Specify the "
+            "mapping with --columns process=COLUMN");
   for (const char* text :
        {"process,op,left,right\na,write,x,5\nb,read,x,7\n", "process,op,value,lane\na,write,5,x\nb,read,5,x\nb,read,5,y\n",
         "process,op,key,other\na,write,x,5\n", "process,op,value,other\na,write,5,\nb,read,,5\n", "process,op,value\na,P1,5\n",
@@ -175,17 +180,19 @@ TEST(Table, SuggestsNoColumnForItsPlaceOrForBeingLeftOver) {
 TEST(Table, NamesWhatItLeavesOut) {
   const char* text = "process,op,value,colour,call,return\n0,write,1,red,0,1\n";
   ASSERT_EQ(notes(text).size(), 1u);
-  EXPECT_TRUE(notes(text).front().starts_with("the column 'colour' was left out"));
+  EXPECT_TRUE(notes(text).front().starts_with("the column 'colour' was ignored"));
   EXPECT_EQ(notes(text, {.columns = {{"ignore", "colour"}}}), std::vector<std::string>());
   EXPECT_EQ(notes("id,process,op,value,call,return\n1,0,write,5,0,1\n2,0,write,6,2,3\n"), std::vector<std::string>());
   ASSERT_EQ(notes("process,op,value,time\n0,write,1,5\n").size(), 1u);
-  EXPECT_TRUE(notes("process,op,value,time\n0,write,1,5\n").front().starts_with("the column 'time' holds one time for each operation"));
-  EXPECT_TRUE(notes("process,op,value\n0,write,1\n").front().ends_with("name them with --columns call=COLUMN,return=COLUMN"));
+  EXPECT_TRUE(notes("process,op,value,time\n0,write,1,5\n").front().starts_with("the column 'time' has only one time per operation"));
+  EXPECT_TRUE(notes("process,op,value\n0,write,1\n").front().ends_with("map the columns with --columns call=COLUMN,return=COLUMN"));
   EXPECT_EQ(read("time,process,op\n2,0,read\n1,0,read\n", {.columns = {{"value", "time"}}}).substr(0, 5), "{\"pro");
-  EXPECT_EQ(read("time,process,op,value\n2,0,read,\n1,0,read,\n"),
-            "found an earlier time than in the process's row before, '1' in the column 'time'; expected rows in the order of their times.\n"
-            "  - If the column holds something else, such as a duration, and the rows are in order: clio check --columns ignore=time FILE\n"
-            "  - Otherwise sort the rows by 'time'");
+  EXPECT_EQ(
+      read("time,process,op,value\n2,0,read,\n1,0,read,\n"),
+      "found the time '1' in the column 'time', which is earlier than the time in the process's previous row; expected rows sorted by "
+      "time.\n"
+      "  - If the column contains something else, such as a duration, and the rows are in order: clio check --columns ignore=time FILE\n"
+      "  - Otherwise sort the rows by 'time'");
 }
 
 TEST(Table, PairsEvents) {
@@ -198,19 +205,21 @@ TEST(Table, PairsEvents) {
             "{\"process\":\"a\",\"op\":\"write\",\"value\":1,\"call\":1,\"return\":null}\n{\"process\":\"a\",\"op\":\"write\",\"value\":2,"
             "\"call\":3,\"return\":null}\n");
   EXPECT_EQ(read("type,process,op,value\ninvoke,a,write,1\nok,b,write,1\n"),
-            "found 'ok' of the process 'b', which has called nothing; expected its call first");
+            "found 'ok' for the process 'b', which has no pending request; expected the request to appear before its response");
   EXPECT_EQ(read("type,process,op,value\ninvoke,a,write,1\nok,a,read,1\n"),
-            "found the answer of read, unlike its call in line 2; expected the same");
-  EXPECT_EQ(read("type,process,op,value\ninvoke,a,write,1\ndenied,a,write,1\n"),
-            "found the event 'denied' in the column 'type'; expected a call (invoke) or how it ended (ok, fail, unknown).\n  - If 'denied' "
-            "means unknown: clio check --columns unknown=denied FILE");
+            "found a response to read, which does not match its request in line 2");
+  EXPECT_EQ(
+      read("type,process,op,value\ninvoke,a,write,1\ndenied,a,write,1\n"),
+      "found the event 'denied' in the column 'type'; expected a request (invoke) or an outcome (ok, fail, unknown).\n  - If 'denied' "
+      "means unknown: clio check --columns unknown=denied FILE");
 }
 
 TEST(Table, AsksForWordsThatMaySayWhatIsACall) {
   const char* text = "ts,worker,event,action,key,value\n1,a,went,put,x,1\n2,a,came,put,x,1\n";
   EXPECT_EQ(read(text),
-            "found the column 'event' (with 'went', 'came'), which may say of each row whether it is a call or an answer, in words that "
-            "Clio does not know.\n  - If it does, use --columns invoke=WORD,ok=WORD\n  - If it does not, use --columns ignore=COLUMN");
+            "found the column 'event' (containing 'went', 'came'), which may mark each row as a request or a response, but Clio does not "
+            "recognise its values.\n  - If it marks requests and responses, use --columns invoke=WORD,ok=WORD\n  - If the column can be "
+            "ignored, use --columns ignore=COLUMN");
   EXPECT_EQ(read(text, {.columns = {{"invoke", "went"}, {"ok", "came"}}}),
             "{\"process\":\"a\",\"op\":\"write\",\"key\":\"x\",\"value\":1,\"call\":1,\"return\":2}\n");
 }
@@ -218,7 +227,7 @@ TEST(Table, AsksForWordsThatMaySayWhatIsACall) {
 TEST(Table, CountsWhatIncrementsAdd) {
   EXPECT_EQ(read("client,op\n1,incr\n"), "{\"process\":1,\"op\":\"add\",\"value\":1}\n");
   EXPECT_TRUE(
-      read("client,op,value\n1,incr,5\n").starts_with("found the value '5' of 'incr', which may be what was added or what came out."));
+      read("client,op,value\n1,incr,5\n").starts_with("found the value '5' for 'incr', which may be the amount added or the result."));
   EXPECT_EQ(read("client,op,value\n1,incr,5\n", {.columns = {{"add", "incr"}}}), "{\"process\":1,\"op\":\"add\",\"value\":5}\n");
 }
 
@@ -233,23 +242,25 @@ TEST(Table, TakesWhatALogCallsAnErrorForUnknownWhereNothingElseSaysHowItEnded) {
   const std::string alone = "client,op,value,level\n1,write,1,info\n1,write,2,error\n";
   EXPECT_EQ(read(alone),
             "{\"process\":1,\"op\":\"write\",\"value\":1}\n{\"process\":1,\"op\":\"write\",\"value\":2,\"status\":\"unknown\"}\n");
-  EXPECT_EQ(notes(alone), std::vector<std::string>({"1 operation is taken as unknown, as the column 'level' says what went wrong, such as "
-                                                    "'error'; --columns fail=WORD says that an error certainly means no effect",
-                                                    "no columns hold the times of calls and returns, so linearizable and all models of "
-                                                    "real time are left out: name them with --columns call=COLUMN,return=COLUMN"}));
+  EXPECT_EQ(notes(alone),
+            std::vector<std::string>({"1 operation is treated as unknown, because the column 'level' reports an error, such as "
+                                      "'error'; if an error guarantees that the operation had no effect, add --columns fail=WORD",
+                                      "no columns contain call and return times, so linearizable and all other real-time models are "
+                                      "skipped: map the columns with --columns call=COLUMN,return=COLUMN"}));
 }
 
 TEST(Table, TellsThreadsOfSeveralMachinesApart) {
   const std::string expected = "{\"process\":\"a/1\",\"op\":\"write\",\"value\":1}\n{\"process\":\"b/1\",\"op\":\"read\",\"value\":1}\n";
-  EXPECT_EQ(
-      read("host,thread,op,value\na,1,write,1\nb,1,read,1\n"),
-      "found one 'thread' beside several values of the column 'host'.\n  - If these are different clients: clio check --columns "
-      "process=host,process=thread FILE\n  - If it is one client that asked several servers: clio check --columns process=thread FILE");
+  EXPECT_EQ(read("host,thread,op,value\na,1,write,1\nb,1,read,1\n"),
+            "found rows with the same 'thread' but different values in the column 'host'.\n  - If these are different clients: clio check "
+            "--columns process=host,process=thread FILE\n  - If it is one client that used several servers: clio check --columns "
+            "process=thread FILE");
   EXPECT_EQ(read("node_name,client,op,value\na,1,write,1\nb,1,read,1\n", {.columns = {{"process", "node_name\nclient"}}}), expected);
   EXPECT_EQ(read("host,thread,op,value\na,1,write,1\nb,2,read,1\n"),
             "{\"process\":1,\"op\":\"write\",\"value\":1}\n{\"process\":2,\"op\":\"read\",\"value\":1}\n")
       << "who has a number of his own keeps it";
-  EXPECT_TRUE(read("host,client,op,value\na,1,write,1\nb,1,read,1\n").starts_with("found one 'client' beside several values"));
+  EXPECT_TRUE(
+      read("host,client,op,value\na,1,write,1\nb,1,read,1\n").starts_with("found rows with the same 'client' but different values"));
 }
 
 TEST(Table, PutsDaysBeforeTimesOfDay) {
@@ -273,8 +284,8 @@ TEST(Table, SuggestsMappingsThatDoNotMislead) {
   EXPECT_EQ(suggested("client,op,path,body\n1,put,/x,1\n1,put,/x,2\n1,get,/x,2\n"), "key=path,value=body");
   EXPECT_EQ(suggested("client,is_write,key,value\n1,true,x,1\n1,false,x,1\n"), "op=is_write");
   EXPECT_EQ(read("client,is_write,key,value\n1,true,x,1\n", {.columns = {{"op", "is_write"}}}),
-            "found the operation 'true'; expected read, write, cas, delete or one of another object.\n  - If 'true' means write: clio "
-            "check --columns op=is_write,write=true FILE");
+            "found the operation 'true'; expected read, write, cas, delete or an operation of another object type.\n  - If 'true' means "
+            "write: clio check --columns op=is_write,write=true FILE");
 }
 
 TEST(Table, KnowsHowProgramsWriteNothing) {

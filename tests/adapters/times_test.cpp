@@ -90,14 +90,15 @@ TEST(Times, ReadOneMomentInAllSpellings) {
 TEST(Times, TellDayAndMonthByTheWholeFile) {
   EXPECT_EQ(times_of({"5/1/2024 00:00:00", "5/31/2024 00:00:00"})[0], times_of({"2024-05-01 00:00:00"})[0]);
   EXPECT_EQ(times_of({"1/5/2024 00:00:00", "31/5/2024 00:00:00"})[0], times_of({"2024-05-01 00:00:00"})[0]);
-  EXPECT_EQ(read_times({"1/5/2024 00:00:00", "2/5/2024 00:00:00"}).wrong,
-            "found the dates 1/5/2024 and 2/5/2024, where day and month cannot be told apart; expected dates such as 2024-05-31");
+  EXPECT_EQ(
+      read_times({"1/5/2024 00:00:00", "2/5/2024 00:00:00"}).wrong,
+      "found the dates 1/5/2024 and 2/5/2024, where the day cannot be distinguished from the month; expected dates such as 2024-05-31");
   EXPECT_EQ(read_times({"1/5/2024 00:00:00", "1/5/2024 00:00:01"}).wrong, "");
 }
 
 TEST(Times, RefuseWhatCannotBeTold) {
-  EXPECT_TRUE(read_times({"1", "2024-05-01T12:00:00Z"}).wrong.starts_with("found numbers and dates"));
-  EXPECT_TRUE(read_times({"2024-05-01T12:00:00", "2024-05-01T12:00:00Z"}).wrong.starts_with("found times with a zone and times without"));
+  EXPECT_TRUE(read_times({"1", "2024-05-01T12:00:00Z"}).wrong.starts_with("found both numbers and dates"));
+  EXPECT_TRUE(read_times({"2024-05-01T12:00:00", "2024-05-01T12:00:00Z"}).wrong.starts_with("found times with and without a time zone"));
   EXPECT_TRUE(
       read_times({"2024-05-01 12:00:00 CET", "2024-05-01 12:00:00 CEST"}).wrong.starts_with("found times in the zones CET and CEST"));
   EXPECT_TRUE(read_times({"1.71E+12"}).wrong.starts_with("found the time 1.71E+12, which a spreadsheet has rounded"));

@@ -39,10 +39,10 @@ TEST(UnreadInput, ALineThatMayBeAnOperationIsRefused) {
     }
   }
   EXPECT_TRUE(begins_with(outcome_of_text(kPutAsPairs + kPutAsObject), "2: found "));
-  EXPECT_TRUE(begins_with(outcome_of_text(kPutAsObject + R"({"msg":"b get door -> nil"})"), "2: found 'get' beside 'door'"));
+  EXPECT_TRUE(begins_with(outcome_of_text(kPutAsObject + R"({"msg":"b get door -> nil"})"), "2: found 'get' next to 'door'"));
   EXPECT_TRUE(begins_with(outcome_of_text("INFO jepsen.util - 0\t:invoke\t:read\tnil\nINFO jepsen.util - 0\t:ok\t:read\tnil\n"
                                           "WARN disk is full1\t:ok\t:read\t4\n"),
-                          "3: found what may be an event"));
+                          "3: found a line that seems to mix an event"));
 }
 
 TEST(UnreadInput, OtherLinesOfALogAreLeftOut) {
@@ -55,7 +55,7 @@ TEST(UnreadInput, OtherLinesOfALogAreLeftOut) {
 TEST(UnreadInput, AManualIsNoHistory) {
   for (const std::string& manual : {"# Doors\n\n    " + kPutAsObject, "This is how it looks:\n```\n" + kPutAsPairs + "```\n",
                                     "We tried it last week.\nIt went well for us.\n" + kPutAsObject})
-    EXPECT_TRUE(begins_with(outcome_of_text(manual), "1: found a text with samples of operations")) << manual;
+    EXPECT_TRUE(begins_with(outcome_of_text(manual), "1: found what looks like documentation with example operations")) << manual;
 }
 
 TEST(UnreadInput, TwoSpellingsOfANameAreRefused) {
@@ -78,15 +78,15 @@ TEST(UnreadInput, AnEventThatSaysFalseIsNoSuccess) {
   const std::string cas = ":f :cas, :value [nil 2]";
   EXPECT_EQ(outcome_of_text(events(cas, ":success false")), "violated");
   EXPECT_EQ(outcome_of_text(events(cas, ":success true")), "satisfied");
-  EXPECT_TRUE(begins_with(outcome_of_text(events(cas, ":swapped? false")), "2: found :swapped? false beside :ok"));
+  EXPECT_TRUE(begins_with(outcome_of_text(events(cas, ":swapped? false")), "2: found :swapped? false together with :ok"));
   EXPECT_EQ(outcome_of_text(events(cas, ":swapped? false"), mapping_of("success", "swapped?")), "violated");
   EXPECT_EQ(outcome_of_text(events(cas, ":swapped? false"), mapping_of("ignore", "swapped?")), "satisfied");
-  EXPECT_TRUE(begins_with(outcome_of_text(events(":f :write, :value 2", ":ok? false")), "2: found :ok? false beside :ok"));
+  EXPECT_TRUE(begins_with(outcome_of_text(events(":f :write, :value 2", ":ok? false")), "2: found :ok? false together with :ok"));
 }
 
 TEST(UnreadInput, ARowThatSaysFalseIsNoSuccess) {
   const std::string log = kPutAsPairs + "client=a op=cas key=door expected=1 value=2 swapped=false start=3 end=4\n";
-  EXPECT_TRUE(begins_with(outcome_of_text(log), "2: found 'false' beside a cas"));
+  EXPECT_TRUE(begins_with(outcome_of_text(log), "2: found 'false' for a cas"));
   EXPECT_EQ(outcome_of_text(log, mapping_of("success", "swapped")), "violated");
 }
 
@@ -127,8 +127,8 @@ TEST(CallsAndAnswers, InLinesOfTheirOwnGiveRealTime) {
 
 TEST(DeadEnds, SayWhatIsWrong) {
   EXPECT_TRUE(outcome_of_text("{:process 0, :type :invoke, :f :send, :value [[:send 1 2] [:send 1 3]]}\n")
-                  .ends_with("expected one send at a time; Clio does not judge several in one operation"));
-  EXPECT_TRUE(begins_with(outcome_of_text("INFO [main] jepsen.core: Setting up\n"), "0: found no operation in this log of Jepsen"));
+                  .ends_with("expected one send per operation; Clio does not check operations that contain several"));
+  EXPECT_TRUE(begins_with(outcome_of_text("INFO [main] jepsen.core: Setting up\n"), "0: found no operation in this Jepsen log"));
 }
 
 TEST(InitialValue, IsSuggestedIfItsOnlyWriteFailedAfterTheRead) {

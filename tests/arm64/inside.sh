@@ -80,7 +80,7 @@ check_package() {
 
 check_old_kernel() {
   twice --nodes 1 --ops 10 --client "$client" --server 'exec races-store {folder} {port} none'
-  [[ $(grep -c 'cannot trap' a.said) -eq 1 ]]
+  [[ $(grep -c 'cannot intercept reads' a.said) -eq 1 ]]
 }
 
 verdict="all checks passed"

@@ -50,7 +50,7 @@ step_checker() {
   build/bin/clio gate --self-test --seeds 100 --out "$out/x86-64" | tail -n 1
   cmp <(jq -r ".hash | values" "$out/arm64/latest/runs.jsonl") <(jq -r ".hash | values" "$out/x86-64/latest/runs.jsonl")
   "${emulated[@]}" record --runtime sim --server true --client true -o "$out/none" 2>"$out/said" || true
-  grep 'runs under an emulator' "$out/said"
+  grep 'is running under an emulator' "$out/said"
 }
 
 # The tests know the paths of the checkout, so these are the same in the machine.

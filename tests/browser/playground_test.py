@@ -154,7 +154,7 @@ class PickedModelTest(PlaygroundTest):
         self.assertEqual(own, ["W(x)a W(x)c", "R(x)a W(x)b", "R(x)a R(x)c R(x)b", "R(x)a R(x)b R(x)c"])
         self.assertLessEqual(self.value("document.querySelector('.answer').getBoundingClientRect().bottom"), self.height)
         self.browser.click(".orders > div:nth-child(4) button")
-        self.assertIn("the order of P4", self.text(".said"))
+        self.assertIn("the order seen by P4", self.text(".said"))
         self.browser.click(".answers [data-model=sequential]")
         self.assertIn("sequential is violated", self.text(".violation h3"))
         self.assertGreater(self.red(), 0)
@@ -362,7 +362,7 @@ class PictureTest(PlaygroundTest):
     def test_a_click_offers_other_answers(self):
         self.browser.press_at(*self.value("(() => { const at = timeline.canvas.getBoundingClientRect(), box = timeline.box(3); return [at.left + box.x + box.w / 2, at.top + box.y + box.h / 2]; })()"))
         choices = self.browser.run("return [...document.querySelectorAll('.menu button')].map((button) => [button.textContent, button.getAttribute('aria-pressed')])")
-        self.assertEqual(choices, [["nothing (-)", "false"], ["1", "true"], ["2", "false"], ["answered", "true"], ["no answer (?)", "false"], ["failed (!)", "false"],
+        self.assertEqual(choices, [["nothing (-)", "false"], ["1", "true"], ["2", "false"], ["completed", "true"], ["no response (?)", "false"], ["failed (!)", "false"],
                                    ["← earlier", None], ["later →", None], ["shorter", None], ["longer", None]])
         self.browser.click(".menu .values button:nth-child(3)")
         self.settled()

@@ -140,7 +140,7 @@ class LoadingTest(ReportTest):
             self.assertFalse(control in shown, repr(control))
             self.assertFalse(control in self.browser.run("return document.body.innerText"), repr(control))
         self.assertFalse("x" * 1000 in shown)
-        self.assertIn("cut short", self.text(".warnings"))
+        self.assertIn("truncated here", self.text(".warnings"))
 
     def test_a_figure_is_an_image_that_runs_nothing(self):
         # Figures come from the program, and are shown as images all the same.
@@ -470,7 +470,7 @@ class WitnessTest(ReportTest):
         self.assertIn("P2 R(x)", self.text(".said"))
         self.browser.press("p")
         self.assertEqual(self.value("page.replay.at"), 5)
-        self.assertIn("holds null", self.text(".said"))
+        self.assertIn(" is null", self.text(".said"))
         self.assertEqual(self.browser.run("return document.querySelector('.state .changed dd').textContent"), "null")
 
     def test_objects_are_played_too(self):
@@ -544,7 +544,7 @@ class DrawingTest(ReportTest):
         self.assertEqual(self.value("[...timeline.layout.open]"), [1, 0, 0, 0])
         self.assertTrue(self.value("timeline.layout.end[0] <= timeline.layout.begin[1]"))
         self.browser.press_at(*self.place_of(0))
-        self.assertIn("never answered", self.text(".details"))
+        self.assertIn("no response", self.text(".details"))
         self.assertIn("unknown", self.text(".details"))
 
     def test_a_transaction_is_one_bar_with_its_operations_inside(self):
@@ -736,7 +736,7 @@ class TraceTest(ReportTest):
         pages = [os.path.join(folder, name) for folder, _, names in os.walk(self.path("gate")) for name in names if name == "report.html" and "latest" not in folder]
         self.assertEqual(len(pages), 1, pages)
         self.open("file://" + pages[0])
-        self.assertIn("the smallest run that fails like seed", self.text("h1"))
+        self.assertIn("the smallest run that fails in the same way as seed", self.text("h1"))
         self.assertEqual(self.text(".failed strong"), "linearizable is violated")
         self.assertIn("linearizable", self.text(".violation h3"))
         self.browser.click("header a")
@@ -757,7 +757,7 @@ class TraceTest(ReportTest):
             file.write('{"at":1,"event":"started","node":0}\n{"at":2,"ev')
         self.open(self.report(self.path("torn.jsonl"), name="torn.html"))
         self.assertIn("the trace is not shown", self.text(".warnings"))
-        self.assertIn(":2: expected one event", self.text(".warnings"))
+        self.assertIn(":2: expected a JSON object that describes one trace event", self.text(".warnings"))
 
 
 class OrderTest(ReportTest):
@@ -935,7 +935,7 @@ class MaelstromTest(ReportTest):
         self.open_run("long", events, nodes=25)
         self.assertEqual(self.text(".details h3"), "read_ok n2 → worker 1")
         self.assertEqual(self.value("[timeline.content <= timeline.height, page.trace.eventGaps.length, page.trace.faults.length]"), [True, 1, 1])
-        self.assertIn("it leaves out", self.text(".gaps"))
+        self.assertIn("this page omits", self.text(".gaps"))
         self.press_tag("thing.kind === 'op'")
         self.assertEqual(self.value("[page.layout.axis, page.list.search.value, timeline.inView(0)]"), ["time", "node:n1,n2", True])
         self.assertGreater(self.labels().count("gossip"), 10)

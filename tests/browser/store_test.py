@@ -176,7 +176,7 @@ class StoreRunsTest(StoreTest):
     def test_letting_it_run_ends_when_nothing_is_left(self):
         self.open(link("#/store/primary-backup,nodes=2,clients=1", ["write c0 n0 1"]))
         self.run_to_the_pause()
-        self.assertIn("Nothing more happens", self.text(".sentence"))
+        self.assertIn("There is nothing left to run", self.text(".sentence"))
         self.assertEqual([self.text(".flight h2"), self.text(".client.waits"), self.verdicts()["linearizable"]], ["No message in flight", None, "satisfied"])
 
     def test_going_back_returns_to_the_run_and_to_the_editor(self):
@@ -210,7 +210,7 @@ class StoreWordsTest(StoreTest):
     def test_the_key_moment_of_paxos_says_why_and_calls_proposals_so(self):
         self.open(link(PAXOS, SOLUTIONS[16][:7]))
         self.assertIn("n2 must adopt 1 instead of its own 2", self.text(".sentence"))
-        self.assertEqual(self.value("[0, 1].map((op) => play.store.page.history.full(op))"), ["c0 propose 1: no answer", "c1 propose 2: no answer"])
+        self.assertEqual(self.value("[0, 1].map((op) => play.store.page.history.full(op))"), ["c0 propose 1: no response", "c1 propose 2: no response"])
         self.assertNotRegex(self.text(".store") + " ".join(self.labels()), r"process \d|client \d|C\(k0\)|cas k0|never arrived")
 
     def test_the_manager_has_one_name_and_a_lost_message_names_its_receiver(self):

@@ -95,8 +95,8 @@ class StoryTest(ReportTest):
         faults = fault(1_000_000, 3_000_000, "round of {n0,n1}", "round", [2], round=1) + fault(8_000_000, 9_000_000, "pause of n0", "pause", [0])
         self.open_run("strip", chatter(100_000, 300) + chatter(7_000_000, 300) + stop + leads + faults)
         self.assertEqual(self.value("[...document.querySelectorAll('.story-lane .story-cell')].map((bar) => bar.title)"), [
-            "n0: leads from 3.000 s to 3.500 s", "n0: paused from 8.000 s to 9.000 s", "n1: leads from 0.500 s to 2.000 s",
-            "n1: down from 2.000 s to 2.500 s", "n2: cut off from 1.000 s to 3.000 s"])
+            "n0: leader from 3.000 s to 3.500 s", "n0: paused from 8.000 s to 9.000 s", "n1: leader from 0.500 s to 2.000 s",
+            "n1: down from 2.000 s to 2.500 s", "n2: partitioned from 1.000 s to 3.000 s"])
         self.assertIn("like “won”", self.text(".legend"))
         self.assertIn("2.000 s n1 power fails; the disk loses 12 bytes of log", self.text(".story-losses"))
         self.browser.click(".story-round")
@@ -110,8 +110,8 @@ class StoryTest(ReportTest):
                   for at, kind, text in ((0, "version", "v1"), (1_000_000, "member", "doubtful"), (2_000_000, "member", "out"))]
         self.open_run("two", [logged(500_000, 0, "won", leads=True), logged(5_000_000, 1, "won", leads=True), *states])
         self.assertEqual(self.value("[...document.querySelectorAll('.story-lane :is(.story-cell, .story-version)')].map((bar) => bar.title)"), [
-            "n0: leads from 0.500 s to 5.000 s", "n0: not seen to step down from 5.000 s on", "n1: leads from 5.000 s on",
-            "n2: perhaps a member from 1.000 s to 2.000 s", "n2: no member from 2.000 s on", "n2 runs v1 from 0.000 s on"])
+            "n0: leader from 0.500 s to 5.000 s", "n0: old leader, no step-down logged from 5.000 s on", "n1: leader from 5.000 s on",
+            "n2: possibly a member from 1.000 s to 2.000 s", "n2: not a member from 2.000 s on", "n2 runs v1 from 0.000 s on"])
 
     def test_rows_say_only_what_happened(self):
         self.open_run("true", [
@@ -137,12 +137,12 @@ class StoryTest(ReportTest):
             *message(4_000_100, 1, 0, body="early"), *message(4_000_400, 2, 0, body="just too late"),
             *message(4_000_500, 0, 2, took=8000, body="held"), *message(4_900_000, 2, 1, body="my vote"), logged(5_000_000, 1, "won", leads=True)])
         self.browser.click(".story-links button:last-child")
-        self.assertRegex(self.text(".story-known"), r"(?s)n0 answered at 4.0008 s.*early.*Still under way.*just too late.*takes 8 ms.*held")
+        self.assertRegex(self.text(".story-known"), r"(?s)n0 responded at 4.0008 s.*early.*Still in flight.*just too late.*takes 8 ms.*held")
         self.assertNotIn("my vote", self.text(".story-scroller"))
         self.browser.click(".story-losses button")
         self.assertIn("my vote", " ".join(self.in_view()))
         self.browser.click(".story-links button")
-        self.assertRegex(self.text("[aria-current] .story-known"), "(?s)n0's first message to n1.*write 2 to k0.*you are in sync")
+        self.assertRegex(self.text("[aria-current] .story-known"), "(?s)The first messages between n0 and n1.*after n0 acknowledged.*write 2 to k0.*you are in sync")
 
     def test_a_run_that_did_not_recover_leads_with_that(self):
         found = {"at": 10_000_000, "event": "found", "text": "the servers did not recover: n1 is silent", "kind": "not-available"}
@@ -163,7 +163,7 @@ class StoryTest(ReportTest):
         self.assertIn('n0 → n1 (arrives 5.0005 s) POST /vote HTTP/1.1 {"term":3,"last_term":17}', self.in_view())
         self.assertIn("n1 → n0 (arrives, sent at 5.1000 s) 18 bytes 00 ff 41 00 ff", " ".join(self.in_view()))
         for text, whole in (("POST", 'Content-Length: 25\n\n{\n  "term": 3,\n  "last_term": 17\n}'), ("takes 700 ms", "0010  ff 41"),
-                            ("<script>", HOSTILE[0]), ("yyy", "A page cuts a message after 32,000 bytes")):
+                            ("<script>", HOSTILE[0]), ("yyy", "This page truncates messages after 32,000 bytes")):
             self.click_text(text)
             self.assertIn(whole, self.text(".is-open .story-whole"))
             self.click_text(text)

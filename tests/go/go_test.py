@@ -46,7 +46,7 @@ class Examples(unittest.TestCase):
             run = go_test(folder)
         self.assertEqual(run.returncode, 1)
         self.assertIn("found no value (line", run.stdout)
-        sentence = "Process 1 saw 2 -> 2 (line 2), but the model rejects that: its state is 5."
+        sentence = "Process 1 saw 2 -> 2 (line 2), but the model rejects that operation: the model's state is 5."
         self.assertIn(sentence, run.stdout)
         self.assertIn(sentence, self.PAGE)
 
@@ -83,7 +83,7 @@ class Pipe(unittest.TestCase):
     def test_a_model_in_any_language_gets_a_verdict(self):
         status, said = self.check(self.register)
         self.assertEqual(status, 1, said)
-        self.assertIn("saw get() -> 0 (line 2), but the model rejects that: its state is 7", said)
+        self.assertIn("saw get() -> 0 (line 2), but the model rejects that operation: the model's state is 7", " ".join(said.split()))
         self.assertNotIn("\x1b", said)
         self.assertEqual(self.check(self.register, self.HISTORY.replace('"call":6', '"call":5'))[0], 0)
 
@@ -91,7 +91,7 @@ class Pipe(unittest.TestCase):
         for reply in ("", "yes", "1 1", "-1", "?", "2147483648", "1\n1"):
             status, said = self.check(lambda *question: reply)
             self.assertEqual(status, 2, reply)
-            self.assertIn("expected a state's number or - for each operation", said)
+            self.assertIn('expected a state number or "-" for each operation', said)
         status, said = self.check(lambda *question: None)
         self.assertEqual(status, 2)
         self.assertIn('the model did not reply to "step 0 0"', said)

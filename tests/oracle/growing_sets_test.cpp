@@ -137,7 +137,7 @@ TEST(GrowingSets, HaveCounterexamplesOfTheFewOperationsThatMatter) {
     EXPECT_TRUE(found.validated) << verdict.model->id;
     if (verdict.model->agreed_by == Agreement::everyone) continue;
     EXPECT_LE(found.operations.size(), 4U) << found.explanation;
-    EXPECT_TRUE(found.proof.ends_with("The elements that do not matter are left out of the reads here.")) << found.proof;
+    EXPECT_TRUE(found.proof.ends_with("Irrelevant elements are omitted from the reads here.")) << found.proof;
   }
 }
 

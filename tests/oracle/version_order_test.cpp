@@ -23,7 +23,8 @@ void expect_answer(const Verdict& verdict, bool holds, const History& history) {
       << verdict.model->id << " by " << verdict.engine << verdict.reason;
   if (!verdict.counterexample) return;
   EXPECT_FALSE(verdict.counterexample->disputed) << verdict.model->id << ": " << verdict.counterexample->degraded;
-  EXPECT_EQ(verdict.counterexample->degraded.find("given up"), std::string::npos) << verdict.counterexample->degraded;
+  for (const char* unwanted : {"explaining failed", "abandoned"})
+    EXPECT_EQ(verdict.counterexample->degraded.find(unwanted), std::string::npos) << verdict.counterexample->degraded;
 }
 
 TEST(VersionOrder, EnginesAgreeWithTheReference) {

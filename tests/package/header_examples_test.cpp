@@ -76,10 +76,10 @@ TEST(HeaderExamples, ReadTokensOfEdn) {
 TEST(HeaderExamples, KnowWhatWordsMean) {
   using names::Field, names::Names;
   Names names({.columns = {{"process", "who"}, {"write", "save"}}});
-  const auto who = names.field("who");           // process, as the mapping says
-  const auto client = names.field("Client_ID");  // process, as everybody says
+  const auto who = names.field("who");           // process, from the mapping
+  const auto client = names.field("Client_ID");  // process, a well-known name
   const auto save = names.operation("save");     // write
-  const auto colour = names.field("colour");     // nothing: nobody knows
+  const auto colour = names.field("colour");     // nullopt: an unknown name
   EXPECT_EQ(who, Field::process);
   EXPECT_EQ(client, Field::process);
   EXPECT_EQ(save, Kind::write);

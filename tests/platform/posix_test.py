@@ -85,7 +85,7 @@ class SameResultsTest(PlatformTest):
     def test_a_file_above_one_gibibyte_is_mapped(self):
         self.assertEqual(self.run_command(POSIX, "convert", STALE, "--to", "columnar", "mapped")[0], 0)
         os.truncate(self.folder / "mapped", (1 << 30) + 4096)  # sparse; only its head is read, which is quick
-        self.assertIn("its head says", self.same(2, "check", "mapped"))
+        self.assertIn("its file header says", self.same(2, "check", "mapped"))
 
     def test_limits(self):
         large = self.large_history()
@@ -163,7 +163,7 @@ class ProgramsTest(PlatformTest):
             with self.subTest(arguments):
                 status, out, err = self.run_command(POSIX, *arguments)
                 self.assertNotEqual(status, 0)
-                self.assertIn("needs Linux", out + err)
+                self.assertRegex(out + err, "(needs|requires) Linux")
 
 
 class OwnProgramTest(PlatformTest):
@@ -185,7 +185,7 @@ class OwnProgramTest(PlatformTest):
         for name in (self.program, "prefix/bin/clio", "links/clio", "clio"):
             done = self.run_command(name, "playground", executable=POSIX, env={"PATH": f"/missing::{self.folder}/links"})
             self.assertEqual(done[:2], (0, f"{self.page}\n"), name)
-        self.assertIn("cannot tell where this program is", self.run_command("unknown", "playground", executable=POSIX)[2])
+        self.assertIn("cannot determine the path of this program", self.run_command("unknown", "playground", executable=POSIX)[2])
 
     def test_linux_takes_its_name_only_from_the_loader(self):
         self.assertNotIn(str(self.page), self.run_command(self.program, "playground", executable=LINUX)[1])

@@ -189,7 +189,7 @@ class RecordingTest(ClioTest):
         self.assertEqual(torn.read_bytes(), before)
         verdict = clio.check(torn, "linearizable")
         self.assertTrue(verdict)
-        self.assertIn("line 3 is cut off", verdict.warnings[0])
+        self.assertIn("line 3 is truncated", verdict.warnings[0])
         self.assertEqual(verdict.warning_codes[0], "cut-off")
 
     def test_nothing_follows_a_line_that_could_not_be_written(self):
@@ -458,7 +458,7 @@ class JudgingTest(ClioTest):
         for message, history, models, options in [
             ('line 1: "op" is "wrote"; expected read, write, cas or delete for a register', [{"process": 0, "op": "wrote", "key": "x", "value": 1}], None, {}),
             (f'{self.folder}/bad.jsonl: line 2: "op" is "wrote"; expected', self.folder / "bad.jsonl", None, {}),
-            (f"{self.folder}: found a folder; expected a file", self.folder, None, {}),
+            (f"{self.folder}: found a directory; expected a file", self.folder, None, {}),
             ("line 2: Object of type set is not JSON serializable", [STALE[0], {"value": {1}}], None, {}),
             ("line 1: Out of range float values are not JSON compliant", [{"value": float("inf")}], None, {}),
             ("nowhere.jsonl: ", "nowhere.jsonl", None, {}),
@@ -466,7 +466,7 @@ class JudgingTest(ClioTest):
             ('unknown model "linear"', STALE, "linear", {}),
             ('unknown model "linearizable,causal"', STALE, "linearizable,causal", {}),
             ('unknown model ""', STALE, "", {}),
-            ("no model is named", STALE, [], {}),
+            ("the list of models is empty", STALE, [], {}),
             ('unknown format "xml"', STALE, None, {"format": "xml"}),
             ("the limit 0 is not greater than 0", STALE, None, {"timeout": 0}),
             ("the limit -1 is not greater than 0", STALE, None, {"memory": -1}),

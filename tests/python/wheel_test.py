@@ -229,9 +229,9 @@ class BackendTest(unittest.TestCase):
             ("scripts/install-dependencies.sh", "build_wheel", {}, {"PATH": str(self.folder)}),
             ("apt-get install g++ cmake", "build_wheel", {}, {"CXX": str(self.folder / "no-compiler")}),
             ("Build it first", "build_wheel", {"build-dir": str(self.folder)}, {}),
-            (f"is not version {VERSION}", "build_wheel", {"build-dir": str(self.folder / "old")}, {}),
+            (f"does not match the version of the sources, {VERSION}", "build_wheel", {"build-dir": str(self.folder / "old")}, {}),
             ("the only one is build-dir", "build_wheel", {"builddir": "build"}, {}),
-            ("Leave out -e", "build_editable", {}, {}),
+            ("Omit -e", "build_editable", {}, {}),
         ]:
             with self.subTest(advice=advice):
                 said = self.hook(hook, settings, status=1, env={**os.environ, **variables})

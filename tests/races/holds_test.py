@@ -102,7 +102,7 @@ class Holds(unittest.TestCase):
     def test_a_failure_names_a_line_of_the_window_and_can_be_known(self):
         said = self.gate(STORE + "append-gap", 1)
         window = range(line_of("store.cpp", "gap) lock.unlock"), line_of("store.cpp", "gap) lock.lock") + 1)
-        holds = re.finditer(r"a thread of n0 held for [^;]+? at store\.cpp:(\d+)", said)  # another one may only set the timing
+        holds = re.finditer(r"a thread of n0 paused for [^;]+? at store\.cpp:(\d+)", said)  # another one may only set the timing
         sentence = next((hold for hold in holds if int(hold[1]) in window), None)
         self.assertIsNotNone(sentence, said)
         script = next(self.folder.glob("clio-gate/latest/**/repro.sh"))
@@ -115,14 +115,14 @@ class Holds(unittest.TestCase):
 
     def test_a_green_gate_says_whether_races_were_looked_for(self):
         said = self.gate(STORE + "none", 0, seeds=8, options=["--verbose"])
-        self.assertRegex(said, r"threads of the server held at [1-9]\d* of \d+ sites with a lock")
+        self.assertRegex(said, r"threads of the server were paused at [1-9]\d* of \d+ sites with a lock")
         self.assertRegex(self.gate(STORE + "none", 0, faults="swarm", seeds=1), "not tested: .*race conditions")
 
     def test_a_server_without_sites_is_not_counted(self):
         tiny = f"exec /usr/bin/python3 -S '{HERE.parent}/testing/gate/tiny_store.py'"
         said = self.gate(tiny + " server {port} {folder}", 0, faults="swarm,threads,-crash", seeds=1, client=tiny + " client {ports}")
-        self.assertIn("races in the server are not tested, because it has no sites", said)
-        self.assertNotIn("held thread", said)
+        self.assertIn("race conditions in the server are not tested, because it has no sites", said)
+        self.assertNotIn("paused thread", said)
 
     def test_a_stripped_library_has_sites(self):
         self.run_program("c++", "-std=c++20", "-O1", "-s", "-shared", "-fPIC", f"-I{HERE.parents[1]}", HERE / "store.cpp", "-o", "libstore.so")
@@ -150,7 +150,7 @@ class Holds(unittest.TestCase):
     def test_stripped_go_is_held_at_its_own_lines_and_repeats(self):
         self.record(RAFT + "none", "--ops", "100", "--think", "100ms", "--faults", "threads")
         source = (HERE / "raft.go").read_text().splitlines()
-        self.assertTrue(any(".Lock()" in source[int(line) - 1] for line in re.findall(r"a thread at raft\.go:(\d+)", self.read("trace.jsonl"))))
+        self.assertTrue(any(".Lock()" in source[int(line) - 1] for line in re.findall(r"paused thread at raft\.go:(\d+)", self.read("trace.jsonl"))))
         self.gate(RAFT + "none", 0, seeds=3, nodes=3)
 
     def test_go_gets_three_processors_unless_the_user_sets_them(self):
@@ -159,7 +159,7 @@ class Holds(unittest.TestCase):
         self.short_run("test $GOMAXPROCS = 1 && " + STORE + "none", GOMAXPROCS="1")
 
     def test_a_hold_at_no_site_is_named_and_breaks_nothing(self):
-        for site, status, text in [("races-store+0x3001", 0, "holds met no thread"), ("store.cpp:12", 2, "a file and an address")]:
+        for site, status, text in [("races-store+0x3001", 0, '"threads" faults did not pause a thread'), ("store.cpp:12", 2, "a file and an address")]:
             hold = {"fault": "threads", "node": 0, "at": 0, "until": 1000, "site": site}
             (self.folder / "s.json").write_text(json.dumps({"settings": {"nodes": 1}, "schedule": [hold]}))
             self.assertIn(text, self.record(STORE + "none", "--scenario", "s.json", statuses=[status]))
@@ -168,7 +168,7 @@ class Holds(unittest.TestCase):
         program = self.folder / "races-store"
         whole = program.read_bytes()
         program.write_bytes(whole[:-100])  # the loader does not need the table of sections
-        self.assertRegex(self.short_run(STORE + "none", statuses=[2]), "the fault threads cannot read .*races-store")
+        self.assertRegex(self.short_run(STORE + "none", statuses=[2]), "the 'threads' fault cannot read .*races-store")
         for seed in range(20):
             damaged, chance = bytearray(whole), random.Random(seed)
             for _ in range(4):

@@ -50,9 +50,9 @@ class Listing(RecipeTest):
     def test_wrong_names_are_refused(self):
         self.assertIn("did you mean nats?", self.clio(2, "recipe", "run", "nast"))
         self.assertIn("did you mean my-server?", self.clio(2, "recipe", "run", "starter-lines", "--only", "my_server"))
-        self.assertIn("expected a folder with the program nats-server", self.clio(2, "recipe", "run", "nats", "--with", "."))
+        self.assertIn("expected a directory that contains the program nats-server", self.clio(2, "recipe", "run", "nats", "--with", "."))
         self.clio(0, "recipe", "copy", "nats", "nats")
-        self.assertIn("write ./nats or", self.clio(2, "recipe", "run", "nats"))
+        self.assertIn("pass ./nats or", self.clio(2, "recipe", "run", "nats"))
 
 
 class Copies(RecipeTest):
@@ -63,7 +63,7 @@ class Copies(RecipeTest):
 
     def test_they_replace_nothing(self):
         (self.folder / "gate.json").write_text("mine")
-        self.assertIn("expected a new or empty folder", self.clio(2, "recipe", "copy", "mysql", "."))
+        self.assertIn("expected a new or empty directory", self.clio(2, "recipe", "copy", "mysql", "."))
         self.assertEqual([file.read_text() for file in self.folder.iterdir()], ["mine"])
 
 
@@ -86,28 +86,28 @@ class Runs(RecipeTest):
 
     def test_a_loss_shows_and_replays_with_the_build_that_had_it(self):
         said = self.clio(0, "recipe", "run", "mine", "--with", "old", "--only", "losses")
-        self.assertRegex(said, r"(?s)seed \d: caught.*is violated.*advice: Keep the files.*mine: 1 of 1 known losses showed\n$")
+        self.assertRegex(said, r"(?s)seed \d: caught.*is violated.*advice: Keep the files.*mine: 1 of 1 known issues reproduced\n$")
         replay = pathlib.Path(re.search("replay: (.*)", said)[1])
         self.assertIn("The replay has the same bytes.", self.call(1, replay))
         self.assertIn("old/kv", self.clio(0, "debug", replay.parent, "--at", "0ms", "--node", "0", "--run", "command -v kv"))
 
     def test_a_broken_promise_and_a_loss_that_is_gone_fail(self):
-        self.assertIn("mine: 0 of 1 promises were kept", self.clio(1, "recipe", "run", "mine", "--with", "old/kv", "--only", "my-server"))
-        self.assertIn("0 of 1 known losses showed and 1 of 1 promises were kept", self.clio(1, "recipe", "run", "mine", "--with", "new"))
+        self.assertIn("mine: 0 of 1 guarantees held", self.clio(1, "recipe", "run", "mine", "--with", "old/kv", "--only", "my-server"))
+        self.assertIn("0 of 1 known issues reproduced and 1 of 1 guarantees held", self.clio(1, "recipe", "run", "mine", "--with", "new"))
 
     def test_no_other_build_is_tested_than_the_named_one(self):
         (self.folder / "sources/kv").mkdir(parents=True)
-        self.assertIn("expected a folder with the program kv", self.clio(2, "recipe", "run", "mine", "--with", "sources"))
+        self.assertIn("expected a directory that contains the program kv", self.clio(2, "recipe", "run", "mine", "--with", "sources"))
         (self.folder / "old/kv").write_text("#!/no/such/loader\n")
         self.assertIn("kv cannot be started", self.clio(2, "recipe", "run", "mine", "--with", "old"))
         said = self.call(0, "env", "PATH=new:/usr/bin:/bin", os.environ["CLIO"], "recipe", "run", "mine", "--only", "promises", "--seeds", "1")
-        self.assertIn(f"first on PATH: {self.folder}/new/kv", said)
+        self.assertIn(f"server program: {self.folder}/new/kv", said)
         self.edit("mine/servers.json", lambda servers: servers.update(environment={"PATH": "/usr/bin"}))
-        self.assertIn("environment sets PATH", self.clio(2, "recipe", "run", "mine", "--with", "new", "--only", "promises"))
+        self.assertIn("environment overrides PATH", self.clio(2, "recipe", "run", "mine", "--with", "new", "--only", "promises"))
 
     def test_a_loss_must_be_a_canary(self):
         (self.folder / "mine/losses.json").write_text((self.folder / "mine/gate.json").read_text())
-        self.assertIn("my-server is no canary", self.clio(2, "recipe", "run", "mine", "--with", "new"))
+        self.assertIn("my-server is not a canary", self.clio(2, "recipe", "run", "mine", "--with", "new"))
 
     def test_a_choice_that_the_server_file_lacks_is_refused(self):
         self.edit("mine/gate.json", lambda gate: gate["subjects"][0].update(choose={"bugs": 1}))
@@ -117,7 +117,7 @@ class Runs(RecipeTest):
 class Starters(RecipeTest):
     def test_those_without_needs_pass_as_they_are(self):
         for name in ("starter-http", "starter-lines"):
-            self.assertIn("1 of 1 promises were kept", self.clio(0, "recipe", "run", name, "--only", "promises", "--seeds", "1"))
+            self.assertIn("1 of 1 guarantees held", self.clio(0, "recipe", "run", name, "--only", "promises", "--seeds", "1"))
 
     def test_they_and_the_example_keep_lists_over_crashes(self):
         example = ["--server", "python3 -S node.py {id} {folder} {ports}", "--client", "python3 -S client.py {ports}"]

@@ -32,7 +32,7 @@ TEST_F(ClientErrorLines, AreTheLastOnesWhereThereAreMany) {
   errors_.take(text);
   errors_.pass_on();
   ASSERT_EQ(told_.size(), ClientErrors::kHeldBackMax + 1);
-  EXPECT_EQ(told_.front(), "(80 lines before these)");
+  EXPECT_EQ(told_.front(), "(80 earlier lines omitted)");
   EXPECT_EQ(told_.back(), "100");
 }
 

@@ -201,10 +201,10 @@ TEST_F(ClientPlans, ReplaceAClientThatWritesTooMuch) {
     return ScriptedRuntime::ok(request) + (request.ends_with("\"value\":1}\n") ? "hello\nagain\n" : "");
   };
   run();
-  EXPECT_EQ(result_.notes,
-            (std::vector<std::string>{"session 0: the client wrote without being asked: \"hello\"; goes on as session 2",
-                                      "session 2: the client wrote a line of more than 1048576 bytes (asked: write k0 2, now unknown); "
-                                      "goes on as session 3"}));
+  EXPECT_EQ(result_.notes, (std::vector<std::string>{
+                               "session 0: the client wrote output while no request was pending: \"hello\"; continuing as session 2",
+                               "session 2: the client wrote a line of more than 1048576 bytes (request: write k0 2, outcome unknown); "
+                               "continuing as session 3"}));
 }
 
 TEST_F(ClientPlans, LeaveAnOperationUnknownWhenTheRuntimeStops) {

@@ -55,13 +55,13 @@ TEST(ClientProtocol, SaysWhatCannotBeUnderstood) {
   EXPECT_EQ(error("{\"id\":\"2\",\"status\":\"ok\"}", kWrite), "\"id\" is the string \"2\"; expected 2");
   EXPECT_EQ(error("{\"id\":2}", kWrite), "\"status\" is missing; expected \"ok\", \"fail\" or \"unknown\"");
   EXPECT_EQ(error("{\"id\":2,\"status\":\"error\"}", kWrite), "\"status\" is the string \"error\"; expected \"ok\", \"fail\" or \"unknown\"");
-  EXPECT_EQ(error("{\"id\":2,\"status\":\"ok\",\"value\":5}", kWrite), "found \"value\" in the answer to a write, which has none");
-  EXPECT_EQ(error("{\"id\":1,\"status\":\"ok\"}", kRead), "\"value\" is missing; expected what was read, null where there was nothing");
+  EXPECT_EQ(error("{\"id\":2,\"status\":\"ok\",\"value\":5}", kWrite), "found \"value\" in the response to a write, which does not return that field");
+  EXPECT_EQ(error("{\"id\":1,\"status\":\"ok\"}", kRead), "\"value\" is missing; expected the value that was read, or null if there was none");
   EXPECT_EQ(error("{\"id\":1,\"status\":\"ok\",\"value\":{}}", kRead), "\"value\" is an object; expected null, a boolean, a number, a string or an array of these");
   EXPECT_EQ(error("{\"id\":3,\"status\":\"ok\"}", kCas), "\"success\" is missing; expected true or false");
   EXPECT_EQ(error("{\"id\":3,\"status\":\"ok\",\"success\":1}", kCas), "\"success\" is the number 1; expected true or false");
   EXPECT_EQ(error("{\"id\":2,\"status\":\"ok\",\"took\":3}", kWrite), "found the unknown field \"took\"; expected id, status, value, success, node, version or why");
-  EXPECT_EQ(error("{\"id\":2,\"status\":\"ok\",\"version\":3}", kWrite), "found \"version\" without \"node\"; expected the node that had applied it");
+  EXPECT_EQ(error("{\"id\":2,\"status\":\"ok\",\"version\":3}", kWrite), "found \"version\" without \"node\"; expected the node that reported this version");
   EXPECT_EQ(error("{\"id\":2,\"status\":\"ok\",\"node\":1.5,\"version\":3}", kWrite), "\"node\" is the number 1.5; expected an integer or a string");
   EXPECT_EQ(error("{\"id\":2,\"status\":\"fail\",\"why\":3}", kWrite), "\"why\" is the number 3; expected a string");
 }
@@ -84,8 +84,8 @@ TEST(ClientProtocol, TakesTransactionsWithWhatWasRead) {
   ASSERT_TRUE(answer.has_value()) << answer.error();
   EXPECT_EQ(answer->answer, (Value::Members{{"txn", Value::Array{append, Value::object({{"op", "read"}, {"key", "k1"}, {"value", Value::Array{2}}})}}}));
   const auto error = [&](std::string_view line) { return read_answer(line, request).error(); };
-  EXPECT_EQ(error("{\"id\":1,\"status\":\"ok\"}"), "\"txn\" is missing; expected the operations again, with what each was answered");
-  EXPECT_EQ(error("{\"id\":1,\"status\":\"ok\",\"txn\":[{}]}"), "\"txn\" is an array; expected the 2 operations again");
+  EXPECT_EQ(error("{\"id\":1,\"status\":\"ok\"}"), "\"txn\" is missing; expected the operations of the request, each with its result");
+  EXPECT_EQ(error("{\"id\":1,\"status\":\"ok\",\"txn\":[{}]}"), "\"txn\" is an array; expected the 2 operations of the request, in the same order");
   EXPECT_EQ(error("{\"id\":1,\"status\":\"ok\",\"txn\":[{},{}]}"), "\"txn\" has no \"value\" for operation 1, a read");
 }
 

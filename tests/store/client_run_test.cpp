@@ -149,7 +149,7 @@ TEST_F(ClientRuns, GoOnAsAnotherSessionWhereAClientEnds) {
   EXPECT_EQ(result->unknown, 6u) << "ten operations a session, of which the third, the sixth and the ninth get no answer";
   EXPECT_EQ(history_.process_count(), 8u);
   ASSERT_FALSE(result->notes.empty());
-  EXPECT_TRUE(std::regex_match(result->notes.front(), std::regex("session [01]: the client exited with status 5 \\(asked: write k0 [0-9]+, now unknown\\); goes on as session 2")))
+  EXPECT_TRUE(std::regex_match(result->notes.front(), std::regex("session [01]: the client exited with status 5 \\(request: write k0 [0-9]+, outcome unknown\\); continuing as session 2")))
       << result->notes.front();
 }
 
@@ -170,7 +170,7 @@ TEST_F(ClientRuns, TakeWhatCannotBeUnderstoodAsUnknown) {
   ASSERT_TRUE(result.has_value()) << result.error();
   EXPECT_GT(result->unknown, 0u);
   EXPECT_EQ(count(Status::unknown), result->unknown);
-  EXPECT_NE(result->notes.front().find("answered what cannot be understood: \"id\" is the number 7; expected 2"), std::string::npos) << result->notes.front();
+  EXPECT_NE(result->notes.front().find("sent a response that was not valid: \"id\" is the number 7; expected 2"), std::string::npos) << result->notes.front();
 }
 
 TEST_F(ClientRuns, TellDefiniteFromIndefiniteErrors) {
@@ -189,12 +189,12 @@ TEST_F(ClientRuns, TellDefiniteFromIndefiniteErrors) {
 TEST_F(ClientRuns, SayWhyNoClientCouldBeStarted) {
   const auto ended = run("echo 'no module named store' >&2; exit 9");
   ASSERT_FALSE(ended.has_value());
-  EXPECT_EQ(ended.error(), "the client cannot be used: it exited with status 9 (asked: read k0)");
+  EXPECT_EQ(ended.error(), "the client cannot be used: it exited with status 9 (request: read k0)");
   EXPECT_EQ(said_, (std::vector<std::string>{"no module named store"})) << "once, although every session started a client";
   config_.liveness = 20 * store::kMillisecond;
   const auto silent = run("sleep 1000");
   ASSERT_FALSE(silent.has_value());
-  EXPECT_EQ(silent.error(), "the client cannot be used: it did not answer within 20 ms (asked: read k0); does it end each answer with a line break and flush it?");
+  EXPECT_EQ(silent.error(), "the client cannot be used: it did not answer within 20 ms (request: read k0); check that the client ends each response with a line break and flushes its output");
 }
 
 TEST_F(ClientRuns, TakeNoTimeOfAnOperationForStartingAClient) {
@@ -231,7 +231,7 @@ TEST_F(ClientRuns, DoNotBeginWhereAKeyCannotBeRead) {
   const auto result = run(answering(R"(*read*) echo "{\"id\":$n,\"status\":\"unknown\",\"why\":\"no leader\"}";;)"));
   ASSERT_FALSE(result.has_value());
   if (result.error().find("did not answer within 200 ms") != std::string::npos) return;  // which is as true, on a machine that is so busy
-  EXPECT_EQ(result.error(), "what k0 holds could not be read before the run, for 200 ms; the last answer was unknown, \"no leader\" (where there is nothing, it is ok and null)");
+  EXPECT_EQ(result.error(), "the initial value of k0 could not be read within 200 ms; the last response was unknown, \"no leader\" (for a missing key, the client must return ok with the value null)");
 }
 
 TEST_F(ClientRuns, TakeAKeyWhoseReadsFailForOneThatHoldsNothing) {
@@ -243,7 +243,7 @@ TEST_F(ClientRuns, TakeAKeyWhoseReadsFailForOneThatHoldsNothing) {
   ASSERT_TRUE(result.has_value()) << result.error();
   EXPECT_EQ(result->found, 0u);
   ASSERT_FALSE(result->notes.empty());
-  EXPECT_NE(result->notes.front().find("failed before the run (no such key): taken to hold nothing"), std::string::npos) << result->notes.front();
+  EXPECT_NE(result->notes.front().find("failed before the run (no such key), so Clio assumes that there is no initial value"), std::string::npos) << result->notes.front();
 }
 
 TEST_F(ClientRuns, RepeatAFinalReadUntilAWrittenKeyHasOne) {
@@ -277,7 +277,7 @@ TEST_F(ClientRuns, TakeWhatReplicasDisagreeAboutForAWriteUnderWay) {
   EXPECT_EQ(result->unknown, 1u);
   EXPECT_EQ(count(Status::unknown), 1u);
   ASSERT_FALSE(result->notes.empty());
-  EXPECT_NE(result->notes.front().find("recorded as a write of session 2"), std::string::npos) << result->notes.front();
+  EXPECT_NE(result->notes.front().find("records this value as a write by session 2"), std::string::npos) << result->notes.front();
   EXPECT_EQ(check(history_, kCausal).answer, Answer::satisfied);
 }
 

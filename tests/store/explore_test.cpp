@@ -154,7 +154,10 @@ TEST(Explore, SeesEveryHistoryThatRandomRunsByHandHave) {
         HandRun run(config);
         for (auto step = step_within(run, bounds, random); step && run.steps().size() < 40; step = step_within(run, bounds, random)) {
           ASSERT_EQ(run.take(*step), "");
-          if (run.story().back().find("turned away") != std::string::npos) break;  // the search lets such a client begin elsewhere
+          const std::string& told = run.story().back();
+          const bool rejected =
+              told.find("receives a rejection") != std::string::npos || told.find("is rejected and redirected") != std::string::npos;
+          if (rejected) break;  // the search lets such a client begin elsewhere
           ASSERT_TRUE(seen.contains(outline_of(run.result().operations))) << testing::PrintToString(run.story());
           met.insert(outline_of(run.result().operations));
         }

@@ -10,7 +10,7 @@ TEST(SystemPrograms, AreNamedWithTheirSettings) {
   const Result<SystemProgram, std::string> none = SystemProgram::named("no-such-store --fast");
   ASSERT_FALSE(none.has_value());
   EXPECT_EQ(none.error(),
-            "there is no program clio-no-such-store, neither beside clio nor on the PATH; docs/recipes.md says what it needs");
+            "cannot find the program clio-no-such-store next to clio or on the PATH; see docs/recipes.md for its requirements");
   EXPECT_FALSE(SystemProgram::named("../redis").has_value());
 }
 

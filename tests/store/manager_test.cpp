@@ -257,7 +257,7 @@ TEST(Manager, WaitsForWhoHoldsEverythingAndSaysSo) {
   desk.members[2].runs = true;
   desk.pass(50);
   EXPECT_EQ(desk.manager->view().number, 2u);
-  EXPECT_EQ(desk.waited, std::vector<std::string>{"no node that holds everything acknowledged is alive"});
+  EXPECT_EQ(desk.waited, std::vector<std::string>{"no live node has all acknowledged writes"});
   desk.restart(1);
   desk.pass(5);
   EXPECT_EQ(desk.manager->view().primary, node_at(1));
@@ -270,7 +270,7 @@ TEST(Manager, DoesNotTakeANodeForCompleteThatLostItsDisk) {
   desk.lose_disk(1);
   desk.pass(30);
   EXPECT_NE(desk.manager->view().primary, node_at(1));
-  EXPECT_EQ(desk.waited, std::vector<std::string>{"no node that holds everything acknowledged is alive"});
+  EXPECT_EQ(desk.waited, std::vector<std::string>{"no live node has all acknowledged writes"});
   desk.members[2].runs = true;
   desk.pass(5);
   EXPECT_EQ(desk.manager->view().primary, node_at(2));
@@ -283,7 +283,7 @@ TEST(Manager, LetsNoViewShrinkBelowItsLeast) {
   desk.members[1].runs = desk.members[2].runs = false;
   desk.pass(50);
   EXPECT_EQ(desk.manager->view().number, 1u);
-  EXPECT_EQ(desk.waited, std::vector<std::string>{"too few nodes are alive for a view"});
+  EXPECT_EQ(desk.waited, std::vector<std::string>{"too few nodes are alive to form a view"});
 }
 
 TEST(Manager, AJoinerThatCrashesDelaysButDoesNotStopTheOthers) {
@@ -356,7 +356,7 @@ TEST(Manager, WaitsWhenThePrimaryReachesNobodyAndNobodyElseMayLead) {
   desk.members[0].unreachable = nodes({1});
   desk.pass(50);
   EXPECT_EQ(desk.manager->view().number, 1u);
-  EXPECT_EQ(desk.waited, std::vector<std::string>{"the primary does not reach enough nodes"});
+  EXPECT_EQ(desk.waited, std::vector<std::string>{"the primary cannot reach enough nodes"});
 }
 
 TEST(Manager, AfterARestartKeepsViewsAndPromises) {
@@ -438,7 +438,7 @@ TEST(Manager, KeepsWhoIsNeededAndSaysSo) {
   for (Desk::Member& member : desk.members) member.leaving = true;
   desk.pass(50);
   EXPECT_EQ(desk.manager->view().members.size(), 2u) << "one may go";
-  EXPECT_EQ(desk.waited, (std::vector<std::string>{"too few nodes would stay", "too few nodes would stay"})) << "once a view";
+  EXPECT_EQ(desk.waited, (std::vector<std::string>{"too few nodes would remain in the view", "too few nodes would remain in the view"})) << "once a view";
   EXPECT_TRUE(desk.manager->view().members.contains(node_at(0))) << "backups first";
 }
 

@@ -83,7 +83,7 @@ TEST(Membership, WhoIsNeededStaysAndTheGroupGoesOnServing) {
   EXPECT_EQ(primaries(run, 3), std::vector<Node>{node_at(0)});
   EXPECT_TRUE(std::all_of(run.operations.begin(), run.operations.end(), [](const Recorded& op) { return op.status == Completed::Status::ok; }));
   EXPECT_TRUE(std::any_of(run.trace.begin(), run.trace.end(), [](const TraceEvent& event) {
-    return event.what == TraceEvent::What::noted && event.note.what == Note::What::waits && event.note.text == "too few nodes would stay";
+    return event.what == TraceEvent::What::noted && event.note.what == Note::What::waits && event.note.text == "too few nodes would remain in the view";
   }));
 }
 

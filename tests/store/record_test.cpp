@@ -81,13 +81,13 @@ TEST(Settings, FindWhatDoesNotFitTogether) {
   store::RunConfig config = toy_config();
   EXPECT_FALSE(contradiction_in(config));
   config.reads = store::Reads::quorum;
-  EXPECT_EQ(contradiction_in(config), "toy has no reads \"quorum\"; it has primary");
+  EXPECT_EQ(contradiction_in(config), "toy does not support the read mode \"quorum\"; it supports primary");
   config = toy_config();
   config.options.mutant = "sleepy";
-  EXPECT_EQ(contradiction_in(config), "toy has no mutant \"sleepy\"; it has ");
+  EXPECT_EQ(contradiction_in(config), "toy has no mutant \"sleepy\"; its mutants are ");
   config = toy_config();
   config.options.write_quorum = 4;
-  EXPECT_EQ(contradiction_in(config), "a quorum of 4 is more than the 3 nodes");
+  EXPECT_EQ(contradiction_in(config), "a quorum of 4 is larger than the number of nodes (3)");
 }
 
 TEST(RunHistory, HoldsWhatClientsSawAndReadsBackFromAFile) {
@@ -160,7 +160,7 @@ TEST(Scenarios, SayWhoAsksWhatAndWhen) {
   EXPECT_EQ(run.operations[1].call, 50000);
   EXPECT_EQ(run.operations[1].value, 1);
   EXPECT_EQ(run.schedule.size(), 3u);
-  EXPECT_EQ(text_of(run.schedule[0]), "hold by 5 what n0 sends to {n1,n2} from 1 to 2");
+  EXPECT_EQ(text_of(run.schedule[0]), "hold (delay by 5) of packets that n0 sends to {n1,n2} from 1 to 2");
   EXPECT_EQ(scenario->expect, (std::vector<std::pair<std::string, bool>>{{"linearizable", true}}));
   EXPECT_TRUE(scenario->available);
 }
@@ -171,10 +171,10 @@ TEST(Scenarios, SayWhatIsWrongAndWhere) {
     return error_in(json.replace(json.find(from), from.size(), to));
   };
   EXPECT_EQ(error_in(kScenario), "");
-  EXPECT_EQ(error_in("{\n\"settings\": {"), "line 2: the text is not JSON: it ends too early (was it cut off?)");
+  EXPECT_EQ(error_in("{\n\"settings\": {"), "line 2: the text is not valid JSON: unexpected end of input (was the file truncated?)");
   EXPECT_EQ(error_in("[]"), "the scenario is []; expected an object");
   EXPECT_EQ(error_in("{}"), "settings is missing");
-  EXPECT_EQ(error_in(R"({"settings": {}})"), "settings.protocol is missing; a scenario of other servers needs --server, --server-file or --launch");
+  EXPECT_EQ(error_in(R"({"settings": {}})"), "settings.protocol is missing; if the scenario is not for the included store, pass --server, --server-file or --launch");
   EXPECT_EQ(with("\"nodes\": 3", "\"nodes\": 0"), "settings.nodes is 0; expected a number from 1 to 63");
   EXPECT_EQ(with("\"nodes\": 3", "\"nodes\": [3]"), "settings.nodes is [3]; expected a string, a number or a boolean");
   EXPECT_EQ(with("\"nodes\": 3", "\"knots\": 3"), "unknown field settings.knots");
@@ -182,11 +182,11 @@ TEST(Scenarios, SayWhatIsWrongAndWhere) {
   EXPECT_EQ(with("\"op\": \"read\"", "\"op\": \"peek\""), "plan[1].op is \"peek\"; expected one of read, write, cas");
   EXPECT_EQ(with("\"fault\": \"crash\"", "\"fault\": \"flood\""),
             "schedule[0].fault is \"flood\"; expected one of partition, clog, crash, pause, slow, replace, leave, join, hold");
-  EXPECT_EQ(with("\"fault\": \"crash\"", "\"fault\": \"leave\""), "schedule[0].fault is \"leave\", but quorum has no manager to ask");
+  EXPECT_EQ(with("\"fault\": \"crash\"", "\"fault\": \"leave\""), "schedule[0].fault is \"leave\", but quorum has no membership manager");
   EXPECT_EQ(with("\"until\": 20000", "\"until\": 10000"), "schedule[0].until is 10000; expected a whole number from 10001 to 3600000000");
   EXPECT_EQ(with("\"side\": [0], ", ""), "schedule[1].side is missing");
   EXPECT_EQ(with("\"side\": [1, 2]", "\"side\": [1, 3]"), "schedule[2].side is 3; expected nodes from 0 to 2");
-  EXPECT_EQ(with("\"linearizable\": true", "\"linearisable\": true"), "expect.linearisable is no model");
+  EXPECT_EQ(with("\"linearizable\": true", "\"linearisable\": true"), "expect.linearisable is not a model");
   EXPECT_EQ(with("\"linearizable\": true", "\"linearizable\": 1"), "expect.linearizable is 1; expected true or false");
 }
 

@@ -69,19 +69,21 @@ TEST(ScenarioSteps, ThatAreNoStepsGetTheForms) {
 TEST(ScenarioSteps, ExcludeWhatBelongsToTimedRuns) {
   for (const std::string member : {"plan", "schedule"}) {
     EXPECT_EQ(fault_of_steps(kPaxosByHand, "[]", ", \"" + member + "\": []"),
-              "steps and " + member + " exclude each other: the steps say all that happens");
+              "\"steps\" and \"" + member + "\" cannot be used together, because the steps define the whole run");
   }
   for (const std::string name : {"ops", "seed", "keys", "retry"}) {
     const std::string fault = fault_of_steps(R"("protocol": "paxos", ")" + name + "\": 1", "[]");
-    EXPECT_TRUE(fault.starts_with("settings." + name + " means nothing with steps; a run by hand takes protocol, nodes, ")) << fault;
+    EXPECT_TRUE(fault.starts_with("settings." + name +
+                                  " cannot be used with \"steps\"; a scenario with steps accepts only the settings protocol, nodes, "))
+        << fault;
   }
 }
 
 TEST(ScenarioSteps, NeedASmallRunOfAProtocolThatRunsByHand) {
-  EXPECT_TRUE(fault_of_steps(R"("protocol": "causal")", "[]").starts_with("settings: causal does not run step by step"));
-  EXPECT_EQ(fault_of_steps(R"("protocol": "paxos", "nodes": 8)", "[]"), "settings: a run step by step has at most 7 nodes, not 8");
+  EXPECT_TRUE(fault_of_steps(R"("protocol": "causal")", "[]").starts_with("settings: causal cannot run step by step"));
+  EXPECT_EQ(fault_of_steps(R"("protocol": "paxos", "nodes": 8)", "[]"), "settings: a step-by-step run has at most 7 nodes, not 8");
   EXPECT_EQ(read_scenario_of_servers(R"({"steps": []})", RuntimeKind::sim).error(),
-            "steps is about the included store, and means nothing with --server or --system");
+            "\"steps\" applies only to the included store, and cannot be used with --server or --system");
 }
 
 }  // namespace

@@ -57,9 +57,9 @@ TEST(ServerFaults, ReadBackFromTheirText) {
 
 TEST(ServerFaults, AreRefusedWhereTheSimulatorCannotCountThem) {
   EXPECT_EQ(server_faults("skew_max=31536000s,drift_ppm=500000", RuntimeKind::sim), "skew_max=31536000000000,drift_ppm=500000");
-  EXPECT_EQ(server_faults("drift_ppm=1000000", RuntimeKind::sim), "found \"drift_ppm=1000000\"; the simulator takes at most 500000");
+  EXPECT_EQ(server_faults("drift_ppm=1000000", RuntimeKind::sim), "found \"drift_ppm=1000000\"; the simulator accepts at most 500000");
   EXPECT_EQ(server_faults("delay_min=9300000000s", RuntimeKind::sim),
-            "found \"delay_min=9300000000000000\"; the simulator takes at most a year");
+            "found \"delay_min=9300000000000000\"; the simulator accepts at most a year");
 }
 
 TEST(ServerFaults, TakeTimesWithUnits) {
@@ -74,27 +74,27 @@ TEST(ServerFaults, AreRefusedWithWhatToType) {
       "such as "
       "crash_for=2s";
   for (const std::string wrong : {"slow", "leave_every=5", ""}) EXPECT_EQ(server_faults(wrong), "found \"" + wrong + "\"" + expected);
-  EXPECT_EQ(server_faults("crash_for=soon"), "found \"crash_for=soon\"; expected crash_for= and a time such as 2s");
-  EXPECT_EQ(server_faults("crash_for"), "found \"crash_for\"; expected crash_for= and a time such as 2s");
-  EXPECT_EQ(server_faults("garbage"), "found \"garbage\"; expected garbage= and a share from 0 to 1");
-  EXPECT_EQ(server_faults("down_max=2s"), "found \"down_max=2s\"; expected down_max= and a whole number");
-  EXPECT_EQ(server_faults("in-sync=30"), "found \"in-sync=30\"; expected in_sync= and a share from 0 to 1");
+  EXPECT_EQ(server_faults("crash_for=soon"), "found \"crash_for=soon\"; expected crash_for= with a time such as 2s");
+  EXPECT_EQ(server_faults("crash_for"), "found \"crash_for\"; expected crash_for= with a time such as 2s");
+  EXPECT_EQ(server_faults("garbage"), "found \"garbage\"; expected garbage= with a fraction from 0 to 1");
+  EXPECT_EQ(server_faults("down_max=2s"), "found \"down_max=2s\"; expected down_max= with a whole number");
+  EXPECT_EQ(server_faults("in-sync=30"), "found \"in-sync=30\"; expected in_sync= with a fraction from 0 to 1");
   for (const std::string kind : {"clock", "disk", "loss", "duplication", "reordering"})
-    EXPECT_EQ(server_faults("crash," + kind), "the fault " + kind + " needs --runtime sim");
-  EXPECT_EQ(server_faults("torn=0.5"), "the fault disk needs --runtime sim");
-  EXPECT_EQ(server_faults("clock_every=7", RuntimeKind::sim), "clock_every needs a clock_jump; write clock,clock_every=7");
+    EXPECT_EQ(server_faults("crash," + kind), "the " + kind + " fault needs --runtime sim");
+  EXPECT_EQ(server_faults("torn=0.5"), "the disk fault needs --runtime sim");
+  EXPECT_EQ(server_faults("clock_every=7", RuntimeKind::sim), "clock_every requires clock_jump; use clock,clock_every=7");
 }
 
 TEST(ServerFaults, AreHeldAgainstTheRuntime) {
   EXPECT_EQ(beyond_runtime(servers_with(3, "all"), RuntimeKind::sim), std::nullopt);
-  EXPECT_EQ(beyond_runtime(servers_with(3, "crash,disk"), RuntimeKind::tcp), "the fault disk needs --runtime sim");
+  EXPECT_EQ(beyond_runtime(servers_with(3, "crash,disk"), RuntimeKind::tcp), "the disk fault needs --runtime sim");
   store::RunConfig config = servers_with(3, "crash");
   EXPECT_EQ(beyond_runtime(config, RuntimeKind::tcp), std::nullopt);
   config.schedule = {{.kind = run::Fault::Kind::clock}};
   EXPECT_EQ(beyond_runtime(config, RuntimeKind::sim), std::nullopt);
-  EXPECT_EQ(beyond_runtime(config, RuntimeKind::tcp), "the fault clock needs --runtime sim");
+  EXPECT_EQ(beyond_runtime(config, RuntimeKind::tcp), "the clock fault needs --runtime sim");
   config.schedule = {{.kind = run::Fault::Kind::leave}};
-  EXPECT_EQ(beyond_runtime(config, RuntimeKind::sim), "servers do not have the fault leave");
+  EXPECT_EQ(beyond_runtime(config, RuntimeKind::sim), "the leave fault is not supported for servers");
 }
 
 TEST(ServerFaults, AreRefusedByTheIncludedStore) {
@@ -103,7 +103,7 @@ TEST(ServerFaults, AreRefusedByTheIncludedStore) {
   EXPECT_EQ(contradiction_in(config), std::nullopt);
   for (const std::string_view member : {"reset_every=5", "clock_every=5", "forgets=1", "split=0.1", "full_every=5"}) {
     config.faults = *run::faults_named(member);
-    EXPECT_NE(contradiction_in(config).value_or("").find("that is for --server"), std::string::npos) << member;
+    EXPECT_NE(contradiction_in(config).value_or("").find("it applies only to --server"), std::string::npos) << member;
   }
 }
 

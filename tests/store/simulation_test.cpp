@@ -149,7 +149,7 @@ TEST(Simulation, CutsWhatAPartitionCuts) {
     const RunResult run = simulate(parted);
     std::set<std::pair<Node, Node>> lost;
     for (const TraceEvent& event : run.trace) {
-      if (event.what == TraceEvent::What::dropped && event.text == "the network is cut") lost.insert({event.node, event.peer});
+      if (event.what == TraceEvent::What::dropped && event.text == "the network is partitioned") lost.insert({event.node, event.peer});
     }
     const auto cuts = [&](int from, int to) { return lost.contains({node_at(static_cast<std::size_t>(from)), node_at(static_cast<std::size_t>(to))}); };
     EXPECT_EQ(cuts(0, 2), true) << name_of(cut);

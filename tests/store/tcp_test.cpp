@@ -144,7 +144,7 @@ TEST(TcpRun, SaysWhatCannotBeStarted) {
   const test::TemporaryFolder folder;
   const auto run = run_tcp(config, {.program = "/nowhere/clio", .folder = folder.path().string()});
   ASSERT_FALSE(run.has_value());
-  EXPECT_NE(run.error().find("ended before it was listening"), std::string::npos) << run.error();
+  EXPECT_NE(run.error().find("exited before it started listening"), std::string::npos) << run.error();
 }
 
 }  // namespace

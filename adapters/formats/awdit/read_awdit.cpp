@@ -28,9 +28,9 @@ Result<AwditEvent, std::string> take_event(LineCursor& cursor) {
   const bool read = cursor.take("r ") || cursor.take("r\t");
   if (!read && !cursor.take("w ") && !cursor.take("w\t")) return Unexpected(cursor.wrong("an operation (r KEY VALUE or w KEY VALUE), ----- or ====="));
   const auto key = cursor.number();
-  if (!key) return Unexpected(cursor.wrong("the key, an integer of 64 bits"));
+  if (!key) return Unexpected(cursor.wrong("the key (a 64-bit integer)"));
   const auto value = cursor.number();
-  if (!value) return Unexpected(cursor.wrong("the value, an integer of 64 bits"));
+  if (!value) return Unexpected(cursor.wrong("the value (a 64-bit integer)"));
   if (!cursor.at_end() && cursor.next() != kTransactionEnd && cursor.next() != kSessionEnd) return Unexpected(cursor.wrong("the end of the line after the value"));
   return AwditEvent{read ? Kind::read : Kind::write, *key, *value};
 }

@@ -109,7 +109,7 @@ std::string take_access(AxeCursor& cursor, Access& access) {
   std::optional<std::uint64_t> address;
   if (cursor.take("M[")) {
     address = cursor.number<std::uint64_t>();
-    if (!address || !cursor.take(']')) return cursor.wrong("an address and ], as in M[1]");
+    if (!address || !cursor.take(']')) return cursor.wrong("an address followed by ']', as in M[1]");
   } else if (cursor.take('v')) {
     address = cursor.number<std::uint64_t>();
   }
@@ -117,7 +117,7 @@ std::string take_access(AxeCursor& cursor, Access& access) {
   const bool write = cursor.take(":=");
   if (!write && !cursor.take("==")) return cursor.wrong(":= or ==");
   const auto value = cursor.number<std::int64_t>();
-  if (!value) return cursor.wrong("a value, an integer of 64 bits");
+  if (!value) return cursor.wrong("a value (a 64-bit integer)");
   access = {write ? Kind::write : Kind::read, static_cast<std::int64_t>(*address), *value};
   return {};
 }
@@ -136,7 +136,7 @@ class AxeReader {
     }
     if (!errors_.empty()) return Unexpected(std::move(errors_));
     add_finals();
-    if (timed_) builder_.header().notes.emplace_back("times were left out: they are on some operations only, and each thread may have a clock of its own");
+    if (timed_) builder_.header().notes.emplace_back("times were ignored: only some operations have them, and each thread may have its own clock");
     return std::move(builder_).build(options_.errors_max);
   }
 
@@ -146,8 +146,8 @@ class AxeReader {
   std::string take_item() {
     if (check_line_ != 0) {
       second_test_ = true;
-      return "found a second test after the check of line " + std::to_string(check_line_) +
-             "; expected one test in a file. To take the file apart, type: csplit -z FILE '/^check/+1' '{*}'";
+      return "found a second test after the 'check' in line " + std::to_string(check_line_) +
+             "; expected one test per file. To split the file, run: csplit -z FILE '/^check/+1' '{*}'";
     }
     if (cursor_.take(kCheck)) {
       check_line_ = line_;
@@ -158,7 +158,7 @@ class AxeReader {
     const auto thread = cursor_.number<std::int64_t>();
     if (!thread || !cursor_.take(':')) {
       cursor_ = begin;
-      return cursor_.wrong("an operation such as 0: M[1] := 1, final or check");
+      return cursor_.wrong("an operation such as '0: M[1] := 1', or the keyword 'final' or 'check'");
     }
     if (cursor_.take("sync")) {
       (void)builder_.process(*thread);
@@ -180,12 +180,12 @@ class AxeReader {
   std::string take_atomic(std::int64_t thread, char end) {
     Access read, write;
     if (std::string wrong = take_access(cursor_, read); !wrong.empty()) return wrong;
-    if (!cursor_.take(';')) return cursor_.wrong("; between a read and a write");
+    if (!cursor_.take(';')) return cursor_.wrong("';' between the read and the write");
     if (std::string wrong = take_access(cursor_, write); !wrong.empty()) return wrong;
-    if (!cursor_.take(end)) return cursor_.wrong(std::string(1, end) + " after a read and a write");
+    if (!cursor_.take(end)) return cursor_.wrong("'" + std::string(1, end) + "' after the read and the write");
     if (std::string wrong = take_times(); !wrong.empty()) return wrong;
     if (read.kind != Kind::read || write.kind != Kind::write || read.address != write.address) {
-      return "found another atomic operation; expected a read and then a write of the same address";
+      return "found an unsupported atomic operation; expected a read and then a write of the same address";
     }
     add(thread, Kind::cas, read.address, read.value, write.value);
     return {};
@@ -196,7 +196,7 @@ class AxeReader {
     if (!cursor_.take('@')) return {};
     timed_ = true;
     cursor_.number<std::uint64_t>();
-    if (!cursor_.take(':')) return cursor_.wrong(": between the times");
+    if (!cursor_.take(':')) return cursor_.wrong("':' between the start time and the end time");
     AxeCursor behind = cursor_;
     if (behind.number<std::uint64_t>() && behind.next() != ':') cursor_ = behind;  // with a colon it is the next operation's thread
     return {};
@@ -214,7 +214,7 @@ class AxeReader {
   std::string take_final() {
     Final made{.access = {}, .line = short_line()};
     if (std::string wrong = take_access(cursor_, made.access); !wrong.empty()) return wrong;
-    if (made.access.kind != Kind::read) return "found a final write; expected a final value, such as final M[1] == 1";
+    if (made.access.kind != Kind::read) return "found a write after 'final'; expected a comparison, such as final M[1] == 1";
     finals_.push_back(made);
     return {};
   }

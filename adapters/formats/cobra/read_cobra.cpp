@@ -99,35 +99,35 @@ bool CobraReader::add(std::string_view bytes, const Value& session) {
   for (std::size_t at = 0; at < bytes.size();) {
     if (!record(bytes, at, session)) return false;
   }
-  return !open_ || wrong(bytes.size(), "found the end of the file within the transaction of byte " + std::to_string(opened_at_) + "; expected 'C' and its id (was the file cut off?)");
+  return !open_ || wrong(bytes.size(), "found the end of the file within the transaction that begins at byte " + std::to_string(opened_at_) + "; expected 'C' and the transaction's id (was the file truncated?)");
 }
 
 bool CobraReader::record(std::string_view bytes, std::size_t& at, const Value& session) {
   const char kind = bytes[at];
   const std::size_t numbers = numbers_of(kind);
   if (numbers == 0) {
-    return wrong(at, "found the byte " + std::to_string(static_cast<unsigned char>(kind)) + "; expected 'S', 'W', 'R' or 'C', the beginning of a record");
+    return wrong(at, "found the byte " + std::to_string(static_cast<unsigned char>(kind)) + "; expected 'S', 'W', 'R' or 'C' at the beginning of a record");
   }
   if ((bytes.size() - at - 1) / kNumberBytes < numbers) {
-    return wrong(at, "found the end of the file within a record; expected " + std::to_string(numbers * kNumberBytes) + " bytes after '" + kind + "' (was the file cut off?)");
+    return wrong(at, "found the end of the file within a record; expected " + std::to_string(numbers * kNumberBytes) + " bytes after '" + kind + "' (was the file truncated?)");
   }
   const auto number = [&](std::size_t n) { return number_at(bytes, at + 1 + n * kNumberBytes); };
   if (kind == 'S') {
-    if (open_) return wrong(at, "found the beginning of a transaction within that of byte " + std::to_string(opened_at_) + "; expected 'C' and its id first");
+    if (open_) return wrong(at, "found the beginning of a transaction within the transaction that begins at byte " + std::to_string(opened_at_) + "; expected 'C' and the transaction's id first");
     open_ = number(0);
     opened_at_ = at;
     transactions_.push_back({logged_.size(), builder_.process(session)});
   } else if (!open_) {
-    return wrong(at, std::string("found '") + kind + "' outside of a transaction; expected 'S' and its id first");
+    return wrong(at, std::string("found '") + kind + "' outside of a transaction; expected 'S' and a transaction id first");
   } else if (kind == 'C') {
     if (number(0) != *open_) {
-      return wrong(at, "found the end of transaction " + std::to_string(number(0)) + "; expected that of " + std::to_string(*open_) + ", which byte " + std::to_string(opened_at_) + " began");
+      return wrong(at, "found the end of transaction " + std::to_string(number(0)) + "; expected the end of transaction " + std::to_string(*open_) + ", which begins at byte " + std::to_string(opened_at_));
     }
     open_.reset();
   } else if (kind == 'W') {
     const Logged write{true, *open_, number(0), number(1), number(2)};
     if (write.id == kOfTheBeginning || write.id == kOfNothing) {
-      return wrong(at, "found a write with the id " + std::to_string(write.id) + ", which stands for no write; expected another");
+      return wrong(at, "found a write with the id " + std::to_string(write.id) + ", which is reserved for \"no write\"; expected a different id");
     }
     if (write.id == kOfADelete) found_[write.key].deleted = true;
     else written_.try_emplace(write.id, Written{write.transaction, write.hash});
@@ -169,9 +169,9 @@ ValueId CobraReader::value_of(const Logged& logged) {
 
 HistoryOrErrors CobraReader::finish() {
   look_at_beginnings();
-  if (timed_) builder_.header().notes.emplace_back("times were left out: the log says when a transaction asked to be committed, not when it was");
+  if (timed_) builder_.header().notes.emplace_back("times were ignored: the log records when a transaction requested its commit, not when it committed");
   if (collectors_ > 0) {
-    builder_.header().notes.push_back(std::to_string(collectors_) + (collectors_ == 1 ? " read was" : " reads were") + " left out: what was found had been written by Cobra's own garbage collector");
+    builder_.header().notes.push_back(std::to_string(collectors_) + (collectors_ == 1 ? " read was" : " reads were") + " skipped: the value read was written by Cobra's own garbage collector");
   }
   builder_.reserve(logged_.size());
   std::vector<Operation> rows;

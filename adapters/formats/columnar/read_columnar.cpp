@@ -49,18 +49,18 @@ class ColumnarReader {
   bool wrong_in(Section section, const std::string& message) { return wrong("section \"" + std::string(columnar::shape_of(section).name) + "\": " + message); }
 
   bool front() {
-    if (!recognises_columnar(text_)) return wrong("found no mark of Clio's binary format at the beginning; expected one (was the file transferred as text?)");
-    if (text_.size() < sizeof head_) return wrong("the file ends within its head, after " + std::to_string(text_.size()) + " bytes; expected " + std::to_string(sizeof head_));
+    if (!recognises_columnar(text_)) return wrong("the file does not begin with the signature of Clio's binary format (was the file transferred as text?)");
+    if (text_.size() < sizeof head_) return wrong("the file ends within its file header, after " + std::to_string(text_.size()) + " bytes; expected " + std::to_string(sizeof head_));
     std::memcpy(&head_, text_.data(), sizeof head_);
-    if (head_.version != columnar::kVersion) return wrong("found version " + std::to_string(head_.version) + " of the format; expected 1, the only one that this program reads");
-    if (head_.bytes != text_.size()) return wrong("the file has " + std::to_string(text_.size()) + " bytes, its head says " + std::to_string(head_.bytes) + "; was it cut off?");
+    if (head_.version != columnar::kVersion) return wrong("found version " + std::to_string(head_.version) + " of the format; expected 1, the only version that Clio supports");
+    if (head_.bytes != text_.size()) return wrong("the file has " + std::to_string(text_.size()) + " bytes, but its file header says " + std::to_string(head_.bytes) + "; was it truncated?");
     if (head_.operations >= index(kNoOp)) return wrong("found " + std::to_string(head_.operations) + " operations; expected at most 4294967294 in one history");
     if (head_.sections > (text_.size() - sizeof head_) / sizeof(columnar::Entry)) return wrong("the file ends within its table of " + std::to_string(head_.sections) + " sections");
     columnar::Head unsigned_head = head_;
     unsigned_head.checksum = 0;
     std::string front(text_.substr(0, sizeof head_ + head_.sections * sizeof(columnar::Entry)));
     std::memcpy(front.data(), &unsigned_head, sizeof unsigned_head);
-    if (columnar::checksum(front) != head_.checksum) return wrong("the checksum of the head is not that of its bytes: the file is damaged");
+    if (columnar::checksum(front) != head_.checksum) return wrong("the checksum of the file header does not match: the file is damaged");
     return true;
   }
 
@@ -70,23 +70,23 @@ class ColumnarReader {
       std::memcpy(&entry, text_.data() + sizeof head_ + i * sizeof entry, sizeof entry);
       const auto section = static_cast<Section>(entry.section);
       const columnar::Shape shape = columnar::shape_of(section);
-      if (shape.name.empty()) return wrong("found a section of number " + std::to_string(entry.section) + "; version 1 has none such");
+      if (shape.name.empty()) return wrong("found section number " + std::to_string(entry.section) + "; version 1 has no such section");
       if (entry.width != shape.width) return wrong_in(section, "its elements have " + std::to_string(entry.width) + " bytes; expected " + std::to_string(shape.width));
-      if (entry.offset > text_.size() || entry.bytes > text_.size() - entry.offset) return wrong_in(section, "it goes beyond the end of the file");
+      if (entry.offset > text_.size() || entry.bytes > text_.size() - entry.offset) return wrong_in(section, "it extends beyond the end of the file");
       if (entry.offset % columnar::kAlignment != 0) return wrong_in(section, "it begins at byte " + std::to_string(entry.offset) + "; expected a multiple of 64");
-      if (entry.bytes % shape.width != 0) return wrong_in(section, "it ends within an element");
+      if (entry.bytes % shape.width != 0) return wrong_in(section, "its last element is incomplete");
       if (columnar::is_column(section) && entry.bytes / shape.width != head_.operations) {
         return wrong_in(section, "it has " + std::to_string(entry.bytes / shape.width) + " elements; expected one for each of the " + std::to_string(head_.operations) + " operations");
       }
       const std::string_view bytes = text_.substr(entry.offset, entry.bytes);
-      if ((options_.wanted_key ? columnar::checksum_by_blocks(bytes) : columnar::checksum(bytes)) != entry.checksum) return wrong_in(section, "its checksum is not that of its bytes: the file is damaged");
+      if ((options_.wanted_key ? columnar::checksum_by_blocks(bytes) : columnar::checksum(bytes)) != entry.checksum) return wrong_in(section, "its checksum does not match: the file is damaged");
       if (options_.progress) options_.progress->done.fetch_add(bytes.size(), std::memory_order_relaxed);
-      if (!sections_.emplace(section, bytes).second) return wrong_in(section, "found it twice; expected it once");
+      if (!sections_.emplace(section, bytes).second) return wrong_in(section, "it appears twice; expected each section once");
     }
     for (const Section needed : {Section::kind, Section::flags, Section::process, Section::key, Section::value}) {
       if (head_.operations != 0 && !sections_.contains(needed)) return wrong_in(needed, "it is missing");
     }
-    if (sections_.contains(Section::call) != sections_.contains(Section::response)) return wrong("found calls without returns or returns without calls; expected both or neither");
+    if (sections_.contains(Section::call) != sections_.contains(Section::response)) return wrong("found only call times or only return times; expected both or neither");
     return true;
   }
 
@@ -96,7 +96,7 @@ class ColumnarReader {
     if (first_invalid_utf8(text)) return wrong_in(Section::header, "found bytes that are not UTF-8");
     const Result<Json, JsonFault> json = parse_json(text);
     if (!json) return wrong_in(Section::header, json.error().message);
-    if (json->type != Json::Type::object) return wrong_in(Section::header, "found " + json->description() + "; expected an object, as the native format's header is");
+    if (json->type != Json::Type::object) return wrong_in(Section::header, "found " + json->description() + "; expected a JSON object, as in the native format's header");
     std::vector<std::string> errors;
     bool object_known = true;
     native::read_header(*json, builder_.header(), errors, object_known);
@@ -118,8 +118,8 @@ class ColumnarReader {
     std::string_view rest = bytes(section);
     for (count = 0; !rest.empty(); ++count) {
       const std::optional<Value> value = columnar::take(rest);
-      if (!value) return wrong_in(section, "entry " + std::to_string(count) + " is no value");
-      if (intern(*value) != count) return wrong_in(section, "entry " + std::to_string(count) + ", " + shortened(value->to_json(), 40) + ", stands there twice or needs no entry");
+      if (!value) return wrong_in(section, "entry " + std::to_string(count) + " is not a valid value");
+      if (intern(*value) != count) return wrong_in(section, "entry " + std::to_string(count) + ", " + shortened(value->to_json(), 40) + ", is a duplicate or a value that is never stored in this table");
     }
     return true;
   }
@@ -131,7 +131,7 @@ class ColumnarReader {
       const std::optional<Value> value = columnar::take(rest);
       const Value::Array* parts = value ? value->as_array() : nullptr;
       const bool whole = parts && parts->size() == 4 && (*parts)[0].as_string() && (*parts)[1].as_int() && (*parts)[2].as_int() && *(*parts)[1].as_int() <= *(*parts)[2].as_int();
-      if (!whole) return wrong_in(Section::annotations, "entry " + std::to_string(i) + " is no array of a text, a begin, an end after it and a node");
+      if (!whole) return wrong_in(Section::annotations, "entry " + std::to_string(i) + " is not an array [text, start time, end time, node] with start time <= end time");
       builder_.header().annotations.push_back({.begin = *(*parts)[1].as_int(), .end = *(*parts)[2].as_int(), .text = *(*parts)[0].as_string(), .node = (*parts)[3]});
     }
     return true;
@@ -155,7 +155,7 @@ class ColumnarReader {
 
   /// Finds the operations on wanted keys; columns then hold no others.
   bool choose() {
-    if (sections_.contains(Section::transactions)) return wrong("found transactions, which are not judged key by key");
+    if (sections_.contains(Section::transactions)) return wrong("found transactions, which cannot be checked key by key");
     const std::string_view raw = bytes(Section::key);
     const auto key_at = [&](std::size_t i) {
       KeyId key{};
@@ -168,7 +168,7 @@ class ColumnarReader {
     for (std::size_t i = 0; i < head_.operations; ++i) {
       paging.passed(i * sizeof(KeyId));
       const std::size_t key = index(key_at(i));
-      if (key >= keys_) return wrong_in(Section::key, "operation " + std::to_string(i) + " has " + std::to_string(key) + ", which stands for nothing here");
+      if (key >= keys_) return wrong_in(Section::key, "operation " + std::to_string(i) + " has the entry " + std::to_string(key) + ", which is out of range");
       if (wanted[key] != 0) chosen_.push_back(id_at<OpId>(i));
     }
     chosen_.shrink_to_fit();
@@ -215,7 +215,7 @@ class ColumnarReader {
     for (const T& element : all) all_right &= right(element);  // no early end: so it can be done by vectors
     if (all_right) return true;
     const auto first = std::find_if_not(all.begin(), all.end(), right);
-    return wrong_in(section, "operation " + std::to_string(first - all.begin()) + " has " + std::to_string(static_cast<std::uint32_t>(*first)) + ", which stands for nothing here");
+    return wrong_in(section, "operation " + std::to_string(first - all.begin()) + " has the entry " + std::to_string(static_cast<std::uint32_t>(*first)) + ", which is out of range");
   }
 
   /// No operation says more than its kind can, and an unknown one has not returned.
@@ -224,11 +224,11 @@ class ColumnarReader {
       const Kind kind = columns_.kind[i];
       const bool asks = kind == Kind::cas || kind == Kind::contains, silent = kind == Kind::erase || kind == Kind::acquire || kind == Kind::release;
       const auto wrong_here = [&](Section section, std::string_view message) { return wrong_in(section, "operation " + std::to_string(i) + std::string(message)); };
-      if (!asks && (columns_.flags[i] & 4u) == 0) return wrong_here(Section::flags, " says that it found otherwise, which only cas and contains can");
+      if (!asks && (columns_.flags[i] & 4u) == 0) return wrong_here(Section::flags, " has the result false, which only cas and contains can have");
       if (silent && columns_.value[i] != kNull) return wrong_here(Section::value, " has a value; expected null");
-      if (!columns_.expected.empty() && kind != Kind::cas && columns_.expected[i] != kNull) return wrong_here(Section::expected, " has an expected value; expected null where it is no cas");
+      if (!columns_.expected.empty() && kind != Kind::cas && columns_.expected[i] != kNull) return wrong_here(Section::expected, " has an expected value; expected null, because it is not a cas");
       const bool unknown = (columns_.flags[i] & 3u) == static_cast<unsigned>(Status::unknown);
-      if (unknown && !columns_.response.empty() && columns_.response[i] != kNever) return wrong_here(Section::response, " is unknown and has returned; expected that it never did");
+      if (unknown && !columns_.response.empty() && columns_.response[i] != kNever) return wrong_here(Section::response, " has an unknown outcome and a return time; expected no return time");
     }
     return true;
   }
@@ -237,7 +237,7 @@ class ColumnarReader {
   bool transactions() {
     const std::span<const OpId> begins = columns_.txn_begin.all();
     if (begins.empty()) return true;
-    if (begins.size() < 2 || index(begins.front()) != 0 || index(begins.back()) != head_.operations) return wrong_in(Section::transactions, "expected that they begin with operation 0 and end with the last");
+    if (begins.size() < 2 || index(begins.front()) != 0 || index(begins.back()) != head_.operations) return wrong_in(Section::transactions, "expected the transactions to begin with operation 0 and end with the last operation");
     std::vector<TxnId> of(head_.operations);
     for (std::size_t t = 0; t + 1 < begins.size(); ++t) {
       const std::size_t first = index(begins[t]), end = index(begins[t + 1]);
@@ -246,7 +246,7 @@ class ColumnarReader {
         of[i] = id_at<TxnId>(t);
         const bool alike = columns_.process[i] == columns_.process[first] && ((columns_.flags[i] ^ columns_.flags[first]) & 3u) == 0 &&
                            (columns_.call.empty() || (columns_.call[i] == columns_.call[first] && columns_.response[i] == columns_.response[first]));
-        if (!alike) return wrong_in(Section::transactions, "operation " + std::to_string(i) + " has another process, status or time than transaction " + std::to_string(t) + ", which it is in");
+        if (!alike) return wrong_in(Section::transactions, "operation " + std::to_string(i) + " belongs to transaction " + std::to_string(t) + ", but has a different process, status or time");
       }
     }
     columns_.txn_of = HistoryColumn<TxnId>(std::move(of));

@@ -65,7 +65,7 @@ class ColumnarWriter {
     for (std::size_t i = 1; i < history_.values().size(); ++i) put(values_, history_.values().entry(static_cast<ValueId>(index(kNull) + i)));  // null is the first anywhere
     for (const Annotation& annotation : history_.annotations()) put(annotations_, Value(Value::Array{annotation.text, annotation.begin, annotation.end, annotation.node}));
     std::vector<std::string> problems = native::what_a_header_cannot_hold(history_.header());
-    if (history_.object() == Object::user) problems.push_back("the object " + std::string(object_name(history_.header())) + ", which has operations of its own");
+    if (history_.object() == Object::user) problems.push_back("the object " + std::string(object_name(history_.header())) + ", which defines its own operations");
     if (too_deep_) problems.push_back("a value that is nested deeper than " + std::to_string(kColumnarDepthMax) + " arrays");
     if (!problems.empty() && !lossy) return problems;
     const HistoryColumns& columns = history_.columns();

@@ -51,7 +51,7 @@ bool Rows::next(std::vector<RowCell>& cells) {
     }
     if (at_ == text_.size()) return true;
     if (text_[at_] != '\n' && text_[at_] != '\r') {
-      fault_ = "found text behind the quotes of cell " + std::to_string(cells.size()) + "; expected a comma or the end of the row";
+      fault_ = "found text after the closing quote of cell " + std::to_string(cells.size()) + "; expected a comma or the end of the row";
       return false;
     }
     end_line();
@@ -105,7 +105,7 @@ bool Rows::quoted_cell(RowCell& cell) {
     while (separator_ != ' ' && at_ < text_.size() && text_[at_] == ' ') ++at_;
     return true;
   }
-  fault_ = "found a cell in quotes without an end; expected \" (was the file cut off?)";
+  fault_ = "found an unterminated quoted cell; expected a closing quote (was the file truncated?)";
   return false;
 }
 

@@ -42,11 +42,11 @@ Result<std::map<std::string, std::string>, InputError> columns_of_json(std::stri
                       "column " + std::to_string(column_of(text.substr(begin), position - begin)) + ": " + std::move(message)};
   };
   if (!json) return Unexpected(at(json.error().position, json.error().message));
-  if (json->type != Json::Type::object) return Unexpected(InputError{0, "found " + json->description() + "; expected an object of fields and their columns, such as {\"process\":\"client\"}"});
+  if (json->type != Json::Type::object) return Unexpected(InputError{0, "found " + json->description() + "; expected an object that maps fields to column names, such as {\"process\":\"client\"}"});
   std::map<std::string, std::string> columns;
   for (const auto& [field, column] : json->members) {
     const std::optional<std::string> words = words_of(column);
-    if (!words) return Unexpected(InputError{0, "the column of " + Value(shortened(field, 40)).to_json() + " is " + column.description() + "; expected a column's name"});
+    if (!words) return Unexpected(InputError{0, "the column for " + Value(shortened(field, 40)).to_json() + " is " + column.description() + "; expected a column name"});
     columns.emplace(field, *words);
   }
   return columns;

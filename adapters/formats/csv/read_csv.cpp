@@ -283,7 +283,7 @@ class CsvSource : public table::Source {
     if (names_.size() > 1 && rows_.next(row_) && !is_empty(row_) && says_units(row_, units)) {
       begin_rows();
       if (units.size() > 1 && name_fault_.empty())
-        name_fault_ = "found different units below the names of the columns; expected them in the names, such as start_s and latency_ms";
+        name_fault_ = "found a row of mixed units below the header row; expected each unit in its column's name, such as start_s and latency_ms";
     }
     rows_.go_to(first_row_, first_line_);
   }
@@ -332,7 +332,7 @@ class CsvSource : public table::Source {
   void fill(std::vector<Cell>& cells) {
     while (row_.size() > names_.size() && row_.back().text.empty()) row_.pop_back();
     if (row_.size() < needed_ || row_.size() > names_.size()) {
-      fault_ = "found " + std::to_string(row_.size()) + " cells; expected " + std::to_string(names_.size()) + ", as in the row of names";
+      fault_ = "found " + std::to_string(row_.size()) + " cells; expected " + std::to_string(names_.size()) + ", as in the header row";
       return;
     }
     if (!utf8_) fault_ = not_utf8();

@@ -56,16 +56,16 @@ std::vector<std::string> lost_of(const History& h, const Columns& c) {
     initial = initial || (h.initial(id_at<KeyId>(i)) != kNull && !(h.object() == Object::counter && h.value_at(h.initial(id_at<KeyId>(i))) == Value(0)));
   }
   for (std::size_t i = 0; i < h.node_count(); ++i) nodes = nodes || !is_csv_name(h.node_name(id_at<NodeId>(i)));
-  if (h.header().user) say(true, "the object, which --object says when the table is read: " + h.header().user->name());
-  else say(!h.empty() && object_shown_by(c.kinds, c.arrays) != h.object(), "that the object is a " + std::string(name_of(h.object())) + ", which the operations do not show");
+  if (h.header().user) say(true, "the object " + h.header().user->name() + " (pass --object when you read the table)");
+  else say(!h.empty() && object_shown_by(c.kinds, c.arrays) != h.object(), "the object type " + std::string(name_of(h.object())) + ", because it cannot be inferred from the operations");
   say(initial, "an initial value");
-  say(processes, "names of processes that are neither integers nor words");
-  say(keys, "names of keys that are neither integers nor words, beside others");
-  say(nodes, "names of nodes that are neither integers nor words");
+  say(processes, "process names that are neither integers nor non-empty strings");
+  say(keys, "key names that are neither integers nor non-empty strings, or a mix of operations with and without a key");
+  say(nodes, "node names that are neither integers nor non-empty strings");
   const Header& header = h.header();
   say(!header.name.empty() || !header.about.empty() || !header.expect.empty(), "the header's name, description and expectations");
   say(!header.annotations.empty(), "annotations");
-  say(header.clock_uncertainty != 0 || header.one_clock, "the header's clock");
+  say(header.clock_uncertainty != 0 || header.one_clock, "the header's clock settings");
   say(header.staleness.has_value(), "the staleness bound");
   say(header.version_order, "the declaration of the version order");
   return lost;

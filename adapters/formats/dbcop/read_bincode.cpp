@@ -30,7 +30,7 @@ class DbcopBincodeReader {
     return false;
   }
   bool number(std::uint64_t& value, std::string_view what) {
-    if (bytes_.size() - at_ < 8) return wrong("found the end of the file; expected " + std::string(what) + ", eight bytes (was the file cut off?)");
+    if (bytes_.size() - at_ < 8) return wrong("found the end of the file; expected " + std::string(what) + " in the next 8 bytes (was the file truncated?)");
     value = 0;
     for (std::size_t i = 0; i < 8; ++i) value |= std::uint64_t{static_cast<unsigned char>(bytes_[at_ + i])} << (8 * i);
     at_ += 8;
@@ -41,12 +41,12 @@ class DbcopBincodeReader {
     if (!number(value, "the number of " + std::string(what))) return false;
     if (value <= (bytes_.size() - at_) / bytes_each) return true;
     at_ -= 8;
-    return wrong("found " + std::to_string(value) + " as the number of " + std::string(what) + "; expected no more than the rest of the file holds");
+    return wrong("found " + std::to_string(value) + " as the number of " + std::string(what) + ", which is more than the rest of the file can contain");
   }
   bool flag(bool& value, std::string_view what) {
-    if (at_ == bytes_.size()) return wrong("found the end of the file; expected " + std::string(what) + " (was the file cut off?)");
+    if (at_ == bytes_.size()) return wrong("found the end of the file; expected " + std::string(what) + " (was the file truncated?)");
     const char byte = bytes_[at_];
-    if (byte != 0 && byte != 1) return wrong("found " + std::to_string(static_cast<unsigned char>(byte)) + "; expected 0 or 1, " + std::string(what));
+    if (byte != 0 && byte != 1) return wrong("found " + std::to_string(static_cast<unsigned char>(byte)) + "; expected 0 or 1 to indicate " + std::string(what));
     value = byte == 1;
     ++at_;
     return true;
@@ -65,9 +65,9 @@ class DbcopBincodeReader {
     for (std::uint64_t s = 0; s < sessions; ++s) {
       if (!session(static_cast<std::int64_t>(s))) return false;
     }
-    if (at_ != bytes_.size()) return wrong("found more bytes; expected the end of the file after the last session");
+    if (at_ != bytes_.size()) return wrong("found extra bytes; expected the end of the file after the last session");
     if (answered_ || builder_.size() == 0) return true;
-    error_ = "found no event that succeeded; expected the history of a run (dbcop writes its plan as hist-00000.bincode, and what came of it as history.bincode)";
+    error_ = "found no event that succeeded; expected the history of a run (dbcop writes the planned operations to hist-00000.bincode and the results to history.bincode)";
     return false;
   }
 

@@ -38,7 +38,7 @@ class DbcopJsonReader {
     do {
       if (!item()) return false;
     } while (json_.take(','));
-    return json_.take(']') || expected(", or ]");
+    return json_.take(']') || expected("',' or ']'");
   }
 
   /// The members of an object: `member(name)` takes the value of those that it knows.
@@ -48,10 +48,10 @@ class DbcopJsonReader {
     if (json_.take('}')) return true;
     do {
       const auto name = json_.plain_string();
-      if (!name || !json_.take(':')) return expected("a field's name and :");
+      if (!name || !json_.take(':')) return expected("a field name followed by ':'");
       if (!member(*name)) return false;
     } while (json_.take(','));
-    return json_.take('}') || expected(", or }");
+    return json_.take('}') || expected("',' or '}'");
   }
 
   bool skip() {
@@ -63,7 +63,7 @@ class DbcopJsonReader {
   bool document() {
     bool found = false;
     const auto data = [&] {
-      if (std::exchange(found, true)) return expected("one \"data\"");
+      if (std::exchange(found, true)) return expected("only one field \"data\"");
       return sessions();
     };
     const bool read = json_.next() == '{' ? object("", [&](std::string_view name) { return name == "data" ? data() : skip(); }) : data();
@@ -74,7 +74,7 @@ class DbcopJsonReader {
 
   bool sessions() {
     return array("an array of sessions", [&] {
-      const bool read = array("an array of transactions, which is a session", [&] { return transaction(); });
+      const bool read = array("a session (an array of transactions)", [&] { return transaction(); });
       ++session_;
       return read;
     });
@@ -91,7 +91,7 @@ class DbcopJsonReader {
         committed = json_.take_word("true");
         return *committed || json_.take_word("false") || expected("true or false");
       }
-      return name == "events" || name == "committed" ? expected("\"" + std::string(name) + "\" once in a transaction") : skip();
+      return name == "events" || name == "committed" ? expected("\"" + std::string(name) + "\" only once in a transaction") : skip();
     });
     if (!read) return false;
     if (!events || !committed) return expected(events ? "a transaction with \"committed\"" : "a transaction with \"events\"");
@@ -126,18 +126,18 @@ class DbcopJsonReader {
       return expected("\"variable\" and \"version\", each once");
     });
     if (!read) return false;
-    if (!variable || !version) return expected("\"variable\" and \"version\" of the event before");
+    if (!variable || !version) return expected("\"variable\" and \"version\" in the preceding event");
     return (json_.take('}') || expected("}")) && add(*kind == "Write", *variable, *version);
   }
 
   bool take_variable(std::optional<Value>& variable) {
     variable = json_.integer();
-    return variable || expected("a variable, an integer of 64 bits");
+    return variable || expected("a variable (a 64-bit integer)");
   }
   bool take_version(bool write, std::optional<Value>& version) {
     version = json_.integer();
     if (!version && !write && json_.take_word("null")) version = builder_.header().initial;
-    return version || expected(write ? "a version, an integer of 64 bits" : "a version, an integer of 64 bits, or null, which is the initial one");
+    return version || expected(write ? "a version (a 64-bit integer)" : "a version (a 64-bit integer), or null for the initial version");
   }
 
   bool add(bool write, const Value& variable, const Value& version) {

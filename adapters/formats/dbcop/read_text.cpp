@@ -29,7 +29,7 @@ class DbcopTextReader {
         rows_.clear();
       }
     }
-    if (open_ && !lines_.full()) lines_.error_at(opened_in_, "found a transaction without an end; expected ] (was the file cut off?)");
+    if (open_ && !lines_.full()) lines_.error_at(opened_in_, "found an unterminated transaction; expected ] (was the file truncated?)");
     return lines_.finish(std::move(builder_));
   }
 
@@ -61,14 +61,14 @@ class DbcopTextReader {
     if (cursor.rest().find_first_not_of("- \t\r") == std::string_view::npos) return cursor.wrong("] before the next session");
     const std::string_view name = cursor.word(":=[]!/");
     if (name.empty()) return cursor.wrong("an event (NAME:=VALUE or NAME==VALUE) or ]");
-    if (name.find("\u00a0") != std::string_view::npos) return "found a no-break blank in " + Value(std::string(name)).to_json() + "; expected plain ones between events";
+    if (name.find("\u00a0") != std::string_view::npos) return "found a no-break space in " + Value(std::string(name)).to_json() + "; expected ordinary spaces between events";
     const bool write = cursor.take(":=");
-    if (!write && !cursor.take("==")) return cursor.wrong("the event's := or ==");
+    if (!write && !cursor.take("==")) return cursor.wrong(":= or == after the name");
     const KeyId key = key_named(name);
     Value value = builder_.header().initial;
     if (write || !cursor.take('?')) {
       const auto number = cursor.number();
-      if (!number) return cursor.wrong(write ? "a value, an integer of 64 bits" : "a value, an integer of 64 bits, or ? where nothing was found");
+      if (!number) return cursor.wrong(write ? "a value (a 64-bit integer)" : "a value (a 64-bit integer), or ? if nothing was found");
       const bool zero = *number == Value(0);
       if (zero && write) zero_.write(key);
       if (!zero || write || !zero_.reads_the_beginning(key)) value = *number;

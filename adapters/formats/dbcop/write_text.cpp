@@ -62,13 +62,13 @@ class DbcopTextWriter {
     say(h.timed(), "times");
     say(cas, "cas");
     say(erase, "delete");
-    say(unknown, "unknown operations");
+    say(unknown, "operations with an unknown outcome");
     say(node, "nodes and versions");
     say(initial, "an initial value other than null");
-    say(values, "values that are no integers");
-    say(std::any_of(zeros_.begin(), zeros_.end(), [](bool found) { return found; }), "reads of a 0 that nobody wrote, which means the initial value there");
-    say(!numbered_, "names of processes that are no numbers below " + std::to_string(kSessionsMax));
-    say(keys, "names of keys that are neither integers nor words");
+    say(values, "values that are not integers");
+    say(std::any_of(zeros_.begin(), zeros_.end(), [](bool found) { return found; }), "reads of a 0 that was never written, because 0 means the initial value in this format");
+    say(!numbered_, "process names that are not numbers below " + std::to_string(kSessionsMax));
+    say(keys, "key names that are neither integers nor words");
     say(!h.header().name.empty() || !h.header().about.empty() || !h.header().expect.empty(), "the header's name, description and expectations");
     say(!h.header().annotations.empty(), "annotations");
     say(has_final_marks(h), "the marks of final reads");

@@ -89,10 +89,10 @@ bool TransactionReader::read_answer(Operation& row) {
 /// At its first token.
 bool TransactionReader::read_map(Value::Array& pairs) {
   if (lexer_.syntax() != Syntax::edn || lexer_.token() != Token::open || lexer_.bracket() != '{')
-    return wrong("found " + lexer_.description() + "; expected keys with their values in EDN, such as {:x 1, :y 2}");
+    return wrong("found " + lexer_.description() + "; expected an EDN map from keys to values, such as {:x 1, :y 2}");
   while (lexer_.next() != Token::close) {
     const std::optional<KeyId> key = values_.key(lexer_);
-    if (key && lexer_.next() == Token::close) return wrong("found a key without a value in a map; expected both");
+    if (key && lexer_.next() == Token::close) return wrong("found a key without a value in a map; expected a value for each key");
     const std::optional<ValueId> value = key ? values_.value(lexer_) : std::nullopt;
     if (!value) return wrong(values_.message());
     pairs.emplace_back(Value::Array{builder_.key_name(*key), builder_.value_at(*value)});
@@ -102,7 +102,7 @@ bool TransactionReader::read_map(Value::Array& pairs) {
 
 /// [:rp [:mod 2 0] {:x 4}], at its predicate.
 bool TransactionReader::predicate_read(bool answers, std::vector<Operation>& rows) {
-  if (apart_) return wrong("found a predicate read under an independent key; expected one database");
+  if (apart_) return wrong("found a predicate read in a history with independent keys; expected predicate reads only in a history of a single database");
   Value::Members request;
   if (lexer_.token() != Token::keyword || lexer_.text() != "true") {
     const std::optional<ValueId> predicate = values_.value(lexer_);
@@ -125,7 +125,7 @@ bool TransactionReader::predicate_read(bool answers, std::vector<Operation>& row
 }
 
 bool TransactionReader::read_initial(const Recorded& recorded) {
-  if (recorded.outcome != Outcome::ok) return wrong("found an :init that was not ok; expected to know what the keys hold at first");
+  if (recorded.outcome != Outcome::ok) return wrong("found an :init that was not ok; expected an ok :init, which sets the initial values of the keys");
   lexer_.restart((recorded.asked.absent() ? recorded.answered : recorded.asked).of(text_));
   lexer_.next();
   Value::Array pairs;
@@ -149,9 +149,9 @@ bool TransactionReader::row_of(bool answers, std::vector<Operation>& rows) {
     return wrong("found " + lexer_.description() + " at the beginning of a micro-operation; expected " + (edn ? ":r, :w, :append, :insert, :delete or :rp" : "\"r\", \"w\", \"append\", \"insert\" or \"delete\""));
   }
   if (*kind == Kind::erase && !builder_.header().initial.is_null())
-    return wrong("found a delete beside an initial value, so a read of nil may mean either; expected keys that start empty");
+    return wrong("found a delete in a history with an initial value, so a read of nil may mean either a deleted key or the initial value; expected keys that start empty");
   Operation row{.kind = *kind};
-  const auto short_of = [&] { return wrong("found a micro-operation of fewer than three elements; expected its name, a key and a value"); };
+  const auto short_of = [&] { return wrong("found a micro-operation with fewer than three elements; expected its name, a key and a value"); };
   if (lexer_.next() == Token::close) return short_of();
   if (*kind == Kind::scan) return predicate_read(answers, rows);
   std::optional<KeyId> key;
@@ -166,7 +166,7 @@ bool TransactionReader::row_of(bool answers, std::vector<Operation>& rows) {
     return true;
   }
   if (*kind == Kind::erase) {
-    if (lexer_.token() != Token::nil) return wrong("found " + lexer_.description() + " as the value of a delete; expected only its key");
+    if (lexer_.token() != Token::nil) return wrong("found " + lexer_.description() + " as the value of a delete; expected a key and no value");
   } else if (*kind != Kind::read) {
     const std::optional<ValueId> value = values_.value(lexer_);
     if (!value) return wrong(values_.message());
@@ -178,7 +178,7 @@ bool TransactionReader::row_of(bool answers, std::vector<Operation>& rows) {
     if (!read_answer(row)) return false;
   }
   if (lexer_.next() != Token::close || lexer_.depth() >= depth) {
-    return wrong("found " + lexer_.description() + " as the fourth element of a micro-operation; expected three: its name, a key and a value");
+    return wrong("found " + lexer_.description() + " as the fourth element of a micro-operation; expected only three elements: its name, a key and a value");
   }
   rows.push_back(row);
   return true;
@@ -209,9 +209,9 @@ bool TransactionReader::read(const Recorded& recorded, std::vector<Operation>& r
   if (asked && !rows_of(recorded.asked.of(text_), false, ok ? asked_ : rows)) return false;
   if (!ok) {
     if (asked || recorded.outcome == Outcome::fail) return true;
-    return wrong("found a transaction without a value that may have taken effect; expected its micro-operations");
+    return wrong("found a transaction that may have taken effect but has no value; expected its micro-operations");
   }
-  if (!says(recorded.answered)) return wrong("found an ok transaction without a value; expected its micro-operations with what was read");
+  if (!says(recorded.answered)) return wrong("found an ok transaction without a value; expected its micro-operations with the values that were read");
   if (!rows_of(recorded.answered.of(text_), true, rows)) return false;
   // What the invocation left open, the store has chosen.
   const auto same = [](const Operation& a, const Operation& b) { return a.kind == b.kind && a.key == b.key && a.expected == b.expected && (a.kind == Kind::read || a.value == kNull || a.value == b.value); };

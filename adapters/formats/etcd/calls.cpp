@@ -73,8 +73,8 @@ class CallMaker {
     builder_.set_timed(true);
     if (mvcc_) return;
     builder_.header().notes.push_back("the object " + object->name() +
-                                      " has no operation snapshot, so versions, compactions and what keys-only ranges and reads at old "
-                                      "revisions found are left out; the object etcd-mvcc judges them");
+                                      " has no snapshot operation, so Clio ignores versions, compactions, keys-only results and "
+                                      "the results of reads at old revisions; the object etcd-mvcc checks them");
   }
 
   HistoryOrErrors build() && {
@@ -84,8 +84,8 @@ class CallMaker {
     if (mvcc_) add_snapshots();
     if (error_) return Unexpected(std::vector{*error_});
     if (without_effect_ > 0) {
-      builder_.header().notes.push_back(counted(without_effect_, "unanswered request is", "unanswered requests are") +
-                                        " left out, because no answer can depend on " + (without_effect_ == 1 ? "it" : "them"));
+      builder_.header().notes.push_back(counted(without_effect_, "request without a response is", "requests without a response are") +
+                                        " skipped, because no response can depend on " + (without_effect_ == 1 ? "it" : "them"));
     }
     return std::move(builder_).build();
   }

@@ -27,15 +27,14 @@ std::string some_of(const std::vector<std::string>& names) {
 
 std::vector<std::string> notes_on_members(const Report& report) {
   if (report.unknown_members.empty()) return {};
-  return {"fields that Clio does not know are left out, and all of them are empty: " +
-          some_of({report.unknown_members.begin(), report.unknown_members.end()})};
+  return {"ignored these unknown fields, which are all empty: " + some_of({report.unknown_members.begin(), report.unknown_members.end()})};
 }
 
 /// Names the clients' files that were not read, and the servers' data.
 void add_notes_on_folder(const std::string& folder, std::span<const SessionFile> read, std::vector<std::string>& notes) {
   const Result<std::vector<std::string>, InputError> files = files_at(folder, {.wanted = [](std::string_view) { return true; }});
   if (!files) {
-    notes.push_back("watches and other files of the report are left out: " + files.error().message);
+    notes.push_back("watches and other files of the report are skipped: " + files.error().message);
     return;
   }
   std::vector<std::string> watches;
@@ -52,9 +51,9 @@ void add_notes_on_folder(const std::string& folder, std::span<const SessionFile>
       others.push_back(name);
     }
   }
-  if (!watches.empty()) notes.push_back("watches are not judged; left out: " + some_of(watches));
-  if (!others.empty()) notes.push_back("clients' files with unknown names are left out: " + some_of(others));
-  if (servers) notes.emplace_back("the servers' data is left out; Clio judges only what the clients saw");
+  if (!watches.empty()) notes.push_back("watches are not checked; skipped: " + some_of(watches));
+  if (!others.empty()) notes.push_back("skipped client files with unrecognised names: " + some_of(others));
+  if (servers) notes.emplace_back("the servers' data is ignored; Clio checks only what the clients saw");
 }
 
 }  // namespace
@@ -69,8 +68,9 @@ HistoryOrErrors read_etcd(std::string_view text, const ReadOptions& options) {
   if (!report.requests.empty() && std::adjacent_find(report.requests.begin(), report.requests.end(), overlap) == report.requests.end()) {
     coded_notes.push_back(
         {"one-client",
-         "these may be the requests of one client; if others asked at the same time, check the report's folder, which holds all clients",
-         "these may be one client's requests; check the report's folder, which has all"});
+         "this file may contain only one client's requests; if other clients ran at the same time, check the report's directory, "
+         "which contains all clients",
+         "this file may have only one client; check the report's directory to include all clients"});
   }
   return etcd::history_of(report.requests, options.object, etcd::notes_on_members(report), coded_notes);
 }

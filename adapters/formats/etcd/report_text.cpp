@@ -64,7 +64,7 @@ class RequestReader {
     const auto has_integer = [&](std::string_view name) { return member(json, name).scalar.as_int() != nullptr; };
     if (!has_integer("ClientId") || !has_integer("Call") || !has_integer("Return") || member(json, "Output").type != Json::Type::object ||
         member(member(json, "Input"), "Type").type != Json::Type::string) {
-      throw BadRequest("found no request of etcd's; expected ClientId, Input with its Type, Call, Output and Return");
+      throw BadRequest("found something that is not an etcd request; expected ClientId, Input with its Type, Call, Output and Return");
     }
     expect(json, "a request", {"ClientId", "Input", "Call", "Output", "Return", "Metadata"});  // Metadata is a copy of Output
     Request request;
@@ -191,7 +191,7 @@ class RequestReader {
     if (names_revision && error.ends_with("required revision has been compacted")) return Request::Outcome::compacted;
     if (names_revision && error.ends_with("required revision is a future revision")) return Request::Outcome::future;
     throw BadRequest("found the ClientError " + quoted_word(error) +
-                     "; expected only that the revision of a range or a compaction is compacted or in the future");
+                     "; expected only a compacted-revision or future-revision error for a range or compact request");
   }
 
   void read_output(const Json& output, Request& request) {

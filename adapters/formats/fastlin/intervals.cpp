@@ -71,7 +71,7 @@ std::string take_answer(LineCursor& cursor, bool& answer) {
     return {};
   }
   cursor.go_to(place);
-  return cursor.wrong("1 or 0: whether it succeeded");
+  return cursor.wrong("1 if the operation succeeded, or 0 if it did not");
 }
 
 }  // namespace
@@ -87,10 +87,11 @@ std::string IntervalObject::take_name(LineCursor& cursor) {
     if (*type != Type::rmw) builder_.header().initial = Value();
     if (*type == Type::set) {
       builder_.header().initial = false;
-      builder_.header().notes.emplace_back("the set was read as registers, one for each element: true where the element is in the set");
+      builder_.header().notes.emplace_back("the set was read as registers, one for each element: true if the element is in the set");
     }
     if (*type == Type::semaphore) {
-      builder_.header().notes.emplace_back("the semaphore was read as a queue of its permits: INCR puts one in, DECR takes one out");
+      builder_.header().notes.emplace_back(
+          "the semaphore was read as a queue of its permits: INCR enqueues a permit, and DECR dequeues one");
     }
     return {};
   }
@@ -99,7 +100,7 @@ std::string IntervalObject::take_name(LineCursor& cursor) {
     if (has(tool_, known.type)) names.push_back("# " + std::string(known.name));
   }
   cursor.go_to(0);
-  return cursor.wrong(listed(names, "or") + " first" +
+  return cursor.wrong(listed(names, "or") + " before the first operation" +
                       (name == kPriorityQueue ? "; for the object priority-queue, write the history in the native format" : ""));
 }
 
@@ -132,7 +133,7 @@ std::string IntervalObject::take_values(LineCursor& cursor, std::string_view met
     bool succeeded = false;
     if (std::string wrong = take_answer(cursor, succeeded); !wrong.empty()) return wrong;
     const bool raises = method == "incr";
-    if (raises && !succeeded) return "found an INCR that did not succeed; expected 1, as nothing limits this semaphore";
+    if (raises && !succeeded) return "found an INCR that did not succeed; expected 1, because this semaphore has no upper limit";
     row.kind = raises ? Kind::enqueue : Kind::dequeue;
     row.value = succeeded ? builder_.value(1) : kNull;
     return {};
@@ -142,7 +143,7 @@ std::string IntervalObject::take_values(LineCursor& cursor, std::string_view met
   const std::size_t place = cursor.position();
   const auto value = cursor.integer();
   if (*type_ == Type::set) {
-    if (!value) return cursor.wrong("an element, an integer of 64 bits");
+    if (!value) return cursor.wrong("an element (a 64-bit integer)");
     row.key = builder_.key(*value);
     bool succeeded = method != "contains_false";
     if (tool_ == IntervalTool::fptlin) {
@@ -155,12 +156,12 @@ std::string IntervalObject::take_values(LineCursor& cursor, std::string_view met
     return {};
   }
   if (*type_ == Type::rmw) {
-    if (!value) return cursor.wrong("a value, an integer of 64 bits");
+    if (!value) return cursor.wrong("a value (a 64-bit integer)");
     row.kind = method == "read" ? Kind::read : method == "write" ? Kind::write : Kind::cas;
     row.value = builder_.value(*value);
     if (row.kind != Kind::cas) return {};
     const auto written = cursor.integer();
-    if (!written) return cursor.wrong("the value that was written, after the one that was read");
+    if (!written) return cursor.wrong("the value that was written, after the value that was read");
     row.expected = std::exchange(row.value, builder_.value(*written));
     return {};
   }
@@ -168,12 +169,12 @@ std::string IntervalObject::take_values(LineCursor& cursor, std::string_view met
   const bool queue = *type_ == Type::queue, gives = method == "enq" || method == "push";
   if (!value || (gives && *value == kTakenFromNothing)) {
     cursor.go_to(place);
-    return cursor.wrong(gives ? "a value, an integer other than -1" : "a value, an integer, or -1 where nothing was found");
+    return cursor.wrong(gives ? "a value (an integer other than -1)" : "a value (an integer), or -1 if nothing was found");
   }
   if (method == kPeek && *value != kTakenFromNothing) {
     const std::string name = tool_ == IntervalTool::fastlin ? "peek" : "PEEK";
     return "found a " + name + " of " + std::to_string(*value) + "; expected " + methods(false) +
-           ": looking at an element without taking it cannot be judged yet. To judge the rest, remove the lines with " + name;
+           ": Clio cannot yet check reading an element without removing it. To check the rest, remove the lines with " + name;
   }
   row.kind = queue ? (gives ? Kind::enqueue : Kind::dequeue) : (gives ? Kind::push : Kind::pop);
   row.value = *value == kTakenFromNothing ? kNull : builder_.value(*value);
@@ -199,11 +200,11 @@ bool IntervalObject::begins(IntervalTool tool, std::string_view text) {
 
 std::string take_interval(LineCursor& cursor, Operation& row) {
   const auto start = cursor.integer();
-  if (!start) return cursor.wrong("the start, an integer of 64 bits");
+  if (!start) return cursor.wrong("the start time (a 64-bit integer)");
   const auto end = cursor.integer();
-  if (!end) return cursor.wrong("the end, an integer of 64 bits");
+  if (!end) return cursor.wrong("the end time (a 64-bit integer)");
   if (*end < *start)
-    return "found the end " + std::to_string(*end) + "; expected a time that is not before the start " + std::to_string(*start);
+    return "found the end time " + std::to_string(*end) + "; expected a time that is not before the start time " + std::to_string(*start);
   if (*start < -kTimeMax || *end > kTimeMax) return "found a time beyond " + std::to_string(kTimeMax) + "; expected a smaller one";
   row.call = *start;
   row.response = *end;
@@ -219,9 +220,9 @@ void put_ends_before_starts(std::vector<Operation>& rows, Header& header) {
                                   [&](const Operation& row) { return std::binary_search(starts.begin(), starts.end(), row.response); });
   if (meets == rows.end()) return;
   const Time shared = meets->response;
-  header.notes.push_back("what ends at a time comes before what starts then, so times are tripled here: the file's " +
-                         std::to_string(shared) + " is " + std::to_string(3 * shared) + " for ends and " + std::to_string(3 * shared + 2) +
-                         " for starts");
+  header.notes.push_back("times were tripled, so that an end comes before a start with the same time: the file's time " +
+                         std::to_string(shared) + " becomes " + std::to_string(3 * shared) + " for ends and " +
+                         std::to_string(3 * shared + 2) + " for starts");
   for (Operation& row : rows) {
     const bool at_once = row.call == row.response;
     row.call = 3 * row.call + (at_once ? 1 : 2);

@@ -43,7 +43,7 @@ class FptlinReader {
     if (!object_.known()) return object_.take_name(cursor);
     if (cursor.next() == '#') return {};
     const auto process = cursor.integer();
-    if (!process) return cursor.wrong("a process, an integer of 64 bits");
+    if (!process) return cursor.wrong("a process (a 64-bit integer)");
     Operation row{.process = builder_.process(*process), .line = lines_.short_number()};
     if (std::string wrong = take_interval(cursor, row); !wrong.empty()) return wrong;
     if (std::string wrong = object_.take_operation(cursor, row); !wrong.empty()) return wrong;

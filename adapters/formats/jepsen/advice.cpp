@@ -50,10 +50,10 @@ std::string options_for_unknown(const Recorded& unknown, const Log& log, std::st
     }
   }
   table::Reading skip{
-      listed(std::vector(skippable.begin(), skippable.end())) + (skippable.size() == 1 ? " does" : " do") + " not touch the data", {}};
+      listed(std::vector(skippable.begin(), skippable.end())) + (skippable.size() == 1 ? " does" : " do") + " not access the data", {}};
   for (const std::string& name : skippable) skip.mapping.emplace_back("ignore", name);
   std::vector<table::Reading> readings{meaning.empty()
-                                           ? table::Reading{"it is another word for one of them, such as write", {{"write", ""}}}
+                                           ? table::Reading{"it is another name for a known operation, such as write", {{"write", ""}}}
                                            : table::Reading{"it means " + meaning, {{meaning, word}}}};
   if (some_known) readings.insert(meaning.empty() ? readings.begin() : readings.end(), std::move(skip));
   return table::offer(options, readings) + std::string(kOwnObjectOption);
@@ -80,10 +80,10 @@ std::optional<InputError> writes_that_may_add(const Log& log, const Form& form, 
   if (write == nullptr || read == nullptr) return std::nullopt;
   const std::string word = word_of_function(*write, text, lexer);
   if (names::Names(options).maps_operation(word)) return std::nullopt;
-  return InputError{read->line_completed, "found the answer " + shown(read->answered.of(text)) +
-                                              ": all reads answer several values, but only single ones are written." +
+  return InputError{read->line_completed, "found the result " + shown(read->answered.of(text)) +
+                                              ": all reads return collections, but only single values are written." +
                                               table::offer(options, {{"a write adds an element to a set", {{"add", word}}},
-                                                                     {"it replaces the value of a register", {{"write", word}}}})};
+                                                                     {"a write replaces the value of a register", {{"write", word}}}})};
 }
 
 std::optional<InputError> reads_that_may_be_initial(const Log& log, const Form& form, std::string_view text, edn::Lexer& lexer,
@@ -121,9 +121,9 @@ Warning NilReads::warning() const {
   const std::string line = "line " + std::to_string(key->line);
   return {"nil-after-write",
           "the read in " + line +
-              " answered nil after a write, which Clio takes for the initial value. Knossos lets every read of nil pass, and so does "
+              " returned nil after a write, and Clio treats nil as the initial value. To accept every read of nil, as Knossos does, pass "
               "--read-nil unknown",
-          line + " read nil after a write; to allow that as Knossos does, add --read-nil unknown"};
+          line + " read nil after a write; to allow that as Knossos does, pass --read-nil unknown"};
 }
 
 }  // namespace clio::jepsen

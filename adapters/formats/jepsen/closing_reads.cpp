@@ -51,7 +51,7 @@ class ClosingReads {
     const Time second_long = *time_of({.digits = 1, .exponent = 0, .in_seconds = true}, unit);
     return mark_from(first, "no client was active for " +
                                 std::to_string(longest / static_cast<std::uint64_t>(std::max<Time>(second_long, 1))) +
-                                " s, and then each read once");
+                                " s, and then each client read once");
   }
 
   /// Marks all reads if each was called after all adds of its key. Returns the note.
@@ -93,7 +93,7 @@ class ClosingReads {
     }
     if (reads.empty()) return {};
     for (Recorded* read : reads) read->final = true;
-    return counted(reads.size(), "read is", "reads are") + " taken as final (first in line " + std::to_string(reads.front()->line) +
+    return counted(reads.size(), "read is", "reads are") + " treated as final (first in line " + std::to_string(reads.front()->line) +
            "): " + why;
   }
 

@@ -77,9 +77,9 @@ void note_lost(Log& log, const Recorded& drain, bool stack) {
   }
   if (put <= taken) return;
   log.notes.push_back("at least " + std::to_string(put - taken) + (put - taken == 1 ? " element was" : " elements were") +
-                      " put in before the drain in line " + std::to_string(drain.line) +
-                      " and came out nowhere: lost, if it took out all there was, which " + (stack ? "no model" : "the model eventual") +
-                      " asks for");
+                      " added before the drain in line " + std::to_string(drain.line) +
+                      " and never removed. If the drain emptied the object, this is data loss; " +
+                      (stack ? "no model" : "the model 'eventual'") + " checks for such loss");
 }
 
 }  // namespace
@@ -151,12 +151,13 @@ void expand_drains(Log& log, std::string_view text, Lexer& lexer) {
       one.process = static_cast<std::int64_t>(log.names.size());
       log.names.push_back("drain in line " + std::to_string(drain->line) + ", perhaps " + std::to_string(i + 1));
     }
-    log.notes.push_back("the drain in line " + std::to_string(drain->line) + " did not end well: each of " + std::to_string(put - taken) +
-                        " elements that nobody else took out may have come out there");
+    log.notes.push_back("the drain in line " + std::to_string(drain->line) +
+                        " did not complete successfully: it may have removed any of the " + std::to_string(put - taken) +
+                        " elements that no other operation removed");
   }
   if (beside != 0)
-    log.notes.push_back("other operations ended while " + std::to_string(beside) + (beside == 1 ? " drain" : " drains") +
-                        " ran: there the order of the elements says nothing");
+    log.notes.push_back("other operations completed while " + std::to_string(beside) + (beside == 1 ? " drain" : " drains") +
+                        " ran, so the order of the drained elements is ignored");
   std::optional<Recorded> last;
   for (const Recorded& recorded : log.operations) {
     if (is_drain(recorded) && recorded.outcome == Outcome::ok && recorded.called) last = recorded;

@@ -167,11 +167,11 @@ class FormFinder {
       plain_keys &= look.plain_key || !look.tuple;
     }
     if (without != 0 && with != 0) {
-      return Unexpected(InputError{std::max(with, without), "found an operation that is called " +
-                                                                std::string(with > without ? "with" : "without") +
-                                                                " a key, but that in line " + std::to_string(std::min(with, without)) +
-                                                                (with > without ? " has none" : " has one") +
-                                                                "; expected [KEY nil] as the value of all that ask, or of none"});
+      return Unexpected(InputError{
+          std::max(with, without),
+          "found an operation that is invoked " + std::string(with > without ? "with" : "without") + " a key, but the operation in line " +
+              std::to_string(std::min(with, without)) + (with > without ? " has none" : " has one") +
+              "; expected operations without an argument, such as reads, to use [KEY nil] either always or never"});
     }
     return without == 0 && (with != 0 || plain_keys);
   }

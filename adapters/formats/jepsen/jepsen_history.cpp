@@ -135,7 +135,7 @@ HistoryOrErrors HistoryReader::read(jepsen::Log log) {
       if (form_.versioned) jepsen::settle_versions(rows_, builder_);
       else if (const std::size_t settled = jepsen::settle_open_writes(rows_, builder_); settled != 0) {
         builder_.header().notes.push_back(std::to_string(settled) + (settled == 1 ? " write was" : " writes were") +
-                                          " called without a value and never answered: a value that was read and that nobody else wrote is taken for what the store chose");
+                                          " invoked without a value and got no response: Clio assumes that such a write stored a value that some read returned and no other operation wrote");
       }
       for (const Operation& row : rows_) builder_.add(row);
     }
@@ -154,8 +154,8 @@ HistoryOrErrors HistoryReader::read(jepsen::Log log) {
     if (Warning note = nil_reads_.warning(); !note.text.empty() && !options_.read_nil && dialect_ != Dialect::maelstrom) add_note(builder_.header(), std::move(note));
     rewritten_ += transactions_.rewritten();
     if (rewritten_ != 0) {
-      builder_.header().notes.push_back(std::to_string(rewritten_) + (rewritten_ == 1 ? " operation was" : " operations were") + " completed with another value than called with" +
-                                        (rewritten_line_ == 0 ? "" : " (first in line " + std::to_string(rewritten_line_) + ")") + ": the completion says what was done");
+      builder_.header().notes.push_back(std::to_string(rewritten_) + (rewritten_ == 1 ? " operation was" : " operations were") + " completed with a value that differs from the invocation's" +
+                                        (rewritten_line_ == 0 ? "" : " (first in line " + std::to_string(rewritten_line_) + ")") + ": Clio uses the value of the completion");
     }
     HistoryOrErrors history = std::move(builder_).build(options_.errors_max);
     const auto of_register = [](const Recorded& r) { return r.function >= Function::read && r.function <= Function::erase; };
@@ -172,12 +172,12 @@ bool HistoryReader::prepare() {
   std::vector<Recorded>& all = log_.operations;
   if (all.size() > 1 && all[0].name.of(text_) == ":init" && all[1].function == Function::txn) {  // as Elle's tests of predicates begin
     if (!transactions_.read_initial(all[0])) return wrong(all[0].line, transactions_.message());
-    if (all[1].called && all[1].called_at < all[0].returned_at) return wrong(all[1].line, "found a transaction before :init had ended; expected it afterwards");
+    if (all[1].called && all[1].called_at < all[0].returned_at) return wrong(all[1].line, "found a transaction before :init had completed; expected transactions only after :init");
     all.erase(all.begin());
   }
   const bool begins_with_transaction = !all.empty() && all.front().function == Function::txn;
   for (std::size_t i = 1; begins_with_transaction && i < all.size(); ++i) {
-    if (all[i].function != Function::txn && all[i].name.of(text_) == ":init" && all[i].asked.of(text_).starts_with('{')) return wrong(all[i].line, "found :init after a transaction; expected it first");
+    if (all[i].function != Function::txn && all[i].name.of(text_) == ":init" && all[i].asked.of(text_).starts_with('{')) return wrong(all[i].line, "found :init after a transaction; expected :init before all transactions");
   }
   Result<Form, InputError> form = jepsen::find_form(log_, text_, lexer_, dialect_);
   if (!form) {
@@ -221,7 +221,7 @@ bool HistoryReader::prepare() {
 
 bool HistoryReader::kind_of(const Recorded& recorded, Operation& row) {
   if (dialect_ == Dialect::porcupine && recorded.function != Function::read && recorded.function != Function::write && recorded.function != Function::append) {
-    return wrong(recorded.line, "found the function " + (recorded.name.absent() ? std::string("nothing") : name_of(recorded)) + "; expected :get, :put or :append");
+    return wrong(recorded.line, "found " + (recorded.name.absent() ? std::string("no function") : "the function " + name_of(recorded)) + "; expected :get, :put or :append");
   }
   switch (recorded.function) {
     case Function::read: row.kind = Kind::read; return true;
@@ -239,14 +239,14 @@ bool HistoryReader::kind_of(const Recorded& recorded, Operation& row) {
     case Function::append: row.kind = Kind::append; return true;
     case Function::acquire: row.kind = Kind::acquire; return true;
     case Function::release: row.kind = Kind::release; return true;
-    case Function::drain: return wrong(recorded.line_completed, "found " + jepsen::shown(recorded.answered.of(text_)) + " as the answer of " + name_of(recorded) + "; expected a vector of what came out");
+    case Function::drain: return wrong(recorded.line_completed, "found " + jepsen::shown(recorded.answered.of(text_)) + " as the result of " + name_of(recorded) + "; expected a vector of the removed elements");
     case Function::none: return wrong(recorded.line, "found an event without " + field_text("f") + "; expected one of " + std::string(kFunctions));
     default: break;
   }
   if (!shipped_) shipped_ = jepsen::shipped_object_for(log_, text_, lexer_);
   if (!shipped_->empty() && !table::is_read_with_object(options_, *shipped_)) shipped_->clear();
   if (!shipped_->empty()) {
-    return wrong(recorded.line, field_text("f") + " is " + name_of(recorded) + ", which no built-in object has; the shipped object " + *shipped_ + " has all operations of this file: add --object " + *shipped_);
+    return wrong(recorded.line, field_text("f") + " is " + name_of(recorded) + ", which no built-in object supports; the shipped object " + *shipped_ + " supports all operations in this file: pass --object " + *shipped_);
   }
   return wrong(recorded.line, field_text("f") + " is " + name_of(recorded) + "; expected one of " + std::string(kFunctions) + options_for(recorded));
 }
@@ -254,8 +254,8 @@ bool HistoryReader::kind_of(const Recorded& recorded, Operation& row) {
 bool HistoryReader::key_of(const Recorded& recorded, Operation& row) {
   const bool fields = form_.keys == Form::Keys::fields;
   if (recorded.key.absent() == fields) {
-    return wrong(recorded.line, fields ? "found an event without " + field_text("key") + "; expected one on all events or on none"
-                                       : "found a " + field_text("key") + ", but the first event has none; expected one on all events or on none");
+    return wrong(recorded.line, fields ? "found an event without " + field_text("key") + "; expected a key on all events or on none"
+                                       : "found a " + field_text("key") + ", but the first event has none; expected a key on all events or on none");
   }
   if (form_.keys == Form::Keys::none) {
     row.key = builder_.key(Value());
@@ -277,7 +277,7 @@ bool HistoryReader::key_of(const Recorded& recorded, Operation& row) {
     }
   }
   const std::optional<KeyId> key = read();
-  if (!key) return wrong(recorded.line, (fields ? "as " + field_text("key") + " " : std::string()) + values_.message());
+  if (!key) return wrong(recorded.line, (fields ? "in " + field_text("key") + ": " : std::string()) + values_.message());
   row.key = *key;
   return true;
 }
@@ -285,16 +285,16 @@ bool HistoryReader::key_of(const Recorded& recorded, Operation& row) {
 /// What a write, cas, add and so on was given.
 bool HistoryReader::given(const Recorded& recorded, const Span& span, Operation& row) {
   const auto line = &span == &recorded.asked ? recorded.line : recorded.line_completed;
-  if (!seek(span)) return wrong(line, "found no " + field_text("value") + " of " + name_of(recorded) + "; expected what it was given");
+  if (!seek(span)) return wrong(line, "found no " + field_text("value") + " for " + name_of(recorded) + "; expected the operation's argument");
   const auto one = [&](ValueId& out) {
     const std::optional<ValueId> value = values_.value(lexer_);
-    if (!value) return wrong(line, "as the value of " + name_of(recorded) + " " + values_.message());
+    if (!value) return wrong(line, "in the value of " + name_of(recorded) + ": " + values_.message());
     out = *value;
     return true;
   };
   if (row.kind != Kind::cas) return one(row.value);
   const auto no_pair = [&] {
-    return wrong(line, "found " + jepsen::shown(span.of(text_)) + " as the value of " + name_of(recorded) + "; expected a vector of two: the value it expects and the new one");
+    return wrong(line, "found " + jepsen::shown(span.of(text_)) + " as the value of " + name_of(recorded) + "; expected a vector of two elements: the expected value and the new value");
   };
   // [OLD NEW] stands alone, behind its key, or without brackets of its own behind its key; or behind a version.
   const auto opens = [&] { return jepsen::opens_list(lexer_); };
@@ -348,7 +348,7 @@ bool HistoryReader::completed(const Recorded& recorded, bool asked, Operation& r
   if (asked && (done.value != row.value || done.expected != row.expected)) {
     const Value before = builder_.value_at(row.value);
     if (object() != Object::register_ && !before.is_null()) {
-      return wrong(recorded.line_completed, "found the value " + jepsen::shown(recorded.answered.of(text_)) + "; expected that of the invocation in line " + std::to_string(recorded.line) + own_object_option());
+      return wrong(recorded.line_completed, "found the value " + jepsen::shown(recorded.answered.of(text_)) + "; expected the same value as the invocation in line " + std::to_string(recorded.line) + own_object_option());
     }
     const Value::Array* const parts = before.as_array();
     const bool open = before.is_null() || (parts && std::any_of(parts->begin(), parts->end(), [](const Value& part) { return part.is_null(); }));
@@ -363,8 +363,8 @@ bool HistoryReader::amount(const Recorded& recorded, Operation& row) {
   if (!seek(recorded.asked) || lexer_.token() == Token::nil) {
     const bool answers = recorded.outcome == Outcome::ok && seek(recorded.answered) && lexer_.token() == Token::number;
     if (answers) {
-      return wrong(recorded.line_completed, "found the answer " + jepsen::shown(recorded.answered.of(text_)) + " of " + name_of(recorded) +
-                                                ", which was called without an amount: that may be the amount or what the counter held; expected nil, or the amount in both events");
+      return wrong(recorded.line_completed, "found the result " + jepsen::shown(recorded.answered.of(text_)) + " of " + name_of(recorded) +
+                                                ", which was invoked without an amount, so the result may be either the amount or the counter's value; expected nil, or the amount in both events");
     }
     row.value = builder_.value(1);
   } else if (!given(recorded, recorded.asked, row) || (recorded.outcome == Outcome::ok && recorded.called && !completed(recorded, true, row))) {
@@ -383,7 +383,7 @@ bool HistoryReader::answer(const Recorded& recorded, Operation& row) {
   if (says) {
     const bool several = lexer_.token() == Token::open && lexer_.bracket() != '{';
     const std::optional<ValueId> value = row.kind == Kind::read && collections() ? values_.collection(lexer_) : values_.value(lexer_);
-    if (!value) return wrong(recorded.line_completed, "as the answer of " + name_of(recorded) + " " + values_.message() + (collections() && !several ? own_object_option() : ""));
+    if (!value) return wrong(recorded.line_completed, "in the result of " + name_of(recorded) + ": " + values_.message() + (collections() && !several ? own_object_option() : ""));
     row.value = *value;
     if (!form_.versioned || !says_nothing(*value)) return true;
   }

@@ -80,10 +80,10 @@ void note_tokens(Log& log, std::vector<Answer> answers) {
     }
     if (!greatest || answer.number > greatest->number) continue;
     if (answer.number == greatest->number && answer.acquire->process == greatest->acquire->process) continue;  // a reentrant lock's
-    log.notes.push_back("a lock was acquired with " + std::to_string(answer.number) + " (line " +
-                        std::to_string(answer.acquire->line_completed) + ") after " + std::to_string(greatest->number) + " (line " +
-                        std::to_string(greatest->acquire->line_completed) +
-                        "): if these are fencing tokens, they have to grow, which no model looks at");
+    log.notes.push_back("an acquire returned " + std::to_string(answer.number) + " (line " +
+                        std::to_string(answer.acquire->line_completed) + ") after an earlier acquire returned " +
+                        std::to_string(greatest->number) + " (line " + std::to_string(greatest->acquire->line_completed) +
+                        "): if these are fencing tokens, they must increase, but no model checks that");
     return;
   }
 }
@@ -112,10 +112,10 @@ void note_tokens_and_reentry(Log& log, std::string_view text, edn::Lexer& lexer)
     if (const auto number = answer.empty() ? std::nullopt : token_of(answer, lexer)) answers[key].push_back({&recorded, *number});
   }
   if (again) {
-    const std::string what = "a process acquired a lock that it held (line " + std::to_string(again->line);
+    const std::string what = "a process acquired a lock that it already held (line " + std::to_string(again->line);
     add_note(log, {"reentrant-lock",
                    what + ", held since line " + std::to_string(before->line) +
-                       "): a reentrant lock allows that, but every lock is judged as one that does not",
+                       "): a reentrant lock allows that, but Clio checks every lock as non-reentrant",
                    what + "); is the lock reentrant?"});
   }
   for (auto& [key, numbers] : answers) note_tokens(log, std::move(numbers));
@@ -144,9 +144,9 @@ void follow_locks(Log& log) {
     if (recorded.by != Recorded::By::number) continue;
     if (const auto same = same_as.find(recorded.process); same != same_as.end()) recorded.process = same->second;
   }
-  log.notes.push_back("with " + std::to_string(threads) + " threads, as the numbers of the processes say, process " +
-                      std::to_string(same_as.begin()->first) + " is process " + std::to_string(same_as.begin()->second) +
-                      " after its :info: it may release what that had acquired");
+  log.notes.push_back("the process numbers suggest " + std::to_string(threads) + " threads, so Clio assumes that process " +
+                      std::to_string(same_as.begin()->first) + " is the same thread as process " + std::to_string(same_as.begin()->second) +
+                      " (which ended with :info) and may release its locks");
 }
 
 }  // namespace clio::jepsen

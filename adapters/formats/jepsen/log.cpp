@@ -86,13 +86,13 @@ void LogBuilder::take(const Event& event) {
     log_.indexed = true;
   }
   if (event.time && *event.time == kNever)
-    return error(event.line, "found the time " + std::to_string(kNever) + "; expected an integer below it");
+    return error(event.line, "found the time " + std::to_string(kNever) + "; expected a smaller integer");
   const Time before = last_time_;
   if (event.time) last_time_ = *event.time;
   if (!is_client(event)) return annotate(event);
   if (!event.trouble.empty()) return error(event.line, event.trouble);
   if (!event.type && event.function == Function::none && event.value.absent())
-    return error(event.line, "found an event without " + field_text("type") + "; expected one");
+    return error(event.line, "found an event without " + field_text("type") + "; expected a type on every event");
   if (!event.type && first_without_type_ == 0) first_without_type_ = event.line;
   std::size_t& first = event.process || !event.who.empty() ? first_with_process_ : first_without_process_;
   if (first == 0) first = event.line;
@@ -182,7 +182,7 @@ void LogBuilder::invoke(const Event& event, const Process& process) {
   if (process.by == Recorded::By::nobody) {
     if (without_process_.invoke(position).fault != events::Fault::none) {
       return error(event.line, "found more than " + std::to_string(events::ByContent::kRunningMax) +
-                                   " operations at once without a process; expected " + field_text("process"));
+                                   " concurrent operations without a process; expected " + field_text("process") + " on each event");
     }
   } else if (const events::Match match = pairing_of(process).invoke(process.number, position); match.fault != events::Fault::none) {
     Recorded& open = log_.operations[match.operation];
@@ -190,8 +190,8 @@ void LogBuilder::invoke(const Event& event, const Process& process) {
       open.outcome = Outcome::fail;  // of itself it took out nothing
       draining_.emplace(process.by, process.number);
     } else {
-      error(event.line, whose(event) + " invokes an operation while that of line " + std::to_string(open.line) +
-                            " is not completed; expected " + field_text("ok") + ", " + field_text("fail") + " or " + field_text("info") +
+      error(event.line, whose(event) + " invokes an operation while its operation in line " + std::to_string(open.line) +
+                            " has not completed; expected " + field_text("ok") + ", " + field_text("fail") + " or " + field_text("info") +
                             " first");
     }
   }
@@ -204,11 +204,11 @@ bool LogBuilder::same_function(const Recorded& recorded, const Event& event) con
 }
 
 std::string LogBuilder::about_unpaired(const Event& event, const Process& process, events::Fault fault) const {
-  const std::string found = "found " + (event.type ? type_text(event) : "an event") + " of " + whose(event) + ", which ";
-  if (process.by != Recorded::By::nobody) return found + "has invoked nothing; expected " + field_text("invoke") + " first";
+  const std::string found = "found " + (event.type ? type_text(event) : "an event") + " from " + whose(event) + ", which ";
+  if (process.by != Recorded::By::nobody) return found + "has no running operation; expected " + field_text("invoke") + " first";
   if (fault == events::Fault::ambiguous)
-    return found + "may complete several of the operations that run; expected " + field_text("process");
-  return found + "completes none of the " + std::to_string(without_process_.running()) + " operations that run; expected its " +
+    return found + "matches several of the running operations; expected " + field_text("process") + " on each event";
+  return found + "matches none of the " + std::to_string(without_process_.running()) + " running operations; expected its " +
          field_text("invoke") + " first";
 }
 
@@ -229,15 +229,15 @@ void LogBuilder::complete(const Event& event, const Process& process) {
   Recorded& recorded = log_.operations[match.operation];
   if (!same_function(recorded, event)) {
     const auto named = [&](const Span& name) { return name.absent() ? "no " + field_text("f") : shown(name.of(text_)); };
-    return error(event.line, "found " + (event.type ? type_text(event) : "an event") + " of " + named(event.name) + "; expected " +
+    return error(event.line, "found " + (event.type ? type_text(event) : "an event") + " with " + named(event.name) + "; expected " +
                                  named(recorded.name) + ", which " + whose(event) + " invoked in line " + std::to_string(recorded.line));
   }
   if (!event.key.absent() && event.key.of(text_) != recorded.key.of(text_)) {
     const std::string called = text_of(recorded.key, text_, syntax_), completed = text_of(event.key, text_, syntax_);
     if (called.empty() && !completed.empty()) log_.members.push_back({position_, "key", event.key});
     if (!called.empty() && !completed.empty() && called != completed) {
-      return error(event.line, "found the key " + shown(event.key.of(text_)) + "; expected " + shown(recorded.key.of(text_)) + ", which " +
-                                   whose(event) + " invoked in line " + std::to_string(recorded.line));
+      return error(event.line, "found the key " + shown(event.key.of(text_)) + "; expected " + shown(recorded.key.of(text_)) +
+                                   ", the key that " + whose(event) + " used in the invocation in line " + std::to_string(recorded.line));
     }
   }
   end(recorded, event);
@@ -264,15 +264,16 @@ void LogBuilder::complete_uncalled(const Event& event, const Process& process) {
 
 /// What only a file of completions alone may leave out.
 void LogBuilder::settle_mixtures() {
-  if (invoked_ && first_without_type_ != 0) error(first_without_type_, "found an event without " + field_text("type") + "; expected one");
+  if (invoked_ && first_without_type_ != 0)
+    error(first_without_type_, "found an event without " + field_text("type") + "; expected a type on every event");
   if (first_with_process_ == 0 || first_without_process_ == 0) return;
   if (invoked_) {
     const std::size_t later = std::max(first_with_process_, first_without_process_),
                       earlier = std::min(first_with_process_, first_without_process_);
     error(later, later == first_with_process_ ? "found a process, but the event in line " + std::to_string(earlier) +
-                                                    " names none; expected processes on all events or on none"
-                                              : "found an event without " + field_text("process") + ", but that in line " +
-                                                    std::to_string(earlier) + " names one; expected processes on all events or on none");
+                                                    " has none; expected processes on all events or on none"
+                                              : "found an event without " + field_text("process") + ", but the event in line " +
+                                                    std::to_string(earlier) + " has one; expected processes on all events or on none");
     return;
   }
   const std::int64_t free = greatest_process_ < std::numeric_limits<std::int64_t>::max() / 2 ? greatest_process_ + 1 : 0;
@@ -325,8 +326,8 @@ Result<Log, std::vector<InputError>> LogBuilder::finish() && {
   }
   take_out_who_is_no_client();
   for (const auto& [name, line] : not_clients_) {
-    log_.notes.push_back("the process " + shown(name) + " does nothing that a client does (first in line " + std::to_string(line) +
-                         ") and is taken for a nemesis");
+    log_.notes.push_back("the process " + shown(name) + " performs no client operations (first in line " + std::to_string(line) +
+                         ") and is treated as a nemesis");
   }
   log_.called = invoked_ || log_.operations.empty();
   return std::move(log_);

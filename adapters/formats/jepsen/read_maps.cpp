@@ -99,9 +99,10 @@ class MapReader {
     if (std::string useless = words_.without_effect(); !useless.empty()) log_.error(0, std::move(useless));
     if (log_.positions() != 0 && !clients_ && !unknown_.empty() && log_.error_count() == 0) {
       const std::string name = names::hints_at(unknown_.front(), names::Field::process) ? unknown_.front() : "";
-      log_.error(unknown_line_,
-                 "found no " + field_text("process") + ", and a field that is not known, " + shown(field_text(unknown_.front())) + "." +
-                     table::offer(options_, {{"it names the client", {{"process", name}}}, {"it does not", {{"ignore", name}}}}));
+      log_.error(
+          unknown_line_,
+          "found no " + field_text("process") + ", but found the unknown field " + shown(field_text(unknown_.front())) + "." +
+              table::offer(options_, {{"this field identifies the client", {{"process", name}}}, {"it does not", {{"ignore", name}}}}));
     }
     Result<Log, std::vector<InputError>> log = std::move(log_).finish();
     if (log) {
@@ -255,8 +256,9 @@ void MapReader::note_unknown(std::string_view name) {
   if (unknown_.empty()) unknown_line_ = event_.line;
   unknown_.emplace_back(name);
   if (options_.object || !names::hints_at_condition(name)) return;
-  error("found the condition " + shown(field_text(name)) + ", which Clio does not judge; expected such a write as a cas." +
-        table::offer(options_, {{"the writes are to be judged without it", {{"ignore", std::string(name)}}}}));
+  error("found the condition " + shown(field_text(name)) +
+        ", which Clio does not check; expected a conditional write to be recorded as a cas." +
+        table::offer(options_, {{"Clio should ignore the condition", {{"ignore", std::string(name)}}}}));
 }
 
 /// Of several members for one field, the one that counts most; the others are named in a note.
@@ -322,7 +324,7 @@ bool MapReader::read_event() {
             " more than once in one event; expected each field once");
     }
     if (other_fields_.size() == kFieldsMax) {
-      error("found an event of more than " + std::to_string(kFieldsMax) + " fields; expected fewer");
+      error("found an event with more than " + std::to_string(kFieldsMax) + " fields; expected fewer");
       return false;
     }
     const Token value = lexer_.next();
@@ -343,8 +345,8 @@ bool MapReader::read_event() {
     if (member.weight == kMeant) words_.note_meaning(names::name_of(*words_.field(member.name)), member.name);
   }
   if (!event_.type && std::find(other_fields_.begin(), other_fields_.end(), field_text("valid?")) != other_fields_.end())
-    error("found the results of a checker, which say " + field_text("valid?") +
-          "; expected a run's events, which Jepsen stores beside them as history.edn");
+    error("found a checker's results (the field " + field_text("valid?") +
+          "); expected a history, which Jepsen stores as history.edn in the same directory");
   if (log_.error_count() == errors_before)
     log_.take(event_);
   else
@@ -378,11 +380,12 @@ void MapReader::take_result() {
   const bool reads = event_.function == Function::read || event_.function == Function::dequeue || event_.function == Function::pop;
   if (reads ? words_.names().outcome(result) != names::Outcome::ok : event_.function == Function::cas && result == "false") {
     const std::string& name = members_[static_cast<std::size_t>(Field::result)].name;
-    error("found the answer " + shown(result) + " in " + field_text(name) + " beside " + shown(value) + " in " + field_text("value") +
-          "; expected the answer in one of them." + table::offer(options_, {{field_text(name) + " does not matter", {{"ignore", name}}}}));
+    error("found the result " + shown(result) + " in " + field_text(name) + " and " + shown(value) + " in " + field_text("value") +
+          "; expected the result in only one of them." +
+          table::offer(options_, {{field_text(name) + " does not matter", {{"ignore", name}}}}));
   } else if (!reads && result_left_out_.empty() && !words_.names().outcome(result.substr(result.starts_with(':') ? 1 : 0))) {
-    result_left_out_ = "what updates answered in " + field_text(members_[static_cast<std::size_t>(Field::result)].name) +
-                       " was left out, such as " + shown(result);
+    result_left_out_ = "the results of updates in " + field_text(members_[static_cast<std::size_t>(Field::result)].name) +
+                       " were ignored, such as " + shown(result);
   }
 }
 
@@ -396,9 +399,9 @@ void MapReader::take_success() {
     event_.error_is_code = false;
   } else if (denied || (cas && success_.absent() && !denial_.empty())) {
     const std::string& name = denied ? members_[static_cast<std::size_t>(Field::success)].name : denial_;
-    std::vector<table::Reading> readings{{"it does not matter", {{"ignore", name}}}};
-    if (cas) readings.insert(readings.begin(), {"it says whether the cas succeeded", {{"success", name}}});
-    error("found " + field_text(name) + " false beside " + field_text("ok") + "; expected " + field_text("fail") +
+    std::vector<table::Reading> readings{{"this field does not matter", {{"ignore", name}}}};
+    if (cas) readings.insert(readings.begin(), {"this field says whether the cas succeeded", {{"success", name}}});
+    error("found " + field_text(name) + " false together with " + field_text("ok") + "; expected " + field_text("fail") +
           " if the operation did not happen." + table::offer(options_, readings));
   }
 }
@@ -508,7 +511,7 @@ void MapReader::read_time() {
     digits += whole + static_cast<std::size_t>(i) < text.size() ? text[whole + static_cast<std::size_t>(i)] : '0';
   std::int64_t time = 0;
   const auto [end, wrong] = std::from_chars(digits.data(), digits.data() + digits.size(), time);
-  if (wrong != std::errc()) return error(field_text("time") + " is " + lexer_.description() + "; expected one of fewer digits");
+  if (wrong != std::errc()) return error(field_text("time") + " is " + lexer_.description() + "; expected a number with fewer digits");
   event_.time = time;
 }
 
@@ -530,7 +533,7 @@ std::optional<std::int64_t> MapReader::integer_field(std::string_view name) {
   } else if (lexer_.token() == Token::nil) {
     return std::nullopt;
   }
-  error(field_text(name) + " is " + lexer_.description() + "; expected an integer of 64 bits" +
+  error(field_text(name) + " is " + lexer_.description() + "; expected a 64-bit integer" +
         (name == "process" ? ", or a name such as " + field_text("nemesis") : std::string()));
   return std::nullopt;
 }
@@ -540,9 +543,10 @@ std::string MapReader::about_unknown() const {
   for (std::size_t i = 0; i < unknown_.size(); ++i)
     names += (i == 0 ? "" : i + 1 == unknown_.size() ? " and " : ", ") + shown(field_text(unknown_[i]));
   const bool one = unknown_.size() == 1;
-  return "the " + std::string(one ? "field " : "fields ") + names + (one ? " is" : " are") + " not known and left out (first in line " +
-         std::to_string(unknown_line_) + "); of an event, " + field_text("process") + ", " + field_text("type") + ", " + field_text("f") +
-         ", " + field_text("value") + ", " + field_text("key") + ", " + field_text("time") + " and " + field_text("error") + " count";
+  return "the " + std::string(one ? "field " : "fields ") + names + (one ? " is" : " are") + " unknown and ignored (first in line " +
+         std::to_string(unknown_line_) + "); Clio reads the fields " + field_text("process") + ", " + field_text("type") + ", " +
+         field_text("f") + ", " + field_text("value") + ", " + field_text("key") + ", " + field_text("time") + " and " +
+         field_text("error");
 }
 
 }  // namespace

@@ -102,7 +102,7 @@ std::string why_positions(const Log& log, const std::string& field) {
   if (missing == log.events) return "no event has a " + field;
   if (missing != 0) return std::to_string(missing) + of_all + "no " + field;
   if (log.minus_ones != 0 && log.earliest == -1)
-    return std::to_string(log.minus_ones) + of_all + "the " + field + " -1, which stands for none";
+    return std::to_string(log.minus_ones) + of_all + "the " + field + " -1, which means that the time is unknown";
   return log.earliest == log.latest && log.operations.size() > 1 ? "all events have the " + field + " " + std::to_string(log.latest)
                                                                  : std::string();
 }
@@ -131,7 +131,7 @@ std::string hand_out_times(Log& log, const std::string& field, Time& moved) {
   const std::size_t missing = place_missing_calls(log);
   if (missing != 0) {
     log.notes.push_back(std::to_string(missing) + " of " + std::to_string(log.operations.size()) +
-                        " operations have no invocation: they may have been called at any time since their process's answer before, or "
+                        " operations have no invocation: they may have been called at any time since their process's previous response, or "
                         "since the beginning of the file");
   }
   const bool as_it_stands = missing == 0 && !log.drained;
@@ -152,7 +152,7 @@ void vet_guessed_unit(Log& log, const ReadOptions& options) {
   if (!counts_nanoseconds(log, kSureOperation)) {
     log.time_unit = TimeUnit{};
   } else if (!counts_nanoseconds(log, kNever)) {  // they do not count from 1970
-    add_note(log, {"assumed-unit", "times were taken for nanoseconds, as Jepsen's are; --columns time_ns=time confirms that"});
+    add_note(log, {"assumed-unit", "times were read as nanoseconds; if that is correct, pass --columns time_ns=time"});
   }
 }
 
@@ -166,14 +166,14 @@ void settle_times(Log& log, edn::Syntax syntax, Header& header) {
     if (header.order_for_times.empty() && log.time_unit) header.time_unit = *log.time_unit;
     if (header.order_for_times.empty() && !log.time_unit && counts_nanoseconds(log)) header.time_unit.exponent = -9;
     if (!header.order_for_times.empty() && log.index_line != 0) {
-      log.notes.push_back(field("index") + " does not grow from event to event (first in line " + std::to_string(log.index_line) +
-                          "), as where each client counts its own: events are taken in the order in which they stand");
+      log.notes.push_back(field("index") + " does not increase from event to event (first in line " + std::to_string(log.index_line) +
+                          "), as if each client had its own counter: events are read in file order");
     }
   } else {
     add_note(log, {"no-invocations",
                    "no operation has an invocation (" + field("type") + " " + field("invoke") +
-                       "): nobody knows when they were called, so real time is left out, and with it the models that need it",
-                   "no operation has an invocation, so the models of real time are left out"});
+                       "): the call times are unknown, so real time is ignored and the models that need it are skipped",
+                   "no operation has an invocation, so the real-time models are skipped"});
   }
   using Times = Nemesis::Times;
   header.annotations = log.nemesis.annotations(!log.called                      ? Times::none

@@ -82,7 +82,7 @@ bool ValueReader::read(Lexer& lexer, Value& out, std::size_t depth) {
       break;
     default: break;
   }
-  if (others_ == Others::refused) return refuse(lexer, lexer.token() == Token::number ? "an integer of 64 bits or a decimal number that a double holds" : values_of(lexer.syntax()));
+  if (others_ == Others::refused) return refuse(lexer, lexer.token() == Token::number ? "a 64-bit integer or a decimal number that fits in a double" : values_of(lexer.syntax()));
   std::string text = text_of(lexer);
   note(text, kAsForm);
   out = Value(std::move(text));
@@ -123,7 +123,7 @@ std::string ValueReader::text_of(Lexer& lexer) {
 
 bool ValueReader::elements(Lexer& lexer, Value::Array& out, std::size_t depth) {
   if (depth == native::kValueDepthMax) {
-    message_ = "found vectors nested deeper than " + std::to_string(native::kValueDepthMax) + " levels; expected a value of fewer";
+    message_ = "found vectors nested deeper than " + std::to_string(native::kValueDepthMax) + " levels; expected fewer levels";
     return false;
   }
   while (lexer.next() != Token::close) {
@@ -199,7 +199,7 @@ std::vector<std::string> ValueReader::spelling_errors() const {
       if (!both.empty()) both += " and ";
       both += std::string(known.what) + (known.bit == kAsString ? Value(shown).to_json() : std::string(known.before) + shown);
     }
-    errors.push_back("found " + both + " as values or keys; expected one of them, since both would be " + Value(shown).to_json());
+    errors.push_back("found " + both + " as values or keys; expected only one of these spellings, because Clio reads both as " + Value(shown).to_json());
   }
   std::sort(errors.begin(), errors.end());
   return errors;

@@ -113,7 +113,7 @@ Warning Words::skipped() const {
   std::vector<std::string> counts;
   for (const auto& [word, skipped] : skipped_)
     counts.push_back(counted(std::max(skipped.invocations, skipped.completions), "operation", "operations") + " " + table::shown(word));
-  return {"skipped-operations", counts.empty() ? "" : "skipped " + listed(counts) + ", as the mapping says"};
+  return {"skipped-operations", counts.empty() ? "" : "skipped " + listed(counts) + ", as --columns specifies"};
 }
 
 std::string Words::without_effect() const {
@@ -126,8 +126,8 @@ std::string Words::without_effect() const {
       });
     };
     if (field == names::Field::ignore || columns.empty() || std::any_of(columns.begin(), columns.end(), seen)) continue;
-    return "found no field " + table::shown(columns.front()) + "; expected it to hold the " + std::string(names::name_of(field)) +
-           ", as --columns says";
+    return "found no field " + table::shown(columns.front()) + ", although --columns says that this field contains the " +
+           std::string(names::name_of(field));
   }
   return {};
 }

@@ -78,25 +78,25 @@ class BankHistory {
       const Balances example = usual != candidates_.end() ? *usual
                                : !candidates_.empty()     ? *candidates_.begin()
                                                           : Balances{{"0", 10}, {"1", 10}};
-      return Unexpected(ask + "no read shows what they held at first; expected the first balances, such as --initial '" +
-                        balances_text(example) + "'");
+      return Unexpected(ask + "no read shows the initial balances; pass them with an option such as --initial '" + balances_text(example) +
+                        "'");
     }
     const Balances& first = *candidates_.begin();
     if (const Recorded* read = transfers_.empty() ? nullptr : first_read(is_overdrawn)) {
-      return Unexpected(ask + "not whether they may be overdrawn, as in line " + std::to_string(read->line_completed) +
-                        "; expected --initial '" + balances_text(first, true) + "' if they may, and --initial '" + balances_text(first) +
-                        "' if not");
+      return Unexpected(ask + "cannot tell whether accounts may be overdrawn (line " + std::to_string(read->line_completed) +
+                        " has a negative balance); pass --initial '" + balances_text(first, true) +
+                        "' if overdrafts are allowed, or --initial '" + balances_text(first) + "' if not");
     }
     options.initial = Value::object({first.begin(), first.end()});
     const std::string source = shown_by_ != nullptr
-                                   ? "the read in line " + std::to_string(shown_by_->line_completed) + " shows before any transfer"
-                                   : "follows from the first reads and transfers";
-    std::string note = "this is a history of bank accounts, judged with --object bank. They held " + balances_text(first) +
-                       " at first, as " + source + ", and cannot be overdrawn; --initial overrides both";
+                                   ? "taken from the read in line " + std::to_string(shown_by_->line_completed) + ", before any transfer"
+                                   : "inferred from the first reads and transfers";
+    std::string note = "this is a history of bank accounts, checked with --object bank. The initial balances are " + balances_text(first) +
+                       " (" + source + "), and accounts cannot be overdrawn; --initial overrides both";
     if (const Recorded* read = first_read([&](const Balances& balances) { return money_in(balances) != money_in(first); }))
-      note += ". The read in line " + std::to_string(read->line_completed) + " has another total, which no transfer explains";
+      note += ". The read in line " + std::to_string(read->line_completed) + " has a different total, which no transfer explains";
     return Workload{std::move(options), std::move(note),
-                    "judged with --object bank and the first balances in the file; --initial sets others"};
+                    "checked with --object bank and initial balances from the file; --initial overrides them"};
   }
 
  private:
@@ -214,8 +214,8 @@ Result<std::optional<Workload>, InputError> find_workload(const Log& log, std::s
   const bool transfers = has([](const Recorded& r) { return r.function == Function::transfer; });
   const bool others = has([](const Recorded& r) { return r.function != Function::read && r.function != Function::transfer; });
   const auto not_a_bank = [&] {
-    return Unexpected(
-        InputError{sign->line_completed, "found a read that returns a map, which no built-in object does" + std::string(kOwnObjectOption)});
+    return Unexpected(InputError{sign->line_completed,
+                                 "found a read that returns a map, which no built-in object supports" + std::string(kOwnObjectOption)});
   };
   if (!ids && !transfers && others) {
     if (!has([](const Recorded& r) { return r.function == Function::other; })) return not_a_bank();
@@ -223,8 +223,8 @@ Result<std::optional<Workload>, InputError> find_workload(const Log& log, std::s
   }
   ReadOptions chosen = options;
   chosen.object = shipped_object(ids ? "ids" : "bank");
-  if (ids) return std::optional(Workload{std::move(chosen), "this is a history of unique ids, judged with --object ids"});
-  if (options.initial) return std::optional(Workload{std::move(chosen), "this is a history of bank accounts, judged with --object bank"});
+  if (ids) return std::optional(Workload{std::move(chosen), "this is a history of unique ids, checked with --object ids"});
+  if (options.initial) return std::optional(Workload{std::move(chosen), "this is a history of bank accounts, checked with --object bank"});
   Result<Workload, std::string> bank = BankHistory(log, text, syntax, dialect).workload(std::move(chosen));
   if (!bank && !transfers) return not_a_bank();
   if (!bank) return Unexpected(InputError{sign->line, std::move(bank).error() + std::string(others ? kOwnObjectOption : "")});

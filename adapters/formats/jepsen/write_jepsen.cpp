@@ -109,16 +109,16 @@ class Objections {
 
   void about_the_header() {
     const Header& h = history_.header();
-    if (!history_.timed() && !history_.empty()) add("an untimed history, since the order of events is real time there");
-    if (!h.initial.is_null() || !h.initial_of.empty()) add("initial values, which are an option of whoever reads it");
+    if (!history_.timed() && !history_.empty()) add("an untimed history, because this format treats the order of events as real time");
+    if (!h.initial.is_null() || !h.initial_of.empty()) add("initial values, which must be passed as an option when the file is read");
     if (!h.expect.empty()) add("the expected verdicts");
     if (!history_.timed() && !h.annotations.empty()) add("annotations of an untimed history");
     for (const Annotation& annotation : h.annotations) {
       if (annotation.node.is_null() || annotation.node.as_string()) continue;
-      add("nodes of annotations whose names are no strings");
+      add("an annotation's node name that is not a string");
       break;
     }
-    if (h.clock_uncertainty != 0 || h.one_clock) add("what is known of the clocks");
+    if (h.clock_uncertainty != 0 || h.one_clock) add("information about the clocks");
     if (h.staleness) add("the staleness bound");
     if (syntax_ == Syntax::json && !(h.name.empty() && h.about.empty())) add("the name and description");
   }
@@ -127,7 +127,7 @@ class Objections {
     for (std::size_t i = 0; i < history_.process_count(); ++i) {
       const Value& name = history_.process_name(id_at<ProcessId>(i));
       if (name.as_int()) continue;
-      add("the process " + name.to_json() + ", which is no integer of 64 bits (processes are numbered anew)");
+      add("the process " + name.to_json() + ", which is not a 64-bit integer (processes are renumbered)");
       break;
     }
     if (history_.header().user) return;  // its keys follow from the arguments
@@ -137,7 +137,7 @@ class Objections {
       if (key.is_null()) ++unnamed;
       else if (!is_name(key)) add("the key " + key.to_json() + ", which is neither an integer nor a string");
     }
-    if (unnamed != 0 && history_.key_count() > 1) add("operations without a key beside operations with one");
+    if (unnamed != 0 && history_.key_count() > 1) add("a mix of operations with and without a key");
     if (unnamed != 0 && history_.transactional()) add("transactions on an object without a key");
   }
 
@@ -155,32 +155,32 @@ class Objections {
     std::sort(at_once.begin(), at_once.end());
     const auto several = std::adjacent_find(at_once.begin(), at_once.end(), [](const auto& a, const auto& b) { return a.first == b.first && a.second != b.second; });
     if (several != at_once.end()) {
-      add("that several processes end one operation and begin the next at the same time (" + std::to_string(several->first) + "), since the order of events says who was first");
+      add("several processes that each end one operation and begin the next at time " + std::to_string(several->first) + ", because the file would have to put one process first");
     }
   }
 
   void about_operations() {
-    if (any([&](OpId op) { return history_.node(op) != kNoNode || history_.version(op).has_value(); })) add("the replicas that answered");
+    if (any([&](OpId op) { return history_.node(op) != kNoNode || history_.version(op).has_value(); })) add("the replicas that responded");
     if (history_.transactional() && has_final_marks(history_)) add("the marks of final reads in transactions");
-    if (has(Kind::contains)) add("the operation contains");
+    if (has(Kind::contains)) add("the operation 'contains'");
     if (history_.transactional() && any([&](OpId op) {
           const Kind kind = history_.kind(op);
           return kind != Kind::read && kind != Kind::write && kind != Kind::append;
         })) {
-      add("operations of transactions that are neither read nor write nor append");
+      add("operations other than read, write and append in a transaction");
     }
     if (any([&](OpId op) {
           if (history_.status(op) == Status::ok) return false;
           return (answers(history_.kind(op)) && history_.value(op) != kNull) || (history_.kind(op) == Kind::cas && !history_.success(op)) ||
                  (history_.kind(op) == Kind::call && history_.success(op));
         })) {
-      add("answers of operations that failed or are unknown");
+      add("results of operations that failed or have an unknown outcome");
     }
     std::vector<bool> abandoned(history_.process_count(), false);
     for (const TxnId txn : by_call(history_)) {
       const std::size_t process = index(history_.process(history_.first_of(txn)));
       if (abandoned[process]) {
-        add("processes that go on after an unknown operation, which there end with it");
+        add("a process that continues after an operation with an unknown outcome, because :info ends a process in this format");
         break;
       }
       abandoned[process] = history_.status(history_.first_of(txn)) == Status::unknown;
@@ -188,7 +188,7 @@ class Objections {
   }
 
   void about_calls() {
-    add("the object, which --object says when the file is read: " + history_.header().user->name());
+    add("the object " + history_.header().user->name() + " (pass --object when you read the file)");
     const auto has_argument = [&](auto predicate) {
       return any([&](OpId op) {
         bool found = false;
@@ -196,10 +196,10 @@ class Objections {
         return found;
       });
     };
-    if (has_argument([](const std::string& name, const Value&) { return !fits_an_event(name); })) add("arguments whose names are Jepsen's own, or no keywords");
-    if (has_argument([](const std::string& name, const Value& value) { return name == "value" && value.is_null(); })) add("the value null as an argument, since nil says that there is none");
+    if (has_argument([](const std::string& name, const Value&) { return !fits_an_event(name); })) add("arguments whose names are reserved by Jepsen or are not valid keywords");
+    if (has_argument([](const std::string& name, const Value& value) { return name == "value" && value.is_null(); })) add("the value null as an argument, because nil means that there is no argument");
     if (any([&](OpId op) { return history_.status(op) == Status::ok && !history_.success(op) && answer_member(operation_name(history_, op)) == "value"; })) {
-      add("that a read, dequeue or pop has no answer, which is read as nil");
+      add("a read, dequeue or pop without a result, which would be read as nil");
     }
   }
 
@@ -213,9 +213,9 @@ class Objections {
 
   void about_the_object() {
     if (history_.header().user) return about_calls();
-    if (!tells_object()) add("the " + std::string(name_of(history_.object())) + ", since no operation shows that it is one");
+    if (!tells_object()) add("the object type " + std::string(name_of(history_.object())) + ", because it cannot be inferred from the operations");
     if (history_.empty() || history_.transactional()) return;
-    if (reads_arrays_of_single_values()) add("that this is a register, since single values are written and arrays are read");
+    if (reads_arrays_of_single_values()) add("the object type register, because writes of single values and reads of arrays look like a set");
     if (!history_.key_name(history_.key(id_at<OpId>(0))).is_null()) return;
     const auto tuple = [&](OpId op) {
       if (!gives(history_.kind(op))) return false;
@@ -225,7 +225,7 @@ class Objections {
       return pair(value) && is_name(value.as_array()->front());
     };
     // Whoever asks does so without a key, and shows that there is none.
-    if (!any([&](OpId op) { return !tuple(op); })) add("values that would all be read as a key and a value");
+    if (!any([&](OpId op) { return !tuple(op); })) add("values that would all be misread as [KEY VALUE] pairs");
     const auto like_transaction = [&](OpId op) {
       if (!gives(history_.kind(op))) return false;
       // A micro-operation begins with a name; that of a cas would be its expected value, that of anything else its value's first element.
@@ -235,7 +235,7 @@ class Objections {
       const Value* const name = cas ? first(&value) : first(first(&value));
       return name != nullptr && name->as_string() != nullptr;
     };
-    if (syntax_ == Syntax::json && any(like_transaction)) add("values that would be read as transactions");
+    if (syntax_ == Syntax::json && any(like_transaction)) add("values that would be misread as transactions");
   }
 
   /// The reader asks whether that is how the object begins.

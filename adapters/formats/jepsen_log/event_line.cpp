@@ -114,7 +114,7 @@ std::optional<EventLine> event_at(std::string_view line, std::size_t type_begin,
   const std::string_view value = event.value.of(line);
   if (!whole && event.who.empty()) {
     const bool open = value.find_first_of("[({#") == 0;
-    event.trouble = "found the value " + shown(value) + "; expected a whole form, such as nil, 3 or [1 3]" +
+    event.trouble = "found the value " + shown(value) + "; expected a complete EDN value, such as nil, 3 or [1 3]" +
                     (open ? " (was the line broken in two?)" : "");
   }
   found.cut_short =
@@ -152,10 +152,11 @@ std::string almost_an_event(std::string_view line) {
     if (first == std::string_view::npos || second == std::string_view::npos) return {};
     const std::string_view process = rest.substr(0, first), type = rest.substr(first + 1, second - first - 1);
     if (!type_named(type.starts_with(':') ? type.substr(1) : type)) {
-      return "found the type " + (type.empty() ? "nothing" : shown(type)) + "; expected :invoke, :ok, :fail or :info";
+      return "found " + (type.empty() ? "no type" : "the type " + shown(type)) + "; expected :invoke, :ok, :fail or :info";
     }
     if (trimmed(rest.substr(second)).empty()) return "found an event without a function; expected one such as :read";
-    return "found the process " + (process.empty() ? "nothing" : shown(process)) + "; expected an integer, or a name such as :nemesis";
+    return "found " + (process.empty() ? "no process" : "the process " + shown(process)) +
+           "; expected an integer, or a name such as :nemesis";
   }
   return {};
 }

@@ -19,8 +19,7 @@ namespace {
 using jepsen::EventLine;
 
 constexpr std::string_view kExpected =
-    "expected lines of a process, a type, a function and a value with tabs between them, such as '3\\t:invoke\\t:read\\tnil', behind "
-    "whatever the logger writes";
+    "expected lines such as '3\\t:invoke\\t:read\\tnil': an optional logger prefix, then a process, a type, a function and a value separated by tabs";
 
 bool is_blank(std::string_view text) { return text.find_first_not_of(" \t\r\n") == std::string_view::npos; }
 
@@ -62,7 +61,7 @@ class LogReader {
     }
     if (log_.error_count() == 0 && !events_ && !is_blank(text_)) {
       if (text_.find("jepsen.core") != std::string_view::npos) {
-        return Unexpected(std::vector<InputError>{{0, "found no operation in this log of Jepsen; did the run end before its clients began?"}});
+        return Unexpected(std::vector<InputError>{{0, "found no operation in this Jepsen log; did the run end before its clients began?"}});
       }
       return Unexpected(std::vector<InputError>{{0, "found no operation; " + std::string(kExpected), InputError::Kind::no_operation}});
     }
@@ -71,7 +70,7 @@ class LogReader {
     words_.report(options_);
     if (Warning skipped = words_.skipped(); !skipped.text.empty()) add_note(*log, std::move(skipped));
     if (cut_short_ != 0) {
-      log->notes.push_back("the last line has no line break: if the text was cut off there, the value in line " +
+      log->notes.push_back("the last line has no line break: if the text was truncated there, the value in line " +
                            std::to_string(cut_short_) + " may have been longer");
     }
     return jepsen::history_of(*std::move(log), text_, edn::Syntax::edn, console_ ? jepsen::Dialect::console : jepsen::Dialect::jepsen,
@@ -88,9 +87,9 @@ class LogReader {
       if (std::string wrong = jepsen::almost_an_event(line); !wrong.empty()) {
         log_.error(number, std::move(wrong));
       } else if (has_printed_event(line)) {
-        log_.error(number, "found what may be an event among other text; " + std::string(kExpected) + " (fix or remove this line)");
+        log_.error(number, "found a line that seems to mix an event with other text; " + std::string(kExpected) + " (fix or remove this line)");
       } else if (without_value_ && line.find_first_of(" \t") == 0 && !is_ornament(line)) {
-        log_.error(number, "found what may be the end of the event above; expected each event in one line (was it copied from a terminal or a mail?)");
+        log_.error(number, "found a line that seems to continue the previous event; expected each event on one line (was the log copied from a terminal or an email?)");
       } else if (events_ && !console_ && !remark_ && !is_ornament(line)) {
         log_.error(number, "found no event; " + std::string(kExpected));
       }

@@ -76,10 +76,10 @@ bool prints_operations(std::string_view beginning) { return notation_of_log(begi
 
 void note_left_out(const Printed& printed, std::vector<std::string>& notes) {
   if (!printed.before.empty())
-    notes.push_back("what stands before the operations in their lines was left out, such as " + table::shown(printed.before));
+    notes.push_back("the text before the operation on each line was ignored, such as " + table::shown(printed.before));
   if (printed.others != 0) {
-    notes.push_back(std::to_string(printed.others) + (printed.others == 1 ? " line holds" : " lines hold") + " no operation and " +
-                    (printed.others == 1 ? "was" : "were") + " left out (first: line " + std::to_string(printed.first_other) + ")");
+    notes.push_back(std::to_string(printed.others) + (printed.others == 1 ? " line contains" : " lines contain") + " no operation and " +
+                    (printed.others == 1 ? "was" : "were") + " skipped (first: line " + std::to_string(printed.first_other) + ")");
   }
 }
 

@@ -184,16 +184,16 @@ class JsonSource : public table::Source {
     do {
       std::string_view name;
       if (cursor_.next() == '}') break;
-      if (cursor_.next() != '"') return wrong("the name of a field in double quotes");
+      if (cursor_.next() != '"') return wrong("a field name in double quotes");
       if (!read_string(name, row)) return false;
       const auto column = outside.empty() ? column_of(name, expected) : column_of(outside + std::string(name), expected);
       if (!column)
-        return refuse("found more than " + std::to_string(kColumnsMax) + " different fields; expected operations with the same ones");
+        return refuse("found more than " + std::to_string(kColumnsMax) + " different fields; expected operations to share the same fields");
       expected = *column + 1;
-      if (!cursor_.take(':')) return wrong("\":\" after the name of a field");
+      if (!cursor_.take(':')) return wrong("\":\" after a field name");
       if (row.cells.size() <= *column) row.cells.resize(*column + 1);
       if (row.cells[*column].type != Cell::Type::missing)
-        return refuse("found the field " + table::shown(name) + " more than once in one object; expected each once");
+        return refuse("found the field " + table::shown(name) + " more than once in one object; expected each field once");
       if (!read_member(row, *column)) return false;
     } while (cursor_.take(','));
     return cursor_.take('}') || wrong("\",\" or \"}\" after a field");
@@ -223,8 +223,8 @@ class JsonSource : public table::Source {
       const bool other = row.inner.has_value(), other_lists = other && names_a_list(names_[row.inner_column]),
                  lists = names_a_list(names_[column]);
       if (other && other_lists == lists) {
-        return refuse("found two fields that hold objects, " + table::shown(names_[row.inner_column]) + " and " +
-                      table::shown(names_[column]) + "; expected one with the operations");
+        return refuse("found two fields that contain objects, " + table::shown(names_[row.inner_column]) + " and " +
+                      table::shown(names_[column]) + "; expected only one such field, containing the operations");
       }
       if (!other_lists) {
         row.inner = begin;
@@ -305,9 +305,10 @@ class JsonSource : public table::Source {
       transaction_ = std::to_string(++transactions_);
       transaction_column_ = called_transaction ? outer_.inner_column : column_of("txn", outer_.inner_column).value_or(outer_.inner_column);
     } else if (outer_.operation && !names_a_list(name)) {
-      return refuse("found objects in the field " + table::shown(name) +
-                    ", which may be a transaction or operations one after the other; in that case call the field operations." +
-                    table::offer(options_, {{"it is a transaction", {{"txn", name}}}}));
+      return refuse(
+          "found objects in the field " + table::shown(name) +
+          ", which may be a transaction or a sequence of operations; if they are a sequence, rename the field to \"operations\"." +
+          table::offer(options_, {{"they form a transaction", {{"txn", name}}}}));
     }
     description_.clear();
     for (std::size_t c = 0; c < outer_.cells.size() && !outer_.operation; ++c) {
@@ -326,7 +327,7 @@ class JsonSource : public table::Source {
     if (cursor_.next() == ']') return next(cells);
     if (!read_object(row_)) return false;
     if (row_.inner)
-      return refuse("found objects in the field " + table::shown(names_[row_.inner_column]) + " of objects in " +
+      return refuse("found objects in the field " + table::shown(names_[row_.inner_column]) + ", which is itself nested in " +
                     table::shown(names_[outer_.inner_column]) + "; expected operations at most one level deep");
     cells = row_.cells;
     if (outer_.operation) {
@@ -444,7 +445,7 @@ std::vector<InputError> describe(const JsonSource& source, Header& header, bool&
   object_known = known.find("object") != nullptr;
   bool object_right = true;
   native::read_header(known, header, wrong, object_right);
-  if (!others.empty()) header.notes.push_back("what stands beside the operations was left out: " + others);
+  if (!others.empty()) header.notes.push_back("ignored these fields outside the array of operations: " + others);
   std::vector<InputError> errors;
   for (std::string& message : wrong) errors.push_back({0, std::move(message)});
   return errors;
@@ -457,8 +458,9 @@ HistoryOrErrors read_json(std::string_view text, const ReadOptions& options) {
   if (notation_of_log(text, Names(options)) == LogNotation::pairs) return read_pairs(text, options);
   const std::optional<Printed> printed = json_of_printed(text);
   if (printed && printed->first_pairs != 0)
-    return Unexpected(
-        std::vector<InputError>{{printed->first_pairs, "found an operation as pairs in a log of objects; expected one notation"}});
+    return Unexpected(std::vector<InputError>{
+        {printed->first_pairs,
+         "found an operation written as name=value pairs in a log of objects; expected the same notation on all lines"}});
   if (printed) text = printed->json;
   JsonSource source(text, options);
   std::vector<Cell> first;
@@ -471,8 +473,8 @@ HistoryOrErrors read_json(std::string_view text, const ReadOptions& options) {
   }
   if (!source.names().empty() && source.names().front() == "clio_recording") {
     return Unexpected(std::vector<InputError>{{source.line(),
-                                               "found a recording whose lines were put into an array or spread out; expected them as the "
-                                               "recorder wrote them, an object a line"}});
+                                               "found a recording that was reformatted as an array or as multi-line JSON; expected one "
+                                               "object per line, as the recorder wrote it"}});
   }
   Header header;
   bool object_known = false;

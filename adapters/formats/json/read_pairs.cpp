@@ -34,7 +34,7 @@ class PairsSource : public table::Source {
         return true;
       }
       if (line.find('{') != std::string_view::npos && notation_of_log(line, known_) == LogNotation::objects) {
-        fault_ = "found an operation as an object in a log of pairs; expected one notation";
+        fault_ = "found an operation written as an object in a log of name=value pairs; expected the same notation on all lines";
         return true;
       }
       if (line.find_first_not_of(" \t\r") != std::string_view::npos && left_out_.others++ == 0) left_out_.first_other = line_;
@@ -62,16 +62,17 @@ class PairsSource : public table::Source {
       if (at_ <= text_.size()) {
         layouts.insert(std::move(layout));
       } else if (looks_cut_off(layout, layouts)) {
-        torn = InputError{line_,
-                          "found a last line without a line break that looks cut off; expected a whole line (remove it, or add the line "
-                          "break if it is whole)"};
+        torn =
+            InputError{line_,
+                       "found a last line that has no line break and looks truncated; expected a complete line (remove it, or add the line "
+                       "break if it is complete)"};
       } else {
         ends_in_value = is_data(pairs_.back().name) && !pairs_.back().value.ends_with('"');
       }
     }
     note_left_out(left_out_, notes);
     if (ends_in_value)
-      notes.emplace_back("the last line has no line break: if the text was cut off there, its last value may be incomplete");
+      notes.emplace_back("the last line has no line break: if the text was truncated there, its last value may be incomplete");
     restart();
     return torn;
   }
@@ -140,11 +141,11 @@ class PairsSource : public table::Source {
   std::string put(std::string_view name, const table::Cell& cell, std::vector<table::Cell>& cells) {
     const auto column = static_cast<std::size_t>(std::find(names_.begin(), names_.end(), name) - names_.begin());
     if (column == kNamesMax)
-      return "found more than " + std::to_string(kNamesMax) + " different names; expected operations with the same ones";
+      return "found more than " + std::to_string(kNamesMax) + " different names; expected operations to share the same names";
     if (column == names_.size()) names_.emplace_back(name);
     if (cells.size() <= column) cells.resize(column + 1);
     if (cells[column].type != table::Cell::Type::missing)
-      return "found the name " + table::shown(name) + " more than once in one line; expected each once";
+      return "found the name " + table::shown(name) + " more than once in one line; expected each name once";
     cells[column] = cell;
     return {};
   }
@@ -155,10 +156,10 @@ class PairsSource : public table::Source {
     if (!pair.words.empty() && !quoted && !names::names_a_level(pair.name)) {
       const std::optional<names::Spelling> said = known_.spelling_of(pair.name);
       if (is_data(pair.name) && operation && !said) {
-        return "found " + table::shown(pair.words) + " behind " + table::shown(std::string(pair.name) + "=") +
+        return "found " + table::shown(pair.words) + " after " + table::shown(std::string(pair.name) + "=") +
                "; expected quotes around a value with spaces." +
-               table::offer(options_, {{"all these words are the value", {{"exact", std::string(pair.name)}}},
-                                       {"only the first is", {{"loose", std::string(pair.name)}}}});
+               table::offer(options_, {{"all these words belong to the value", {{"exact", std::string(pair.name)}}},
+                                       {"only the first word is the value", {{"loose", std::string(pair.name)}}}});
       }
       if (said != names::Spelling::loose) value = pair.words;
     }
@@ -166,7 +167,7 @@ class PairsSource : public table::Source {
     cell = {table::Cell::Type::bare, value};
     if (quoted) return read_quoted(value, cell);
     if (value.starts_with('"'))
-      return "found the value " + table::shown(value) + "; expected it to end with its quotes (was the file cut off?)";
+      return "found the value " + table::shown(value) + "; expected a closing quote at its end (was the file truncated?)";
     const bool python =
         value.starts_with('[') || value.starts_with('{') || (value.starts_with('(') && value.find(',') != std::string_view::npos);
     if (python && !parse_json(value)) {
@@ -180,7 +181,7 @@ class PairsSource : public table::Source {
     if (cell.text.find('\\') != std::string_view::npos) {
       const Result<Json, JsonFault> json = parse_json(json_of_python(value));
       if (!json || !json->scalar.as_string())
-        return "found the value " + table::shown(value) + "; expected a string with the escapes of JSON";
+        return "found the value " + table::shown(value) + "; expected a string with valid JSON escapes";
       cell.text = kept(*json->scalar.as_string());
     }
     // Loggers put quotes around whatever has spaces or quotes, be it a list. logrus also puts them around Go's nil.

@@ -118,7 +118,8 @@ std::string resolve_initial_values(Diagram& diagram, Header& header, bool given)
   if (spellings.empty()) return header.initial.is_null() ? std::string() : text_of(header.initial);
   const std::string spelled = listed(spellings, "or");
   if (header.object == Object::register_) {
-    add_note(header, {"initial-spelling", std::string(kInitialSpellingNote) + spelled + "; a line \"# initial: VALUE\" can name another"});
+    add_note(header,
+             {"initial-spelling", std::string(kInitialSpellingNote) + spelled + "; to change that, add a line \"# initial: VALUE\""});
   } else {
     header.notes.push_back(spelled + " was read as an empty " + std::string(name_of(header.object)));
   }

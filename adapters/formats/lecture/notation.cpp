@@ -222,11 +222,11 @@ void Cursor::skip_blanks() {
 std::string found_at(const Cursor& cursor) {
   if (cursor.at_end()) return "the end of the line";
   if (cursor.peek() == '\t') return "a tab";
-  if (cursor.peek() == ' ') return "a blank";
+  if (cursor.peek() == ' ') return "a space";
   if (static_cast<unsigned char>(cursor.peek()) < 0x20 || cursor.peek() == 0x7f) return "a control character";
   if (const char32_t c = code_point_at(cursor.rest(), 0).value; is_odd_blank(c)) {
     static constexpr char kHex[] = "0123456789ABCDEF";
-    return (c > 0xFFFF ? std::string("the blank U+") + kHex[(c >> 16) & 15] : std::string("the blank U+")) + kHex[(c >> 12) & 15] + kHex[(c >> 8) & 15] + kHex[(c >> 4) & 15] + kHex[c & 15];
+    return (c > 0xFFFF ? std::string("the space character U+") + kHex[(c >> 16) & 15] : std::string("the space character U+")) + kHex[(c >> 12) & 15] + kHex[(c >> 8) & 15] + kHex[(c >> 4) & 15] + kHex[c & 15];
   }
   constexpr std::size_t kShown = 12;
   Cursor end = cursor;
@@ -241,7 +241,7 @@ Result<Value, std::string> read_value(Cursor& cursor) {
     cursor.skip_blanks();
     std::optional<Value> item;
     if (cursor.peek() == '[') {
-      if (open.size() == kNestingMax) return Unexpected("found an array in " + std::to_string(kNestingMax) + " others; expected at most as many");
+      if (open.size() == kNestingMax) return Unexpected("found arrays nested deeper than " + std::to_string(kNestingMax) + " levels; expected fewer levels");
       cursor.advance();
       open.emplace_back();
       cursor.skip_blanks();

@@ -65,7 +65,7 @@ bool has_columns_of_transactions(const std::vector<Value>& heads) {
 }
 
 std::string advice_on_schedules(std::string_view line, const lecture::Diagram& diagram) {
-  return names_transactions(line, diagram) && !diagram.program ? ", and a schedule is one sequence of steps: \"r1(A) w2(A) w1(A) c1 c2\"" : "";
+  return names_transactions(line, diagram) && !diagram.program ? "; if this is a transaction schedule, write one sequence of steps: \"r1(A) w2(A) w1(A) c1 c2\"" : "";
 }
 
 /// A line such as "Initially x = y = 0" as the content of "# initial:". Nothing for any other line.
@@ -187,7 +187,7 @@ std::optional<InputError> error_as_answer(const History& history) {
     if (history.object() != Object::register_ || history.status(op) != Status::ok || written.contains(history.value(op))) continue;
     const Value answer = history.value_at(history.value(op));
     if (answer.as_string() == nullptr || !(names::hints_at_error(*answer.as_string()) || names::says_not_found(*answer.as_string()))) continue;
-    return InputError{history.line(op), "found the answer " + answer.to_json() + ", which nobody writes and which may be an error; expected a value. "
+    return InputError{history.line(op), "found the result " + answer.to_json() + ", which looks like an error message, and no operation writes it; expected a value. "
                                         "If each line is one step, number the lines: 1. 2."};
   }
   return std::nullopt;
@@ -224,7 +224,7 @@ HistoryOrErrors LectureReader::read_diagram_or_steps(std::string_view text) {
       add_note(reader.diagram_, {"steps-or-diagram",
                                  "each client has one line, and the lines were read as steps from top to bottom; if the operations are "
                                  "concurrent, draw them as in \"A: W(x)1\" or \"A: |--put x 1--|\"",
-                                 "the lines were read as steps in order; for concurrent ones, write \"A: |--put x 1--|\""});
+                                 "the lines were read as steps in order; if concurrent, write \"A: |--put x 1--|\""});
     }
     if (HistoryOrErrors steps = reader.read(text); steps || !history) {
       if (places_ != nullptr) *places_ = std::move(places);
@@ -246,7 +246,7 @@ void LectureReader::finish_steps() {
   if (builder_.timed()) builder_.header().order_for_times = "each line is one step";
   const auto by_transaction = [](const lecture::Entry& entry) { return is_transaction_name(entry.process); };
   if (std::any_of(diagram_.entries.begin(), diagram_.entries.end(), by_transaction))
-    diagram_.notes.emplace_back("names such as T1 were read as clients; write transactions as in \"r1(x)0 w2(x)1 c1 c2\"");
+    diagram_.notes.emplace_back("names such as T1 were read as clients; if they are transactions, write them as in \"r1(x)0 w2(x)1 c1 c2\"");
 }
 
 void LectureReader::read_line(std::string_view line) {
@@ -277,7 +277,7 @@ void LectureReader::read_call_line(std::string_view line) {
     diagram_.entries.back().response = static_cast<Time>(call->second.answered_in);
   } else if (call != call_lines_.end() || diagram_.entries.size() != entries || errors_.size() != errors) {
     errors_.resize(errors);
-    fail("found \"" + shortened(trimmed(line), 40) + "\"; expected a call such as \"P: x.write(4)\", or the answer to an open one, such as \"P: x:void\"");
+    fail("found \"" + shortened(trimmed(line), 40) + "\"; expected a call such as \"P: x.write(4)\", or the response to a pending call, such as \"P: x:void\"");
   }
 }
 
@@ -316,7 +316,7 @@ bool LectureReader::read_capital_header(std::string_view name, std::string_view 
 
 void LectureReader::read_header(std::string_view name, std::string_view content) {
   const std::string shown = name == "untimed" ? "\"# untimed\"" : "\"# " + std::string(name) + ":\"";
-  if (in_operations_) return fail("found the header " + shown + " below operations; expected it above them");
+  if (in_operations_) return fail("found the header " + shown + " below operations; expected it above the operations");
   if (name != "expect") {
     if (std::find(seen_headers_.begin(), seen_headers_.end(), name) != seen_headers_.end()) {
       return fail("found the header " + shown + " again; expected it once");
@@ -337,7 +337,7 @@ void LectureReader::read_header(std::string_view name, std::string_view content)
     builder_.header().object = *object;
   } else {
     object_known_ = false;
-    fail("found the object \"" + std::string(content) + "\"; expected register, counter, set, queue, stack, list, mutex or text; for another object, write native lines and pass --object (docs/objects.md)");
+    fail("found the object \"" + std::string(content) + "\"; expected register, counter, set, queue, stack, list, mutex or text; for another object, use the native format and pass --object (docs/objects.md)");
   }
 }
 
@@ -359,12 +359,12 @@ void LectureReader::read_initial(std::string_view content) {
       const std::string name = key.as_string() ? *key.as_string() : key.to_json();
       if (!builder_.header().initial_of.emplace(name, std::move(*value)).second) return wrong("found the key " + shortened(name, 40) + " again; expected it once");
     } else if (for_all) {
-      return wrong("found a second value; expected one value for every key, or KEY=VALUE");
+      return wrong("found a second value; expected a single value that applies to all keys, or KEY=VALUE pairs");
     } else {
       builder_.header().initial = std::move(*first);
       for_all = true;
     }
-    if (!cursor.at_end() && cursor.peek() != ' ') return wrong("found " + found_at(cursor) + "; expected a blank");
+    if (!cursor.at_end() && cursor.peek() != ' ') return wrong("found " + found_at(cursor) + "; expected a space");
     cursor.skip_blanks();
   }
   initial_given_ = for_all;
@@ -418,7 +418,7 @@ void LectureReader::finish_headers() {
   const auto check = [&](const Value& initial) {
     const std::string wrong = native::wrong_as_initial(header.object, initial);
     if (wrong.empty()) return;
-    errors_.push_back(options_.initial ? InputError{0, "the initial value that was asked for " + wrong}
+    errors_.push_back(options_.initial ? InputError{0, "the requested initial value " + wrong}
                                        : InputError{initial_line_, "the value in \"# initial:\" " + wrong});
   };
   check(header.initial);
@@ -434,8 +434,8 @@ void LectureReader::read_row(std::string_view line) {
   if (!in_operations_ && (!errors.empty() || !diagram_.processes.empty())) finish_headers();  // headers may follow a fence or a rule
   for (std::string& error : errors) {
     if (!std::exchange(example_shown_, true)) {
-      error += "; a correct line is \"" + example_line(diagram_.object) + '"' + advice_on_schedules(line, diagram_);
-      if (line.ends_with("()") && line.find('.') != std::string_view::npos) error += ", and an answer in its own line is \"P: x:4\" or \"P: x:void\"";
+      error += "; a correct line looks like \"" + example_line(diagram_.object) + '"' + advice_on_schedules(line, diagram_);
+      if (line.ends_with("()") && line.find('.') != std::string_view::npos) error += "; a response on its own line looks like \"P: x:4\" or \"P: x:void\"";
     }
     fail(std::move(error));
   }
@@ -447,7 +447,7 @@ void LectureReader::settle_keyless() {
   const auto keyless = std::find_if(entries.begin(), entries.end(), [](const lecture::Entry& entry) { return entry.operations.front().keyless; });
   if (keyless == entries.end()) return;
   const auto reject = [&](const lecture::Entry& entry, const std::string& why) {
-    errors_.push_back({entry.line, "column " + std::to_string(entry.in_file.begin) + ": found an operation with only " +
+    errors_.push_back({entry.line, "column " + std::to_string(entry.in_file.begin) + ": found an operation whose only argument is " +
                                        shortened(lecture::text_of(entry.operations.front().value.value), 40) + why +
                                        "; expected a key and a value, as in \"" + example_line(diagram_.object) + '"'});
   };
@@ -456,13 +456,13 @@ void LectureReader::settle_keyless() {
     lecture::SpelledOperation& operation = entry.operations.front();
     if (operation.value.form == lecture::SpelledValue::Form::dash && operation.key.as_int() != nullptr && entry.trail.begin != 0)  // read(1)----
       operation.value = {lecture::SpelledValue::Form::literal, std::exchange(operation.key, Value())};
-    if (!operation.key.is_null()) return reject(*keyless, ", but others have a key");
+    if (!operation.key.is_null()) return reject(*keyless, ", but other operations have a key");
     if (lecture::operand_of(operation.kind) != lecture::Operand::result) inserted.insert(operation.value.value);
   }
   for (const lecture::Entry& entry : entries) {
     const lecture::SpelledOperation& operation = entry.operations.front();
     const bool word = operation.value.form == lecture::SpelledValue::Form::literal && operation.value.value.as_string() != nullptr;
-    if (operation.keyless && word && !inserted.contains(operation.value.value)) return reject(entry, ", which nobody writes or inserts and which may be the key");
+    if (operation.keyless && word && !inserted.contains(operation.value.value)) return reject(entry, ", which may be a key because no operation writes or inserts it");
   }
 }
 
@@ -474,13 +474,13 @@ void LectureReader::finish_diagram() {
   header.coded_notes = std::move(diagram_.coded_notes);
   initial_spelling_ = lecture::resolve_initial_values(diagram_, header, initial_given_);
   if (builder_.timed()) {
-    const lecture::Timing by_lines{.columns = false, .note = steps_ ? "" : "real time was read from the order of the calls and answers"};
+    const lecture::Timing by_lines{.columns = false, .note = steps_ ? "" : "real time was inferred from the order of the calls and responses"};
     const lecture::Timing timing = call_lines_.empty() && !steps_ ? lecture::assign_times(diagram_) : by_lines;
     builder_.set_timed(timing.timed);
     if (!timing.note.empty()) header.notes.push_back(timing.note);
     if (!timing.ambiguity.text.empty()) add_note(header, timing.ambiguity);
-    if (timing.by_text && header.object == Object::register_ && !diagram_.program) header.notes.emplace_back("the numbers name processes; if they name transactions, add --format schedule");
-    if (header.staleness && !timing.columns) errors_.push_back({0, "found \"# staleness:\", which counts columns; expected a diagram whose columns are time"});
+    if (timing.by_text && header.object == Object::register_ && !diagram_.program) header.notes.emplace_back("the subscripts were read as process numbers; if they are transaction numbers, pass --format schedule");
+    if (header.staleness && !timing.columns) errors_.push_back({0, "found \"# staleness:\", which counts columns; expected a diagram in which columns represent time"});
   }
   for (const Value& process : diagram_.processes) (void)builder_.process(process);
   for (const lecture::Entry& entry : diagram_.entries) add(entry);

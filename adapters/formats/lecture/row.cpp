@@ -206,7 +206,7 @@ class RowReader {
       cursor_ = begin;
       const Result<Value, std::string> value = read_value(cursor_);
       fail_at(line_.in_file(begin.column()), "found " + (value ? value->to_json() : found_at(cursor_)) +
-                                                 "; expected a process: a word, an integer or a string in quotes, and a colon");
+                                                 "; expected a process name (a word, an integer or a quoted string) followed by a colon");
       return false;
     }
     if (!colon_) {
@@ -218,8 +218,8 @@ class RowReader {
         cursor_ = at;
         const std::optional<Value> beside = take_label(next, diagram_.object);
         fail(names_a_process(*label) && beside && names_a_process(*beside)
-                 ? "a line for each process, or a | between the columns of every line"
-                 : "a colon after the process " + shortened(text_of(*label), 40) + ", or a # before a line of text");
+                 ? "a separate line for each process, or a | between the columns of every line"
+                 : "a colon after the process " + shortened(text_of(*label), 40) + ", or a # at the start of the line if it is a comment");
         return false;
       }
     }
@@ -269,9 +269,10 @@ class RowReader {
     if (Cursor at = cursor_; colon_ && cell_ == 0 && !has_entries() && take_pipe(at)) {
       const std::size_t above = std::exchange(diagram_.first_pipe, cursor_.column());
       if (above != 0 && above != cursor_.column() && indented_)
-        fail("dashes in the bar of an interval, as in |--W(x)1--|, or cells that line up");
+        fail("either an interval drawn with dashes, as in |--W(x)1--|, or table cells that line up with the row above");
     }
-    if (has_entries() && cell_ == 0 && cursor_.rest().starts_with("||")) fail("a line for each process, and bars or columns for time");
+    if (has_entries() && cell_ == 0 && cursor_.rest().starts_with("||"))
+      fail("a separate line for each process, with time shown by columns or by bars such as |--W(x)1--|");
     if (take_cell()) return true;
     if (has_entries() && !on_rule_ && take_any(cursor_, {",", ";"})) {
       diagram_.listed = true;
@@ -298,7 +299,7 @@ class RowReader {
       const bool gap_before = between ? at_entry(at) && (indented_ || stretched_) : indented_ && (on_rule_ || has_entries());
       if (indented_ && !between) diagram_.indented_line = std::max(diagram_.indented_line, line_.on_screen(cursor_.column()));
       if (gap_before || (next.byte() != at.byte() && take_rule(next) > 0)) {
-        fail("bars around each interval, as in |--W(x)1--|, or one line without gaps");
+        fail("bars around each interval, as in |--W(x)1--|, or one unbroken line of dashes");
       }
       if (!between && length >= kLineColumnsMin) {
         diagram_.time_lines.insert(number_);
@@ -400,7 +401,7 @@ class RowReader {
     const bool joined = !on_rule_ && note_trail(text_end) && cursor_.byte() != text_end.byte();
     Cursor at = cursor_;
     if (!(joined || at.at_end() || take_any(at, {" ", "\t", ",", ";", ".", "…", "&"}) || take_pipe(at) || take_line(at) > 0)) {
-      fail("a blank between operations");
+      fail("a space between operations");
     }
   }
 
@@ -416,12 +417,12 @@ class RowReader {
         if (without_result.empty() && operand_of(last.kind) == Operand::result && last.value.form == SpelledValue::Form::absent &&
             !last.open) {
           without_result = "column " + std::to_string(line_.in_file(cursor_.column())) + ": found " + found_at(cursor_) +
-                           "; expected what was returned, since the transaction is neither unknown nor failed";
+                           "; expected the value that was returned, because the transaction is not marked as unknown (?) or failed (!)";
         }
         if (cursor_.peek() == '?' || cursor_.peek() == '!' || cursor_.peek() == '-') {
-          fail("that behind the closing bracket, since a transaction has one outcome and one interval");
+          fail("this mark after the transaction's ']', because the outcome and the duration apply to the whole transaction");
         } else if (!cursor_.at_end() && cursor_.peek() != ' ' && cursor_.peek() != ']') {
-          fail("a blank between operations, or ']' after the last one of the transaction");
+          fail("a space between operations, or ']' at the end of the transaction");
         }
       }
       if (errors_.size() != errors_before) {
@@ -449,9 +450,9 @@ class RowReader {
       const std::string word =
           "line " + std::to_string(number_) + ", column " + std::to_string(line_.in_file(at->column())) + ": " + found_at(*at);
       add_note(diagram_, {"typographic-sign",
-                          word + " begins with a typographic dash or quote and was taken for a word; type \"-\" for the initial value, and "
+                          word + " begins with a typographic dash or quote and was read as a word; type \"-\" for the initial value, and "
                                  "straight quotes around a string",
-                          word + " has a typographic sign; type \"-\" or straight quotes"});
+                          word + " has a typographic character; type \"-\" or straight quotes"});
     }
     operation.columns = in_file(operation.columns);
     operation.value_columns = in_file(operation.value_columns);
@@ -497,8 +498,9 @@ class RowReader {
       // A step's number, or a head such as "operation", must not pass for the process.
       const Value named = entry->process.is_null() && is_axis_word(label_text(label_)) ? label_ : entry->process;
       if (!named.is_null() && !fits_subscript(named, own)) {
-        return fail_at(entry->in_file.begin, "found the subscript " + own + " for the process " + shortened(label_text(named), 40) +
-                                                 "; expected operations with subscripts alone, as in w1(x)1 r2(x)1");
+        return fail_at(entry->in_file.begin,
+                       "found the subscript " + own + " for the process " + shortened(label_text(named), 40) +
+                           "; expected a matching subscript, or subscripts without a process label, as in w1(x)1 r2(x)1");
       }
       if (!entry->process.is_null()) {
         diagram_.by_head = true;
@@ -506,14 +508,15 @@ class RowReader {
         entry->process = label_;
         if (mixed)
           return fail_at(entry->in_file.begin,
-                         "found different subscripts in the line of one process; expected the same, or no label before them");
+                         "found different subscripts in the line of one process; expected equal subscripts, or no process label");
       } else if (!own.empty()) {
         entry->process = own.front() <= '9' ? "P" + own : own;
         diagram_.by_subscript = true;
       } else {
         diagram_.nameless = diagram_.nameless || !entry->operations.front().spaced;
-        return fail_at(entry->in_file.begin,
-                       "found an operation without a process; expected a name and a colon before it, or a subscript as in w1(x)");
+        return fail_at(
+            entry->in_file.begin,
+            "found an operation without a process; expected a process name and a colon before the operation, or a subscript as in w1(x)");
       }
       if (diagram_.processes.empty() || diagram_.processes.back() != entry->process) diagram_.processes.push_back(entry->process);
     }

@@ -161,11 +161,11 @@ class OperationSpelling {
 
   [[nodiscard]] std::string instead_of_operation() const {
     if (Cursor at = cursor_; take_acknowledgement(at))
-      return R"x(an arrow before an answer, or a line for each call and answer, as in "P: x.write(1)" and "P: x:void")x";
+      return R"x(an arrow before a result, or the call and the response on separate lines, as in "P: x.write(1)" and "P: x:void")x";
     if (Cursor at = cursor_; take_word(at, {"append"}) && context_.object == Object::register_)
       return R"("# object: text" or "# object: list" above the operations)";
     return "an operation of a " + std::string(name_of(context_.object)) + ": " + letters_of(context_.object) +
-           ", then its key in parentheses";
+           ", followed by its key in parentheses";
   }
 
   bool read_parentheses(const OperationHead& head) {
@@ -263,7 +263,7 @@ class OperationSpelling {
   }
 
   bool fail_without_answer() {
-    return fail("the value that was returned; 'clio outcomes' lists the possible answers of reads that have none");
+    return fail("the value that was returned; to list the possible results of a read instead, use 'clio outcomes'");
   }
 
   /// write(1) or enq(a). The word in write(x) is usually a key whose value is missing.
@@ -394,11 +394,11 @@ class OperationSpelling {
         result_.plain = false;
       } else if (!answers && cursor_.peek() != ':' && is_answer(at)) {
         cursor_ = at;
-        return fail("OK or no answer" + advice_on_answer(result_.kind));
+        return fail("OK or no result" + advice_on_answer(result_.kind));
       }
     }
     if (cursor_.peek() == ':' && !cursor_.rest().starts_with(kFinalMark)) {
-      if (!answers) return fail(R"(":final" or no colon, since only C (cas) and H (contains) answer ":no")");
+      if (!answers) return fail(R"(":final" or no colon, since only C (cas) and H (contains) can return ":no")");
       if (!take_any(cursor_, {":no"})) return fail(R"(":no", ":final" or no colon)");
       result_.success = false;
     }
@@ -439,7 +439,7 @@ bool take_acknowledgement(Cursor& cursor) {
 
 std::string advice_on_answer(Kind kind) {
   const auto advice = [](const std::string& answer, const std::string& object) {
-    return "; if it returns " + answer + ", write native lines with a \"result\" and add --object " + object;
+    return "; if the operation returns " + answer + ", use the native format with a \"result\" field and pass --object " + object;
   };
   if (kind == Kind::write) return advice("the old value", "swap-register");
   if (kind == Kind::append) return advice("the new text", "echo-text");

@@ -23,8 +23,8 @@ namespace clio::lecture {
 namespace {
 
 constexpr std::size_t kStepQuotedMax = 40;  // characters
-constexpr const char* kStepForm = R"(a client and one step such as "A: put x 1" or "B: get x -> 1", and a # before any other text)";
-constexpr const char* kStepOutcomes = R"("-> timeout" if the outcome is unknown, or "-> no effect")";
+constexpr const char* kStepForm = R"(a client and one step such as "A: put x 1" or "B: get x -> 1", with # before any comment)";
+constexpr const char* kStepOutcomes = R"("-> timeout" if the outcome is unknown, or "-> no effect" if the operation failed)";
 
 std::string step_error(std::string_view found, const std::string& expected) {
   return "found '" + shortened(found, kStepQuotedMax) + "'; expected " + expected;
@@ -178,12 +178,12 @@ std::string read_step_answer(std::string_view answer, Entry& entry, std::vector<
     } else if (answer == "-") {
       arguments.push_back({SpelledValue::Form::dash, Value()});
     } else if (!cursor.at_end()) {
-      return step_error(answer, "one value, and a # before any other text; or " + std::string(kStepOutcomes));
+      return step_error(answer, "a single value (with # before any comment), " + std::string(kStepOutcomes));
     } else if (result) {
       arguments.push_back(result->bare && says_empty(operation.kind, result->value) ? SpelledValue{SpelledValue::Form::nil, result->value}
                                                                                     : *result);
     } else if (arguments.empty() || (arguments.size() == 1 && arguments.front().value.as_int() == nullptr)) {
-      return R"(found a step without its answer; expected "-> VALUE" in the same line, )" + std::string(kStepOutcomes);
+      return R"(found a step without its result; expected "-> VALUE" on the same line, )" + std::string(kStepOutcomes);
     }
     return {};
   }
@@ -291,10 +291,11 @@ class WrittenInSteps {
     if (text.empty()) return R"(found "", which no step writes; expected "-> nil" if nothing was found)";
     const bool similar = looks_.contains(look_of(text));
     if (similar && text.find_first_not_of("-.0123456789") == std::string::npos)
-      return step_error(result.value.to_json(), "this number in quotes everywhere or nowhere");
+      return step_error(result.value.to_json(), "this number to be quoted either in all steps or in none");
     const bool joined = object == Object::text && std::all_of(text.begin(), text.end(), [&](char c) { return letters_.contains(c); });
     if (!result.bare || similar || (joined && !names::hints_at_error(text))) return {};
-    return step_error(text, R"(quotes around a value that no step writes, "-> nil" if nothing was found, )" + std::string(kStepOutcomes));
+    return step_error(text,
+                      R"(a value that some step writes, a quoted string, "-> nil" if nothing was found, )" + std::string(kStepOutcomes));
   }
 
  private:
@@ -337,7 +338,7 @@ std::string StepLines::add(std::string_view line, std::size_t number) {
   std::optional<std::vector<SpelledValue>> arguments = take_step_arguments(cursor);
   if (head.client.empty() || !head.kind || !arguments) return step_error(trimmed(text), kStepForm);
   if (head.number ? std::exchange(last_number_, *head.number) >= *head.number : last_number_ >= 0)
-    return step_error(trimmed(text), "a higher number than the step above has; draw concurrent steps with a row for each client");
+    return step_error(trimmed(text), "a step number higher than the previous one; to show concurrent steps, draw one row per client");
   if (!head.key.empty()) arguments->insert(arguments->begin(), {SpelledValue::Form::literal, std::string(head.key)});
 
   Entry entry;
@@ -368,7 +369,7 @@ void StepLines::settle_dotted_names() {
                     {"object-or-client", names + "clients of one object; if they are objects, write \"A: " + first + ".read()\""});
   }
   for (Entry& entry : entries) entry.operations.front().key = std::exchange(entry.process, Value("client"));
-  add_note(diagram_, {"object-or-client", names + "objects of one client; if they are clients, write \"" + first + ": read()\""});
+  add_note(diagram_, {"object-or-client", names + "objects used by one client; if they are clients, write \"" + first + ": read()\""});
 }
 
 std::vector<InputError> StepLines::finish() {
@@ -393,11 +394,13 @@ std::vector<InputError> StepLines::finish() {
     if (operation.kind == Kind::read && operation.value.form == SpelledValue::Form::nil && starts_empty)
       operation.value.form = SpelledValue::Form::dash;
     std::string wrong = written.doubt_about(operation.value, diagram_.object);
-    if (short_names.contains(unquoted(entry.process))) wrong = step_error(unquoted(entry.process), "one name for a client in all steps");
-    if (keys && operation.key.is_null()) wrong = "found a step that lacks its key or its value; expected a key in every step, or in none";
+    if (short_names.contains(unquoted(entry.process)))
+      wrong = step_error(unquoted(entry.process), "the same name for this client in all steps");
+    if (keys && operation.key.is_null())
+      wrong = "found a step that is missing its key or its value; expected a key in every step, or in none";
     if (!letter_of(diagram_.object, operation.kind))
-      wrong = step_error(name_of(operation.kind), "only operations of one object; a " + std::string(name_of(diagram_.object)) + " has " +
-                                                      letters_of(diagram_.object));
+      wrong = step_error(name_of(operation.kind), "all steps to use the same type of object; a " + std::string(name_of(diagram_.object)) +
+                                                      " supports " + letters_of(diagram_.object));
     if (!wrong.empty()) errors.push_back({entry.line, std::move(wrong)});
   }
   return errors;

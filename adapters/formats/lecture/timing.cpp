@@ -47,11 +47,13 @@ Timing by_steps(std::vector<Entry>& entries, const std::string& how, Step step) 
     entry.response = 2 * static_cast<Time>(step(entry));
     entry.call = entry.response - 1;
   }
-  return {.columns = false, .note = "real time was read from " + how};
+  return {.columns = false, .note = "real time was inferred from " + how};
 }
 
 Timing without_times(const std::string& why) {
-  return {.timed = false, .columns = false, .note = "no real time was read, since " + why + "; bars or columns give times"};
+  return {.timed = false,
+          .columns = false,
+          .note = "real time is ignored, because " + why + "; to show time, use columns or bars such as |--W(x)1--|"};
 }
 
 /// If some row is drawn on a time line, so is every row without a gap. Its dashes are then not durations.
@@ -84,11 +86,11 @@ Warning ambiguous_line(const Diagram& diagram) {
           "ambiguous-line",
           place +
               "the dashes were read as the duration of the operation before them; if they are only a drawn line, replace them with spaces",
-          place + "the dashes were read as a duration; if they are only a line, use spaces"};
+          place + "the dashes were read as a duration; if they are not, use spaces"};
     }
     return {"ambiguous-line",
             place + "the drawn line was not read as the duration of the operation before it; to draw a duration, use a bar: |--W(x)1--|",
-            place + "the drawn line was not read as a duration; for that, write |--W(x)1--|"};
+            place + "the drawn line was not read as a duration; to show one, use |--W(x)1--|"};
   }
   return {};
 }
@@ -106,17 +108,18 @@ Timing assign_times(Diagram& diagram) {
   const bool cells = diagram.framed || !all([&](const Entry& entry) { return entry.cell == entries.front().cell; });
   if (diagram.shared_line) return without_times("several processes share a line");
   if (diagram.empty_bars || (diagram.dotted && diagram.time_lines.empty())) {
-    return {.timed = false, .columns = false, .note = "no real time was read, since a bar has no operation in it; write |--W(x)1--|"};
+    const std::string why = diagram.empty_bars ? "a bar has no operation in it" : "dots follow an operation";
+    return {.timed = false, .columns = false, .note = "real time is ignored, because " + why + "; write |--W(x)1--|"};
   }
   if (diagram.by_head) {
     if (any_neighbours(entries, [](const Entry& a, const Entry& b) { return a.process == b.process; }))
-      return without_times("a cell holds several operations");
+      return without_times("a cell contains several operations");
     return by_steps(entries, "the rows of the table: operations in one row are concurrent", [](const Entry& entry) { return entry.line; });
   }
   if (cells) {
     if (any_neighbours(entries, [](const Entry& a, const Entry& b) { return a.cell == b.cell; }))
-      return without_times("a cell holds several operations");
-    if (diagram.bars || diagram.outside_table) return without_times("only a part is a table");
+      return without_times("a cell contains several operations");
+    if (diagram.bars || diagram.outside_table) return without_times("only part of the diagram is a table");
     return by_steps(entries, "the cells of the table: operations in one column are concurrent",
                     [](const Entry& entry) { return entry.cell + 1; });
   }
@@ -129,17 +132,19 @@ Timing assign_times(Diagram& diagram) {
   }
   const bool by_tabs = !diagram.bars && all([](const Entry& entry) { return entry.after_tab; });
   const bool listed = diagram.listed || (diagram.connected && !diagram.to_scale);
-  if (listed && !diagram.bars && !is_staggered(entries, by_tabs)) return without_times("the lines are lists");
+  if (listed && !diagram.bars && !is_staggered(entries, by_tabs))
+    return without_times("the operations are listed rather than positioned in time");
   if (by_tabs)
-    return by_steps(entries, "the tabs: operations behind equally many are concurrent", [](const Entry& entry) { return entry.tabs; });
+    return by_steps(entries, "the tabs: operations after the same number of tabs are concurrent",
+                    [](const Entry& entry) { return entry.tabs; });
   if (diagram.indented_line != 0 &&
       (diagram.indented_line > diagram.leftmost + 2 || !all([&](const Entry& entry) { return diagram.time_lines.contains(entry.line); })))
-    return without_times("a line that starts after a gap may be an interval, as in |--W(x)1--|");
+    return without_times("indented dashes may be either a timeline or an operation's duration");
   shorten_on_time_lines(diagram);
-  const char* const how = diagram.tabs   ? "the columns, with a tab stop every 8"
+  const char* const how = diagram.tabs   ? "the columns, with a tab stop every 8 columns"
                           : diagram.bars ? "the bars: operations whose bars share a column are concurrent"
-                                         : "the columns: operations that share one are concurrent";
-  return {.note = std::string("real time was read from ") + how, .ambiguity = ambiguous_line(diagram)};
+                                         : "the columns: operations that share a column are concurrent";
+  return {.note = std::string("real time was inferred from ") + how, .ambiguity = ambiguous_line(diagram)};
 }
 
 }  // namespace clio::lecture

@@ -148,8 +148,8 @@ std::string named(const History& history, OpId op) { return "operation " + std::
 
 std::vector<std::string> what_it_cannot_hold(const History& history, const Pieces& pieces, const Layout& layout) {
   std::vector<std::string> missing;
-  if (history.object() == Object::user) missing.push_back("the object " + std::string(object_name(history.header())) + ": a picture of its operations cannot be read back");
-  if (history.node_count() != 0) missing.push_back("the nodes that answered");
+  if (history.object() == Object::user) missing.push_back("the object " + std::string(object_name(history.header())) + ", because a diagram of its operations cannot be read back");
+  if (history.node_count() != 0) missing.push_back("the nodes that responded");
   for (std::size_t i = 0; i < history.size(); ++i) {
     if (!history.version(id_at<OpId>(i))) continue;
     missing.push_back("the versions that nodes had applied");
@@ -159,15 +159,15 @@ std::vector<std::string> what_it_cannot_hold(const History& history, const Piece
     missing.push_back("a clock uncertainty that makes " + named(history, *pieces.clipped) + " concurrent with the next operation of its process");
   }
   if (layout.separated) {
-    missing.push_back("an operation of no length that touches the one before and the one after it in its process: " +
+    missing.push_back("an operation of zero duration that touches both the previous and the next operation of its process: " +
                       named(history, history.first_of(id_at<TxnId>(*layout.separated))));
   }
   const Header& header = history.header();
   if (!header.annotations.empty()) missing.push_back("annotations");
-  if (one_line(header.name) != header.name || has_outer_blanks(header.name)) missing.push_back("a name with line breaks, tabs or outer blanks");
+  if (one_line(header.name) != header.name || has_outer_blanks(header.name)) missing.push_back("a name with line breaks, tabs, or leading or trailing spaces");
   const auto lines = lines_of(header.about);
   if ((!header.about.empty() && lines.front().empty()) || std::any_of(lines.begin(), lines.end(), is_misread)) {
-    missing.push_back("a description with an empty first line, blanks at the end of a line or a line that looks like a header");
+    missing.push_back("a description with an empty first line, spaces at the end of a line or a line that looks like a header");
   }
   return missing;
 }
@@ -181,12 +181,12 @@ std::vector<std::string> write_lecture(const History& history, std::ostream& out
   const Layout layout = exact ? *exact : lay_out(pieces.blocks, history.process_count());
   const std::size_t bytes = picture_bytes(layout, pieces);
   if (bytes > kPictureBytesMax) {
-    return {"so many operations: the picture would be of " + std::to_string(bytes >> 20) + " MiB; at most " +
-            std::to_string(kPictureBytesMax >> 20) + " are drawn"};
+    return {"this many operations: the diagram would take " + std::to_string(bytes >> 20) + " MiB; at most " +
+            std::to_string(kPictureBytesMax >> 20) + " MiB can be drawn"};
   }
   std::vector<std::string> missing = what_it_cannot_hold(history, pieces, layout);
   const bool with_bound = exact || !history.timed();
-  if (history.header().staleness && !with_bound) missing.push_back("the staleness bound, since the times do not fit columns as they are");
+  if (history.header().staleness && !with_bound) missing.push_back("the staleness bound, because the times cannot be used unchanged as column numbers");
   if (!missing.empty() && !options.lossy) return missing;
   write_header(history, with_bound, out);
   draw(history, pieces, layout, out);

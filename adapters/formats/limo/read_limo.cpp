@@ -72,18 +72,18 @@ class LimoReader {
     if (event == "call") return read_call(cursor, *process);
     if (event == "return") return read_return(cursor, *process);
     cursor.go_to(place);
-    return cursor.wrong("call or return");
+    return cursor.wrong("'call' or 'return'");
   }
 
   std::string read_object(LineCursor& cursor) {
-    if (object_line_ != 0) return cursor.wrong("one @object, and line " + std::to_string(object_line_) + " has it");
+    if (object_line_ != 0) return cursor.wrong("no second @object, because line " + std::to_string(object_line_) + " has the first");
     (void)cursor.at_end();
     const std::size_t place = cursor.position();
     (void)cursor.take(kAtomic);
     const std::string_view name = cursor.word();
     if (name != "queue" && name != "stack" && name != "register") {
       cursor.go_to(place);
-      return cursor.wrong("queue, stack or register, or atomic- before one of them");
+      return cursor.wrong("queue, stack or register, optionally with the prefix atomic-");
     }
     builder_.header().object = name == "queue" ? Object::queue : name == "stack" ? Object::stack : Object::register_;
     object_line_ = lines_.number();
@@ -93,7 +93,7 @@ class LimoReader {
   /// Whoever called something is not heard of again, and its name may be used anew.
   std::string read_crash() {
     if (pairing_.abandon_all() && builder_.header().notes.empty()) {
-      builder_.header().notes.push_back("the crash in line " + std::to_string(lines_.number()) + " leaves calls open: here they may take effect at any later time, not only before the crash");
+      builder_.header().notes.push_back("the crash in line " + std::to_string(lines_.number()) + " leaves calls pending: Clio allows them to take effect at any later time, not only before the crash");
     }
     return {};
   }
@@ -115,7 +115,7 @@ class LimoReader {
     if (enclosed && !cursor.take(')')) return cursor.wrong(")");
     if (!cursor.at_end()) return cursor.wrong("the end of the line");
     const Kind kind = object == Object::register_ ? (gives ? Kind::write : Kind::read) : object == Object::queue ? (gives ? Kind::enqueue : Kind::dequeue) : (gives ? Kind::push : Kind::pop);
-    if (gives && argument.empty()) return cursor.wrong("the value that is given");
+    if (gives && argument.empty()) return cursor.wrong("a value as the argument");
     pairing_.invoke(process, static_cast<std::uint32_t>(rows_.size()));
     rows_.push_back({.kind = kind, .status = Status::unknown, .process = builder_.process(process), .key = builder_.key(Value()),
                      .value = argument.empty() || (!gives && same_letters(argument, kEmpty)) ? kNull : builder_.value(value_of(argument)), .call = static_cast<Time>(lines_.number()), .response = kNever,
@@ -130,15 +130,15 @@ class LimoReader {
     if (enclosed && !cursor.take(')')) return cursor.wrong(")");
     if (!cursor.at_end()) return cursor.wrong("the end of the line");
     const events::Match match = pairing_.complete(process);
-    if (match.fault != events::Fault::none) return "found a return of process " + std::to_string(process) + ", which has called nothing; expected a call first";
+    if (match.fault != events::Fault::none) return "found a return from process " + std::to_string(process) + ", which has no pending call; expected a call first";
     Operation& row = rows_[match.operation];
     row.status = Status::ok;
     row.response = static_cast<Time>(lines_.number());
     if (result.empty()) return {};
-    if (row.kind == Kind::enqueue || row.kind == Kind::push || row.kind == Kind::write) return "found the result '" + result + "'; expected none of what gives a value";
+    if (row.kind == Kind::enqueue || row.kind == Kind::push || row.kind == Kind::write) return "found the result '" + result + "'; expected no result from an operation that writes or adds a value";
     const ValueId value = same_letters(result, kEmpty) ? kNull : builder_.value(value_of(result));
     if (row.value != kNull && row.value != value) {
-      return "found the result '" + result + "'; expected that which the call in line " + std::to_string(row.line) + " names";
+      return "found the result '" + result + "'; expected the value given by the call in line " + std::to_string(row.line);
     }
     row.value = value;
     return {};

@@ -141,7 +141,7 @@ class KafkaReader {
     const Value function = form(recorded.name);
     const std::string name = function.as_string() != nullptr ? *function.as_string() : std::string();
     if (const Value steps = form(recorded.asked); first_kafka_step(steps, function) != only_kafka_step(steps, function)) {
-      wrong(recorded.line, recorded.asked, "one " + name + " at a time; Clio does not judge several in one operation");
+      wrong(recorded.line, recorded.asked, "one " + name + " per operation; Clio does not check operations that contain several");
       return;
     }
     std::optional<Asked> asked = name == "send"     ? send(recorded)
@@ -164,7 +164,7 @@ class KafkaReader {
   }
 
   static constexpr std::string_view kFunctionsOfKafka =
-      ":send, :poll, :assign or :crash, as in Maelstrom's kafka workload; Clio does not judge Kafka's transactions and subscriptions";
+      ":send, :poll, :assign or :crash, as in Maelstrom's kafka workload; Clio does not check Kafka's transactions and subscriptions";
 
   Log log_;
   std::string_view text_;

@@ -49,7 +49,7 @@ void CallLineReader::operation(const Json& json, const Json& line, HistoryBuilde
     const std::optional<Field> field = field_named(member);
     if (std::find(hidden_.begin(), hidden_.end(), member) != hidden_.end()) {
       errors.push_back("the script reads op." + member + ", but \"" + member +
-                       "\" belongs to the format and is never passed on; expected another name for the argument");
+                       "\" is reserved by the format and is never passed to the script; expected another name for the argument");
     }
     if (member == answer)
       answered = to_value(value);
@@ -80,7 +80,7 @@ void CallLineReader::read(const Json& json, HistoryBuilder& builder, Line& line,
   time("call", Field::call, common.call);
   line.return_given = time("return", Field::response, common.response);
   if (line.return_given && !line.seen.has(Field::call))
-    errors.emplace_back("\"return\" stands without \"call\"; expected both times or neither");
+    errors.emplace_back("found \"return\" without \"call\"; expected both times or neither");
   const Json* const process = json.find("process");
   if (process == nullptr)
     errors.emplace_back("\"process\" is missing; expected an integer or a string");
@@ -111,7 +111,8 @@ void CallLineReader::read(const Json& json, HistoryBuilder& builder, Line& line,
 
 HistoryOrErrors as_calls(const History& history, const std::shared_ptr<const UserObject>& object) {
   if (history.has_scans())
-    return Unexpected(std::vector<InputError>{{history.line(first_scan(history)), "found a scan of registers; expected no --object"}});
+    return Unexpected(std::vector<InputError>{
+        {history.line(first_scan(history)), "found a scan of registers, which cannot be checked with a custom object; omit --object"}});
   CallRows calls(object);
   HistoryBuilder builder(history.header());
   builder.header().object = Object::user;
@@ -152,7 +153,7 @@ HistoryOrErrors as_calls(const History& history, const std::shared_ptr<const Use
       builder.add(rows.front());
   }
   if (!errors.empty()) return Unexpected(std::move(errors));
-  if (!unmarked.empty()) builder.header().notes.push_back("final marks were left out: " + not_a_read(*object, unmarked));
+  if (!unmarked.empty()) builder.header().notes.push_back("final marks were ignored: " + not_a_read(*object, unmarked));
   return std::move(builder).build();
 }
 

@@ -31,16 +31,16 @@ std::string_view value_words(Kind kind) {
   switch (kind) {
     case Kind::read: return "the value that was read";
     case Kind::dequeue:
-    case Kind::pop: return "the result, null where it was empty";
+    case Kind::pop: return "the result, or null if the object was empty";
     case Kind::scan: return "the rows, such as [[\"b\",1],[\"c\",7]], or []";
-    case Kind::contains: return "the value that was asked for";
+    case Kind::contains: return "the value that was looked up";
     case Kind::cas: return "the new value";
     case Kind::append: return "the value that was appended";
     case Kind::add:
     case Kind::remove:
     case Kind::enqueue:
     case Kind::push:
-    case Kind::write: return "the value that was given";
+    case Kind::write: return "the operation's argument";
     case Kind::erase:
     case Kind::acquire:
     case Kind::release:
@@ -65,7 +65,7 @@ class CarefulReader {
     }
     if (!json.find("process")) error("\"process\" is missing; expected an integer or a string");
     if (json.find("return") && line_.return_given && !json.find("call")) {
-      error("\"return\" stands without \"call\"; expected both times or neither");
+      error("found \"return\" without \"call\"; expected both times or neither");
     }
     const Status status = line_.seen.has(Field::status) ? common.status : line_.status_by_return();
     if (!line_.transaction) {
@@ -109,13 +109,13 @@ class CarefulReader {
       }
       const std::optional<Field> field = field_named(name);
       if (scans && (!field || field == Field::key || field == Field::expected)) {
-        error(place() + "found the field " + in_quotes(name) + " of a scan; expected from, to, prefix, limit, where or descending, and its rows in value");
+        error(place() + "found the field " + in_quotes(name) + " in a scan; expected from, to, prefix, limit, where or descending, with the returned rows in \"value\"");
         continue;
       }
       const bool reported = field == Field::op && !inner_ && !expected.has(Field::op);  // "op" beside "txn" has a message of its own
       if (reported) continue;
       if (!field || !expected.has(*field)) {
-        error(place() + "found the unknown field " + in_quotes(name) + " of " + std::string(what) + "; expected " + list_of(expected));
+        error(place() + "found the unknown field " + in_quotes(name) + " in " + std::string(what) + "; expected " + list_of(expected));
         continue;
       }
       if (*field == Field::op && !scans && !kind(json, row)) continue;
@@ -213,7 +213,7 @@ class CarefulReader {
     if (i && *i != std::numeric_limits<std::int64_t>::min()) {
       row.version = *i;
     } else {
-      wrong_type(Field::version, json, "an integer of 64 bits");
+      wrong_type(Field::version, json, "a 64-bit integer");
     }
   }
 
@@ -241,7 +241,7 @@ class CarefulReader {
     for (const Field field : {Field::expected, Field::value, Field::success}) {
       const std::string name = in_quotes(name_of(field));
       if (seen.has(field) && !allowed.has(field)) {
-        error(where + "found " + name + " on " + with_article(kind) + ", which has none; expected " + list_of(allowed));
+        error(where + "found " + name + " on " + with_article(kind) + ", which does not take this field; expected " + list_of(allowed));
       }
       if (seen.has(field) || !required_fields(kind, status).has(field)) continue;
       const std::string_view words = field == Field::value      ? value_words(kind)

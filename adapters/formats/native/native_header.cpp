@@ -44,7 +44,7 @@ class HeaderReader {
         header_.version_order = member.scalar == Value(true);
         if (!header_.version_order && member.scalar != Value(false)) wrong_type(name, member, "true or false");
       } else if (name != "initial" && name != "staleness") {
-        error("found the unknown field " + in_quotes(name) + " of a header; expected " +
+        error("found the unknown field " + in_quotes(name) + " in the header; expected " +
               listed(kMembers, "or", [&](std::string_view known) { return std::string(known == kMembers.front() ? version_ : known); }));
       }
     }
@@ -61,7 +61,7 @@ class HeaderReader {
 
   void version(const Json& json) {
     const std::int64_t* i = json.scalar.as_int();
-    if (!i || *i != kVersion) wrong_type(version_, json, "1, the only version of the format that this program reads");
+    if (!i || *i != kVersion) wrong_type(version_, json, "1, the only version of the format that Clio supports");
   }
 
   void text(std::string_view name, const Json& json, std::string& out) {
@@ -79,7 +79,7 @@ class HeaderReader {
       const std::string* const name = kind.scalar.as_string();
       std::shared_ptr<const UserObject> object = name == nullptr ? nullptr : object_named_or_built_in(*name);
       if (!object) {
-        wrong_type("object", kind, "the name of an object, for the keys " + in_quotes(pattern));
+        wrong_type("object", kind, "the name of the object for the keys " + in_quotes(pattern));
         return false;
       }
       kinds.emplace_back(pattern, std::move(object));
@@ -105,7 +105,7 @@ class HeaderReader {
       header_.object = Object::user;
       header_.user = std::move(shipped);
     } else {
-      wrong_type("object", json, listed(kObjects, "or", [](Object known) { return std::string(clio::name_of(known)); }) + ", an object that 'clio models' lists, or with --object FILE.lua one of your own");
+      wrong_type("object", json, listed(kObjects, "or", [](Object known) { return std::string(clio::name_of(known)); }) + ", an object that 'clio models' lists, or your own object with --object FILE.lua");
       return false;
     }
     return true;
@@ -122,7 +122,7 @@ class HeaderReader {
     if (header_.user) return static_cast<void>(header_.initial = to_value(json));  // it is the object's to understand
     if (json.type != Json::Type::object) return one_initial("\"initial\"", json, object_known, header_.initial);
     for (const auto& [key, value] : json.members) {
-      one_initial("\"initial\" of the key " + in_quotes(key), value, object_known, header_.initial_of[key]);
+      one_initial("\"initial\" for the key " + in_quotes(key), value, object_known, header_.initial_of[key]);
     }
   }
 
@@ -135,7 +135,7 @@ class HeaderReader {
       } else if (const bool* b = holds.scalar.as_bool()) {
         header_.expect.emplace_back(model, *b);
       } else {
-        error("\"expect\" of " + model + " is " + holds.description() + "; expected true or false");
+        error("\"expect\" for " + model + " is " + holds.description() + "; expected true or false");
       }
     }
   }
@@ -144,7 +144,7 @@ class HeaderReader {
     if (json.type != Json::Type::object) return wrong_type("clock", json, "an object like {\"uncertainty\":10}");
     for (const auto& [name, member] : json.members) {
       if (name != "uncertainty") {
-        error("found the unknown field " + in_quotes(name) + " of \"clock\"; expected uncertainty");
+        error("found the unknown field " + in_quotes(name) + " in \"clock\"; expected uncertainty");
         continue;
       }
       const std::int64_t* i = member.scalar.as_int();
@@ -200,7 +200,7 @@ std::string wrong_as_initial(Object object, const Value& initial) {
   if (object == Object::counter) return initial.as_int() ? std::string() : "is " + initial.to_json() + "; expected an integer for a counter";
   if (object == Object::text) return initial.as_string() ? std::string() : "is " + initial.to_json() + "; expected a string for a text";
   const std::string state = object == Object::mutex ? "free" : "empty";
-  return "is " + initial.to_json() + "; expected none, because a " + std::string(clio::name_of(object)) + " is " + state + " before any operation";
+  return "is " + initial.to_json() + "; expected no initial value, because a " + std::string(clio::name_of(object)) + " is " + state + " before any operation";
 }
 
 std::string override_initial(Header& header, const ReadOptions& options) {
@@ -211,13 +211,13 @@ std::string override_initial(Header& header, const ReadOptions& options) {
     header.initial = Value();
     options.initial->each_member([&](const std::string& key, const Value& value) {
       header.initial_of[key] = value;
-      if (wrong.empty()) wrong = value.is_object() ? "is " + value.to_json() + "; expected no table" : wrong_as_initial(header.object, value);
+      if (wrong.empty()) wrong = value.is_object() ? "is " + value.to_json() + "; expected a value that is not an object" : wrong_as_initial(header.object, value);
     });
   } else {
     header.initial = *options.initial;
     wrong = wrong_as_initial(header.object, *options.initial);
   }
-  return wrong.empty() ? wrong : "the initial value that was asked for " + wrong;
+  return wrong.empty() ? wrong : "the requested initial value " + wrong;
 }
 
 }  // namespace clio::native

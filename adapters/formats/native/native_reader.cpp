@@ -141,7 +141,7 @@ class NativeReader {
 
   void not_json(std::string_view text, const JsonFault& fault, bool last) {
     // What ends in the middle of its last line was most likely cut off.
-    const std::string cut = last && parse_json_ends_early(text, fault) ? " (the file ends within its last line: was it cut off?)" : "";
+    const std::string cut = last && parse_json_ends_early(text, fault) ? " (the file ends within its last line: was it truncated?)" : "";
     error("column " + std::to_string(column_of(text, fault.position)) + ": " + fault.message + cut);
   }
 
@@ -152,7 +152,7 @@ class NativeReader {
   [[nodiscard]] bool seen_anything() const { return header_line_ != 0 || operations_begun_; }
 
   void header(const Json& json) {
-    if (header_line_ != 0) return error("found a second header; expected one, and line " + std::to_string(header_line_) + " is it");
+    if (header_line_ != 0) return error("found a second header; expected only the one in line " + std::to_string(header_line_));
     if (operations_begun_) return error("found a header after operations; expected it on the first line");
     header_line_ = line_number_;
     messages_.clear();
@@ -175,7 +175,7 @@ class NativeReader {
       };
       if (name == "annotation") {
         if (member.scalar.as_string()) read.text = *member.scalar.as_string();
-        else error("\"annotation\" is " + member.description() + "; expected a text");
+        else error("\"annotation\" is " + member.description() + "; expected a string");
       } else if (name == "begin") {
         timed = true;
         time(read.begin);
@@ -185,11 +185,11 @@ class NativeReader {
         if (member.scalar.as_string() || member.scalar.as_int()) read.node = member.scalar;
         else error("\"node\" is " + member.description() + "; expected an integer or a string");
       } else {
-        error("found the unknown field " + Value(shortened(name, 40)).to_json() + " of an annotation; expected annotation, begin, end or node");
+        error("found the unknown field " + Value(shortened(name, 40)).to_json() + " in an annotation; expected annotation, begin, end or node");
       }
     }
-    if (!timed && json.find("end")) error("\"end\" stands without \"begin\"; expected both or neither");
-    if (read.end < read.begin) error("an annotation ends at " + std::to_string(read.end) + ", before its begin at " + std::to_string(read.begin));
+    if (!timed && json.find("end")) error("found \"end\" without \"begin\"; expected both or neither");
+    if (read.end < read.begin) error("an annotation ends at " + std::to_string(read.end) + ", before it begins at " + std::to_string(read.begin));
     operations_begun_ = true;
     if (errors_.size() != errors_before) return;
     (timed ? annotation_timed_ : annotation_untimed_) = line_number_;
@@ -201,8 +201,8 @@ class NativeReader {
     if (builder_.size() == 0) return;
     const std::size_t wrong = builder_.timed() ? annotation_untimed_ : annotation_timed_;
     if (wrong == 0) return;
-    errors_.push_back({wrong, builder_.timed() ? "\"begin\" of an annotation is missing, but operations have times; expected times on all or on none"
-                                               : "found the \"begin\" of an annotation, but operations have no times; expected times on all or on none"});
+    errors_.push_back({wrong, builder_.timed() ? "found an annotation without \"begin\", but the operations have times; expected times on both annotations and operations, or on neither"
+                                               : "found an annotation with \"begin\", but the operations have no times; expected times on both annotations and operations, or on neither"});
   }
 
   /// Judges the line just read against the lines before it, and adds its operations.
@@ -214,7 +214,7 @@ class NativeReader {
       error(times_.wanted() ? "\"call\" is missing, but " + times_.first_line() + " has it; expected times on all operations or on none"
                             : "found \"call\", but " + times_.first_line() + " has none; expected times on all operations or on none");
     } else if (!timed && line_.seen.has(Field::response) && line_.rows.front().status != Status::unknown) {
-      error("\"return\" is null, but the status is " + std::string(clio::name_of(line_.rows.front().status)) + "; expected unknown, or no \"return\"");
+      error("\"return\" is null, but the status is " + std::string(clio::name_of(line_.rows.front().status)) + "; expected the status unknown, or no \"return\" field");
     }
     bool key_error = false;
     for (std::size_t i = 0; i < line_.rows.size() && !key_error; ++i) {
@@ -224,8 +224,8 @@ class NativeReader {
       if (!named && !key_error) line_.rows[i].key = no_key();
     }
     if (key_error) {
-      error(keys_.wanted() ? "\"key\" is missing, but " + keys_.first_line() + " names one; expected a key on all operations or on none"
-                           : "found a \"key\", but " + keys_.first_line() + " names none; expected a key on all operations or on none");
+      error(keys_.wanted() ? "\"key\" is missing, but " + keys_.first_line() + " has one; expected a key on all operations or on none"
+                           : "found a \"key\", but " + keys_.first_line() + " has none; expected a key on all operations or on none");
     }
     if (builder_.size() + line_.rows.size() >= index(kNoOp)) error("found more than 4294967294 operations; expected fewer in one history");
     if (errors_.size() != errors_before) return;

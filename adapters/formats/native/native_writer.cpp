@@ -250,7 +250,7 @@ std::vector<std::string> what_cannot_be_held(const History& history) {
     if (key.is_null()) ++unnamed;
     else check_name("key", key);
   }
-  if (unnamed != 0 && history.key_count() > 1 && !history.has_scans()) problems.push_back("operations without a key beside operations with one");
+  if (unnamed != 0 && history.key_count() > 1 && !history.has_scans()) problems.push_back("a mix of operations with and without a key");
   for (std::size_t i = 0; i < history.node_count(); ++i) check_name("node", history.node_name(id_at<NodeId>(i)));
   const std::vector<std::string> of_header = native::what_a_header_cannot_hold(history.header());
   problems.insert(problems.end(), of_header.begin(), of_header.end());

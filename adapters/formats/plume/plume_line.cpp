@@ -14,20 +14,20 @@ Result<Line, std::string> read_line(std::string_view text) {
     if (!cursor.take('w')) return wrong("r or w");
     line.kind = Kind::write;
   }
-  if (!cursor.take('(')) return wrong("( after the operation");
+  if (!cursor.take('(')) return wrong("'(' after the operation");
   for (const auto& [name, field] : {std::pair{"key", &line.key}, {"value", &line.value}, {"session", &line.session}}) {
     const auto number = cursor.number();
-    if (!number) return wrong("the " + std::string(name) + ", an integer of 64 bits");
+    if (!number) return wrong("the " + std::string(name) + " (a 64-bit integer)");
     *field = *number;
-    if (!cursor.take(',')) return wrong(", after the " + std::string(name));
+    if (!cursor.take(',')) return wrong("',' after the " + std::string(name));
   }
   const auto transaction = cursor.integer();
-  if (!transaction) return wrong("the transaction, an integer of 64 bits");
+  if (!transaction) return wrong("the transaction (a 64-bit integer)");
   line.transaction = *transaction;
-  if (!cursor.take(')')) return wrong(") after the transaction");
+  if (!cursor.take(')')) return wrong("')' after the transaction");
   if (!cursor.at_end()) return wrong("the end of the line");
   if (line.transaction < kAborted) {
-    return Unexpected("found the transaction " + std::to_string(line.transaction) + "; expected a number from 0, or -1 for an aborted write");
+    return Unexpected("found the transaction " + std::to_string(line.transaction) + "; expected a non-negative number, or -1 for an aborted write");
   }
   return line;
 }

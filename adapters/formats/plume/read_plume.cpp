@@ -210,13 +210,13 @@ class PlumeReader {
       return;
     }
     const Result<Line, std::string> line = plume::read_line(text);
-    if (!line) return error(line.error() + (newline ? "" : " (the file ends within its last line: was it cut off?)"));
+    if (!line) return error(line.error() + (newline ? "" : " (the file ends within its last line: was it truncated?)"));
     if (line->transaction == kAborted) {
       enter_aborted(builder_.process(line->session));
     } else if (const std::optional<OpId> first = enter(builder_.process(line->session), line->transaction)) {
       return error("found transaction " + std::to_string(line->transaction) + " in session " + line->session.to_json() + "; expected session " +
-                   builder_.process_name(columns_.process[index(*first)]).to_json() + ", in which line " +
-                   std::to_string(columns_.line[index(*first)]) + " began it");
+                   builder_.process_name(columns_.process[index(*first)]).to_json() + ", in which the transaction began at line " +
+                   std::to_string(columns_.line[index(*first)]));
     }
     const std::int64_t* key = line->key.as_int();
     add(line->kind, key ? key_of(*key) : builder_.key(line->key), builder_.value(line->value));

@@ -169,9 +169,9 @@ class RecordingReader {
     if (!begun_) {
       begun_ = true;
       if (!json->find("invoke") && !json->find("complete") && (json->find("clio") || json->find("op"))) {
-        return error("found a finished history; expected a recording. 'clio check FILE' judges a history");
+        return error("found a finished history; expected a recording. To check a history, run 'clio check FILE'");
       }
-      error("found no header; expected one on the first line: {\"clio_recording\":1} (was the beginning cut off?)");
+      error("found no header; expected one on the first line: {\"clio_recording\":1} (is the beginning of the file missing?)");
     }
     const Json* invoked = json->find("invoke");
     const Json* completed = json->find("complete");
@@ -182,12 +182,12 @@ class RecordingReader {
   }
 
   void cut_off() {
-    builder_.header().cut_off = line_text(line_number_) + " is cut off and was left out";
+    builder_.header().cut_off = line_text(line_number_) + " is truncated and was skipped";
     begun_ = true;
   }
 
   void header(const Json& json) {
-    if (header_line_ != 0) return error("found a second header; expected one, and " + line_text(header_line_) + " is it");
+    if (header_line_ != 0) return error("found a second header; expected only the one in " + line_text(header_line_));
     header_line_ = line_number_;
     if (begun_) return error("found a header after operations; expected it on the first line");
     begun_ = true;
@@ -206,7 +206,7 @@ class RecordingReader {
     bool all = true;
     for (const auto& [name, value] : json.members) {
       if (std::find(known.begin(), known.end(), name) != known.end() || is_of_scan(json, name)) continue;
-      error("found the unknown field " + in_quotes(name) + " of " + std::string(what) + "; expected " + listed(known, "or"));
+      error("found the unknown field " + in_quotes(name) + " in " + std::string(what) + "; expected " + listed(known, "or"));
       all = false;
     }
     return all;
@@ -216,7 +216,7 @@ class RecordingReader {
   std::optional<Value> id_of(const Json& json, std::string_view field) {
     const bool integer = json.scalar.as_int() || std::holds_alternative<std::uint64_t>(json.scalar.data());
     if (integer || json.type == Json::Type::string) return json.scalar;
-    error(in_quotes(field) + " is " + json.description() + "; expected the operation's id, an integer or a string");
+    error(in_quotes(field) + " is " + json.description() + "; expected the operation's id (an integer or a string)");
     return std::nullopt;
   }
 
@@ -267,12 +267,12 @@ class RecordingReader {
     if (!take(tree)) return std::nullopt;
     Operation row = line_.rows.front();
     if (!line_.transaction && line_.seen.has(Field::value) && answer_of(row.kind).has(Field::value)) {
-      error("found \"value\" on the invocation of " + in_quotes(name_of(row.kind)) + "; expected it on the completion, as the answer");
+      error("found \"value\" on the invocation of " + in_quotes(name_of(row.kind)) + "; expected it on the completion, as the result");
     }
     const bool named = line_.transaction || row.kind == Kind::scan || line_.seen.has(Field::key);
     if (!keys_.agrees(named, line_number_)) {
-      error(keys_.wanted() ? "\"key\" is missing, but " + keys_.first_line() + " names one; expected a key on all operations or on none"
-                           : "found a \"key\", but " + keys_.first_line() + " names none; expected a key on all operations or on none");
+      error(keys_.wanted() ? "\"key\" is missing, but " + keys_.first_line() + " has one; expected a key on all operations or on none"
+                           : "found a \"key\", but " + keys_.first_line() + " has none; expected a key on all operations or on none");
     }
     if (!named) row.key = no_key();
     return row;
@@ -286,15 +286,15 @@ class RecordingReader {
     if (!id) return;
     if (const events::ById::Entry* const before = ids_.find(*id)) {
       const std::size_t line = before->operation == events::kNoOperation ? before->completed_in : rows_[before->operation].line;
-      return error("operation " + shown(*id) + " is invoked a second time, before in " + line_text(line) + "; expected an id of its own");
+      return error("operation " + shown(*id) + " was already invoked in " + line_text(line) + "; expected a unique id");
     }
     Json tree = as_native(json, time.value_or(0));
     std::optional<Operation> row;
     if (!json.find("op") && !json.find("txn")) error("\"op\" is missing; expected the operation");
     else row = users_object() ? row_of_call(tree, time.value_or(0)) : row_of_operation(tree);
     if (const std::uint32_t running = row ? processes_.running(number_of(row->process)) : events::kNoOperation; running != events::kNoOperation) {
-      error("process " + shown(tree.find("process")->scalar) + " invokes an operation while that of " + line_text(rows_[running].line) +
-            " is not completed; expected its completion first");
+      error("process " + shown(tree.find("process")->scalar) + " invokes an operation while its operation in " + line_text(rows_[running].line) +
+            " has not completed; expected its completion first");
     }
     if (rows_.size() + 1 >= index(kNoOp)) error("found more than 4294967294 operations; expected fewer in one history");
     if (!row || errors_.size() != errors_before) {  // the id is spent in this line, and its completion gets no second error
@@ -342,7 +342,7 @@ class RecordingReader {
       if (!field || !Fields(Field::status, Field::value, Field::success, Field::node, Field::version).has(*field)) continue;
       if ((field == Field::value || field == Field::success) && !answer.has(*field)) {
         error("found " + in_quotes(name) + " on the completion of " + in_quotes(name_of(kind)) + "; expected " +
-              (answer.empty() ? std::string("no answer but the status") : native::list_of(answer) + " as the answer"));
+              (answer.empty() ? std::string("only a status and no result") : native::list_of(answer) + " as the result"));
         continue;
       }
       tree.members.push_back({name, value});
@@ -360,12 +360,12 @@ class RecordingReader {
     if (match.fault == events::Fault::orphan) return error("operation " + shown(*id) + " is completed, but was not invoked; expected its invocation first");
     if (match.operation == events::kNoOperation) return;
     if (match.fault != events::Fault::none) {
-      return error("operation " + shown(*id) + " is completed a second time, before in " + line_text(ids_.find(*id)->completed_in) + "; expected one completion");
+      return error("operation " + shown(*id) + " was already completed in " + line_text(ids_.find(*id)->completed_in) + "; expected one completion");
     }
     const Operation& row = rows_[match.operation];
     if (time && *time < row.call) {
       error("operation " + shown(*id) + " is completed at " + std::to_string(*time) + ", before its invocation at " + std::to_string(row.call) + " in " +
-            line_text(row.line) + "; expected a time that is not earlier");
+            line_text(row.line) + "; expected a completion time at or after the invocation time");
     }
     processes_.complete(number_of(row.process));
     Running running = std::exchange(running_of(row.process), {});
@@ -396,7 +396,7 @@ class RecordingReader {
   /// Replaces a row by what take() has read.
   void keep_taken(std::size_t position) {
     if (const auto invoked = transactions_.find(position); invoked != transactions_.end() && scans_in(invoked->second) != scans_in(line_.rows))
-      return error("found other scans than in the invocation in " + line_text(rows_[position].line) + "; expected each with the same range");
+      return error("found scans that differ from those of the invocation in " + line_text(rows_[position].line) + "; expected each scan to have the same range in both events");
     Operation row = line_.rows.front();
     if (!users_object()) row.key = rows_[position].key;
     row.line = rows_[position].line;

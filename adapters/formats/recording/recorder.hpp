@@ -272,7 +272,7 @@ inline Recorder::Recorder(const std::string& path, Options options) : clock_(std
   header += ",\"clock\":{\"uncertainty\":0}";  // one clock stamps everything
   const std::string unit = clock_ ? options.time_unit : "ns";
   if (!options.time_unit.empty() && (unit != options.time_unit || (unit != "ns" && unit != "us" && unit != "ms" && unit != "s"))) {
-    throw std::invalid_argument("clio::Recorder: time_unit is that of your own clock: ns, us, ms or s");
+    throw std::invalid_argument("clio::Recorder: time_unit must be ns, us, ms or s, and only ns is allowed without a custom clock");
   }
   if (!unit.empty()) header += ",\"time_unit\":\"" + unit + '"';
   if (options.version_order) header += ",\"version_order\":true";
@@ -287,7 +287,7 @@ inline Recorder::Recorder(const std::string& path, Options options) : clock_(std
   try {
     struct stat status {};
     if (::fstat(file_, &status) != 0) throw std::system_error(errno, std::generic_category(), path);
-    if (status.st_size != 0) throw std::system_error(EEXIST, std::generic_category(), path + " is not empty, and a recording is never written over");
+    if (status.st_size != 0) throw std::system_error(EEXIST, std::generic_category(), path + " is not empty, and the recorder never overwrites a file");
     write_line(std::move(header));
   } catch (...) {
     ::close(file_);
@@ -320,7 +320,7 @@ inline const Recorder::Sort& Recorder::sort_of(std::string_view op) {
 inline Recorder::Operation Recorder::begin(const Name& process, std::string_view op, const std::optional<Name>& key, const Value* expected, const Value* value) {
   const Sort& sort = sort_of(op);
   if ((expected != nullptr) + (value != nullptr) != sort.given) {
-    throw std::invalid_argument("clio::Recorder: " + std::string(op) + " is given " + std::to_string(sort.given) + (sort.given == 1 ? " value" : " values"));
+    throw std::invalid_argument("clio::Recorder: " + std::string(op) + " takes " + std::to_string(sort.given) + (sort.given == 1 ? " value" : " values"));
   }
   std::string given;
   if (expected != nullptr) given += ",\"expected\":" + expected->json();
@@ -353,7 +353,7 @@ inline Recorder::Operation Recorder::transaction(const Name& process, const std:
 inline Recorder::Operation Recorder::begin(const Name& process, const std::string& asked, Answer answer) {
   const std::lock_guard<std::mutex> lock(mutex_);
   Process& state = processes_[process.json()];
-  if (state.busy) throw std::logic_error("clio::Recorder: process " + process.json() + " invokes an operation while another is not completed");
+  if (state.busy) throw std::logic_error("clio::Recorder: process " + process.json() + " invokes an operation while another has not completed");
   // Intervals are closed: an invocation in the moment of the completion before it would be concurrent with it.
   std::int64_t time = now();
   while (time == state.completed) time = now();
@@ -365,7 +365,7 @@ inline Recorder::Operation Recorder::begin(const Name& process, const std::strin
 }
 
 inline void Recorder::mark_final(Operation& operation) {
-  if (operation.recorder_ != this) throw std::logic_error("clio::Recorder: an operation is marked after its completion, or by another recorder");
+  if (operation.recorder_ != this) throw std::logic_error("clio::Recorder: cannot mark an operation as final if it has completed or belongs to another recorder");
   if (!operation.may_be_final_) throw std::invalid_argument("clio::Recorder: only read, contains and dequeue can be final");
   operation.final_ = true;
 }
@@ -375,7 +375,7 @@ inline void Recorder::ok(Operation& operation, const Replica& replica) { end(ope
 inline void Recorder::ok(Operation& operation, const Value& answer) { end(operation, "ok", &answer, nullptr); }
 inline void Recorder::ok(Operation& operation, const Value& answer, const Replica& replica) { end(operation, "ok", &answer, &replica); }
 inline void Recorder::ok(Operation& operation, const Members& answer, const Replica* replica) {
-  if (operation.answer_ != Answer::result) throw std::invalid_argument("clio::Recorder: only an operation of call() is answered with fields");
+  if (operation.answer_ != Answer::result) throw std::invalid_argument("clio::Recorder: only an operation started with call() can return fields");
   end(operation, "ok", text_of(answer), replica);
 }
 inline void Recorder::fail(Operation& operation) { end(operation, "fail", nullptr, nullptr); }
@@ -385,16 +385,16 @@ inline void Recorder::end(Operation& operation, std::string_view status, const V
   const bool answered = answer != nullptr && operation.answer_ != Answer::none;
   if (answered ? operation.answer_ == Answer::success && answer->json() != "true" && answer->json() != "false"
                : answer != nullptr || (status == "ok" && operation.answer_ != Answer::none && operation.answer_ != Answer::result)) {
-    throw std::invalid_argument(operation.answer_ == Answer::none      ? "clio::Recorder: this operation has no answer but its status"
-                                : operation.answer_ == Answer::success ? "clio::Recorder: this operation is answered true or false"
-                                                                       : "clio::Recorder: this operation is answered a value");
+    throw std::invalid_argument(operation.answer_ == Answer::none      ? "clio::Recorder: this operation has only a status and no result"
+                                : operation.answer_ == Answer::success ? "clio::Recorder: this operation must return true or false"
+                                                                       : "clio::Recorder: this operation must return a value");
   }
   static constexpr std::string_view kNames[] = {"", "value", "success", "result"};
   end(operation, status, answer == nullptr ? std::string() : text_of({{std::string(kNames[static_cast<int>(operation.answer_)]), *answer}}), replica);
 }
 
 inline void Recorder::end(Operation& operation, std::string_view status, const std::string& answer, const Replica* replica) {
-  if (operation.recorder_ != this) throw std::logic_error("clio::Recorder: an operation is completed twice, or by another recorder");
+  if (operation.recorder_ != this) throw std::logic_error("clio::Recorder: cannot complete an operation that has already completed or belongs to another recorder");
   const std::int64_t time = now();  // before waiting for others: no later than need be
   std::string line = "{\"complete\":" + std::to_string(operation.id_) + ",\"status\":\"";
   line.append(status) += '"';

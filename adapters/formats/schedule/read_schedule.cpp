@@ -90,9 +90,9 @@ class ScheduleReader {
   HistoryOrErrors read() {
     while (const auto line = lines_.next()) read_line(LineCursor(*line));
     if (const std::string key(key_of_a_version(steps_)); !key.empty())
-      lines_.error_at(0, "found keys such as " + key + ", which seem to name versions; expected keys without the numbers of versions");
+      lines_.error_at(0, "found keys such as " + key + ", which seem to include a version number; expected keys without version numbers");
     if (const std::string keys = keys_like_versions(steps_); !keys.empty()) {
-      const std::string text = keys + " are judged as two keys; if they are versions of one, drop the numbers";
+      const std::string text = keys + " are treated as two keys; if they are versions of one key, drop the numbers";
       add_note(builder_.header(), {"similar-names", text, text});
     }
     set_initial_values();
@@ -106,7 +106,7 @@ class ScheduleReader {
     if (!cursor.is_utf8()) return lines_.error(cursor.wrong("UTF-8"));
     if (cursor.take('#')) return read_header(cursor);
     if (take_label(cursor) && !steps_.empty())
-      return lines_.error("found a label after the first step; expected one schedule in a file, and no line numbers");
+      return lines_.error("found a label after the first step; expected one schedule per file, and no line numbers");
     constexpr std::size_t kGapColumns = 6;  // room for a step of another line
     for (std::size_t last_end = std::string::npos; has_further_step(cursor); last_end = cursor.position()) {
       has_gaps_ = has_gaps_ || (last_end != std::string::npos && cursor.position() >= last_end + kGapColumns);
@@ -119,13 +119,13 @@ class ScheduleReader {
     const std::string name = names::plain_word(cursor.word(":"));
     if (!cursor.take(':')) return;
     if (name == "object" || name == "expect" || name == "staleness")
-      return lines_.error("found # " + name + ":; a schedule takes only # initial:");
+      return lines_.error("found # " + name + ":, but the only header allowed in a schedule is \"# initial:\"");
     while (name == "initial" && has_further_step(cursor)) {
       const std::string_view first = cursor.word("=,;");
       const bool is_key = cursor.take('=');
       const std::optional<Value> value = value_of_word(is_key ? cursor.word("=,;") : first);
       if (first.empty() || !value || (!is_key && has_initial_for_all_))
-        return lines_.error("found other words in # initial:; expected one value for all keys, or values such as x=8 y=0");
+        return lines_.error("found unexpected text after \"# initial:\"; expected one value for all keys, or values such as x=8 y=0");
       (is_key ? builder_.header().initial_of[std::string(first)] : builder_.header().initial) = *value;
       has_initial_for_all_ = has_initial_for_all_ || !is_key;
     }
@@ -133,9 +133,11 @@ class ScheduleReader {
 
   /// Returns what is wrong with the step's place, or nothing.
   std::string keep(Step step) {
-    if (ended_.contains(step.transaction)) return "found a step of " + transaction_name(step) + " after its end; expected another number";
+    if (ended_.contains(step.transaction))
+      return "found a step of " + transaction_name(step) + " after its commit or abort; expected a different transaction number";
     if (last_steps_.contains(step.transaction) && step.does == Step::Does::begin)
-      return "found b" + std::to_string(step.transaction) + " after a step of " + transaction_name(step) + "; expected it first";
+      return "found b" + std::to_string(step.transaction) + " after a step of " + transaction_name(step) +
+             "; expected the begin step before the transaction's other steps";
     if (step.ends()) ended_.insert(step.transaction);
     last_steps_[step.transaction] = steps_.size();
     step.line = lines_.short_number();
@@ -168,9 +170,9 @@ class ScheduleReader {
       }
     }
     if (header.initial_of.size() == given) return;
-    add_note(header,
-             {"initial-from-reads", "a key whose first step is a read starts with the value that was read; # initial: overrides that",
-              "keys start with the values of their first reads"});
+    add_note(header, {"initial-from-reads",
+                      "if a key's first step is a read, the value read is used as the key's initial value; \"# initial:\" overrides that",
+                      "the initial value of each key was taken from its first read"});
   }
 
   /// Without values, nothing else would show that a step was misread. True if there is an error.
@@ -183,13 +185,15 @@ class ScheduleReader {
       const std::string* const word = step.value ? step.value->as_string() : nullptr;
       if (reads_have_values && lacks_value(step)) {
         lines_.error_at(step.line, "found a step of " + transaction_name(step) +
-                                       " without a value; expected a value in every read and write, or in no read");
+                                       " without a value; expected either values in all reads and writes, or no values in reads");
       } else if (!is_plain_key(step.key)) {
         lines_.error_at(step.line, "found the key " + shortened(step.key, kQuotedMax) + "; expected one word, as in w1(A)");
       } else if (word != nullptr && keys.contains(*word)) {
-        lines_.error_at(step.line, "found a step of " + transaction_name(step) + " with two keys; expected a step for each");
+        lines_.error_at(step.line, "found a step of " + transaction_name(step) + " with two keys; expected a separate step for each key");
       } else if (has_gaps_ && step.line != steps_.front().line) {
-        lines_.error_at(step.line, "found rows with gaps; expected one sequence of steps, since columns are not time in a schedule");
+        lines_.error_at(
+            step.line,
+            "found rows with gaps, as in a diagram; expected one sequence of steps, because columns do not represent time in a schedule");
       }
       if (lines_.failed()) return true;
     }
@@ -256,11 +260,13 @@ class ScheduleReader {
   void note_missing_ends(bool has_commits) {
     const auto open = std::find_if(steps_.begin(), steps_.end(), [&](const Step& step) { return !ended_.contains(step.transaction); });
     if (open == steps_.end()) return;
-    const std::string which = transaction_name(*open) + (last_steps_.size() - ended_.size() == 1 ? " never ends" : " and others never end");
-    add_note(builder_.header(),
-             has_commits
-                 ? Warning{"no-end", which + ", and only what commits must be serializable; add c" + std::to_string(open->transaction)}
-                 : Warning{"implied-commits", "no step commits, so each transaction that does not abort commits at its end"});
+    const std::string which =
+        transaction_name(*open) + (last_steps_.size() - ended_.size() == 1 ? " never commits" : " and others never commit");
+    add_note(
+        builder_.header(),
+        has_commits
+            ? Warning{"no-end", which + "; only committed transactions must be serializable, so add c" + std::to_string(open->transaction)}
+            : Warning{"implied-commits", "no commits found, so each transaction that does not abort commits after its last step"});
   }
 
   const ReadOptions& options_;

@@ -114,7 +114,7 @@ class TimeKillerReader {
       if (lists && value && !array) return walk_.wrong("found a read without an array, but the file's keys are lists; expected the whole list");
       if (!value) value = builder_.value(lists ? Value(Value::Array()) : builder_.header().initial);
     } else if (!value) {
-      if (lists) return walk_.wrong("found an append without \"v\"; expected what was appended");
+      if (lists) return walk_.wrong("found an append without \"v\"; expected the appended value");
       value = kNull;
     }
     rows_.push_back({.kind = type == TimekillerType::read ? Kind::read : lists ? Kind::append : Kind::write, .key = key, .value = *value});

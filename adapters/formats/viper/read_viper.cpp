@@ -243,7 +243,7 @@ bool ViperReader::take_bound(std::optional<Value>& bound) {
   if (lexer.token() == Token::nil || (lexer.token() == Token::string && lexer.text() == "nil")) return true;
   if (lexer.token() == Token::string) bound = Value(std::string(lexer.text()));
   if (lexer.token() == Token::number) bound = lexer.integer();
-  return bound || walk_->expected("a bound: a key, or null where there is none");
+  return bound || walk_->expected("a bound: a key, or null if there is none");
 }
 
 /// {"id":KEY,"val":VALUE}, with other members.
@@ -313,7 +313,7 @@ void ViperReader::settle_reads() {
   }
   if (firsts > 0) {
     builder_.header().notes.push_back(
-        "there is no initial transaction, so a value that was read and never written is taken for what its key held first (" +
+        "there is no initial transaction, so a value that was read and never written is treated as its key's initial value (" +
         std::to_string(firsts) + (firsts == 1 ? " key)" : " keys)"));
   }
 }
@@ -354,18 +354,17 @@ void ViperReader::look_for_missed_keys() {
     mark(false);
   }
   if (ignored > 0)
-    builder_.header().notes.push_back("that keys were missing in the results of " + std::to_string(ignored) +
-                                      " ranges was left out: there are too many");
+    builder_.header().notes.push_back("Clio did not check " + std::to_string(ignored) + " range queries for missing keys, because the ranges cover too many keys");
 }
 
 HistoryOrErrors ViperReader::finish() {
   settle_reads();
   look_for_missed_keys();
   if (has_final_)
-    builder_.header().notes.emplace_back("the final transaction was read like any other: that it came after all of them is not used");
+    builder_.header().notes.emplace_back("the final transaction was read like any other: Clio does not use the fact that it came last");
   if (has_times_)
     builder_.header().notes.emplace_back(
-        "times were left out: the first time of a transaction is that of its first operation, after it had begun");
+        "times were ignored: a transaction's first recorded time is the time of its first operation, which is later than its start");
   const ValueId nothing = builder_.value(builder_.header().initial);
   std::vector<Operation> rows;
   std::size_t range = 0;

@@ -67,7 +67,7 @@ Finding decide_causal_family(const BaseRelations& relations, const Model& model,
   const Reservation reservation(budget, sizeof(OpId) * relations.history().size() + Events::bytes(relations));  // the sources, and the events made of them
   const CertainSources certain = certain_sources(candidates);
   if (certain.without_source != kNoOp) {
-    return path == Path::guess ? Finding::unknown("values", "no guess fits") : Finding::violated("values", {certain.without_source});
+    return path == Path::guess ? Finding::unknown("values", "the heuristics found no witness") : Finding::violated("values", {certain.without_source});
   }
   if (path == Path::complete) return search_sources(candidates, certain, model, budget, Choosable::all);
   if (path == Path::guess) return guess_sources(candidates, certain, model, budget);

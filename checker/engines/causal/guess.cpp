@@ -55,7 +55,7 @@ Finding guess_sources(const Candidates& candidates, const CertainSources& certai
     if (simulated) ruling = judged(*simulated);
   }
   if (ruling.spent || budget.spent_now()) return Finding::unknown(kGuessMethod, budget.reason());
-  if (!ruling.conflicts.empty()) return Finding::unknown(kGuessMethod, "no guess fits");
+  if (!ruling.conflicts.empty()) return Finding::unknown(kGuessMethod, "the heuristics found no witness");
   Finding finding = Finding::satisfied(kGuessMethod, std::move(ruling.order));
   finding.sources_in_time = !sources_read_the_future(candidates.relations(), simulated ? *simulated : likeliest);
   if (certain.open != 0) finding.sources = as_in_finding(std::move(simulated ? *simulated : likeliest));

@@ -219,7 +219,7 @@ class Chains {
       sort_by_time(failed, scratch);
       std::optional<std::vector<std::uint32_t>> gaps = earliest_gaps(order, failed);
       if (!gaps) {
-        answer.reason = "failed cas do not fit into the order of the others";
+        answer.reason = "the failed compare-and-sets are inconsistent with the order found for the other operations";
         return answer;
       }
       order = merged(order, failed, *gaps);

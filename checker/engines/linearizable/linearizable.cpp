@@ -156,7 +156,7 @@ Finding attempt_linearizable(const BaseRelations& relations, Budget& budget, Eff
 Finding decide_linearizable(const BaseRelations& relations, Budget& budget, Path path) {
   if (path != Path::guess) return decide_key_by_key(relations, budget, path == Path::search ? Path::automatic : path, std::nullopt);
   Finding finding = attempt_linearizable(relations, budget, Effort::brief);
-  return finding.answer == Answer::violated ? Finding::unknown(std::move(finding.engine), "no guess fits") : finding;
+  return finding.answer == Answer::violated ? Finding::unknown(std::move(finding.engine), "the heuristics found no witness") : finding;
 }
 
 }  // namespace clio

@@ -116,7 +116,7 @@ KeyFinding first_answer(Object object, Question question, std::size_t skipped = 
     finding->method = std::string(method.name) + (finding->method.empty() ? "" : ", " + finding->method);
     return *std::move(finding);
   }
-  return KeyFinding::unknown("only a search decides this key");
+  return KeyFinding::unknown("only a search can decide this key");
 } catch (const SpaceBudgetSpent&) {
   return KeyFinding::unknown(question.budget.reason());
 }

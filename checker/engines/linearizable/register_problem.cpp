@@ -25,7 +25,7 @@ RegisterProblem register_problem(const BaseRelations& relations, KeyId key) {
   return problem;
 }
 
-KeyFinding too_many_open() { return KeyFinding::unknown("more than " + std::to_string(kOpenAtMost) + " operations of one key were open at once"); }
+KeyFinding too_many_open() { return KeyFinding::unknown("more than " + std::to_string(kOpenAtMost) + " operations on one key were in progress at the same time"); }
 
 std::vector<OpId> operations_of(const RegisterProblem& problem, std::span<const std::uint32_t> items) {
   std::vector<OpId> ops;

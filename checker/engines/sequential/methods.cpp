@@ -111,7 +111,7 @@ constexpr StagedMethod kStagedMethods[] = {
 }  // namespace
 
 Finding decide_in_stage(const Part& part, Stage stage, Budget& budget) {
-  Finding open = Finding::unknown("none", "only a search decides it");
+  Finding open = Finding::unknown("none", "only a full search can decide this model");
   for (const StagedMethod& method : kStagedMethods) {
     if (method.stage != stage) continue;
     if (budget.spent()) return Finding::unknown(std::move(open.engine), budget.reason());

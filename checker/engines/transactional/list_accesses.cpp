@@ -105,7 +105,7 @@ class ListReader {
       }
       if (entry->second == kOpen) {
         if (tables_.undecidable.empty()) {
-          tables_.undecidable = "a list that was read shows " + element.to_json() + ", which was appended to it twice: whose element it is cannot be told";
+          tables_.undecidable = "the value " + element.to_json() + " was appended to a list twice, so a read that returned it could have seen either append";
         }
         return false;
       }

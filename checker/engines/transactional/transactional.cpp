@@ -141,7 +141,7 @@ Finding unless_undecidable(const Accesses& accesses, SerialOrders& serial_orders
     case Answer::unknown: break;
   }
   if (!serial.reason.empty()) return serial;
-  return Finding::unknown(std::move(finding.engine), accesses.undecidable() + ", and no serial order that explains the history was found in " + std::to_string(kSerialStatesMax) + " states");
+  return Finding::unknown(std::move(finding.engine), accesses.undecidable() + ", and a search of " + std::to_string(kSerialStatesMax) + " states found no serial order that explains the history");
 }
 
 /// Transactions of one operation: their orders are those of operations, for which there are quicker engines. Nothing where these do not settle the row.
@@ -256,7 +256,7 @@ Finding TransactionalEngine::decide(const Model& model, Budget& budget, Path pat
   const bool sources = reads_have_sources(relations_->history().object());
   const bool unambiguous = derived().unambiguous();
   const bool all_stages = path == Path::automatic && !unambiguous && relations_->participant_count() > kTinyHistoryMax;
-  const auto by_sources = [&](Path stage) { return sources ? decide_from_sources(model, budget, stage) : Finding::unknown("search by specification", "only a search decides it"); };
+  const auto by_sources = [&](Path stage) { return sources ? decide_from_sources(model, budget, stage) : Finding::unknown("search by specification", "only a full search can decide this model"); };
   if (path == Path::fast || all_stages) {
     Finding finding = by_sources(Path::fast);
     if (!all_stages || finding.answer != Answer::unknown) return finding;
@@ -305,7 +305,7 @@ Finding TransactionalEngine::decide_from_sources(const Model& model, Budget& bud
     if (!accesses.all_certain() && !any_certain(accesses) && !by_versions) return ambiguous;
     Budget turn(budget, short_turn(relations_->participant_count()));
     Finding finding = judge_certain_reads(searches_order(model) ? turn : budget);
-    if (turn.turn_over() && finding.answer == Answer::unknown) return Finding::unknown(engine, "only a search decides it");
+    if (turn.turn_over() && finding.answer == Answer::unknown) return Finding::unknown(engine, "only a full search can decide this model");
     if (finding.answer != Answer::satisfied || derived.unambiguous()) return finding;
     if (model == kSerializable && needs_guess_of_time(accesses)) derived.guesses.set_time(std::move(finding.witness));
     return ambiguous;

@@ -182,7 +182,8 @@ class CounterTeller : public KeyTeller {
   void guess(const std::vector<OpId>& suspects, const std::string& clause, Story& story) const {
     story.explanation += ", as if " + clause;
     story.shown.push_back(suspects.back());
-    if (suspects.size() > 1) story.remarks.push_back(how_many(suspects.size() - 1, "earlier addition") + " would fit as well.");
+    if (suspects.size() > 1)
+      story.remarks.push_back(how_many(suspects.size() - 1, "earlier addition") + " could explain the result equally well.");
   }
 
   void tell_missed(const Error& error, const std::vector<OpId>& missed, Story& story) const {
@@ -206,10 +207,10 @@ class CounterTeller : public KeyTeller {
     const std::span<const OpId> later = ledger_.additions().after(read);
     if (!refused.empty()) {
       story.anomaly = Anomaly::aborted_read;
-      guess(refused, addition(refused.back()) + " counted although it failed", story);
+      guess(refused, addition(refused.back()) + " was counted although it failed", story);
     } else if (!doubled.empty()) {
       story.anomaly = Anomaly::duplicate_elements;
-      guess(doubled, addition(doubled.back()) + " counted twice", story);
+      guess(doubled, addition(doubled.back()) + " was counted twice", story);
     } else if (!later.empty() && !error.lasting && error.size.holds(error.side * amount(later.front())) &&
                adds_up(error, later.front(), open_at(read))) {
       story.anomaly = Anomaly::future_read;
@@ -224,11 +225,11 @@ class CounterTeller : public KeyTeller {
     const std::size_t open = ledger_.additions().not_after(read) - earlier.size();
     std::vector<std::string> steps{"The counter started at " + sum_text(ledger_.start())};
     if (!earlier.empty()) {
-      steps.push_back(how_many(earlier.size(), "addition") + " of " + sum_text(sum) + " in all came before the read" +
-                      (real_time() ? "" : " in its process"));
+      steps.push_back(how_many(earlier.size(), "addition") + " totalling " + sum_text(sum) + " came before the read" +
+                      (real_time() ? "" : " in the same process"));
     }
-    steps.push_back((open == 0 ? "No other addition" : how_many(open, earlier.empty() ? "addition" : "other addition")) +
-                    " may have come before it");
+    steps.push_back((open == 0 ? "No other addition can" : how_many(open, earlier.empty() ? "addition" : "other addition") + " may") +
+                    " have come before the read");
     return as_steps(steps);
   }
 
@@ -247,17 +248,17 @@ class CounterTeller : public KeyTeller {
                                             : Anomaly::read_your_writes_violation,
                 .blamed = read,
                 .shown = {read, earlier}};
-    std::vector<std::string> steps{in_order(earlier, read), one_way, "So it " + bound};
+    std::vector<std::string> steps{in_order(earlier, read), one_way, "So the counter " + bound};
     const std::string seen = whose(earlier, read) + " had read " + text(value(earlier)) + where(earlier);
     if (went_back) {
       story.explanation = opening(read) + " " + words_.after(earlier, read) + " " + seen + ". " + one_way + ".";
     } else {
-      story.explanation = opening(read) + ", but the counter " + bound + ": " + seen + ", and " + sum_text(added) + " was added since" +
-                          (since.size() == 1 ? place(since.back()) : "") + ".";
+      story.explanation = opening(read) + ", but the counter " + bound + ": " + seen + ", and " + sum_text(added) +
+                          " was added since then" + (since.size() == 1 ? place(since.back()) : "") + ".";
       story.shown.push_back(since.back());
     }
     if (!since.empty())
-      steps.insert(steps.begin() + 1, how_many(since.size(), "addition") + " of " + sum_text(added) + " in all came between them");
+      steps.insert(steps.begin() + 1, how_many(since.size(), "addition") + " totalling " + sum_text(added) + " came between the two reads");
     story.proof = as_steps(steps);
     return story;
   }
@@ -299,8 +300,8 @@ class CounterTeller : public KeyTeller {
     story.explanation = opening(choices.read);
     if (choices.sums.size() > kSumsListedMax) {
       const auto above = choices.sums.upper_bound(amount(choices.read));
-      story.explanation +=
-          ", but no choice of additions gives that. The nearest sums are " + sum_text(*std::prev(above)) + " and " + sum_text(*above) + ".";
+      story.explanation += ", but no subset of the additions produces that sum. The nearest sums are " + sum_text(*std::prev(above)) +
+                           " and " + sum_text(*above) + ".";
       return story;
     }
     story.explanation += ", but the counter can only have been at " + listed(choices.sums, "or", sum_text) + ".";
@@ -333,8 +334,9 @@ class CounterTeller : public KeyTeller {
       const std::string first = needs(a.read, only_a, only_b), second = needs(b.read, only_b, only_a);
       return Story{.anomaly = Anomaly::divergence,
                    .explanation = opening(a.read) + " and " + whose(b.read, a.read) + " read " + text(value(b.read)) + where(b.read) +
-                                  ". Each read misses what the other counts: " + addition(only_a) + " and " + addition(only_b) + ".",
-                   .proof = as_steps({first, second, "So each of the two additions came before the other"}),
+                                  ". Each read includes an addition that the other read misses: " + addition(only_a) + " and " +
+                                  addition(only_b) + ".",
+                   .proof = as_steps({first, second, "So each of the two additions came before the other, which is impossible"}),
                    .cycle = each_first(only_a, only_b, first, second),
                    .blamed = b.read,
                    .shown = {a.read, b.read, only_a, only_b}};
@@ -342,7 +344,7 @@ class CounterTeller : public KeyTeller {
     if (!before(a.read, b.read)) return std::nullopt;
     return Story{.anomaly = Anomaly::non_monotonic_read,
                  .explanation = opening(b.read) + ", which misses " + addition(only_a) + ". " + with_capital(process(a.read)) +
-                                " had already counted it when it read " + text(value(a.read)) + place(a.read) + ".",
+                                " had already seen that addition when it read " + text(value(a.read)) + place(a.read) + ".",
                  .blamed = b.read,
                  .shown = {a.read, b.read, only_a}};
   }

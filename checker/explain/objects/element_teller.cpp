@@ -119,7 +119,7 @@ std::string ElementTeller::despite(OpId earlier, OpId read, const std::string& h
 void ElementTeller::prove(Story& story, OpId a, OpId b, Relation relation, const std::string& because) const {
   if (model_.change == Change::settled) return;
   const std::string fact = real_time() ? words_.returned_before(a, name(a), b, name(b)) : name(a) + " came before " + name(b);
-  story.proof = with_capital(fact) + ".\nBut the answers need the opposite order: " + because + ".";
+  story.proof = with_capital(fact) + ".\nBut the results require the opposite order: " + because + ".";
   if (is_read(history_, a) && is_read(history_, b)) return;
   if (judged_over_transactions(model_, history_) && relation == Relation::reads_from) return;  // there only the last element has that edge
   story.cycle = against_order(a, b, fact, relation, because);
@@ -138,7 +138,8 @@ Story ElementTeller::unfounded(OpId read, ValueId id, const Timeline& sources) c
 Story ElementTeller::doubled(OpId read, ValueId id, std::size_t times) const {
   const Timeline& puts = element(id).puts;
   const std::string seen = finds(read, times == 2 ? label(id) + " twice" : std::to_string(times) + " copies of " + label(id));
-  if (history_.object() == Object::set) return make_story(Anomaly::duplicate_elements, seen + ", but a set holds it once", read, {read});
+  if (history_.object() == Object::set)
+    return make_story(Anomaly::duplicate_elements, seen + ", but a set can contain it only once", read, {read});
   const std::size_t possible = puts.not_after(read);
   const std::string appended =
       possible == puts.size() ? "was appended " + how_often(possible) : "had been appended at most " + how_often(possible) + " by then";
@@ -184,7 +185,7 @@ Story ElementTeller::missed(const Miss& miss) const {
   const auto position = std::find(lacking.begin(), lacking.end(), first.read) - lacking.begin();
   Story told = lost(first, std::span(lacking).subspan(static_cast<std::size_t>(position) + 1));
   if (before(miss.update, miss.read))
-    prove(told, miss.update, miss.read, Relation::anti_dependency, "the read lacks " + label(value(miss.update)));
+    prove(told, miss.update, miss.read, Relation::anti_dependency, "the read does not show " + label(value(miss.update)));
   if (seen != kNoOp && !miss.repeated) {
     told.remarks.push_back(last_sight(seen, first.read));
     told.shown.push_back(seen);
@@ -197,19 +198,20 @@ Story ElementTeller::stale(const Miss& miss) const {
   const auto [read, update, later, repeated] = miss;
   const std::string what = label(value(update));
   if (!before(update, read)) {
-    const std::string both = label(value(later)) + place(later) + " without " + (repeated ? "one " : "") + what;
+    const std::string both = label(value(later)) + place(later) + " without " + (repeated ? "one copy of " : "") + what;
     Story told = make_story(model_ == kMonotonicWrites ? Anomaly::monotonic_writes_violation : Anomaly::order_violation,
                             finds(read, both) + ", which " + process(update) + " had " + verb(update) + " first" + place(update), read,
                             {read, update, later});
-    if (!repeated) prove(told, update, later, Relation::write_order, name(read) + " shows only the second");
+    if (!repeated) prove(told, update, later, Relation::write_order, name(read) + " shows only the later update");
     return told;
   }
   std::string sentence = misses(read, what) + despite(update, read, verb(update) + " it");
   if (kind(update) == Kind::write) sentence = finds(read, "an overwritten text") + despite(update, read, "written " + what);
-  if (repeated) sentence = misses(read, "one " + what) + ", most likely that of " + short_name(update) + ", which had been acknowledged";
+  if (repeated)
+    sentence = misses(read, "one copy of " + what) + ", most likely from " + short_name(update) + ", which had been acknowledged";
   Story told = make_story(judged_over_transactions(model_, history_) ? Anomaly::read_your_writes_violation : Anomaly::stale_read, sentence,
                           read, {read, update});
-  if (!repeated) prove(told, update, read, Relation::anti_dependency, "the read lacks " + what);
+  if (!repeated) prove(told, update, read, Relation::anti_dependency, "the read does not show " + what);
   return told;
 }
 
@@ -219,7 +221,7 @@ Story ElementTeller::lost(const Miss& miss, std::span<const OpId> later_misses) 
   std::string sentence = process(update) + "'s acknowledged " + noun(update) + " of " + label(value(update)) +
                          words_.of_key(update, removes ? "from" : "to") + where(update) +
                          (repeated ? " is most likely lost: " : " is lost: ") + short_name(read) +
-                         (repeated  ? " has one too few"
+                         (repeated  ? " has one copy too few"
                           : removes ? " still shows it"
                                     : " misses it");
   const bool by_gap = later != kNoOp && (later_misses.empty() || !before(update, read));
@@ -253,7 +255,7 @@ std::string ElementTeller::others_missing(OpId read) const {
 Story ElementTeller::went_back(OpId earlier, OpId read, ValueId id) const {
   Story told = make_story(going_back(), misses(read, label(id)) + despite(earlier, read, "seen it"), read, {earlier, read, only_put(id)});
   prove(told, earlier, read, Relation::anti_dependency,
-        "only the first shows " + label(id) + ", and nobody can have removed it in between");
+        "only the first read shows " + label(id) + ", and nobody can have removed it in between");
   return told;
 }
 

@@ -24,11 +24,11 @@ std::string KeyTeller::last_sight(OpId seen, OpId missing) const {
     // Another replica may have had the value all along.
     const bool is_same_reader = history_.node(seen) == history_.node(missing) &&
                                 (history_.node(seen) != kNoNode || history_.process(seen) == history_.process(missing));
-    return is_same_reader ? "A later read" + where(seen) + " shows it, so the store may not have settled yet."
-                          : "A later read by " + process(seen) + where(seen) + " shows it.";
+    return is_same_reader ? "A later read" + where(seen) + " shows that update, so the store may not have settled yet."
+                          : "A later read by " + process(seen) + where(seen) + " shows that update.";
   }
-  if (history_.marked_final(seen)) return process(seen) + "'s final read" + where(seen) + " shows it.";
-  return "It was last seen by " + process(seen) + where(seen) + ".";
+  if (history_.marked_final(seen)) return process(seen) + "'s final read" + where(seen) + " shows that update.";
+  return "That update was last seen by " + process(seen) + where(seen) + ".";
 }
 
 std::string KeyTeller::as_steps(const std::vector<std::string>& steps) {

@@ -202,7 +202,7 @@ class ListTeller : ElementTeller {
         Story told = make_story(model_ == kMonotonicWrites ? Anomaly::monotonic_writes_violation : Anomaly::order_violation,
                                 finds(cut.read, both) + ", which " + process(put) + " had appended first" + place(put), cut.read,
                                 {put, late, cut.read});
-        prove(told, put, late, Relation::write_order, name(cut.read) + " shows the second first");
+        prove(told, put, late, Relation::write_order, name(cut.read) + " shows them in reverse order");
         return told;
       }
       if (earlier_in_program(history_, late, put)) late = put;
@@ -267,14 +267,14 @@ class ListTeller : ElementTeller {
     const bool due = overdue != kNoOp && (before(overdue, cut.read) || put_after(overdue, cut.elements) != kNoOp);
     if (!too_many && due && !misfit_of(cut, {.append = overdue})) return missed_among_equals(cut, overdue);
     if (misfit_of(cut, {.place = misfit->place})) return std::nullopt;
-    const std::string seen = finds(cut.read, label(id)) + " at a place where no append of it fits; most likely ";
+    const std::string seen = finds(cut.read, label(id)) + " at a position that no append can explain; most likely ";
     const std::span<const OpId> refused = element(id).puts.failed();
     const auto dirty = std::find_if(refused.rbegin(), refused.rend(), [&](OpId append) {
       return !before(cut.read, append) && (overdue == kNoOp || !before(overdue, append));
     });
     if (dirty != refused.rend() && (misfit->twin == kNoOp || history_.response(*dirty) >= history_.call(misfit->twin))) {
       if (element(id).puts.not_after(cut.read) == 0) return std::nullopt;
-      return make_story(Anomaly::aborted_read, seen + "it is that of " + short_name(*dirty) + ", which failed", cut.read,
+      return make_story(Anomaly::aborted_read, seen + "it comes from " + short_name(*dirty) + ", which failed", cut.read,
                         {*dirty, cut.read});
     }
     if (misfit->twin == kNoOp || (too_many && only_put(id) != kNoOp)) return std::nullopt;
@@ -372,7 +372,7 @@ class ListTeller : ElementTeller {
     if (old.elements.size() <= cut.elements.size()) return std::nullopt;
     const ValueId id = old.elements[cut.elements.size()];
     if (only_put(id) != kNoOp && !has_value(cut, only_put(id))) return went_back(old.read, cut.read, id);
-    return make_story(going_back(), name(cut.read) + " ends too early" + despite(old.read, cut.read, "seen a further " + label(id)),
+    return make_story(going_back(), name(cut.read) + " is too short" + despite(old.read, cut.read, "seen an additional " + label(id)),
                       cut.read, {old.read, cut.read});
   }
 
@@ -384,10 +384,10 @@ class ListTeller : ElementTeller {
                                                    : " first";
     const OpId later = earlier_in_program(history_, a.read, b.read) ? b.read : a.read, first = only_put(x), second = only_put(y);
     Story told = make_story(Anomaly::divergence,
-                            finds(a.read, label(x)) + position + ", but " + short_name(b.read) + " shows " + label(y) + " there", later,
-                            {a.read, b.read, first, second});
+                            finds(a.read, label(x)) + position + ", but " + short_name(b.read) + " shows " + label(y) + " at that position",
+                            later, {a.read, b.read, first, second});
     const auto only = [&](OpId read, ValueId one, ValueId other) {
-      return name(read) + " shows " + label(one) + ", and no " + label(other) + " before it";
+      return name(read) + " shows " + label(one) + " with no " + label(other) + " before it";
     };
     told.cycle = each_first(first, second, only(a.read, x, y), only(b.read, y, x));
     return told;

@@ -76,8 +76,9 @@ class MutexTeller : public KeyTeller {
       return earlier_in_program(history_, first->other, op) && earlier_in_program(history_, op, first->op);
     };
     if (first->other != kNoOp && std::any_of(opposite.by_begin().begin(), opposite.by_begin().end(), between)) {
-      first->counts = std::string("it had ") + (acquired ? "acquired" : "released") + " it " + how_often(same.before(first->op).size()) +
-                      " before, and " + (acquired ? "released" : "acquired") + " it only " + how_often(opposite.not_after(first->op));
+      first->counts = std::string("it had ") + (acquired ? "acquired" : "released") + " the lock " +
+                      how_often(same.before(first->op).size()) + " before, and " + (acquired ? "released" : "acquired") + " it only " +
+                      how_often(opposite.not_after(first->op));
     }
     all_faults.push_back(*first);
   }
@@ -124,7 +125,7 @@ class MutexTeller : public KeyTeller {
     const std::string waited = intruder + " had not released it when " + holder + " acquired it";
     if (fault.release != kNoOp) story.shown.push_back(fault.release);
     story.proof = as_steps({act(fault.other), "The lock was not free for " + intruder + " afterwards: " + kept,
-                            intruder + " did not hold it earlier either: " + waited});
+                            intruder + " cannot have held the lock earlier either: " + waited});
     story.cycle = each_first(fault.other, fault.op, waited, kept);
     return story;
   }
@@ -135,13 +136,13 @@ class MutexTeller : public KeyTeller {
   }
 
   [[nodiscard]] Story acquired_again(const Fault& fault) const {
-    const std::string sentence = act(fault.op) + " a second time, while it still held it" + place(fault.other);
+    const std::string sentence = act(fault.op) + " a second time, while still holding it" + place(fault.other);
     return make_story(Anomaly::double_success, sentence, fault.op, {fault.op, fault.other});
   }
 
   [[nodiscard]] Story released_unheld(const Fault& fault) const {
     const std::string why =
-        fault.other == kNoOp ? " without having acquired it" : ", but no longer held it: it had already released it" + place(fault.other);
+        fault.other == kNoOp ? " without having acquired it" : ", although it had already released the lock" + place(fault.other);
     return make_story(Anomaly::order_violation, act(fault.op) + why, fault.op, {fault.op, fault.other});
   }
 };

@@ -62,7 +62,7 @@ class QueueTeller : public KeyTeller {
     if (copies.puts.not_after(take) == 0) return unfounded(take);
     const OpId refused = failed_source(take);
     if (refused == kNoOp) return doubled(take, proven);
-    const std::string attempt = process(refused) + "'s " + put_noun() + " of it had taken effect although it failed" + place(refused);
+    const std::string attempt = process(refused) + "'s failed " + put_noun() + " of that value had taken effect" + place(refused);
     Story story = make_story(Anomaly::aborted_read, opening(take) + " once too often, as if " + attempt, take, {take, refused});
     story.proof = as_steps({counts(take, whole_.first_surplus(copies))});
     return story;
@@ -115,8 +115,8 @@ class QueueTeller : public KeyTeller {
     Story story{.anomaly = Anomaly::double_success, .blamed = take, .shown = {take, other}};
     const std::string what = text(value(take));
     if (copies.puts.size() > 1) {
-      story.explanation = opening(take) + ", as if the " + what + " that " + whose(other, take) + " got" + place(other) +
-                          " came out twice: " + counts(take, proven) + ".";
+      story.explanation = opening(take) + ", as if the " + what + " that " + whose(other, take) + " got" + place(other) + " had been " +
+                          taken_word() + " twice: " + counts(take, proven) + ".";
       return story;
     }
     const OpId put = copies.puts.by_begin().front();
@@ -125,7 +125,7 @@ class QueueTeller : public KeyTeller {
         same ? opening(other) + " and then again" + where(take) : opening(other) + ", and so did " + process(take) + where(take);
     story.explanation += ". It was " + put_word() + " only once" + place(put) + ".";
     story.shown.push_back(put);
-    const auto had = [&](OpId op) { return process(op) + " got " + what + place(op) + ", so it was still there"; };
+    const auto had = [&](OpId op) { return process(op) + " got " + what + place(op) + ", so that value was still present"; };
     story.proof = as_steps({"Only " + process(put) + " " + put_word() + " " + what + place(put), words_.event(other) + ", which removed it",
                             "But " + had(take)});
     story.cycle = each_first(other, take, had(other), had(take));
@@ -162,8 +162,8 @@ class QueueTeller : public KeyTeller {
     }
     prove(skip, story);
     if (copies.puts.size() > 1 || (skip.source != kNoOp && whole_.copies(skip.source).puts.size() > 1)) {
-      story.remarks.push_back("Values repeat; no other pairing of " + take_noun() + "s with " + (queue() ? "enqueues" : "pushes") +
-                              " fits better.");
+      story.remarks.push_back("Some values repeat, but no other pairing of " + take_noun() + "s with " + (queue() ? "enqueues" : "pushes") +
+                              " explains the results any better.");
     }
     if (const std::size_t timed_out = whole_.timed_out_takes().not_after(skip.take); timed_out > 0) {
       const bool too_few = !skip.taken_later && skip.missing > timed_out;
@@ -187,15 +187,16 @@ class QueueTeller : public KeyTeller {
 
   [[nodiscard]] std::string loss(const Skip& skip) const {
     const Copies& copies = whole_.copies(skip.skipped);
-    const std::string fate = copies.takes.size() == 0 ? ", but no " + take_noun() + " ever returned it. " : ", and it seems lost. ";
+    const std::string fate =
+        copies.takes.size() == 0 ? ", but no " + take_noun() + " ever returned it. " : ", and that value seems to be lost. ";
     std::string sign = process(skip.take);
     if (skip.source == kNoOp) {
       sign += " later found the " + container() + " empty" + where(skip.take);
     } else {
-      sign = words_.event(skip.take) + (queue() ? ", which was enqueued after it" : ", which lay below it") + place(skip.source);
+      sign = words_.event(skip.take) + (queue() ? ", which was enqueued after it" : ", which was below it") + place(skip.source);
     }
     if (copies.takes.size() > 0) {
-      sign += "; " + text(value(skip.skipped)) + " went in " + how_often(copies.puts.size()) + " and came out " +
+      sign += "; " + text(value(skip.skipped)) + " was " + put_word() + " " + how_often(copies.puts.size()) + " and " + taken_word() + " " +
               how_often(copies.takes.size());
     }
     return opening(skip.skipped) + fate + with_capital(sign) + ".";
@@ -209,7 +210,7 @@ class QueueTeller : public KeyTeller {
     const std::string answer = deed(skip.take) + place(skip.take) + ", and " + inside;
     const bool overtaken = queue() && skip.source != kNoOp;
     const OpId later = overtaken ? skip.source : skip.take;
-    std::vector<std::string> steps{in_order(put, later), "So " + what + " had to come out first", "But " + answer};
+    std::vector<std::string> steps{in_order(put, later), "So " + what + " had to be " + taken_word() + " first", "But " + answer};
     if (!queue() && skip.source != kNoOp) steps.insert(steps.begin(), in_order(skip.source, put));
     story.proof = as_steps(steps);
     const Relation relation = overtaken ? Relation::write_order : Relation::anti_dependency;
@@ -230,9 +231,11 @@ class QueueTeller : public KeyTeller {
     std::vector<std::string> names, steps;
     for (const OpId put : run) {
       names.push_back(text(value(put)));
-      steps.push_back(words_.event(put) + (take_of(put) == kNoOp ? ", and it stayed inside" : ", and " + words_.event(take_of(put))));
+      steps.push_back(words_.event(put) +
+                      (take_of(put) == kNoOp ? ", and that value was never " + taken_word() : ", and " + words_.event(take_of(put))));
     }
-    steps.push_back("Each value was inside before the earlier ones can have left, so the " + container() + " was never empty in between");
+    steps.push_back("Each later value was " + put_word() + " while an earlier value was still present, so the " + container() +
+                    " was never empty in between");
     const std::string values = run.size() > kValuesListedMax ? how_many(run.size(), "value") : listed(names);
     const auto told = [&](Anomaly anomaly, OpId take, const std::string& rest) {
       Story story{.anomaly = anomaly, .explanation = opening(take) + rest, .proof = as_steps(steps), .blamed = take};
@@ -241,7 +244,8 @@ class QueueTeller : public KeyTeller {
     };
     for (const OpId take : ledger.takes().by_end()) {
       if (value(take) != kNull || !before(run.front(), take) || !outlasted(take)) continue;
-      return told(Anomaly::stale_read, take, ", but at every moment of that call it held at least one of " + values + ".");
+      return told(Anomaly::stale_read, take,
+                  ", but throughout that call the " + container() + " contained at least one of " + values + ".");
     }
     if (queue()) return std::nullopt;
     OpId last = kNoOp;  // of the pops of the values that may have been pushed first
@@ -256,14 +260,14 @@ class QueueTeller : public KeyTeller {
     const OpId top = *std::max_element(run.begin(), run.end(), [&](OpId a, OpId b) { return leaves(a) < leaves(b); });
     const std::string stayed = text(value(top));
     std::string rest =
-        take_of(top) == kNoOp ? ", but " + stayed + " never came out." : " before " + stayed + " came out" + place(take_of(top)) + ".";
+        take_of(top) == kNoOp ? ", but " + stayed + " was never popped." : " before " + stayed + " was popped" + place(take_of(top)) + ".";
     rest += bottoms.size() == 1
-                ? " But " + bottoms.front() + " had to come out last: it was pushed first, and the stack was never empty in between."
-                : " The stack was never empty in between, so the value that was pushed first had to come out last.";
+                ? " But " + bottoms.front() + " had to be popped last: it was pushed first, and the stack was never empty in between."
+                : " The stack was never empty in between, so the value that was pushed first had to be popped last.";
     Story story = told(Anomaly::order_violation, last, rest);
     if (bottoms.size() > 1) {
       story.remarks.push_back("Any of " + (bottoms.size() > kValuesListedMax ? how_many(bottoms.size(), "value") : listed(bottoms)) +
-                              " may have been first, but all left before " + stayed + ".");
+                              " may have been pushed first, but all of them were popped before " + stayed + ".");
     }
     if (!story.shown.empty() && take_of(top) != kNoOp) story.shown.push_back(take_of(top));
     return story;

@@ -194,7 +194,8 @@ class SetTeller : ElementTeller {
     if (excuses.none_between(by_update ? update : earlier, read)) return told;
     told.proof.clear();
     told.cycle.clear();
-    told.remarks = {std::string("No order of its ") + (present ? "adds" : "removes") + " explains both this read and the others."};
+    told.remarks = {std::string("No order of the element's ") + (present ? "adds" : "removes") +
+                    " explains both this read and the other reads."};
     return told;
   }
 };

@@ -1,9 +1,9 @@
 #!/bin/sh
-# Installs Clio, as root. It is built or fetched only once: the package stays in this folder, as clio.deb or clio.tar.gz, for a cache or for later jobs.
-#     clio/install.sh https://example.org/clio.git                 builds it, on Debian or Ubuntu
-#     clio/install.sh https://example.org/clio-0.6.0-Linux.tar.gz  unpacks a release's tarball into $PREFIX (/usr/local), on any Linux
+# Installs Clio; run it as root. The package is built or downloaded once, and kept in the current directory (clio.deb or clio.tar.gz) for a cache or later jobs.
+#     clio/install.sh https://example.org/clio.git                 builds from source, on Debian or Ubuntu
+#     clio/install.sh https://example.org/clio-0.7.0-Linux.tar.gz  unpacks a release's tarball into $PREFIX (/usr/local), on any Linux
 # On arm64, the tarball's name ends in -Linux-aarch64.tar.gz.
-# A tarball may also be a path. A .deb works likewise, on the system that it was built for.
+# You can also pass a local path instead of a tarball's URL. A .deb works the same way, but only on the system that it was built for.
 set -eu
 from=${1:-}
 
@@ -21,7 +21,7 @@ case $from in
   *://*.tar.gz | *://*.deb)
     if [ ! -f $package ]; then
       command -v curl >/dev/null || apt_install ca-certificates curl
-      curl --fail --silent --show-error --location --output $package.part "$from"  # a cache must not keep half a package
+      curl --fail --silent --show-error --location --output $package.part "$from"  # a partial download must not be cached
       mv $package.part $package
     fi ;;
   *.tar.gz | *.deb) cmp -s "$from" $package || cp "$from" $package ;;
@@ -29,7 +29,7 @@ case $from in
     if [ ! -f $package ]; then
       apt_install ca-certificates git
       source=$(mktemp -d)
-      git clone -q --depth 1 "${from:?name a repository or a package of Clio}" "$source"
+      git clone -q --depth 1 "${from:?pass the URL of a Clio repository or package}" "$source"
       (cd "$source" && scripts/install-dependencies.sh && cmake --preset release -DCLIO_BUILD_TESTS=OFF && cmake --build build && cd build && cpack -G DEB)
       mv "$source"/build/clio_*.deb $package
     fi ;;
@@ -44,7 +44,7 @@ else
   tar -xzf $package -C "$prefix" --strip-components=1 --no-same-owner --no-overwrite-dir
   command -v python3 >/dev/null || apt_install python3
   "$prefix/bin/clio" --version || {
-    echo "clio: $package does not run on this $(uname -m) machine. Take the tarball for its processor, and keep a cache for each." >&2
+    echo "clio: $package does not run on this $(uname -m) machine. Use the tarball for this architecture, and a separate cache for each architecture." >&2
     exit 1
   }
 fi

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Starts your server, runs a command once the server listens, and stops the server. The exit status is the command's, or 2.
+# Starts your server, runs a command once the server listens, and stops the server. Exits with the command's status, or 2 if the server cannot start.
 #     clio/with-server.sh clio gate clio/gate.json
-# Shards that share a machine get different values of PORT. Give each its own data too.
+# Shards that share a machine need different values of PORT. Give each shard its own data directory too.
 set -eu
 export PORT=${PORT:-7000}  # clio/gate.json passes it to the client
 log=server-$PORT.log
@@ -14,7 +14,7 @@ stop() {
   kill -KILL "$server" || true
 } 2>/dev/null
 
-if listens; then fail "port $PORT is in use, so the gate would judge another server; set PORT"; fi
+if listens; then fail "port $PORT is in use, so the gate would test a different server; set PORT"; fi
 
 # Change this line. The server must stay in the foreground.
 ./our-server --port "$PORT" >"$log" 2>&1 &
@@ -23,7 +23,7 @@ trap stop EXIT
 
 until listens; do
   kill -0 "$server" 2>/dev/null || fail "the server exited; $log ends with: $(tail "$log")"
-  ((SECONDS < 60)) || fail "the server does not listen on port $PORT after 60 s; $log ends with: $(tail "$log")"
+  ((SECONDS < 60)) || fail "the server is not listening on port $PORT after 60 s; $log ends with: $(tail "$log")"
   sleep 0.1
 done
 "$@"

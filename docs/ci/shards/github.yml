@@ -1,6 +1,6 @@
-# The gate in eight jobs, each with its own server. Use it in place of .github/workflows/gate.yml.
+# Runs the gate in eight jobs, each with its own server. Use this file instead of .github/workflows/gate.yml.
 name: gate
-on: {pull_request: {}, push: {branches: [main]}}  # pull requests can use the cache that main has filled
+on: {pull_request: {}, push: {branches: [main]}}  # pull requests can use the cache from main
 permissions: {contents: read}
 env:
   CLIO_FROM: https://example.org/clio.git  # or a release's tarball, see clio/install.sh
@@ -25,11 +25,11 @@ jobs:
       - run: clio/with-server.sh clio gate clio/gate.json --shard ${{ matrix.shard }}/${{ strategy.job-total }} --out shard
       - uses: actions/upload-artifact@v7
         if: always()
-        # Not all of shard/: the upload follows the link `latest`, so the shard would be there twice.
-        with: {name: 'shard-${{ matrix.shard }}', path: "shard/latest/\nserver-*.log\n!**/*.pcapng", overwrite: true}  # captures hold secrets
+        # Do not upload all of shard/: the upload follows the link `latest`, so it would contain the shard twice.
+        with: {name: 'shard-${{ matrix.shard }}', path: "shard/latest/\nserver-*.log\n!**/*.pcapng", overwrite: true}  # packet captures may contain secrets
   gate:
     needs: shard
-    if: always()  # the merge fails if a shard is missing or unfinished, and names it
+    if: always()  # the merge fails if a shard is missing or unfinished, and reports which one
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v7
@@ -41,4 +41,4 @@ jobs:
         if: always()
       - uses: actions/upload-artifact@v7
         if: always()
-        with: {name: gate, path: "clio-gate/\n!**/*.pcapng", overwrite: true}  # captures hold secrets
+        with: {name: gate, path: "clio-gate/\n!**/*.pcapng", overwrite: true}  # packet captures may contain secrets

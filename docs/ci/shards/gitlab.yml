@@ -1,10 +1,10 @@
-# The gate in eight jobs, each with its own server. Use it in place of .gitlab-ci.yml.
+# Runs the gate in eight jobs, each with its own server. Use this file instead of .gitlab-ci.yml.
 stages: [clio, shards, gate]
 default:
   image: debian:12
   before_script:
     - clio/install.sh https://example.org/clio.git  # or a release's tarball, see clio/install.sh
-clio:  # builds or fetches Clio; the jobs of later stages get its package, and only install it
+clio:  # builds or fetches Clio; jobs in later stages receive the package and only install it
   stage: clio
   cache: {key: clio-1, paths: [clio.deb, clio.tar.gz]}  # change the key to get a newer Clio
   script: clio --version
@@ -16,13 +16,13 @@ shard:
   artifacts:
     when: always
     paths: [shards/, server-*.log]
-    exclude: ['shards/**/*.pcapng']  # captures hold secrets
+    exclude: ['shards/**/*.pcapng']  # packet captures may contain secrets
 gate:
   stage: gate
-  when: always  # the merge fails if a shard is missing or unfinished, and names it
+  when: always  # the merge fails if a shard is missing or unfinished, and reports which one
   script: clio gate --merge shards
   artifacts:
     when: always
     paths: [clio-gate/]
-    exclude: ['clio-gate/**/*.pcapng']  # captures hold secrets
+    exclude: ['clio-gate/**/*.pcapng']  # packet captures may contain secrets
     reports: {junit: clio-gate/latest/junit.xml}

@@ -1,7 +1,7 @@
 #!/bin/sh
-# Runs a gate as a Slurm job array, waits for it, and judges all shards as one: slurm.sh CONFIG SHARDS [OPTION OF clio gate --merge...]
-# Run it where all nodes see the folder, and the same clio. Exit status as `clio gate`; a shard that failed is named.
-# If the folder has clio/with-server.sh, each shard gets its own server. Shards may share a node, so the job's number chooses the port.
+# Runs a gate as a Slurm job array, waits for it, and merges the shards into one verdict: slurm.sh CONFIG SHARDS [OPTION OF clio gate --merge...]
+# All nodes must share the current directory and have the same clio. Exits like `clio gate`, and reports any shard that failed.
+# If clio/with-server.sh exists, each shard gets its own server. Shards may share a node, so the port is derived from the job id.
 set -eu
 config=$1 shards=$2
 shift 2

@@ -1,12 +1,12 @@
 name: upgrade
-on: {pull_request: {}, push: {branches: [main]}}  # pull requests can use the cache that main has filled
+on: {pull_request: {}, push: {branches: [main]}}  # pull requests can use the cache from main
 permissions: {contents: read}
 jobs:
   upgrade:
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v7
-        with: {fetch-depth: 2}  # the merge of the pull request, and its parents
+        with: {fetch-depth: 2}  # fetch the pull request's merge commit and its parents
       - uses: actions/cache/restore@v6
         id: cache
         with: {path: "clio.deb\nclio.tar.gz", key: clio-1}  # change the key to get a newer Clio
@@ -20,4 +20,4 @@ jobs:
         if: always()
       - uses: actions/upload-artifact@v7
         if: always()
-        with: {name: upgrade, path: "clio-gate/\n!**/*.pcapng", overwrite: true}  # captures hold secrets
+        with: {name: upgrade, path: "clio-gate/\n!**/*.pcapng", overwrite: true}  # packet captures may contain secrets

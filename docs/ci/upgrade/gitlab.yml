@@ -4,12 +4,12 @@ upgrade:
   cache: {key: clio-1, paths: [clio.deb, clio.tar.gz], when: always}  # change the key to get a newer Clio
   script:
     - clio/install.sh https://example.org/clio.git  # or a release's tarball, see clio/install.sh
-    - apt-get update && apt-get install --yes git make  # and what else your build needs
-    # The first variable is the parent of a merged result. It is empty if the pipeline tests the branch itself.
+    - apt-get update && apt-get install --yes git make  # and anything else that your build needs
+    # The first variable is the target commit in a merged results pipeline. It is empty if the pipeline tests the branch itself.
     - clio/build-versions.sh "${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}" make  # the command that builds your server
     - clio gate clio/upgrade.json
   artifacts:
     when: always
     paths: [clio-gate/]
-    exclude: ['clio-gate/**/*.pcapng']  # captures hold secrets
+    exclude: ['clio-gate/**/*.pcapng']  # packet captures may contain secrets
     reports: {junit: clio-gate/latest/junit.xml}

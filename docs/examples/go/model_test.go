@@ -6,7 +6,7 @@ import (
 	"clio"
 )
 
-// A counter that adds the input and answers the sum.
+// A counter that adds the input and returns the sum.
 var counter = clio.Model{
 	Init: func() any { return 0 },
 	Step: func(state, input, output any) (bool, any) {

@@ -8,7 +8,7 @@ import (
 )
 
 func TestStoreIsLinearizable(t *testing.T) {
-	var store sync.Map // in place of your store's client
+	var store sync.Map // replace with your store's client
 	var clients sync.WaitGroup
 	recorder := &clio.Recorder{}
 	for client := 0; client < 4; client++ {
@@ -18,7 +18,7 @@ func TestStoreIsLinearizable(t *testing.T) {
 			for value := client; value < 400; value += 4 {
 				write := recorder.Invoke(client, "write", "x", value) // before the request is sent
 				store.Store("x", value)
-				write.Ok() // after the answer has arrived; Unknown() after a timeout
+				write.Ok() // after the response has arrived; Unknown() after a timeout
 
 				read := recorder.Invoke(client, "read", "x")
 				found, _ := store.Load("x")

@@ -5,12 +5,12 @@
 #include <iostream>
 
 int main() {
-  std::remove("history.rec");  // a recording is never written over
+  std::remove("history.rec");  // a recording is never overwritten
   clio::Recorder recorder("history.rec");
   auto write = recorder.invoke("client 1", "write", "x", 5);  // before the request is sent
-  recorder.ok(write);                                         // after its answer has arrived
+  recorder.ok(write);                                         // after the response has arrived
   auto read = recorder.invoke("client 2", "read", "x");
-  recorder.ok(read, nullptr);                                 // the store answered that x has no value
+  recorder.ok(read, nullptr);                                 // the store responded that x has no value
 
   const auto loaded = clio::load("history.rec");
   if (!loaded) {

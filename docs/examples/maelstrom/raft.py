@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
 """A key-value store for the workload lin-kv, replicated with Raft (Ongaro and Ousterhout, 2014).
 
-Every request, reads included, goes through the log. The node that was asked forwards it to the leader,
-and answers when it applies the entry itself. The term, the vote and the log are kept in the working folder.
+Every request, reads included, goes through the log. The node that receives a request forwards it to the leader,
+and responds when it applies the entry itself. The term, the vote and the log are kept in the working directory.
 
 `--bug NAME` plants a bug:
-  stale-read   The leader answers reads from its own state. --nemesis partition shows it.
-  no-flush     The end of the log stays in a buffer. Only --nemesis kill shows it.
-  apply-twice  A request that is in the log twice takes effect twice. --nemesis duplication shows it.
+  stale-read   The leader serves reads from its local state. --nemesis partition reveals it.
+  no-flush     The end of the log stays in a buffer. Only --nemesis kill reveals it.
+  apply-twice  A request that is in the log twice takes effect twice. --nemesis duplication reveals it.
 """
 import contextlib
 import json
@@ -38,12 +38,12 @@ class Raft:
 
         self.leader: str | None = None
         self.voters: set[str] = set()  # empty unless this node is a candidate
-        self.sent: dict[str, int] = {}  # the leader's: the last index sent to each peer
-        self.matched: dict[str, int] = {}  # the leader's: the last index that each peer has confirmed
+        self.sent: dict[str, int] = {}  # leader only: the last index sent to each peer
+        self.matched: dict[str, int] = {}  # leader only: the last index that each peer has confirmed
         self.committed = 0  # entries are applied as soon as they are committed
         self.values: dict[Any, Any] = {}
         self.applied: dict[str, int] = {}  # each client's highest msg_id that was applied
-        self.waiting: dict[str, int] = {}  # each client's msg_id that this node must answer
+        self.waiting: dict[str, int] = {}  # for each client, the msg_id that this node must respond to
         self.postpone_election()
 
     def send(self, dest: str, kind: str, **fields: Any) -> None:
@@ -72,7 +72,7 @@ class Raft:
     def recover(self) -> None:
         self.disk.seek(0)
         for line in self.disk:
-            with contextlib.suppress(json.JSONDecodeError):  # a crash may have cut a record short
+            with contextlib.suppress(json.JSONDecodeError):  # a crash may have truncated a record
                 self.term, self.vote, start, entries = json.loads(line)
                 self.log[start:] = entries
 
@@ -109,7 +109,7 @@ class Raft:
             self.leader, self.voters = self.me, set()
             self.sent = dict.fromkeys(self.peers, len(self.log) - 1)
             self.matched = dict.fromkeys(self.peers, 0)
-            self.propose({})  # entries of earlier terms are committed only by one of this term
+            self.propose({})  # entries of earlier terms are committed only together with an entry of this term
 
     # Replication
 
@@ -155,7 +155,7 @@ class Raft:
                 self.replicate()
 
     def advance(self) -> bool:
-        """Commits what a majority has stored. True if that is more than before."""
+        """Commits the entries that a majority has stored. Returns True if the commit index advanced."""
         index = sorted([len(self.log) - 1, *self.matched.values()])[-self.majority]
         if index <= self.committed or not self.has(index, self.term):
             return False

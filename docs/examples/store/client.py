@@ -1,4 +1,4 @@
-# The client of node.py (docs/own-server.md). It asks the nodes in random order until it finds the leader.
+# The client of node.py (docs/own-server.md). It tries the nodes in random order until it finds the leader.
 #     python3 client.py PORT,PORT,...
 import json
 import random
@@ -14,20 +14,20 @@ def ask(port: int, request: str) -> Any:
     try:
         connection = connections.pop(port, None) or socket.create_connection(("127.0.0.1", port), timeout=0.3)
     except OSError as error:
-        return {"status": "fail", "why": str(error)}  # nothing was sent: it certainly did not happen
+        return {"status": "fail", "why": str(error)}  # nothing was sent: the operation cannot have taken effect
     try:
         connection.sendall(request.encode())
         answer = json.loads(connection.makefile().readline())
     except (OSError, ValueError):
-        return {"status": "unknown", "why": "no answer"}  # it may have happened, or may yet happen
-    connections[port] = connection  # only now: a late answer must not be taken for the next one
+        return {"status": "unknown", "why": "no answer"}  # it may have taken effect, or may do so later
+    connections[port] = connection  # reuse it only now, so a late response is not mistaken for the next one
     return answer
 
 
 lists = False
 for line in sys.stdin:
     request = json.loads(line)
-    if request["op"] == "ready":  # Clio begins with it in a run on lists, but not on registers
+    if request["op"] == "ready":  # Clio sends this first in a run on lists, but not on registers
         lists = True
         print(json.dumps({"id": request["id"], "status": "ok"}), flush=True)
         continue

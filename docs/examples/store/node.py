@@ -1,10 +1,10 @@
-# A linearizable store of registers and lists, with three bugs to switch on (docs/own-server.md).
+# A linearizable store of registers and lists, with three bugs that you can enable (docs/own-server.md).
 #     python3 node.py ID FOLDER PORT,PORT,... [early-ack | no-fsync | wall-clock]
 #
-# A majority elects one leader for each epoch, and then refuses older epochs. The leader takes over the newest registers of that majority,
+# A majority elects one leader for each epoch, and then rejects older epochs. The leader takes over the newest registers of that majority,
 # and acknowledges a write once a majority has it on disk. Any two majorities share a node, so no acknowledged write is lost.
-# The leader answers reads alone while it holds a lease. A majority grants the lease, and elects nobody until it has run out.
-# It prints the three lines of docs/assertions.md for rules across nodes. A term is an epoch, and an entry is an update.
+# The leader serves reads locally while it holds a lease. A majority grants the lease, and elects no other leader until it expires.
+# Nodes print the three log lines that the cross-node rules of docs/assertions.md check. There, a term is an epoch, and an entry is an update.
 import contextlib
 import json
 import os
@@ -18,12 +18,12 @@ from typing import Any
 
 ID, FOLDER, PORTS = int(sys.argv[1]), sys.argv[2], [int(port) for port in sys.argv[3].split(",")]
 BUG = sys.argv[4] if len(sys.argv) > 4 else None
-LEASE, MARGIN, TIMEOUT = 1.0, 0.1, 0.2  # seconds; the margin covers the drift of clocks
+LEASE, MARGIN, TIMEOUT = 1.0, 0.1, 0.2  # seconds; the margin covers clock drift
 Message = dict[str, Any]
 
 
 class Replica:
-    """Votes on what leaders and candidates ask for."""
+    """Votes on requests from leaders and candidates."""
 
     def __init__(self) -> None:
         self.state: Message = {"epoch": 0, "version": [0, 0], "registers": {}, "index": 0, "entry": ""}
@@ -67,15 +67,15 @@ class Node:
     def __init__(self) -> None:
         self.replica = Replica()
         self.listener = socket.create_server(("127.0.0.1", PORTS[ID]))
-        self.unread: dict[socket.socket, bytes] = {}  # for every connection
+        self.unread: dict[socket.socket, bytes] = {}  # buffered input of each connection
         self.peers: dict[int, socket.socket] = {}  # by port
         self.requests: list[tuple[socket.socket, Message]] = []
         self.votes: list[Message] = []
-        self.state: Message = {}  # what it has acknowledged as the leader
+        self.state: Message = {}  # the state that this node has acknowledged as the leader
         self.round, self.lease_until, self.commit_index = 0, 0.0, 0
 
     def send(self, connection: socket.socket, message: Message) -> None:
-        """Never waits, and so may lose the message."""
+        """Sends without blocking, so the message may be lost."""
         line = json.dumps(message).encode() + b"\n"
         with contextlib.suppress(OSError):
             if connection.send(line, socket.MSG_DONTWAIT) < len(line):
@@ -102,7 +102,7 @@ class Node:
                 connection.close()
 
     def ask(self, message: Message) -> list[Message]:
-        """Returns the votes of a majority, or none. This node votes last, so it does not raise its epoch while it is cut off."""
+        """Returns the votes of a majority, or an empty list. This node votes last, so it does not raise its epoch while it is partitioned."""
         self.round, self.votes, until = self.round + 1, [], time.monotonic() + TIMEOUT
         message = {**message, "round": self.round, "sent": time.time()}
         for port in PORTS[:ID] + PORTS[ID + 1:]:
@@ -117,7 +117,7 @@ class Node:
         return [*self.votes, own] if own else []
 
     def commit(self, state: Message) -> bool:
-        """Whether a majority has stored the state. Its last entry is then final, also if an earlier leader has made it."""
+        """Returns True if a majority has stored the state. Its last entry is then final, even if an earlier leader created it."""
         if not self.ask({"op": "store", "state": state}):
             return False
         if state["index"] != self.commit_index:
@@ -126,7 +126,7 @@ class Node:
         return True
 
     def lead(self) -> None:
-        """Sends the registers to renew the lease. If it has run out, an election comes first."""
+        """Sends the registers to renew the lease. If the lease has expired, runs an election first."""
         if time.monotonic() >= self.lease_until:
             epoch = self.replica.state["epoch"] + 1
             if time.monotonic() < self.replica.granted_until or not (votes := self.ask({"op": "elect", "epoch": epoch})):

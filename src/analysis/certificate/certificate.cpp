@@ -35,7 +35,7 @@ verify::Answer verified(const History& history, const std::string& certificate, 
 Text if_accepted(const History& history, std::string certificate, Budget& budget) {
   const verify::Answer answer = verified(history, certificate, budget);
   if (answer.outcome == verify::Ruling::accepted) return certificate;
-  return because("the certificate was made, and the verifier refuses it: line " + std::to_string(answer.line) + ": " + answer.message);
+  return because("the certificate was generated, but the verifier rejected it: line " + std::to_string(answer.line) + ": " + answer.message);
 }
 
 std::string head(const History& history, const Verdict& verdict) {
@@ -98,7 +98,7 @@ Text satisfied(const History& history, const Verdict& verdict, const Facts& fact
   Refinement refinement(facts, scope, budget);
   switch (refinement.run()) {
     case Refinement::Answer::spent: throw LimitReached{};
-    case Refinement::Answer::violated: return because("internal error: the definition does not allow this history");
+    case Refinement::Answer::violated: return because("internal error: the checker reported that the model holds, but the model's definition forbids this history");
     case Refinement::Answer::satisfied: break;
   }
   return head(history, verdict) + execution_lines(facts, refinement.execution(), budget);
@@ -186,8 +186,8 @@ Text violated(const History& history, const Verdict& verdict, const Facts& facts
     Text proof = contradiction(refinement, budget);
     return proof ? Text(head(history, verdict) + *proof) : proof;
   }
-  if (history.header().version_order) return because("a certificate cannot show that the timed-out updates fit no versions under this model");
-  return because("internal error: the definition allows this history");
+  if (history.header().version_order) return because("under this model, a certificate cannot prove that the timed-out updates contradict the version order");
+  return because("internal error: the checker reported a violation, but the model's definition allows this history");
 }
 
 // ---- without sources
@@ -254,7 +254,7 @@ Text replayed(const History& history, const Verdict& verdict, const Facts& facts
     if (answer.outcome == verify::Ruling::accepted) return std::move(text);
     why = answer.message;
   }
-  return because("the verifier refuses what the verdict came with: " + why);
+  return because("the verifier rejected the verdict's evidence: " + why);
 }
 
 /// A certificate of linearizability of the history with earlier reads, under a head that names the history itself and the bound.
@@ -273,18 +273,18 @@ Text of_bounded_staleness(const History& history, const Verdict& verdict, Budget
   if (!proof) return proof;
   std::string text = head(history, verdict) + "staleness " + std::to_string(bound) + "\n" + proof->substr(head(moved, inner).size());
   const verify::Answer answer = verified(history, text, budget);
-  if (answer.outcome != verify::Ruling::accepted) return because("the certificate was made, and the verifier refuses it: " + answer.message);
+  if (answer.outcome != verify::Ruling::accepted) return because("the certificate was generated, but the verifier rejected it: " + answer.message);
   return text;
 }
 
 }  // namespace
 
 Result<std::string, std::string> make(const History& history, const Verdict& verdict, Budget& budget) try {
-  if (verdict.answer == Answer::unknown) return because(verdict.applies ? "nothing was decided" : verdict.reason);
-  if (history.has_scans()) return because("certificates cannot hold scans");
+  if (verdict.answer == Answer::unknown) return because(verdict.applies ? "the verdict is unknown" : verdict.reason);
+  if (history.has_scans()) return because("certificates do not support scans");
   if (verdict.model->change == Change::reads_earlier) return of_bounded_staleness(history, verdict, budget);
   if (verdict.model->change != Change::none) {
-    return because(std::string(verdict.model->id) + " explains each read by an order of its own, which certificates cannot hold (docs/certificates.md)");
+    return because(std::string(verdict.model->id) + " checks each read against a separate order, which certificates do not support (docs/certificates.md)");
   }
   const verify::Row* const row = verify::row_named(verdict.model->id);
   if (row == nullptr) return because("the verifier does not know this model");
@@ -301,7 +301,7 @@ Result<std::string, std::string> make(const History& history, const Verdict& ver
 } catch (const verify::Answer& uncertifiable) {  // what the verifier's facts say of the history
   return because(uncertifiable.message);
 } catch (const LimitReached&) {
-  if (budget.time_left() == std::chrono::nanoseconds(0)) return because("the certificate was not ready when the time was over");
+  if (budget.time_left() == std::chrono::nanoseconds(0)) return because("the time limit was reached before the certificate was ready");
   return because(budget.reason());
 } catch (const std::bad_alloc&) {
   return because("out of memory");

@@ -29,16 +29,17 @@ verify::Answer migrated(const History& history, std::string_view certificate, ve
   if (model == kBoundedStaleness) asked = with_staleness(std::move(asked), std::stoll(field_of(certificate, "staleness")));
   const Limits limits{.search_time = std::chrono::seconds(60), .explain_briefly = true};
   const Verdict verdict = check(asked, model, {.limits = limits, .witness = true});
-  const std::string old = "certificate predates a rule (" + refusal.message + ")";
+  const std::string old = "certificate breaks a rule that was added after it was written (" + refusal.message + ")";
   if (verdict.answer == Answer::violated) {
-    refusal.message = "the " + old + ", under which " + std::string(model.id) + " is violated. " + verdict.counterexample->explanation;
+    refusal.message =
+        "the " + old + ". Under the current rules, " + std::string(model.id) + " is violated. " + verdict.counterexample->explanation;
     return refusal;
   }
   Budget budget(limits);
   const Result<std::string, std::string> fresh =
       verdict.answer == Answer::satisfied ? make(asked, verdict, budget) : Unexpected(verdict.reason);
   if (!fresh) {
-    refusal.message = "the " + old + ", and no new one could be derived: " + fresh.error();
+    refusal.message = "the " + old + ", and Clio could not derive a new certificate: " + fresh.error();
     return refusal;
   }
   verify::Answer answer = verify::verify(history, *fresh);

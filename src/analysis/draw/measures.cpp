@@ -44,7 +44,7 @@ double percentile(const std::vector<std::int64_t>& sorted, double share) {
 }
 
 void add_staleness(const Staleness& staleness, const std::string& unit, std::vector<Chart>& charts) {
-  Chart versions{.id = "staleness-versions", .title = "How many versions reads were behind, at least", .x = "versions behind", .y = "reads", .count = counted(staleness.reads, "read"), .bars = true};
+  Chart versions{.id = "staleness-versions", .title = "Staleness of reads in versions (lower bound)", .x = "versions behind", .y = "reads", .count = counted(staleness.reads, "read"), .bars = true};
   Series& bars = versions.series.emplace_back();
   const std::size_t shown = std::min<std::size_t>(staleness.versions_max, kVersionsMax);
   double rest = 0;
@@ -69,7 +69,7 @@ void add_staleness(const Staleness& staleness, const std::string& unit, std::vec
   std::vector<std::int64_t> ages;
   for (const StaleRead& read : staleness.stale) ages.push_back(read.time);
   std::sort(ages.begin(), ages.end());
-  Chart age{.id = "staleness-time", .title = "How long what stale reads returned had been overwritten, at least", .x = with_unit("stale for at most", unit), .y = "stale reads (%)",
+  Chart age{.id = "staleness-time", .title = "Time since a stale read's value was overwritten (lower bound)", .x = with_unit("stale for at most", unit), .y = "stale reads (%)",
             .count = counted(ages.size(), "stale read"), .percent = true, .x_seconds = seconds_of_unit(unit)};
   Series& curve = age.series.emplace_back();
   curve.stepped = true;
@@ -90,7 +90,7 @@ void add_percentiles(const History& history, const std::string& unit, std::vecto
     ++count;
   }
   if (count == 0) return;
-  Chart chart{.id = "latency-percentiles", .title = "Latency", .x = "percentile", .y = with_unit("latency", unit), .count = counted(count, history.transactional() ? "answered transaction" : "answered operation"),
+  Chart chart{.id = "latency-percentiles", .title = "Latency", .x = "percentile", .y = with_unit("latency", unit), .count = counted(count, history.transactional() ? "successful transaction" : "successful operation"),
               .x_ticks = percentile_ticks(count), .y_seconds = seconds_of_unit(unit)};
   for (auto& [kind, list] : latencies) {
     std::sort(list.begin(), list.end());
@@ -139,7 +139,7 @@ void add_over_time(const History& history, const MeasureOptions& options, std::v
   for (const Shade& fault : options.faults) faults.push_back({fault.from - static_cast<double>(first), fault.to - static_cast<double>(first), fault.name});
   const auto middle = [&](std::size_t s) { return (static_cast<double>(s) + 0.5) * width; };
 
-  Chart latency{.id = "latency-over-time", .title = "Latency over time", .x = time, .y = with_unit("latency", options.unit), .count = counted(answered, "answered " + noun), .shades = faults, .x_seconds = seconds, .y_seconds = seconds};
+  Chart latency{.id = "latency-over-time", .title = "Latency over time", .x = time, .y = with_unit("latency", options.unit), .count = counted(answered, "successful " + noun), .shades = faults, .x_seconds = seconds, .y_seconds = seconds};
   for (const auto& [name, share] : {std::pair("p50", 0.5), std::pair("p90", 0.9), std::pair("p99", 0.99)}) {
     Series series{.name = name};
     for (std::size_t s = 0; s < n; ++s) {
@@ -154,8 +154,8 @@ void add_over_time(const History& history, const MeasureOptions& options, std::v
 
   // Microseconds and milliseconds give a rate a second; of another unit the span itself is the only measure.
   const double a_second = options.unit == "us" ? 1e6 : options.unit == "ms" ? 1e3 : options.unit == "ns" ? 1e9 : options.unit == "s" ? 1 : 0;
-  Chart throughput{.id = "throughput-over-time", .title = "Throughput over time", .x = time, .y = a_second > 0 ? "answered " + noun + "s a second" : "answered " + noun + "s in 1/" + std::to_string(n) + " of the time",
-                   .count = counted(answered, "answered " + noun), .shades = faults, .x_seconds = seconds};
+  Chart throughput{.id = "throughput-over-time", .title = "Throughput over time", .x = time, .y = a_second > 0 ? "successful " + noun + "s per second" : "successful " + noun + "s per 1/" + std::to_string(n) + " of the run",
+                   .count = counted(answered, "successful " + noun), .shades = faults, .x_seconds = seconds};
   for (const auto& [kind, unused] : kinds) {
     Series series{.name = transactions ? "transactions" : std::string(name_of(kind)), .stepped = true};
     for (std::size_t s = 0; s < n; ++s) {
@@ -168,7 +168,7 @@ void add_over_time(const History& history, const MeasureOptions& options, std::v
   }
   charts.push_back(std::move(throughput));
 
-  Chart availability{.id = "availability-over-time", .title = "Availability over time", .x = time, .y = "answered of those called (%)", .count = std::to_string(answered) + " of " + counted(history.transaction_count(), noun), .shades = faults, .percent = true, .x_seconds = seconds};
+  Chart availability{.id = "availability-over-time", .title = "Availability over time", .x = time, .y = "calls that succeeded (%)", .count = std::to_string(answered) + " of " + counted(history.transaction_count(), noun), .shades = faults, .percent = true, .x_seconds = seconds};
   Series share{.stepped = true};
   for (std::size_t s = 0; s < n; ++s) {
     if (spans[s].called > 0) share.points.emplace_back(static_cast<double>(s) * width, 100.0 * static_cast<double>(spans[s].answered) / static_cast<double>(spans[s].called));

@@ -72,14 +72,14 @@ Piece piece_of(const History& history, const History& texts, TxnId txn, bool bra
 
 /// `whole`: nothing smaller was asked for, so the error says how to ask for less.
 Result<Picture, std::string> lanes_and_pieces(const History& history, bool whole = true, const std::vector<std::string>& own_texts = {}) {
-  const std::string most = " to draw, and a picture shows ";
+  const std::string most = " to draw, but a picture can show only ";
   if (history.transaction_count() > kPiecesMax) {
-    return Unexpected(counted(history.transaction_count(), history.transactional() ? "transaction" : "operation") + most + std::to_string(kPiecesMax) + " at most" +
-                      (whole ? "; draw a part of it with --key, --process, --from or --to, or its counterexample with -m MODEL" : ""));
+    return Unexpected(counted(history.transaction_count(), history.transactional() ? "transaction" : "operation") + most + std::to_string(kPiecesMax) +
+                      (whole ? "; select fewer with --key, --process, --from or --to, or draw only a counterexample with -m MODEL" : ""));
   }
   if (history.process_count() > kLanesMax) {
-    return Unexpected(std::to_string(history.process_count()) + " processes" + most + std::to_string(kLanesMax) + " at most" +
-                      (whole ? "; draw some of them with --process, or its counterexample with -m MODEL" : ""));
+    return Unexpected(std::to_string(history.process_count()) + " processes" + most + std::to_string(kLanesMax) +
+                      (whole ? "; select fewer with --process, or draw only a counterexample with -m MODEL" : ""));
   }
   const std::optional<History> shorter = with_short_values(history);
   const History& texts = shorter ? *shorter : history;
@@ -139,7 +139,7 @@ std::optional<Arrow> arrow_of(const SubHistory& drawn, const Edge& edge) {
 
 std::string Step::state_and_snapshot() const {
   if (!snapshot) return state;
-  return state + (*snapshot == 0 ? ", from an empty snapshot" : ", from the snapshot after " + std::to_string(*snapshot));
+  return state + (*snapshot == 0 ? ", from an empty snapshot" : ", from the snapshot after step " + std::to_string(*snapshot));
 }
 
 SubHistory part_to_draw(const History& history, const Model& model, std::span<const OpId> operations) {
@@ -188,7 +188,7 @@ Result<Picture, std::string> picture_of_witness(const History& history, const Ve
   if (!picture) return picture;
   const bool transactions = judged_over_transactions(*verdict.model, history.transactional());
   picture->caption = model_with_bound(history, *verdict.model) + " holds in the order of the numbers" + (verdict.model->scope == Scope::per_key && history.key_count() > 1 ? ", key by key" : "") +
-                     (verdict.snapshots.empty() ? "" : ", that of the commits; each transaction reads from a snapshot");
+                     (verdict.snapshots.empty() ? "" : " (the commit order); each transaction reads from a snapshot");
   const std::optional<History> shorter = with_short_values(history);
   const std::vector<std::string> states = states_after(history, verdict.witness, transactions);
   for (std::size_t i = 0; i < verdict.witness.size(); ++i) {

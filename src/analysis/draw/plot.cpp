@@ -24,7 +24,7 @@ namespace {
 
 constexpr double kWidth = 720, kPlotHeight = 240, kTitle = 14, kText = 11;
 constexpr double kStripWidth = 1320, kStripLeft = 96, kStripRight = 1296;  // .story-lane in the report's style.css has the same shares
-constexpr std::string_view kNoAnswer = "no answer";
+constexpr std::string_view kNoAnswer = "no response";
 constexpr std::size_t kNamedShadesMax = 6;
 
 class Plot {

@@ -61,7 +61,7 @@ std::string signs_of(const History& history) {
     if (letter && kind != Kind::read && kind != Kind::write && !is_keyless(history, op)) {
       add(std::string(1, *letter) + ": " + (kind == Kind::cas ? "compare-and-set" : std::string(name_of(kind))));
     }
-    if (history.status(op) == Status::unknown) add("?: no answer");
+    if (history.status(op) == Status::unknown) add("?: no response");
     if (history.status(op) == Status::fail) add("!: failed");
   }
   return signs.empty() ? "" : "(" + joined(signs, ", ") + ")";

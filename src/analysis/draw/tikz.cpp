@@ -94,7 +94,7 @@ class Environment {
     if (!picture_.title.empty()) text += commented(picture_.title);
     if (!picture_.caption.empty()) text += commented(picture_.caption);
     text += "% \\usepackage{tikz} \\usetikzlibrary{arrows.meta,shapes.misc}\n";
-    if (!ascii(body_)) text += "% Characters beyond ASCII: compile it with lualatex or xelatex and a font that has them.\n";
+    if (!ascii(body_)) text += "% This figure contains non-ASCII characters: compile it with lualatex or xelatex and a font that has them.\n";
     text += "\\begin{tikzpicture}[clioarrow/.style={-{Latex[length=5pt]}, rounded corners=3pt, semithick}]\n";
     for (const Relation relation : used()) {
       std::string digits(colours_of(relation).figure.substr(1));

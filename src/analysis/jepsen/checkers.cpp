@@ -17,7 +17,7 @@ namespace {
 std::string read_in_line(const Recorded& read) { return "the read in line " + std::to_string(read.line_completed); }
 
 std::int64_t checked_sum(std::int64_t a, std::int64_t b) {
-  if (__builtin_add_overflow(a, b, &a)) throw Unjudgeable("a sum does not fit into 64 bits");
+  if (__builtin_add_overflow(a, b, &a)) throw Unjudgeable("a sum overflows a signed 64-bit integer");
   return a;
 }
 
@@ -36,7 +36,8 @@ std::int64_t total_of_balances(const Value& balances, const Recorded& read) {
 
 Value balances_read(const CheckerInput& input, const Recorded& read) {
   Value balances = input.value(read.answered);
-  if (!balances.is_object() && !balances.is_null()) throw Unjudgeable(read_in_line(read) + " answers no map from accounts to balances");
+  if (!balances.is_object() && !balances.is_null())
+    throw Unjudgeable(read_in_line(read) + " did not return a map from accounts to balances");
   return balances;
 }
 
@@ -59,7 +60,8 @@ std::optional<BankError> bank_error(const CheckerInput& input, const Recorded& r
   if (const std::int64_t found = total_of_balances(balances, read); found != total)
     return BankError{"wrong-total", "has a total of " + std::to_string(found) + "; expected " + std::to_string(total)};
   if (negative && !input.negative_balances)
-    return BankError{"negative-value", "has a negative balance in account " + *negative + "; --allow-negative-balances allows that"};
+    return BankError{"negative-value",
+                     "has a negative balance in account " + *negative + "; if that is intended, add --allow-negative-balances"};
   return std::nullopt;
 }
 
@@ -87,7 +89,8 @@ void require_one_write_a_key(const CheckerInput& input) {
     if (steps.size() != 1 || steps.front().as_array()->front() != Value("w")) continue;
     const Value& key = (*steps.front().as_array())[1];
     if (!written.insert(key).second)
-      throw Unjudgeable("key " + key.to_json() + " is written a second time" + in_line(operation.line) + "; expected one write of a key");
+      throw Unjudgeable("key " + key.to_json() + " is written a second time" + in_line(operation.line) +
+                        "; expected at most one write per key");
   }
 }
 
@@ -166,7 +169,7 @@ CheckerResult check_counter(const CheckerInput& input) {
   for (const Recorded& add : input.log.operations) {
     if (!input.is(add, "add")) continue;
     const std::int64_t amount = integer_in_line(input.value(add.asked), add.line);
-    if (amount < 0) throw Unjudgeable("found a negative add" + in_line(add.line) + "; 'clio check -m regular' judges such a counter");
+    if (amount < 0) throw Unjudgeable("found a negative add" + in_line(add.line) + "; 'clio check -m regular' can check such a counter");
     if (add.outcome != Outcome::fail) attempted[add.called_at] = amount;
     if (add.outcome == Outcome::ok) acknowledged[add.returned_at] = integer_in_line(input.value(add.answered), add.line_completed);
   }
@@ -241,8 +244,8 @@ CheckerResult check_long_fork(const CheckerInput& input) {
     for (std::size_t i = 1; i < reads.size(); ++i) {
       const GroupRead &a = reads[i - 1], &b = reads[i];
       if (const std::size_t key = read_differently(a, b); key < keys.size()) {
-        two_values = read_in_line(*a.operation) + " and " + read_in_line(*b.operation) + " found two values in key " + keys[key].to_json() +
-                     "; expected one write of a key";
+        two_values = read_in_line(*a.operation) + " and " + read_in_line(*b.operation) + " found different values for key " +
+                     keys[key].to_json() + "; expected at most one write per key";
       }
       const std::size_t only_a = seen_only_by(a, b);
       if (only_a == keys.size()) continue;
@@ -251,7 +254,7 @@ CheckerResult check_long_fork(const CheckerInput& input) {
         result.explanation.append(read_in_line(*a.operation))
             .append(" saw the write of key ")
             .append(x)
-            .append(" but not of key ")
+            .append(" but not the write of key ")
             .append(y);
         result.explanation.append(", and ").append(read_in_line(*b.operation)).append(" saw the opposite");
       }

@@ -58,7 +58,7 @@ struct ImpliedOperation {
 /// processes are new, so that no session orders them. That of a read is named after the real reader, such as process_3.
 History with_implied(const History& history, const std::vector<ImpliedOperation>& implied, Operation like, const std::string& note) {
   HistoryBuilder builder(history.header());
-  builder.header().notes.push_back("operations from " + std::to_string(history.size()) + " on are not in the file: " + note);
+  builder.header().notes.push_back("operations numbered " + std::to_string(history.size()) + " and above were added by Clio: " + note);
   builder.set_timed(history.timed());
   const auto copy_of = [&](OpId op) {
     Operation row = history.at(op);
@@ -188,7 +188,7 @@ History with_unseen_writes(History registers) {
   if (!writes.empty()) {
     // Unknown operations precede nothing, so one process holds them without ordering them.
     registers = with_implied(registers, writes, {.kind = Kind::write, .status = Status::unknown},
-                             "they write the values that were read and that nobody in the file wrote");
+                             "they write the values that were read but never written in the file");
   }
   if (lone_reads.empty()) return registers;
   std::vector<OpId> kept;
@@ -257,13 +257,13 @@ History write_orders_alone(const History& history) {
   });
   if (reads.empty()) return sub_history(history, writes).history;
   for (std::size_t i = 0; i < reads.size(); ++i) writes.push_back(id_at<OpId>(history.size() + i));
-  const std::string note = "they show the order of the transactions in the longest read of each list, and the other reads are left out";
+  const std::string note = "they replace the file's reads, and show the order of the appends in the longest read of each list";
   return sub_history(with_implied(history, reads, {.kind = Kind::read}, note), writes).history;
 }
 
 History without_sessions(const History& history) {
   Header header = history.header();
-  header.notes.emplace_back("each transaction has a process of its own here, because the model keeps no session order");
+  header.notes.emplace_back("each transaction is treated as a separate process, because the model does not require session order");
   std::size_t op = 0;
   return retold(history, all_operations(history), std::move(header),
                 [&](Operation& row, HistoryBuilder& builder) {

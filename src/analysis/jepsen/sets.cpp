@@ -49,7 +49,7 @@ class SetElements {
   }
   std::size_t next_element() {
     const std::optional<ValueId> id = reader_.value(lexer_);
-    if (!id) throw Unjudgeable("as an element " + reader_.message());
+    if (!id) throw Unjudgeable("in an element of the set: " + reader_.message());
     return number_of(*id);
   }
   std::size_t number_of(ValueId id) {
@@ -135,7 +135,7 @@ void follow_adds(const CheckerInput& input, SetElements<ElementTimeline>& elemen
     if (!input.is(add, input.add) || add.outcome == Outcome::open) continue;
     ElementTimeline& element = elements[elements.added(add.answered)];
     if (element.added_at == 0)
-      throw Unjudgeable("an add completes with an element that no add was called with" + in_line(add.line_completed));
+      throw Unjudgeable("the completion of an add has an element that appears in no invocation of an add" + in_line(add.line_completed));
     if (add.outcome == Outcome::ok) element.learn(add);
   }
 }
@@ -188,7 +188,7 @@ CheckerResult check_set(const CheckerInput& input) {
   }
   const std::vector<const Recorded*> reads = input.ok_reads();
   if (reads.empty() || !elements.each_shown(*reads.back(), [&](std::size_t i) { elements[i].read = true; }))
-    throw Unjudgeable(reads.empty() ? "the set was never read" : "the last read of the set answered nil");
+    throw Unjudgeable(reads.empty() ? "the set was never read" : "the last read of the set returned nil");
   elements.require_one_spelling();
   const auto all = [&](const auto& wanted) {
     Value::Array found;
@@ -210,10 +210,10 @@ CheckerResult check_set(const CheckerInput& input) {
   }
   const std::string last_read = "the last read" + in_line(reads.back()->line_completed);
   if (!lost.empty())
-    result.explanation = last_read + " misses " + counted(lost.size(), "acknowledged element") + ": " + shown(ranges_text(lost));
+    result.explanation = last_read + " is missing " + counted(lost.size(), "acknowledged element") + ": " + shown(ranges_text(lost));
   else if (!unexpected.empty())
     result.explanation =
-        last_read + " has " + counted(unexpected.size(), "element") + " that nobody added: " + shown(ranges_text(unexpected));
+        last_read + " has " + counted(unexpected.size(), "element") + " that no client added: " + shown(ranges_text(unexpected));
   return result;
 }
 
@@ -243,7 +243,7 @@ CheckerResult check_set_full(const CheckerInput& input) {
     } else if (element.fate == SetElement::Fate::lost) {
       if (lost.empty()) {
         result.explanation = element.value.to_json() + " was acknowledged or read" + in_line(element.known->line_completed) +
-                             ", but the last read" + in_line(element.last_absent->line_completed) + " misses it";
+                             ", but the last read" + in_line(element.last_absent->line_completed) + " does not contain it";
       }
       lost.push_back(element.value);
       lost_latencies.push_back(element.latency_ms);
@@ -253,7 +253,7 @@ CheckerResult check_set_full(const CheckerInput& input) {
   }
   const std::size_t attempts = stable_latencies.size() + lost.size() + never_read.size();
   result.answer = !lost.empty() ? Answer::violated : stable_latencies.empty() ? Answer::unknown : Answer::satisfied;
-  if (result.answer == Answer::unknown) result.explanation = "no element is lost, but none was read for good either";
+  if (result.answer == Answer::unknown) result.explanation = "no element was lost, but no element was confirmed by a later read either";
   result.fields = {{"attempt-count", std::uint64_t{attempts}}, {"stable-count", std::uint64_t{stable_latencies.size()}}};
   for (const auto& [name, group] : {std::pair{"lost", &lost}, {"never-read", &never_read}, {"stale", &stale}}) {
     result.fields.emplace_back(std::string(name) + "-count", element_count(*group));

@@ -40,7 +40,7 @@ class Hardness {
     if (!facts_.empty() || takes_values_out()) look_at_timeouts();
     if (facts_.empty() && !searched_.empty()) {
       facts_.push_back("No fast algorithm decides " + listed_ids(searched_) +
-                       ", even with distinct values. Fewer clients at a time make the search smaller.");
+                       ", even with distinct values. Fewer concurrent clients make the search smaller.");
     }
     if (!facts_.empty()) look_at_times();
     return std::move(facts_);
@@ -64,20 +64,22 @@ class Hardness {
       case Object::queue: return look_at_repeats("enqueue");
       case Object::stack: return look_at_repeats("push");
       case Object::set: return look_at_repeats("update");
-      case Object::counter: return say_sourceless("A read of a counter does not say which additions it saw");
-      case Object::text: return say_sourceless("A read of a text does not say which writes and appends it saw");
-      case Object::mutex: return say_sourceless("An acquire does not say which release it followed");
-      case Object::user: return say_sourceless("The answers of a script's object do not say which operations they saw");
+      case Object::counter: return say_sourceless("A read of a counter does not show which additions it saw");
+      case Object::text: return say_sourceless("A read of a text does not show which writes and appends it saw");
+      case Object::mutex: return say_sourceless("An acquire does not show which release it followed");
+      case Object::user: return say_sourceless("The results of a scripted object do not show which operations they saw");
     }
   }
 
   void say_sourceless(const std::string& fact) {
-    facts_.push_back(fact + ", so orders have to be tried. Fewer clients and operations on each key make the search smaller.");
+    facts_.push_back(fact + ", so Clio has to search for an order. Fewer clients and operations on each key make the search smaller.");
   }
 
   void look_at_register_reads() {
     if (history_.header().version_order) {
-      facts_.emplace_back("Timed-out writes, operations without a version, and reads that found nothing at version 0 need a search.");
+      facts_.emplace_back(
+          "Even with the version order, Clio must search to place timed-out writes, operations without a version, and reads that found "
+          "nothing at version 0.");
       return;
     }
     std::size_t reads = 0;
@@ -104,18 +106,20 @@ class Hardness {
       found_values = found_values || history_.kind(op) != Kind::read || history_.value(op) != kNull;
     }
     if (ambiguous > 0 && !found_values) {
-      facts_.push_back(share_of(ambiguous, reads, "read") + " found nothing, which several updates could explain.");
+      facts_.push_back(share_of(ambiguous, reads, "read") + " found no value, and each has several possible sources.");
     } else if (ambiguous > 0) {
       const std::string few = values.size() == 1 ? "only one value is" : "only " + std::to_string(values.size()) + " different values are";
-      facts_.push_back(
-          share_of(ambiguous, reads, "read") +
-          (with_cas ? " and successful compare-and-sets could have seen any of" : " could have come from") + " several writes, because " +
-          (2 * values.size() * history_.key_count() <= writes ? few + " written" : "values repeat") +
-          ". With a new value for each write, " + these_models_ + (searched_.empty() && failed == 0 ? "" : " usually") + " fast.");
+      facts_.push_back(share_of(ambiguous, reads, "read") +
+                       (with_cas ? " and successful compare-and-sets could have seen any of" : " could have come from") +
+                       " several writes, because " +
+                       (2 * values.size() * history_.key_count() <= writes ? few + " written" : "values repeat") +
+                       ". If every write has a unique value, " + these_models_ + (searched_.empty() && failed == 0 ? "" : " usually") +
+                       " fast to check.");
     }
     if (failed > 0) {
-      facts_.push_back(counted(failed, "compare-and-set") +
-                       " found another value without saying which. If the store tells the value, record a read of it instead.");
+      facts_.push_back(
+          counted(failed, "compare-and-set") +
+          " failed without reporting the key's current value. If the store returns that value, record the operation as a read instead.");
     }
   }
 
@@ -131,8 +135,8 @@ class Hardness {
       values.insert(packed(history_.key(op), history_.value(op)));
     }
     if (values.size() == updates) return;
-    facts_.push_back("In " + share_of(updates - values.size(), updates, noun) + " a value repeats, so an answer does not say which " +
-                     std::string(noun) + " it saw. A new value for each " + std::string(noun) + " makes the search much smaller.");
+    facts_.push_back(share_of(updates - values.size(), updates, noun) + " reused a value, so a result does not show which " +
+                     std::string(noun) + " it saw. A unique value for each " + std::string(noun) + " makes the search much smaller.");
   }
 
   void look_at_timeouts() {
@@ -143,15 +147,15 @@ class Hardness {
     }
     if (unknown < kManyTimeouts) return;
     facts_.push_back(counted(unknown, "update") +
-                     " got no answer, and each may have taken effect at any later time or never. A longer timeout in the clients leaves "
-                     "fewer of them.");
+                     " got no response, and each may have taken effect at any later time or never. A longer client timeout would "
+                     "leave fewer such updates.");
   }
 
   void look_at_times() {
     if (history_.timed()) return;
     const bool by_process = history_.process_count() > 1 && sessions_listed_apart(history_);
-    facts_.push_back(std::string("The history has no times") + (by_process ? " and lists one process after the other" : "") +
-                     ". Record when each operation was called and returned, so that likely orders are tried first.");
+    facts_.push_back(std::string("The history has no times") + (by_process ? " and lists its operations process by process" : "") +
+                     ". Record when each operation was called and returned, so that Clio can try the likely orders first.");
   }
 
   const History& history_;
@@ -193,7 +197,7 @@ std::optional<Advice> advice_on(const History& history, std::span<const Verdict>
   OpenModels open = open_models(verdicts);
   if (open.models.empty()) return std::nullopt;
   std::vector<std::string> hard = why_hard(history, open.models);
-  if (open.out_of_memory) hard.emplace_back("The search used all the memory that Clio may have here, so it needs a larger machine.");
+  if (open.out_of_memory) hard.emplace_back("The search used all the memory available to Clio, so it needs a larger machine.");
   const std::string typed = is_predicate(history.header()) ? "" : command;  // only the model's own program can run that command
   if (hard.empty() && typed.empty()) return std::nullopt;
   return Advice{.models = std::move(open.models), .hard = std::move(hard), .command = typed};

@@ -97,7 +97,7 @@ std::string with_partition_in_words(const std::string& text) {
       return text;
     }
   }
-  if (unheard.empty()) return "partition that cuts nobody off";
+  if (unheard.empty()) return "partition that disconnects no node";
   std::set<std::set<std::string>> sides;  // if nobody is in two of them
   for (const auto& node : unheard) {
     std::set<std::string> heard;

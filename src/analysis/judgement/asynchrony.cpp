@@ -104,24 +104,24 @@ std::vector<Warning> warnings_beside_eventual(const Judgement& judgement) {
   const std::optional<LostWrites> lost = lost_writes(history);
   if (!lost || lost->count == 0) return {};
   return {Warning{"lost-writes", counted(lost->count, "acknowledged write") +
-                                     " lost against an older one, which eventual allows: " + some_operations(history, lost->writes)}};
+                                     " overridden by an older write, which eventual allows: " + some_operations(history, lost->writes)}};
 }
 
 void warn_of_unused_durations(Judgement& judgement, const ReadOptions& reading) {
   const auto warn_unless_judged = [&](const std::string& flag, const Model& model, const char* otherwise) {
     if (!judgement.judged() || verdict_on(judgement, model) != nullptr) return;
     std::string why = judgement.classified ? not_applicable(judgement.history(), model) : "add it to -m";
-    const std::string start = flag + " changes no verdict, because ";
+    const std::string start = flag + " has no effect, because ";
     std::string brief;
     if (why.empty()) {
       why = otherwise;
       if (model == kEventual) brief = start + why;
     } else if (judgement.classified && model == kEventual && final_reads(judgement.history()).reads.empty()) {
-      brief = start + "no read is final";
+      brief = start + "there are no final reads";
     }
-    judgement.warnings.push_back({"unused-duration", start + std::string(model.id) + " was not judged: " + why, brief});
+    judgement.warnings.push_back({"unused-duration", start + std::string(model.id) + " was not checked: " + why, brief});
   };
-  if (reading.staleness) warn_unless_judged("--staleness", kBoundedStaleness, "ask for it with -m");
+  if (reading.staleness) warn_unless_judged("--staleness", kBoundedStaleness, "select it with -m");
   if (reading.settled_after) warn_unless_judged("--settled-after", kEventual, "a key that was written has no final read");
 }
 

@@ -39,12 +39,12 @@ std::optional<Warning> warning_on_equal_times(const History& history, const Verd
       const bool are_tied = a < b && history.process(a) == history.process(b) && history.call(a) == history.call(b) &&
                             history.response(a) == history.response(b) && history.line(a) != history.line(b);
       if (!are_tied || !holds_if_swapped(history, *verdict.model, operations, a, b)) continue;
-      const std::string what = "the violation shown depends on the order of the lines " + std::to_string(history.line(a)) + " and " +
+      const std::string what = "the violation shown depends on the order of lines " + std::to_string(history.line(a)) + " and " +
                                std::to_string(history.line(b));
       return Warning{"equal-times",
                      what + ", which have the same process and the same times. If the file was sorted afterwards, use the original. " +
-                         "For a table with one row for each operation, the mapping ties=concurrent disregards that order",
-                     what + ", at equal times"};
+                         "If the file is a table with one row per operation, add --columns ties=concurrent to ignore their order",
+                     what + ", which have equal times"};
     }
   }
   return std::nullopt;

@@ -50,7 +50,8 @@ struct JoinedFile {
   [[nodiscard]] Time scaled(Time time) const {
     Time result = kNever;
     if (time != kNever && (__builtin_mul_overflow(time, factor, &result) || result == kNever))
-      throw CannotJoin("the times of " + path + " do not fit 64 bits in the unit of the other files; expected one unit in all");
+      throw CannotJoin("the times of " + path +
+                       " overflow 64 bits when converted to the unit of the other files; expected the same unit in all files");
     return result;
   }
 };
@@ -60,16 +61,16 @@ std::string both_paths(const JoinedFile& a, const JoinedFile& b) { return a.path
 void require_same_object(const JoinedFile& a, const JoinedFile& b) {
   const Header &one = a.history.header(), &other = b.history.header();
   if (one.object != other.object || (one.user && one.user->source() != other.user->source())) {
-    throw CannotJoin(both_paths(a, b) + " have different objects (" + std::string(object_name(one)) + " and " +
-                     std::string(object_name(other)) + "); expected one, which --object can name");
+    throw CannotJoin(both_paths(a, b) + " have different object types (" + std::string(object_name(one)) + " and " +
+                     std::string(object_name(other)) + "); expected the same type, which you can set with --object");
   }
   if (one.initial != other.initial || one.initial_of != other.initial_of)
-    throw CannotJoin(both_paths(a, b) + " have different initial values; expected the same, which --initial can give");
+    throw CannotJoin(both_paths(a, b) + " have different initial values; expected the same value, which you can set with --initial");
   const auto keyless = [](const History& history) {
     return history.key_count() == 1 && history.key_name(KeyId{}).is_null() && !history.has_scans();
   };
   if (!one.user && keyless(a.history) != keyless(b.history))
-    throw CannotJoin("only one of " + both_paths(a, b) + " names keys; expected a key on all operations or on none");
+    throw CannotJoin("only one of " + both_paths(a, b) + " has keys; expected a key on all operations or on none");
 }
 
 /// Where --object names a built-in object, a file that does not show it, such as one of reads alone, is read as calls of its script. Then
@@ -110,7 +111,7 @@ void require_same_types(const std::vector<JoinedFile>& files) {
       const auto found = word.as_string() != nullptr ? as_string.end() : as_string.find(role + word.to_json());
       if (found == as_string.end() || found->second.contains(&file)) return;
       throw CannotJoin("the " + found->first + " is a string in " + (*found->second.begin())->path + ", but not in " + file.path +
-                       "; expected one type in all files");
+                       "; expected the same type in all files");
     });
   }
 }
@@ -144,9 +145,10 @@ void require_same_spellings(const std::vector<JoinedFile>& files) {
       if (spellings.empty()) continue;
       const auto& [known, where] = first.try_emplace(number, spellings, &file).first->second;
       if (known == spellings) continue;
-      throw CannotJoin(
-          "found " + joined(known, " and ") + " in " + where->path + ", but " + joined(spellings, " and ") + " in " + file.path +
-          ", which may or may not be the same. If they differ, add --columns exact=COLUMN ; if they are the same: loose=COLUMN");
+      throw CannotJoin("found " + joined(known, " and ") + " in " + where->path + ", but " + joined(spellings, " and ") + " in " +
+                       file.path +
+                       ", which are equal as numbers but not as text. Add --columns exact=COLUMN to compare them as text, or loose=COLUMN "
+                       "to compare them as numbers");
     }
   }
 }
@@ -162,8 +164,9 @@ void find_common_scale(std::vector<JoinedFile>& files) {
     }
     if (!scale) {
       throw CannotJoin("the times of " + file.path +
-                       " were changed in reading, so they cannot be compared with those of other files; expected plain numbers or dates, "
-                       "--columns ties=concurrent if events share a time, or --join-times none to judge without real time");
+                       " were adjusted when the file was read, so they cannot be compared with the times of other files. "
+                       "Write times as plain numbers or dates, and add --columns ties=concurrent if events have equal times. To check "
+                       "without real time, add --join-times none");
     }
     file.scale = *scale;
     finest = std::max(finest, scale->power);
@@ -186,12 +189,13 @@ TimeUnit scaled_unit(const JoinedFile& file) {
 /// Jepsen do.
 void require_one_clock(const std::vector<JoinedFile>& files) {
   const std::string choice =
-      "; add --join-times shared if all times are of one clock and unit, or --join-times none to judge without real time";
+      "; add --join-times shared if all times share one clock and unit, or --join-times none to check without real time";
   const JoinedFile *own_start = nullptr, *ends_first = nullptr, *begins_last = nullptr, *with_unit = nullptr;
   Time first_end = kNever, last_begin = 0;
   for (const JoinedFile& file : files) {
     if (file.scale.local != files.front().scale.local)
-      throw CannotJoin("only one of " + both_paths(files.front(), file) + " has dates without a zone, which may be local time" + choice);
+      throw CannotJoin("only one of " + both_paths(files.front(), file) + " has dates without a time zone, which may be local time" +
+                       choice);
     if (const std::optional<int> exponent = scaled_unit(file).exponent) {
       if (with_unit != nullptr && scaled_unit(*with_unit).exponent != exponent)
         throw CannotJoin(both_paths(*with_unit, file) + " state different units for their times" + choice);
@@ -202,7 +206,7 @@ void require_one_clock(const std::vector<JoinedFile>& files) {
     const bool relative = file.format->id == "recording" || file.format->id.starts_with("jepsen");
     if (relative ? span.first < 1'000'000'000'000'000 : !span.far_from_zero() && span.first <= span.last / 2) {
       if (own_start != nullptr)
-        throw CannotJoin("the times of " + both_paths(*own_start, file) + " may each count from their own start" + choice);
+        throw CannotJoin("the times of " + both_paths(*own_start, file) + " may be relative to different starting points" + choice);
       own_start = &file;
     }
     if (span.last < first_end) first_end = span.last, ends_first = &file;
@@ -229,7 +233,8 @@ std::optional<Time> common_bound(const std::vector<JoinedFile>& files) {
   for (const JoinedFile& file : files) {
     const std::optional<Time> own = file.history.header().staleness;
     if (own && common && *common != file.scaled(*own))
-      throw CannotJoin(file.path + " has another staleness bound than a file before it; expected the same, which --staleness can give");
+      throw CannotJoin(
+          file.path + " has a different staleness bound from an earlier file; expected the same bound, which you can set with --staleness");
     if (own) common = file.scaled(*own);
   }
   return common;
@@ -268,7 +273,7 @@ class Joiner {
     HistoryOrErrors built = std::move(builder).build();
     if (!built) {
       throw CannotJoin(built.error().front().message +
-                       (per_file_ ? "" : " (--join-processes per-file takes a name for another client in each file)"));
+                       (per_file_ ? "" : " (--join-processes per-file treats the same name in different files as different clients)"));
     }
     built = with_asked_durations(*std::move(built), nullptr, reading);
     if (!built) throw CannotJoin(built.error().front().message);
@@ -295,7 +300,7 @@ class Joiner {
     const auto without = std::find_if(files_.begin(), files_.end(),
                                       [](const JoinedFile& file) { return file.format->id == "lecture" || !time_span_of(file.history); });
     if (without != files_.end()) {
-      warnings_.push_back({"joined-without-times", without->path + " has no times of a clock, so the files were joined without real time"});
+      warnings_.push_back({"joined-without-times", without->path + " has no clock times, so the files were joined without real time"});
       return;
     }
     timed_ = true;
@@ -314,8 +319,9 @@ class Joiner {
         if (is_new || said == JoinOptions::Processes::shared) continue;
         per_file_ = true;
         if (said == JoinOptions::Processes::per_file || same_verdict) return;
-        throw CannotJoin("process " + entry->first + " is in " + both_paths(*entry->second, file) +
-                         "; add --join-processes per-file if these are different clients, or --join-processes shared if it is one");
+        throw CannotJoin(
+            "process " + entry->first + " is in " + both_paths(*entry->second, file) +
+            "; add --join-processes per-file if these are different clients, or --join-processes shared if they are the same client");
       }
     }
   }
@@ -383,9 +389,9 @@ class JoinedReader {
     for (const std::string& path : paths_) {
       std::error_code error;
       if (!is_first && (path == "-" || std::filesystem::is_other(path, error)))
-        return Unexpected(std::vector{InputError{.message = "a pipe cannot be read again"}});
+        return Unexpected(std::vector{InputError{.message = "a pipe cannot be read twice"}});
       if (const auto real = std::filesystem::canonical(path, error); !error && !seen.insert(real).second)
-        throw CannotJoin(path + " is given twice; expected each file once");
+        throw CannotJoin(path + " is listed twice; expected each file once");
       of_file.columns = doubtful_.contains(path) ? reading.columns : *first_;
       const std::size_t doubts = reading.doubts->size();
       LoadedOrErrors loaded = load(path, format_, of_file);
@@ -397,7 +403,7 @@ class JoinedReader {
       else if (is_first)
         notes.push_back({"empty-file", path + " has no operations"});
     }
-    if (files.empty()) throw CannotJoin("no file has an operation");
+    if (files.empty()) throw CannotJoin("none of the files contains an operation");
     use_one_script(files, reading.object);
     if (!is_first) return Loaded{.history = Joiner(std::move(files), options_, question_).history(reading), .format = format_};
     std::string read_as = files.front().read_as;

@@ -54,24 +54,23 @@ std::string given_up(const Judgement& judgement) {
 /// What weakens the verdicts.
 void warn(Judgement& judgement, const Question& question, const std::vector<LintFinding>& findings) {
   if (!question.slice.everything()) {
-    const std::string what = "only a slice was judged (" + describe(question.slice) + ")";
+    const std::string what = "only a slice was checked (" + describe(question.slice) + ")";
     judgement.warnings.push_back(
-        {"slice", what + ": a slice can hide or invent violations", what + ", which can hide or invent violations"});
+        {"slice", what + ": a slice can hide violations or cause false ones", what + ", which can hide or falsely report violations"});
   }
   if (judgement.history().empty()) judgement.warnings.push_back(no_operations());
   if (const std::string ids = given_up(judgement); !ids.empty()) {
     judgement.warnings.push_back({"models-left-out",
-                                  "models that a short search did not decide are left out; to search in full, add -m " + ids,
-                                  "some models are left out after a short search; add -m " + ids});
+                                  "some models are omitted because a short search did not decide them; for a full search, add -m " + ids,
+                                  "a short search left some models undecided; add -m " + ids});
   }
   const auto holds_of_transactions = [](const Verdict& verdict) {
     return verdict.answer == Answer::satisfied && verdict.model->unit == Unit::transaction;
   };
   if (!judgement.history().transactional() && !judgement.history().empty() &&
       std::any_of(judgement.verdicts.begin(), judgement.verdicts.end(), holds_of_transactions)) {
-    const std::string what = "each operation was judged as a transaction of its own";
-    judgement.warnings.push_back({"no-transactions",
-                                  what + "; to group them, use brackets in the lecture's notation, and \"txn\" in JSON or CSV",
+    const std::string what = "each operation was checked as its own transaction";
+    judgement.warnings.push_back({"no-transactions", what + "; to group them, use brackets in lecture notation, or \"txn\" in JSON or CSV",
                                   what + "; group them with brackets or \"txn\""});
   }
   // If nothing was decided, the advice tells of repeated values, and no verdict is there for them to weaken.
@@ -125,18 +124,18 @@ void compare_with_elle(Judgement& judgement, const BaseRelations& relations, con
   };
   struct Pair {
     const Model *ours, *theirs;
-    std::string_view class_of_adya, name, difference = "it does not keep the order of each client";
+    std::string_view class_of_adya, name, difference = "Elle's model does not require session order";
   };
-  for (const Pair& pair :
-       {Pair{verdict_on(judgement, kSerializable) != nullptr ? &kSerializable : &kStrictSerializable, &kAdyaSerializable, "PL-3",
-             "serializable"},
-        Pair{&kSnapshotIsolation, &kAdyaSnapshotIsolation, "PL-SI", "snapshot isolation"},
-        Pair{&kReadCommitted, &kAdyaReadCommitted, "PL-2", "read committed", "it lets reads go back, and has no sessions"}}) {
+  for (const Pair& pair : {Pair{verdict_on(judgement, kSerializable) != nullptr ? &kSerializable : &kStrictSerializable, &kAdyaSerializable,
+                                "PL-3", "serializable"},
+                           Pair{&kSnapshotIsolation, &kAdyaSnapshotIsolation, "PL-SI", "snapshot isolation"},
+                           Pair{&kReadCommitted, &kAdyaReadCommitted, "PL-2", "read committed",
+                                "Elle's model allows non-monotonic reads, and ignores session order"}}) {
     const Verdict* ours = verdict_on(judgement, *pair.ours);
     if (!question.warn || ours == nullptr || ours->answer != Answer::violated || !holds(*pair.theirs, *ours)) continue;
     judgement.warnings.push_back({"holds-for-elle",
                                   std::string(pair.ours->id) + " is violated, but " + std::string(pair.theirs->id) + " (" +
-                                      std::string(pair.class_of_adya) + ") holds, and that is what Elle and its users call " +
+                                      std::string(pair.class_of_adya) + ") holds, which is what Elle and its users call " +
                                       std::string(pair.name) + ": " + std::string(pair.difference),
                                   std::string(pair.theirs->id) + " holds, which is what Elle calls " + std::string(pair.name)});
     return;  // of the weaker model the same is true
@@ -153,7 +152,7 @@ void suggest_version_order(Judgement& judgement, const BaseRelations& relations)
   for (std::size_t i = 0; i < history.size(); ++i) {
     if (!versions::of_update(history, id_at<OpId>(i))) continue;
     const std::string advice = "add --version-order if the versions order the updates of each key";
-    const std::string why = relations.all_distinct() ? "the search is hard; " : "repeated values can hide violations; ";
+    const std::string why = relations.all_distinct() ? "a model is undecided; " : "repeated values can hide violations; ";
     return judgement.warnings.push_back({"unused-versions", why + advice, (relations.all_distinct() ? why : "") + advice});
   }
 }
@@ -177,7 +176,7 @@ void answer(Judgement& judgement, const BaseRelations& relations, const Question
   const auto unless_misread = [&](const Verdict& verdict) {
     const auto unread = refuses && verdict.answer != Answer::unknown ? unread_member_of(relations.history()) : std::nullopt;
     if (!unread || !unread->may_be_argument) return verdict;
-    const std::string advice = "; use the arguments that the script names, or add --allow-untested if this one does not matter";
+    const std::string advice = "; use the arguments that the script declares, or add --allow-untested if this argument does not matter";
     return Verdict{.model = verdict.model, .reason = unread->text + advice, .applies = false, .spent = verdict.spent};
   };
   if (question.decided) {
@@ -190,8 +189,8 @@ void answer(Judgement& judgement, const BaseRelations& relations, const Question
   }
   judgement.verdicts = judgement.classified ? classify(relations, options) : check(relations, question.models, options);
   if (judgement.verdicts.empty()) {  // judged by nothing, it must not count as judged
-    judgement.error =
-        InputError{.line = 0, .message = "no model applies: each is defined over single operations, and the history has transactions"};
+    judgement.error = InputError{
+        .line = 0, .message = "no model applies: the history has transactions, but the models are defined only for single operations"};
     return;
   }
   for (Verdict& verdict : judgement.verdicts) {
@@ -240,7 +239,7 @@ Judgement judge(std::string path, Result<Loaded, std::vector<InputError>> loaded
   if (loaded->history.empty() && !loaded->history.header().notes.empty()) {  // not an empty file: satisfied would be taken for an answer
     Judgement judgement;
     judgement.path = std::move(path);
-    judgement.error = InputError{.line = 0, .message = "nothing to judge: " + loaded->history.header().notes.back()};
+    judgement.error = InputError{.line = 0, .message = "nothing to check: " + loaded->history.header().notes.back()};
     return judgement;
   }
   auto owned = std::make_unique<const History>(std::move(loaded.value().history));
@@ -257,7 +256,7 @@ Judgement judge(std::string path, const History& history, const Question& questi
   if (question.allows_phantoms && history.has_scans()) {
     judgement.error =
         InputError{history.line(first_scan(history)),
-                   "found a scan, and Clio has PL-2.99 only without scans; use -m PL-3, which also forbids phantoms, or -m PL-2"};
+                   "found a scan, but Clio supports PL-2.99 only without scans; use -m PL-3, which also forbids phantoms, or -m PL-2"};
     return judgement;
   }
   try {

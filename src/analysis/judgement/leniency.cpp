@@ -51,20 +51,23 @@ std::vector<Warning> warnings_on_leniency(std::span<const Verdict> verdicts, boo
     const std::string story = told == verdicts.rend() ? "" : told->without_future_reads->explanation;
     warnings.push_back({kNeedsFutureRead,
                         holding(models) + " only if a read returns a write that was called after the read had returned. " +
-                            (story.empty() ? "" : "Otherwise: " + story + " ") + "If the times are right, use clio check --no-future-reads",
-                        "a read needs a write from its future; to see which, add --no-future-reads"});
+                            (story.empty() ? "" : "Without such reads: " + story + " ") +
+                            "If the times are correct, use clio check --no-future-reads",
+                        "a verdict relies on a read from the future; to see the read, add --no-future-reads"});
   }
   if (const std::vector<const Model*> models = models_with(verdicts, FutureRead::undecided); !models.empty()) {
     warnings.push_back({kFutureReadUndecided,
-                        holding(models) + ", but a short search did not show that this needs no read from the future; to search in full, "
-                                          "use clio check --no-future-reads",
-                        "a read may need a write from its future; to find out, add --no-future-reads"});
+                        holding(models) +
+                            ", but a short search could not rule out that this requires a read from the future; for a full search, "
+                            "use clio check --no-future-reads",
+                        "a verdict may rely on a read from the future; to find out, add --no-future-reads"});
   }
   if (named && has_four_guarantees_apart(verdicts)) {
     warnings.push_back({kFourGuarantees,
-                        "each session guarantee may order the writes in its own way, so these four are weaker than Terry's four together; "
-                        "causal-convergent judges them with one order",
-                        "these four are weaker than Terry's four together; try -m causal-convergent"});
+                        "the four session guarantees were checked separately, each with its own write order, which is weaker than Terry's "
+                        "combined guarantees; "
+                        "causal-convergent checks them with a single order",
+                        "session guarantees checked one by one are weaker than Terry's; try -m causal-convergent"});
   }
   return warnings;
 }

@@ -53,9 +53,10 @@ std::optional<Warning> PartsOfARun::look_at(const std::string& path, const Histo
   const auto other = std::find_if(recent_.begin(), recent_.end(), [&](const File& earlier) { return belong_together(earlier, file); });
   if (other != recent_.end()) {
     const std::string what = "this file and " + other->path + " look like parts of one run";
-    warning = Warning{"parts-of-one-run",
-                      what + ", but each was judged alone, which can hide or invent violations; --join judges them as one history",
-                      what + "; add --join"};
+    warning = Warning{
+        "parts-of-one-run",
+        what + ", but each was checked separately, which can hide violations or cause false ones; --join checks them as one history",
+        what + "; add --join"};
   }
   recent_.push_back(std::move(file));
   if (recent_.size() > kFilesCompared) recent_.pop_front();

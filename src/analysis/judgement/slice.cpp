@@ -38,7 +38,7 @@ void append(std::string& text, std::string_view label, const std::string& what) 
 Result<SubHistory, std::string> slice_of(const History& history, const Slice& slice) {
   if (history.has_scans() && !slice.keys.empty()) return Unexpected(std::string(kScansSpanKeys));
   if (history.header().version_order && (!slice.processes.empty() || slice.from || slice.to))
-    return Unexpected(std::string("--process, --from and --to do not support the version order, which needs all updates of a key"));
+    return Unexpected(std::string("--process, --from and --to cannot be used with the version order, which needs all updates of a key"));
   std::vector<bool> keys, processes;
   if (const auto unknown = mark<KeyId>(
           slice.keys, history.key_count(), [&](KeyId k) { return history.key_name(k); }, keys)) {

@@ -20,8 +20,8 @@ NumberText least_bound_text(const History& history, const LeastStaleness& least)
     case LeastStaleness::Outcome::exact:
       text.lines = {least.at_least == 0 ? "0: linearizable"
                                         : typable_time(least.at_least, unit, Rounding::up) + ": bounded-staleness holds with this bound" +
-                                              (is_round ? " and no less" : ", which is rounded up")};
-      if (least.at_least > 0 && !read.empty()) text.lines.push_back("needed by " + read);
+                                              (is_round ? " but with no smaller one" : " (rounded up)")};
+      if (least.at_least > 0 && !read.empty()) text.lines.push_back("this bound is needed for " + read);
       break;
     case LeastStaleness::Outcome::none:
       text.lines = {"none: bounded-staleness is violated with every bound"};
@@ -30,7 +30,7 @@ NumberText least_bound_text(const History& history, const LeastStaleness& least)
     case LeastStaleness::Outcome::undecided:
       text.lines = {"undecided: " + least.reason};
       if (least.at_least > 0)
-        text.lines.push_back("at least " + measured_time(least.at_least, unit) + (read.empty() ? "" : ", needed by " + read));
+        text.lines.push_back("at least " + measured_time(least.at_least, unit) + (read.empty() ? "" : ", because of " + read));
       if (least.at_most) text.lines.push_back("at most " + typable_time(*least.at_most, unit, Rounding::up));
       break;
   }
@@ -40,8 +40,8 @@ NumberText least_bound_text(const History& history, const LeastStaleness& least)
 NumberText visible_after_text(const History& history, const Spread& spread, const WriteDelay& slowest) {
   const auto time = [&](Time length) { return measured_time(length, history.header().time_unit); };
   NumberText text{.label = "visible in",
-                  .lines = {counted(spread.count, "write") + ": median " + time(spread.p50) + ", p99 " + time(spread.p99) + ", max " +
-                            time(spread.max) + " (lower bounds)"}};
+                  .lines = {"median " + time(spread.p50) + ", p99 " + time(spread.p99) + ", max " + time(spread.max) +
+                            " (lower bounds, over " + counted(spread.count, "write") + ")"}};
   if (slowest.read == kNoOp) return text;
   text.lines.push_back("slowest: " + some_operations(history, {slowest.write}) + ", missed by " + some_operations(history, {slowest.read}));
   return text;
@@ -49,7 +49,7 @@ NumberText visible_after_text(const History& history, const Spread& spread, cons
 
 NumberText lost_writes_text(const History& history, const LostWrites& lost) {
   std::string number = (lost.count > lost.writes.size() ? "at least " : "") + std::to_string(lost.count) + " of " +
-                       std::to_string(lost.acknowledged) + " acknowledged";
+                       counted(lost.acknowledged, "acknowledged write");
   if (lost.amount > 0) number += "; the final reads are off by " + std::to_string(lost.amount);
   NumberText text{.label = "lost writes", .lines = {number}};
   if (!lost.writes.empty()) text.lines.push_back(some_operations(history, lost.writes));
@@ -88,7 +88,7 @@ std::vector<NumberText> asynchrony_text(const History& history, const Asynchrony
   if (measured.visible_after) numbers.push_back(visible_after_text(history, *measured.visible_after, measured.slowest));
   if (measured.lost) numbers.push_back(lost_writes_text(history, *measured.lost));
   if (measured.lacks_final_reads) {
-    const std::string how = history.timed() ? "mark them, or give --settled-after DURATION" : "mark them in the file";
+    const std::string how = history.timed() ? "mark them, or pass --settled-after DURATION" : "mark them in the file";
     numbers.push_back({.label = "lost writes", .lines = {"not measured without final reads: " + how}});
   }
   if (!measured.duplicates.empty()) {

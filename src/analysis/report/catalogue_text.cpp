@@ -23,7 +23,7 @@ namespace {
 std::string text_of(const Model& model) {
   const std::string_view base = model.extends == Base::reads_from ? "wr" : model.needs_times ? "so ∪ wr ∪ rt" : "so ∪ wr";
   switch (model.sees) {
-    case Visibility::arbitrated_before: return "all before it in arb";
+    case Visibility::arbitrated_before: return "everything before it in arb";
     case Visibility::causal: return "(so ∪ wr)+";
     case Visibility::session: return "so";
     case Visibility::read_then_session: return "wr;so";
@@ -32,7 +32,7 @@ std::string text_of(const Model& model) {
     case Visibility::prefix: return "arb?;(" + std::string(base) + ")";
     case Visibility::snapshot: return "arb?;(" + std::string(base) + " ∪ ww)";
     case Visibility::adjacent: return "so ∪ wr";
-    case Visibility::read_earlier: return "what an earlier read of its transaction read from";
+    case Visibility::read_earlier: return "the sources of its transaction's earlier reads";
     case Visibility::nothing: return "nothing in particular";
   }
   return {};
@@ -70,15 +70,15 @@ std::string_view text_of(Agreement agreement) {
 
 /// What a row asks, by its columns.
 std::string definition_text(const Model& model) {
-  if (model == kKafka) return "by the offsets that sends and polls returned; needs final polls; the object kafka";
-  if (textbook::is_schedule_model(model)) return "by the order of the steps of the transactions that commit; needs a schedule, such as r1(A) w2(A) w1(A)";
+  if (model == kKafka) return "checks the offsets that sends and polls returned; needs final polls; only the object kafka";
+  if (textbook::is_schedule_model(model)) return "checks the order of the steps of committed transactions; needs a schedule, such as r1(A) w2(A) w1(A)";
   switch (model.change) {
     case Change::none: break;
-    case Change::each_read_alone: return "linearizable with each read alone; per key; needs times; any object with reads";
-    case Change::reads_earlier: return "linearizable with the calls of reads moved earlier; per key; needs times and a bound (--staleness); any object with reads";
-    case Change::settled: return "linearizable with the ok updates before the final reads, in any order; per key; needs final reads (marks or --settled-after); any object with reads, and queues";
+    case Change::each_read_alone: return "linearizable when each read is checked on its own; per key; needs times; any object with reads";
+    case Change::reads_earlier: return "linearizable when each read may start earlier by the bound; per key; needs times and a bound (--staleness); any object with reads";
+    case Change::settled: return "the final reads must see all ok updates, applied in any order; per key; needs final reads (marks or --settled-after); any object with reads, and queues";
   }
-  return "a read must see " + text_of(model) + "; arb extends " + std::string(text_of(model.extends)) + "; agreed by " + std::string(text_of(model.agreed_by)) + "; " +
+  return "a read must see " + text_of(model) + "; arb extends " + std::string(text_of(model.extends)) + "; one arb for " + std::string(text_of(model.agreed_by)) + "; " +
          (model.scope == Scope::per_key ? "per key" : "over all keys") + (model.needs_times ? "; needs times" : "") +
          (model.unit == Unit::operation ? "" : model.unit == Unit::transaction ? "; over transactions" : "; over operations or transactions") + "; " +
          std::string(text_of(model.judged));
@@ -120,7 +120,7 @@ class LatticeDrawing {
     for (const Implication* step : below) {
       const bool last = step == below.back();
       draw(*step->weaker, rest + (last ? "└─ " : "├─ "), rest + (last ? "   " : "│  "),
-           step->needs_gaps ? "  (unless operations of one process touch)" : "");
+           step->needs_gaps ? "  (if there are gaps between a process's operations)" : "");
     }
   }
 
@@ -166,7 +166,7 @@ std::string aliases_text() {
   }
   std::vector<std::string> none;
   for (const NoRow& row : models_without_row()) none.emplace_back(row.name);
-  return text + wrapped("no row, and refused with the nearest rows: " + listed(none), 100, "  ") + "\n";
+  return text + wrapped("not supported (Clio suggests the nearest models): " + listed(none), 100, "  ") + "\n";
 }
 
 }  // namespace
@@ -176,23 +176,23 @@ std::string lattice_text() { return LatticeDrawing().draw(); }
 std::string catalogue_text(const Palette& palette) {
   std::string text;
   for (const Model* model : catalogue()) {
-    if (model == operation_models().front()) text += palette.strong("Over operations") + "\n";
-    if (*model == kStrictSerializable) text += "\n" + palette.strong("Over transactions (with those above that are over either)") + "\n";
-    if (model == asynchronous_models().front()) text += "\n" + palette.strong("What asynchronous stores promise (over operations)") + "\n";
-    if (*model == kKafka) text += "\n" + palette.strong("What a log with offsets promises") + "\n";
-    if (*model == kConflictSerializable) text += "\n" + palette.strong("Of schedules in textbooks") + "\n";
+    if (model == operation_models().front()) text += palette.strong("Models of single operations") + "\n";
+    if (*model == kStrictSerializable) text += "\n" + palette.strong("Models of transactions (some of the models above also apply to transactions)") + "\n";
+    if (model == asynchronous_models().front()) text += "\n" + palette.strong("Models of asynchronous stores (single operations)") + "\n";
+    if (*model == kKafka) text += "\n" + palette.strong("Models of logs with offsets") + "\n";
+    if (*model == kConflictSerializable) text += "\n" + palette.strong("Models of textbook schedules") + "\n";
     text += palette.strong(model->id) + palette.faint("  " + std::string(model->title) + " (" + std::string(model->cite) + ")") + "\n  " +
             std::string(model->meaning) + "\n" + (model->caveat.empty() ? "" : "  " + std::string(model->caveat) + "\n");
-    text += palette.faint("  " + definition_text(*model) + (is_counter_guarantee(*model) ? ", counters whose adds have one sign" : "")) + "\n";
+    text += palette.faint("  " + definition_text(*model) + (is_counter_guarantee(*model) ? ", counters that only rise or only fall" : "")) + "\n";
   }
-  text += "\n" + palette.strong("What implies what") + "\n" + indented(lattice_text(), "  ") + "\n";
-  text += "\n" + palette.strong("Objects that ship with Clio, beside register, counter, set, queue, stack, list, mutex and text (docs/objects.md)") + "\n" + objects_text();
-  text += "\n" + palette.strong("Other names that -m takes") + "\n" + aliases_text();
+  text += "\n" + palette.strong("Implications between models") + "\n" + indented(lattice_text(), "  ") + "\n";
+  text += "\n" + palette.strong("Objects that ship with Clio, in addition to register, counter, set, queue, stack, list, mutex and text (docs/objects.md)") + "\n" + objects_text();
+  text += "\n" + palette.strong("Other names that -m accepts") + "\n" + aliases_text();
   std::vector<std::string> anomalies, relations;
   for (const Anomaly anomaly : all_anomalies()) anomalies.emplace_back(name_of(anomaly));
   for (const Relation relation : all_relations()) relations.emplace_back(name_of(relation));
   text += "\n" + palette.strong("Anomalies") + "\n" + wrapped(listed(anomalies), 100, "  ") + "\n";
-  text += "\n" + palette.strong("What anomalies of transactions rule out, with all that implies it") + "\n" + anomalies_text(palette);
+  text += "\n" + palette.strong("Transaction anomalies and the weakest models that forbid them") + "\n" + anomalies_text(palette);
   text += "\n" + palette.strong("Relations") + "\n" + wrapped(listed(relations), 100, "  ") + "\n";
   return text;
 }

@@ -17,9 +17,9 @@ namespace clio {
 namespace {
 
 constexpr std::size_t kComparisonWidth = 100;
-constexpr const char* kUnlessTouching = "unless two operations of one process touch in time";
+constexpr const char* kUnlessTouching = "unless a process calls an operation at the instant when its previous operation returns";
 constexpr const char* kPlainListsExcepted =
-    "On lists without transactions, causal-convergent implies no model that is defined only over transactions.";
+    "On lists without transactions, causal-convergent does not imply any model that is defined only over transactions.";
 
 std::string comparison_lines(const std::string& text, std::string_view indent = "  ") {
   return wrapped(text, kComparisonWidth, indent) + "\n";
@@ -65,24 +65,25 @@ std::string direction_sentence(const ModelRelation& relation) {
     case Implies::no: return from + " does not imply " + to + ".";
     case Implies::unknown: break;
   }
-  return "Clio does not know whether " + from + " implies " + to + "; none of its examples refutes it.";
+  return "Clio does not know whether " + from + " implies " + to + "; none of Clio's examples disproves that.";
 }
 
 std::string comparison_answer(const ModelRelation& forth, const ModelRelation& back) {
   const std::string first(forth.from->id), second(forth.to->id);
-  if (*forth.from == *forth.to) return "Both are the same model.";
+  if (*forth.from == *forth.to) return "These are the same model.";
   if (*forth.from == kKafka || *forth.to == kKafka) {
-    return first + " and " + second + " cannot be compared: kafka judges only logs with offsets, and no other model judges those.";
+    return first + " and " + second +
+           " cannot be compared: kafka applies only to logs with offsets, and no other model applies to such logs.";
   }
   if (textbook::is_schedule_model(*forth.from) != textbook::is_schedule_model(*forth.to)) {
     return first + " and " + second +
-           " cannot be compared: one judges the order of a schedule's steps, and the other the values that reads returned.";
+           " cannot be compared: one checks the order of a schedule's steps, and the other checks the values that reads returned.";
   }
   std::string text;
   if (forth.implies == Implies::always && back.implies == Implies::always) {
     text = first + " and " + second + " are equivalent.";
   } else if (forth.implies == Implies::no && back.implies == Implies::no) {
-    text = "Neither of " + first + " and " + second + " implies the other.";
+    text = "Neither " + first + " nor " + second + " implies the other.";
   } else {
     const ModelRelation &leading = is_implied(back) ? back : forth, &other = is_implied(back) ? forth : back;
     text = direction_sentence(leading) + " " +
@@ -90,8 +91,8 @@ std::string comparison_answer(const ModelRelation& forth, const ModelRelation& b
   }
   for (const ModelRelation* relation : {&forth, &back}) {
     if (relation->from->unit != Unit::transaction || relation->to->unit != Unit::operation) continue;
-    text += " But they are about different kinds of histories: " + std::string(relation->from->id) + " judges transactions, and " +
-            std::string(relation->to->id) + " only single operations. This comparison is for histories without transactions";
+    text += " But they apply to different kinds of histories: " + std::string(relation->from->id) + " checks transactions, and " +
+            std::string(relation->to->id) + " checks only single operations. This comparison is for histories without transactions";
     text += is_implied(forth) || is_implied(back) ? " and without compare-and-sets of unknown outcome." : ".";
   }
   for (const ModelRelation* relation : {&forth, &back}) {
@@ -99,12 +100,12 @@ std::string comparison_answer(const ModelRelation& forth, const ModelRelation& b
     if (*relation->from == kCausalConvergent && relation->to->unit == Unit::transaction) text += std::string(" ") + kPlainListsExcepted;
     if (relation->from->unit == Unit::transaction && relation->to->unit == Unit::transaction &&
         relation->from->unknown_cas != relation->to->unknown_cas)
-      text += " Compare-and-sets of unknown outcome are an exception.";
-    if (*relation->to == kEventual) text += " A queue that was not drained until empty is an exception.";
+      text += " The implication may fail if a compare-and-set has an unknown outcome.";
+    if (*relation->to == kEventual) text += " The implication may fail for a queue that was not fully drained.";
   }
-  if (*forth.from == kEventual || *forth.to == kEventual) text += " eventual judges only histories with final reads.";
+  if (*forth.from == kEventual || *forth.to == kEventual) text += " eventual applies only to histories with final reads.";
   if (*forth.from == kBoundedStaleness || *forth.to == kBoundedStaleness)
-    text += " bounded-staleness depends on its bound; with 0 it is linearizable.";
+    text += " bounded-staleness depends on its bound; with a bound of 0 it equals linearizable.";
   return text;
 }
 
@@ -120,7 +121,7 @@ std::string separation_text(const ModelRelation& relation, const Palette& palett
   if (!BaseRelations(example.history).gaps())
     text += comparison_lines("Operations of one process share a column here, so real time does not order them.");
   if (!example.smallest_among.empty())
-    text += comparison_lines("It is the smallest: no shorter history of " + example.smallest_among + " does this.");
+    text += comparison_lines("This example is minimal: no shorter history of " + example.smallest_among + " separates the two models.");
   return text;
 }
 
@@ -139,13 +140,14 @@ std::string_view implies_word(Implies implies) {
 std::string model_text(const Model& model, const Palette& palette) {
   const LatticeNeighbours around = lattice_neighbours(model);
   std::string text = meaning_text(model, palette) + "\n";
-  if (model == kKafka) return text + comparison_lines("It judges only logs with offsets, and no other model judges those.", "");
-  if (!around.stronger.empty()) text += comparison_lines("It follows from " + listed(around.stronger) + ".", "");
+  if (model == kKafka) return text + comparison_lines("It applies only to logs with offsets, and no other model applies to such logs.", "");
+  if (!around.stronger.empty()) text += comparison_lines("It is implied by " + listed(around.stronger) + ".", "");
   if (!around.weaker.empty()) text += comparison_lines("It implies " + listed(around.weaker) + ".", "");
   if (!around.unordered.empty()) text += comparison_lines("It is neither stronger nor weaker than " + listed(around.unordered) + ".", "");
   if (model == kCausalConvergent) text += comparison_lines(kPlainListsExcepted, "");
   if (model == kLinearizable || (implies(kSequential, model) && !implies(kCache, model))) {
-    text += comparison_lines(std::string("linearizable implies sequential and its weaker models, ") + kUnlessTouching + ".", "");
+    text += comparison_lines(
+        std::string("linearizable implies sequential and the models that sequential implies, ") + kUnlessTouching + ".", "");
   }
   const std::string other = around.stronger.empty() ? around.weaker.front() : around.stronger.back();
   return text + "\nTo see a history that separates it from another model:\n  clio models " + std::string(model.id) + " " + other + "\n";

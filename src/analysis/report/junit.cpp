@@ -25,7 +25,7 @@ std::string violation(const Judgement& judgement, const Verdict& verdict, const 
   const Counterexample& counterexample = *verdict.counterexample;
   if (judgement.classified) {
     ++counts.skipped;
-    return junit_element("skipped", {}, "violated, which nobody asked about: " + name_of(counterexample));
+    return junit_element("skipped", {}, "violated, but not requested with -m: " + name_of(counterexample));
   }
   ++counts.failures;
   const std::string text = counterexample.explanation.empty() ? std::string() : failure_text(judgement, verdict, places);

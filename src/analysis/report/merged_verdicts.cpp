@@ -61,10 +61,11 @@ Result<std::vector<Share>, std::string> shares_in(const std::vector<std::pair<st
           json.at("shard").is_string() ? shard_named(json.at("shard").get<std::string>()) : Unexpected(std::string("no shard"));
       if (!shard) return Unexpected(path + ": " + shard.error());
       if (json.contains("error"))
-        return Unexpected(path + ": shard " + text_of(*shard) + " was not judged: " + json.at("error").at("message").get<std::string>());
+        return Unexpected(path + ": shard " + text_of(*shard) + " was not checked: " + json.at("error").at("message").get<std::string>());
       shares.push_back({*shard, path, std::move(json)});
     }
-    if (shares.size() == before) return Unexpected(path + " has no verdict of a shard; expected what clio check --shard K/N prints");
+    if (shares.size() == before)
+      return Unexpected(path + " does not contain a shard's verdict; expected the output of clio check --shard K/N");
   }
   return shares;
 }
@@ -105,10 +106,11 @@ std::vector<Warning> warnings_of_shares(const std::vector<Share>& shares, std::u
   if (!unidentified.empty() && shares.size() > 1) {
     const std::string what =
         (unidentified.size() == 1 ? "shard " : "shards ") + listed(unidentified) + " could not be compared with the others";
-    warnings.push_back(
-        {"shards-not-compared",
-         "the content and options of " + what + ", only the file's name and size: an earlier version or a pipe gives no digest",
-         what + ", except by name and size"});
+    warnings.push_back({"shards-not-compared",
+                        "the content and options of " + what +
+                            "; only the file's name and size were compared, because a shard has no digest if it was read from a pipe or "
+                            "checked by an earlier version of Clio",
+                        what + ", except by name and size"});
   }
   return warnings;
 }
@@ -138,8 +140,9 @@ std::string violation_of_shard(const std::string& model, const OrderedJson& viol
     text += paragraph(proof.substr(begin, end - begin), "      ");
   }
   const std::string degraded = violation.value("degraded", "");
-  // Shards of earlier versions have no member `disputed`, and their words no longer change.
-  const bool disputed = violation.value("disputed", degraded.find("a bug of Clio") != std::string::npos);
+  // Shards from earlier versions have no field `disputed`, so the text decides, in its old or its new wording.
+  const bool disputed = violation.value(
+      "disputed", degraded.find("a bug of Clio") != std::string::npos || degraded.find("a bug in Clio") != std::string::npos);
   if (!degraded.empty() && (options.proof || disputed)) text += paragraph("degraded: " + degraded, "    ");
   return text;
 }
@@ -153,13 +156,13 @@ Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<
   std::vector<Share>& shares = *found;
   for (const Share& share : shares) {
     const std::string what = difference(shares.front(), share);
-    if (!what.empty()) return Unexpected(shares.front().place + " and " + share.place + " are of different " + what);
+    if (!what.empty()) return Unexpected(shares.front().place + " and " + share.place + " come from runs with different " + what);
   }
   if (const auto pair = pair_that_differs(shares, "content_digest"))
-    return Unexpected(*pair + " are of different histories: the files have one name and size, but not the same content");
+    return Unexpected(*pair + " come from different histories: the files have the same name and size, but different content");
   if (const auto pair = pair_that_differs(shares, "options_digest")) {
     return Unexpected(*pair +
-                      " were made with different options; expected the same --format, --object (and script), --initial, --columns, "
+                      " were checked with different options; expected the same --format, --object (and script), --initial, --columns, "
                       "--read-nil, --fail-cas, --staleness, --settled-after and slice");
   }
   std::vector<std::pair<Shard, std::string>> places;
@@ -179,7 +182,7 @@ Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<
   std::string reasons;
   std::set<std::string> explained;
   merged.text =
-      shares.front().history() + "\n  " + counted(operations, "operation") + ", judged in " + counted(shares.size(), "shard") + "\n";
+      shares.front().history() + "\n  " + counted(operations, "operation") + ", checked in " + counted(shares.size(), "shard") + "\n";
   for (std::size_t i = 0; i < shares.front().json.at("results").size(); ++i) {
     const auto result_of = [&](const Share& share) -> const OrderedJson& { return share.json.at("results").at(i); };
     const auto worst = std::max_element(shares.begin(), shares.end(),
@@ -211,7 +214,7 @@ Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<
       if (std::any_of(shares.begin(), shares.end(), differs)) result.erase("implied_by");
     }
     merged.outcome = worse(merged.outcome, kOutcomes.at(rank));
-    const std::string model = result.at("model"), by_shard = by_one ? ", by shard " + text_of(worst->shard) : "";
+    const std::string model = result.at("model"), by_shard = by_one ? " in shard " + text_of(worst->shard) : "";
     merged.text += "  " + Palette().sign(answer) + " " + model + "  " + std::string(name_of(answer)) + by_shard;
     if (result.contains("bound")) merged.text += ", bound " + result.at("bound").at("text").get<std::string>();
     merged.text += "\n";
@@ -228,7 +231,7 @@ Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<
   merged.json = json_line(json);
   return merged;
 } catch (const nlohmann::json::exception& wrong) {  // a member that is missing, or of another type
-  return Unexpected(std::string("a shard's verdict is damaged: ") + wrong.what());
+  return Unexpected(std::string("a shard's verdict is malformed: ") + wrong.what());
 }
 
 }  // namespace clio

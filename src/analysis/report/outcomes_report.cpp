@@ -64,7 +64,7 @@ class OutcomesPrinter {
   void print_counts() {
     const std::string& name = history_.header().name;
     out_ << form_.palette.strong(printable(form_.path)) << (name.empty() ? "" : "  " + printable(name)) << '\n';
-    out_ << "  " << counted(headings_.size(), "read") << " without an answer, " << counted(space_.size(), "outcome") << '\n';
+    out_ << "  " << counted(headings_.size(), "read") << " without a result, " << counted(space_.size(), "outcome") << '\n';
     for (const ModelOutcomes& column : table_.columns) {
       const auto count = [&](Answer answer) { return std::to_string(std::count(column.answers.begin(), column.answers.end(), answer)); };
       out_ << "  " << column.model->id << " allows " << count(Answer::satisfied) << " and forbids " << count(Answer::violated);
@@ -117,10 +117,10 @@ class OutcomesPrinter {
     for (std::size_t i = 0; i < shown; ++i) print_row(rows[i]);
     const auto dash = [](const Heading& heading) { return heading.values.front() == "-"; };
     std::string legend = "✓ allowed, ✗ forbidden (with the number of its reason)";
-    if (std::any_of(headings_.begin(), headings_.end(), dash)) legend += ", - the initial value";
+    if (std::any_of(headings_.begin(), headings_.end(), dash)) legend += "; a dash means the initial value";
     out_ << '\n' << "  " << form_.palette.faint(legend) << '\n';
     if (shown == space_.size()) return;
-    print_paragraph("The table has " + (shown < rows.size() ? "the first " + std::to_string(shown) + " of " : std::string()) + "the " +
+    print_paragraph("The table shows " + (shown < rows.size() ? "the first " + std::to_string(shown) + " of " : std::string()) + "the " +
                     counted(rows.size(), "outcome") + " that " +
                     std::string(table_.columns.size() == 1 ? table_.columns.front().model->id : "some model") +
                     " allows; --all prints all " + std::to_string(space_.size()) + ".");
@@ -142,8 +142,8 @@ class OutcomesPrinter {
       process = heading.process;
       text += " " + heading.read + heading.values[pattern[i]] + ordinal_among_twins(i, pattern);
     }
-    if (text.empty()) return "every outcome, because of the answers that are given";
-    return others ? text + ", whatever the others read (" + counted(space_.matches(pattern), "outcome") + ")" : text;
+    if (text.empty()) return "every outcome, because of the results that are already filled in";
+    return others ? text + ", whatever the other reads return (" + counted(space_.matches(pattern), "outcome") + ")" : text;
   }
 
   /// " (2nd)" if the process has several open reads of the key and the pattern leaves out some of them.
@@ -194,7 +194,8 @@ std::string note_on_columns(const OutcomeSpace& space, const OutcomeTable& table
     if (space.history().timed() && (column.model->needs_times || *column.model == kEventual)) timed.push_back(column.model);
   }
   if (timed.empty()) return {};
-  return "for " + listed_ids(timed) + ", the diagram's columns are time: an operation precedes those that stand clear to its right.";
+  return "for " + listed_ids(timed) +
+         ", the diagram's columns represent time: an operation precedes every operation that is entirely to its right.";
 }
 
 void print_outcomes(const OutcomeSpace& space, const OutcomeTable& table, const OutcomesForm& form, std::ostream& out) {

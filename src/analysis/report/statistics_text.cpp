@@ -59,7 +59,7 @@ std::string latency(std::string_view of, const Spread& spread) {
 
 std::string times(const Palette& palette, const Statistics& statistics, bool transactional) {
   std::string text = row(palette, "times", std::to_string(statistics.first_call) + " to " + std::to_string(statistics.last_response));
-  text += row(palette, "open at once", std::to_string(statistics.open_max) + " at most, " + decimals(statistics.open_mean, 2) + " on average (answered " + (transactional ? "transactions)" : "operations)"));
+  text += row(palette, "concurrency", std::to_string(statistics.open_max) + " at most, " + decimals(statistics.open_mean, 2) + " on average (completed " + (transactional ? "transactions)" : "operations)"));
   bool first = true;
   for (const auto& [kind, spread] : statistics.latency) {
     text += row(palette, first ? "latency" : "", latency(name_of(kind), spread));
@@ -73,15 +73,15 @@ std::string staleness_rows(const Palette& palette, const Staleness& staleness, b
   std::string text =
       row(palette, "staleness",
           counted(staleness.reads, "read") + ", " + std::to_string(staleness.stale.size()) + " certainly stale" +
-              (staleness.without_source == 0 ? "" : ", " + std::to_string(staleness.without_source) + " more without a source"));
+              (staleness.without_source == 0 ? "" : ", " + std::to_string(staleness.without_source) + " more that match no write"));
   if (staleness.stale.empty()) return text;
   std::vector<std::int64_t> ages;
   for (const StaleRead& read : staleness.stale) ages.push_back(read.time);
   const Spread age = spread_of(std::move(ages));
   const auto of = [&](Time time) { return unit.exponent ? measured_time(time, unit) : std::to_string(time); };
   if (!places) text += row(palette, "",
-              "of the stale: p50 " + of(age.p50) + ", p90 " + of(age.p90) + ", p99 " + of(age.p99) + ", max " + of(age.max) +
-                  (unit.exponent ? "" : " in time"));
+              "age of stale reads: p50 " + of(age.p50) + ", p90 " + of(age.p90) + ", p99 " + of(age.p99) + ", max " + of(age.max) +
+                  (unit.exponent ? "" : " time units"));
   std::size_t rows = 0, rest = 0;
   for (const auto& [versions, reads] : staleness.versions) {
     if (++rows > kVersionsMax) {
@@ -91,7 +91,7 @@ std::string staleness_rows(const Palette& palette, const Staleness& staleness, b
     }
   }
   if (rest > 0)
-    text += row(palette, "", "further behind, " + counted(staleness.versions_max, "version") + " at most: " + counted(rest, "read"));
+    text += row(palette, "", "further behind, up to " + counted(staleness.versions_max, "version") + ": " + counted(rest, "read"));
   return text;
 }
 
@@ -121,7 +121,7 @@ std::string statistics_text(const std::string& path, const History& history, con
   if (history.node_count() > 0)
     text += row(palette, "nodes", shares<NodeId>(statistics.by_node, [&](NodeId id) { return history.node_name(id); }));
   const bool places = times_are_places(history);
-  text += places ? row(palette, "times", "none: the order of the file stands for them") : history.timed() ? times(palette, statistics, history.transactional()) : row(palette, "times", "none");
+  text += places ? row(palette, "times", "none: the file's order is used instead") : history.timed() ? times(palette, statistics, history.transactional()) : row(palette, "times", "none");
   if (staleness) text += staleness_rows(palette, *staleness, places, history.header().time_unit) + row(palette, "k-atomicity", k_text(atomicity));
   for (const NumberText& number : asynchrony_text(history, asynchrony)) {
     for (std::size_t i = 0; i < number.lines.size(); ++i) text += row(palette, i == 0 ? number.label : "", printable(number.lines[i]));

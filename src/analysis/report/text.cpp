@@ -72,12 +72,12 @@ std::string witness_text(const Judgement& judgement, const Verdict& verdict) {
   const History& history = judgement.history();
   const bool transactions = judged_over_transactions(*verdict.model, history.transactional());
   std::string text = "\n  " + std::string(verdict.model->id) + " holds in this order" + (verdict.model->scope == Scope::per_key ? ", key by key" : "") +
-                     (verdict.snapshots.empty() ? "" : " of commits, each transaction reading from a snapshot") + ":\n";
+                     (verdict.snapshots.empty() ? "" : " of commits, where each transaction reads from a snapshot") + ":\n";
   const std::size_t shown = std::min(verdict.witness.size(), kListedOperationsMax);
   for (std::size_t i = 0; i < shown; ++i) {
     const OpId op = verdict.witness[i];
     text += "    " + (transactions ? transaction_text(history, op) : describe(history, op)) + "  operation " + place(judgement, op);
-    if (!verdict.snapshots.empty()) text += verdict.snapshots[i] == 0 ? std::string(", snapshot: nothing") : ", snapshot: the first " + std::to_string(verdict.snapshots[i]);
+    if (!verdict.snapshots.empty()) text += verdict.snapshots[i] == 0 ? std::string(", snapshot: empty") : ", snapshot: after commit " + std::to_string(verdict.snapshots[i]);
     text += "\n";
   }
   if (shown < verdict.witness.size()) text += "    and " + std::to_string(verdict.witness.size() - shown) + " more, which --json lists\n";
@@ -147,7 +147,7 @@ std::string exercise_lines(const Judgement& judgement, std::span<const Model* co
     const Verdict* const verdict = verdict_on(judgement, *model);
     const Answer answer = verdict == nullptr ? Answer::unknown : verdict->answer;
     std::string words = options.palette.of(answer, answer == Answer::satisfied ? "yes" : answer == Answer::violated ? "no" : "unknown");
-    if (const std::string why = verdict == nullptr ? not_applicable(history, *model) : ""; !why.empty()) words = "not judged: " + printable(why);
+    if (const std::string why = verdict == nullptr ? not_applicable(history, *model) : ""; !why.empty()) words = "not checked: " + printable(why);
     if (const std::string order = verdict == nullptr ? "" : serial_order_text(history, *verdict); !order.empty()) words += ", " + order;
     text += "  " + options.palette.sign(answer) + " " + padded(model->id, name_width) + "  " + words + "\n";
   }
@@ -201,7 +201,7 @@ std::string advice_text(const Advice& advice, const TextOptions& options) {
   std::string text = options.palette.doubtful(wrapped("undecided: " + listed_ids(advice.models), options.width, "  ")) + "\n";
   for (const std::string& fact : advice.hard) text += wrapped(fact, options.width, "    ") + "\n";
   if (advice.command.empty()) return text;
-  const char* const how = advice.command.ends_with(" -") ? "To search longer, give the same input to" : "To search longer";
+  const char* const how = advice.command.ends_with(" -") ? "To search longer, pipe the same input to" : "To search longer";
   return text + "    " + how + ":\n      " + options.palette.strong(printable(advice.command)) + "\n";
 }
 

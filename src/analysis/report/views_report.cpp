@@ -19,9 +19,9 @@ bool holds_with_views(const Verdict& verdict) { return verdict.answer == Answer:
 /// What a read must see in a row that orders only writes.
 std::string sight_text(const Model& model) {
   if (model == kReadYourWrites) return "the earlier writes of its process";
-  if (model == kMonotonicReads) return "what its process has read before";
-  if (model == kMonotonicWrites) return "the writes that preceded, in their own process, a write that its process has read";
-  if (model == kWritesFollowReads) return "what others had read before they made a write that its process has read";
+  if (model == kMonotonicReads) return "the writes that its process has already read";
+  if (model == kMonotonicWrites) return "any write that a process issued before another write that the reader has read";
+  if (model == kWritesFollowReads) return "any write that a process had read before issuing a write that the reader has read";
   return "the writes that causally precede it";
 }
 
@@ -33,11 +33,15 @@ std::string views_heading(const ProcessViews& views) {
   const auto serial = [](const ProcessView& view) { return view.serial; };
   std::string text;
   if (std::any_of(all.begin(), all.end(), serial)) {
-    text = "Each process orders its own operations and the writes that it has seen, so that a read returns the last write of its key. ";
+    text =
+        "Each process orders its own operations and the writes that it has seen, so that each read returns the last preceding write of its "
+        "key. ";
   }
   if (!std::all_of(all.begin(), all.end(), serial)) {
     text +=
-        "A line with \"for\" orders only writes, which is all that the model asks: each read named there returns a write no older than " +
+        "On a line with \"for\", only the writes are ordered, as the model requires no more. Each read after \"for\" returns a write no "
+        "older "
+        "than " +
         sight_text(model) + ". ";
   }
   if (std::adjacent_find(all.begin(), all.end(), [](const ProcessView& a, const ProcessView& b) { return a.process == b.process; }) !=
@@ -45,7 +49,7 @@ std::string views_heading(const ProcessViews& views) {
     text += "The model lets each read have its own order, so a process may have several lines. ";
   }
   return text +
-         (model.extends == Base::causal ? "All orders keep causal order." : "All orders keep the writes of each process in their order.");
+         (model.extends == Base::causal ? "All orders respect causal order." : "All orders preserve the order of each process's writes.");
 }
 
 namespace {
@@ -185,8 +189,8 @@ std::string views_text(const Judgement& judgement, const Limits& limits, const T
     }
   }
   const auto note = [&](const std::string& sentence) { text += "\n" + wrapped(sentence, options.width, "  ") + "\n"; };
-  if (!implied.empty()) note("The models above imply " + listed(implied) + ". Name a model with -m to see its orders.");
-  for (const auto& [why, models] : missing) note("No orders of processes for " + listed(models) + ": " + why + ".");
+  if (!implied.empty()) note("The models above imply " + listed(implied) + ". Select a model with -m to see its orders.");
+  for (const auto& [why, models] : missing) note("No per-process orders for " + listed(models) + ": " + why + ".");
   return text;
 }
 

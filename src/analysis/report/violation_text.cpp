@@ -68,7 +68,8 @@ class ViolationBlock {
   /// Few readers care why a counterexample is not minimal. All must know if the validator disagrees.
   [[nodiscard]] std::string doubt() const {
     if (form_.proof || !counterexample_.disputed) return {};
-    return form_.palette.doubtful(std::string(kBodyIndent) + "The validator disagrees; --proof says how. Please report this bug of Clio.") +
+    return form_.palette.doubtful(std::string(kBodyIndent) +
+                                  "The validator disputes this result (see --proof). Please report this bug in Clio.") +
            "\n";
   }
 
@@ -110,7 +111,7 @@ class ViolationBlock {
     std::string blamed;
     const bool blames = counterexample_.blamed != kNoOp;
     if (const OpId op = counterexample_.blamed; form_.folder && !is_joined() && blames && history_.line(op) != 0) {
-      return "line " + std::to_string(history_.line(op)) + " of the file that holds " +
+      return "line " + std::to_string(history_.line(op)) + " of the file with the operations of " +
              clipped(printable(describe(history_, history_.process(op))), 20);
     }
     if (is_joined()) {

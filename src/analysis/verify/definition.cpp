@@ -44,16 +44,16 @@ struct View {
 
   void look(std::vector<Index> readings) {
     for (Index i = 0; i < order.size(); ++i) {
-      require(place[order[i]] == kNone && f.ordered(view, order[i]), "an order names what does not belong there");
+      require(place[order[i]] == kNone && f.ordered(view, order[i]), "an order contains a duplicate or an operation that does not belong in it");
       place[order[i]] = i;
       for (const auto& [cell, value] : f.units[order[i]].writes) writers[cell].push_back(i);
     }
-    for (Index u = 0; u < f.units.size(); ++u) require(!effective[u] || !f.ordered(view, u) || place[u] != kNone, "an order does not name everything that took effect");
+    for (Index u = 0; u < f.units.size(); ++u) require(!effective[u] || !f.ordered(view, u) || place[u] != kNone, "an order omits an operation that took effect");
     if (f.extends('t')) look_at_real_time();
     for (const Index u : order) look_at_base(u);
     for (std::size_t cell = 0; cell < f.cells.size(); ++cell)
       for (std::size_t i = 0; i < f.cells[cell].version.size(); ++i)
-        require(i < writers[cell].size() && order[writers[cell][i]] == f.cells[cell].version[i], "an order contradicts the versions of a list");
+        require(i < writers[cell].size() && order[writers[cell][i]] == f.cells[cell].version[i], "an order contradicts the order of the appends that a list shows");
     if (f.follows_versions()) steps.take(f.readings.size() + order.size()), require_versions(f, f.marks(source), &place);
     const auto in_session = [&](Index r) { return std::tuple(f.process(f.readings[r].unit), f.units[f.readings[r].unit].rank, r); };
     std::sort(readings.begin(), readings.end(), [&](Index a, Index b) { return in_session(a) < in_session(b); });
@@ -67,7 +67,7 @@ struct View {
       const Unit& unit = f.units[order[i]];
       const Time response = f.history.response(unit.first);
       Time& first = first_response.try_emplace(f.row.per_key ? f.key(order[i]) : KeyId{}, kNever).first->second;
-      require(first == kNever || first >= f.history.call(unit.first), "an order does not extend the model's base: real time");
+      require(first == kNever || first >= f.history.call(unit.first), "an order contradicts real time");
       if (unit.ok && response <= kNever - uncertainty) first = std::min(first, response + uncertainty);
     }
   }
@@ -77,8 +77,8 @@ struct View {
     for (Index at = u; at != kNone; at = f.extends('s') ? f.units[at].previous : kNone) {
       steps.take(1 + f.units[at].readings.size());
       const auto precedes = [&](Index before, std::string_view why) { require(before == kNone || place[before] < place[u], why); };
-      if (at != u && place[at] != kNone) return precedes(at, "an order does not extend the model's base: a process's own order");
-      for (const Index r : f.units[at].readings) precedes(f.extends('r') ? source[r] : kNone, "an order does not extend the model's base");
+      if (at != u && place[at] != kNone) return precedes(at, "an order contradicts the session order of a process");
+      for (const Index r : f.units[at].readings) precedes(f.extends('r') ? source[r] : kNone, "an order puts a read before its source");
     }
   }
 
@@ -87,7 +87,7 @@ struct View {
     const Index w = source[r], own = f.readings[r].unit, cell = f.readings[r].cell;
     const auto look_at = [&](Index other) {
       const bool late = other != w && other != own && (w == kNone || place[other] > place[w]);
-      if (late) require(false, "operation " + std::to_string(index(f.readings[r].op)) + " sees a write that comes after its source");
+      if (late) require(false, "operation " + std::to_string(index(f.readings[r].op)) + " must see a write that is ordered after its source");
     };
     if (f.row.sees == "+" && past_writes(own, cell)) look_at(order[last_in_past[cell]]);
     for (std::string_view paths = f.row.sees; f.row.sees != "+" && !paths.empty();) {
@@ -100,7 +100,7 @@ struct View {
         if (path[0] == 'a') last = std::max(last, place[u]);
       }
       if (path[0] != 'a' || seen.empty()) continue;
-      require(path != "a" || w == kNone || place[w] < last, "a read's source comes after it");
+      require(path != "a" || w == kNone || place[w] < last, "a read is ordered before its source");
       auto writer = std::upper_bound(writers[cell].begin(), writers[cell].end(), last);
       if (writer != writers[cell].begin() && order[*(writer - 1)] == own) --writer;
       if (writer != writers[cell].begin()) look_at(order[*(writer - 1)]);
@@ -153,7 +153,7 @@ Facts::Facts(const History& h, const Row& r, Steps& steps)
     : Footprints(h, {.unknown_cas_read = !r.over_transactions(h) && r.agreed == Row::everyone, .sessions_of_keys = r.per_key, .readings_max = steps.left / 100,
                      .poll = steps.poll, .no_own_future = r.base == "s" && !r.first_rules}), row(r) {
   require(unusable.empty(), unusable);
-  require(!replayed() || (r.agreed == Row::everyone && r.sees == "a"), sourceless + ", and the model asks for sources");
+  require(!replayed() || (r.agreed == Row::everyone && r.sees == "a"), sourceless + ", but the model requires sources");
   const bool any_object = r.over_transactions(h) || r.judges == Row::operations || h.object() == Object::register_;
   require(any_object && (r.over_transactions(h) || !h.transactional()), "the model is not defined for this history");
   require(!extends('t') || h.timed() || h.empty(), "the model needs times, and the history has none");
@@ -191,7 +191,7 @@ void require_satisfied(const Facts& f, const Execution& execution, Steps& steps)
     const bool has_source = named != execution.source.end();
     if (has_source) source[r] = named->second;
     const bool possible = f.may_be_source(r, source[r]) && (source[r] == kNone || effective[source[r]]);
-    std::string wrong = !reading.wrong.empty() ? reading.wrong : !has_source ? "it has no source" : possible ? "" : "it cannot have read from there";
+    std::string wrong = !reading.wrong.empty() ? reading.wrong : !has_source ? "it has no source" : possible ? "" : "it cannot have read from the stated source";
     if (wrong.empty() && f.own_future(r, source[r])) wrong = "its source is a later write of its own process";
     require(wrong.empty(), "operation " + std::to_string(index(reading.op)) + " cannot be explained: " + wrong);
     group_of(f.view_of(r)).push_back(r);

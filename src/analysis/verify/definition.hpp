@@ -24,7 +24,7 @@ struct Steps {
   std::uint64_t left;
   std::function<void()> poll = {};  ///< called once in 4,096 steps
   void take(std::uint64_t count = 1) {
-    require(count <= left, "it takes more steps than allowed");
+    require(count <= left, "verification exceeds the step limit");
     if (poll && count > left % 4096) poll();
     left -= count;
   }

@@ -101,7 +101,7 @@ class Propagation {
 };
 
 [[noreturn]] void unreadable(std::string_view word) {
-  throw Answer{Ruling::unreadable, 0, word.empty() ? "the line ends too early" : "\"" + std::string(word.substr(0, 40)) + "\" cannot stand there"};
+  throw Answer{Ruling::unreadable, 0, word.empty() ? "the line ends too early" : "\"" + std::string(word.substr(0, 40)) + "\" is not allowed here"};
 }
 
 template <class Number = Index>
@@ -150,9 +150,9 @@ class Reader {
   /// Requires that the lines prove the verdict. Answers a condition on which they do, or nothing.
   std::string conclude(bool satisfied) {
     if (f_.plain_lists()) return require_of_plain_lists(satisfied), std::string();
-    if (f_.has_version_conflict) return require(!satisfied, "two writes of a key have one version and different values"), std::string();
+    if (f_.has_version_conflict) return require(!satisfied, "two writes of a key have the same version but different values"), std::string();
     if (!satisfied && f_.replayed()) return require_unexplained(f_, only_, steps_);
-    satisfied ? require_satisfied(f_, execution_, steps_) : require(proof_ && proof_->derived({}), "the clauses and the proof lead to no contradiction");
+    satisfied ? require_satisfied(f_, execution_, steps_) : require(proof_ && proof_->derived({}), "the clauses and the proof do not yield a contradiction");
     return {};
   }
 
@@ -161,20 +161,20 @@ class Reader {
   using Atom = std::array<Index, 4>;
   void require_of_plain_lists(bool satisfied) {
     const ListFinding found = judge_plain_lists(f_.history, f_.row.sees.substr(0, f_.row.sees.find(' ')), [&](std::size_t count) { steps_.take(count); });
-    if (satisfied) require(!found.is_violation(), "operation " + std::to_string(index(found.read)) + " cannot be explained: its list does not fit what it has seen");
-    else require(found.is_violation(), "the model holds: without transactions, a list need not be the beginning of the longest one");
+    if (satisfied) require(!found.is_violation(), "operation " + std::to_string(index(found.read)) + " cannot be explained: its list does not match the appends it must see");
+    else require(found.is_violation(), "the model holds: without transactions, a list need not be a prefix of the longest list");
   }
   std::string_view word() { return take(words_, ' '); }
   Index unit(std::string_view word) const {
     const Index op = number(word), u = op < f_.unit_of.size() ? f_.unit_of[op] : kNone;
-    require(u != kNone && index(f_.units[u].first) == op, "no operation of this number begins something that took part");
+    require(u != kNone && index(f_.units[u].first) == op, "the number on this line is not the first operation of a transaction that may have taken effect");
     return u;
   }
   Index source(std::string_view word) const { return word == "initial" ? kNone : unit(word); }
   Index reading(std::string_view word) const {
     const OpId op{number(take(word, '.'))};
     const auto found = f_.reading_of.find({op, word.empty() ? kNull : ValueId{number(word)}});
-    require(found != f_.reading_of.end(), "no operation of this number reads something from outside");
+    require(found != f_.reading_of.end(), "the number on this line is not an operation that reads from outside its own transaction");
     return found->second;
   }
   Index view(std::string_view word) const {
@@ -191,16 +191,16 @@ class Reader {
     if (atom[0] == kBefore) atom[1] = view(word());
     atom[2] = atom[0] == kSource ? reading(word()) : unit(word());
     if (atom[0] != kEffective) atom[3] = source(word());
-    require(!proof_, "atoms come first");
-    require(atoms_.try_emplace(atom, static_cast<int>(atoms_.size() + 1)).second, "this atom has a number already");
+    require(!proof_, "atoms must be declared first");
+    require(atoms_.try_emplace(atom, static_cast<int>(atoms_.size() + 1)).second, "this atom is already declared");
   }
   /// Operations of a violation that shows in what the objects answer.
   void only() {
-    require(f_.replayed(), "the reads of this history have sources, and clauses say what is wrong with them");
+    require(f_.replayed(), "the reads of this history have sources, so a violation must be proved with clauses");
     do {
       const Index op = number(word());
-      require(op < f_.unit_of.size() && f_.unit_of[op] != kNone, "no operation of this number took part");
-      require(only_.insert(OpId{op}).second, "this operation is named already");
+      require(op < f_.unit_of.size() && f_.unit_of[op] != kNone, "the number on this line is not an operation that may have taken effect");
+      require(only_.insert(OpId{op}).second, "this operation is already listed");
       steps_.take(f_.history.size() * SequentialObjects::size_of(f_.history, OpId{op}));  // which every other one is compared with
     } while (!words_.empty());
   }
@@ -209,7 +209,7 @@ class Reader {
     return atoms_.at(atom);
   }
   int before(Index v, Index a, Index b) const {
-    require(a != b && f_.ordered(v, a) && f_.ordered(v, b), "the order does not hold both");
+    require(a != b && f_.ordered(v, a) && f_.ordered(v, b), "the order does not contain both operations");
     const auto known = atoms_.find({kBefore, v, a, b});
     return known != atoms_.end() ? known->second : -literal({kBefore, v, b, a});
   }
@@ -248,7 +248,7 @@ class Reader {
     const std::string_view by = word();
     const Index r = by == "-" ? kNone : reading(by);
     const Version version = r == kNone ? f_.version_of(w, cell) : f_.version_seen(r);
-    require(version && (r == kNone || f_.readings[r].cell == cell), "this has no version on that key");
+    require(version && (r == kNone || f_.readings[r].cell == cell), "this operation has no version on that key");
     if (r != kNone) clause_.push_back(-read_from(r, w));
     return {cell, *version, r, w};
   }
@@ -256,8 +256,8 @@ class Reader {
     const Index cell = f_.readings[reading(word())].cell;
     const Mark a = mark(cell), b = mark(cell);
     const bool clash = a.version == b.version || b.unit == kNone;
-    require(a.unit != b.unit && a.version <= b.version && !f_.share_a_version(a, b), "the versions do not say this");
-    require(clash || (a.unit != kNone && f_.follows_versions()), "the model's order need not follow this");
+    require(a.unit != b.unit && a.version <= b.version && !f_.share_a_version(a, b), "the versions do not imply this clause");
+    require(clash || (a.unit != kNone && f_.follows_versions()), "the model does not require its order to follow these versions");
     if (!clash) clause_.push_back(before(v, a.unit, b.unit));
   }
   void cycle(Index v) {
@@ -269,16 +269,16 @@ class Reader {
     const Index a = unit(word()), b = follow(v, a, kNone);
     const bool own_source = letters_ == "r" && f_.row.sees == "a" && v == f_.view_of(last_read_);  // nobody returns what is not there yet
     const bool extended = std::all_of(letters_.begin(), letters_.end(), [&](char step) { return step == 'v' || f_.extends(step); });
-    require(!letters_.empty() && (own_source || extended), "the model's order need not extend this");
+    require(!letters_.empty() && (own_source || extended), "the model does not require the order to respect this path");
     if (a != b) clause_.push_back(before(v, a, b));
   }
   void sees(Index v) {
     const Index r = reading(word()), w = source(word()), other = unit(word()), own = f_.readings[r].unit, end = follow(v, other, r);
     const bool possible = v == f_.view_of(r) && end == own && other != own && other != w && f_.writes(other, f_.readings[r].cell);
-    require(possible, "the read is not the one that has to see it");
+    require(possible, "the path does not lead from another write of the key to this read in the read's view");
     const bool causal = f_.row.sees == "+" && letters_.find_first_not_of("sr") == letters_.npos;
     const bool named = (" " + std::string(f_.row.sees) + " ").find(" " + letters_ + " ") != letters_.npos;
-    require(!letters_.empty() && (causal || named), "the model does not make the read see it");
+    require(!letters_.empty() && (causal || named), "the model does not require the read to see this write");
     unless_effective(other);
     clause_.push_back(-read_from(r, w));
     if (w != kNone) clause_.push_back(before(v, other, w));
@@ -297,13 +297,13 @@ class Reader {
       if (step == 'a' || step == 'w') clause_.push_back(-before(v, u, next));
       if (step == 'w') unless_effective(u);
       if (step == 'w' || step == 'v') unless_effective(next);
-      require(step != 's' || f_.session_ordered(u, next), "session order does not say this");
-      require(step != 't' || f_.real_time_ordered(u, next), "real time does not say this");
-      require(step != 'v' || f_.must_precede(u, next), "the versions of a list do not say this");
-      require(step != 'w' || f_.write_together(u, next), "these two write no key together");
+      require(step != 's' || f_.session_ordered(u, next), "session order does not imply this step");
+      require(step != 't' || f_.real_time_ordered(u, next), "real time does not imply this step");
+      require(step != 'v' || f_.must_precede(u, next), "the order of a list's elements does not imply this step");
+      require(step != 'w' || f_.write_together(u, next), "the two transactions of this step do not write a common key");
       const bool earlier = own != kNone && next == f_.readings[own].unit && step == 'e' && f_.readings[last_read_].op < f_.readings[own].op;
-      require(step != 'e' || earlier, "this is no earlier read of the same transaction");
-      require(!f_.row.per_key || f_.key(u) == f_.key(next), "the model judges each key alone");
+      require(step != 'e' || earlier, "this step does not lead to an earlier read of the same transaction");
+      require(!f_.row.per_key || f_.key(u) == f_.key(next), "this step connects two keys, but the model checks each key separately");
       letters_ += step;
       u = next;
     }
@@ -326,7 +326,7 @@ std::string checked(const History& recorded, std::string_view text, Steps& steps
   const auto field = [&](std::string_view name) {
     ++line;
     std::string_view words = take(text, '\n');
-    if (take(words, ' ') != name) throw Answer{Ruling::unreadable, 0, "expected \"" + std::string(name) + "\" at the line's beginning"};
+    if (take(words, ' ') != name) throw Answer{Ruling::unreadable, 0, "expected \"" + std::string(name) + "\" at the start of the line"};
     return words;
   };
   const std::string_view version = field("clio-certificate"), model = field("model"), verdict = field("verdict");
@@ -337,9 +337,9 @@ std::string checked(const History& recorded, std::string_view text, Steps& steps
   if (!satisfied && verdict != "violated") unreadable(verdict);
   const bool by_versions = text.starts_with("version-order\n") && field("version-order").empty();
   const History history = with_version_order(changed_view(recorded, {}, recorded.header().clock_uncertainty), by_versions);
-  require(field("history") == digest(history), "it is the certificate of another history");
+  require(field("history") == digest(history), "the certificate belongs to a different history");
   const std::optional<Time> bound = model == "bounded-staleness" ? std::optional(number<Time>(field("staleness"))) : std::nullopt;
-  require(!bound || (*bound >= 0 && *bound == history.header().staleness.value_or(*bound) && !history.transactional()), "this bound is not the history's");
+  require(!bound || (*bound >= 0 && *bound == history.header().staleness.value_or(*bound) && !history.transactional()), "the staleness bound does not match the history");
   const History moved = bound ? reads_called_earlier(history, *bound) : History();
   const Row first{row->id, row->sees, row->per_key && row->base == "srt" ? "rt" : row->base, row->agreed, row->judges, row->per_key, true};
   Reader reader(bound ? moved : history, rules == Rules::first ? first : *row, steps);
@@ -359,7 +359,7 @@ std::string checked(const History& recorded, std::string_view text, Steps& steps
 }  // namespace
 
 Answer verify(const History& history, std::string_view certificate, std::uint64_t steps_max, const std::function<void()>& poll, Rules rules) {
-  if (history.has_scans()) return {Ruling::refused, 0, "the history has scans, which certificates cannot hold"};
+  if (history.has_scans()) return {Ruling::refused, 0, "the history has scans, which certificates do not support"};
   std::size_t line = 0;
   try {
     Steps steps{steps_max, poll};
@@ -367,7 +367,7 @@ Answer verify(const History& history, std::string_view certificate, std::uint64_
   } catch (const Answer& stopped) {
     return {stopped.outcome, line, stopped.message};
   } catch (const std::bad_alloc&) {
-    return {Ruling::refused, line, "it takes more memory than there is"};
+    return {Ruling::refused, line, "verification ran out of memory"};
   }
 }
 

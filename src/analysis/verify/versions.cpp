@@ -86,7 +86,7 @@ void require_versions(const Facts& f, const std::vector<Mark>& marks, const std:
     const Mark& previous =
         i > 0 && marks[i - 1].cell == mark.cell ? marks[i - 1] : Mark{mark.cell, HistoryColumns::kNoVersion, kNone, kNone};
     if (mark.unit != previous.unit && !f.share_a_version(previous, mark)) {
-      require(previous.version < mark.version, "two writes of a key have one version");
+      require(previous.version < mark.version, "two writes of a key have the same version");
       for (const Index u : current) last_passed = std::max(last_passed, u == kNone || place == nullptr ? 0 : (*place)[u] + 1);
       passed.merge(current);
     }

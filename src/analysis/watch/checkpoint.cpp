@@ -14,7 +14,7 @@ namespace clio::watch {
 namespace {
 
 constexpr int kVersion = 1;
-constexpr const char* kBroken = "it is no checkpoint of clio watch, or a broken one";
+constexpr const char* kBroken = "the file is not a checkpoint of clio watch, or it is corrupt";
 
 std::string digest_of_script(const Settings& settings) {
   if (!settings.object) return {};
@@ -61,7 +61,7 @@ Result<Watch, std::string> Watch::resume(Settings settings, const std::string& c
   std::size_t begin = checkpoint.find('\n');
   const json head = parse_shallow<json>(checkpoint.substr(0, begin), nullptr, false);
   if (!head.is_object() || !head.contains("clio_watch")) return Unexpected<std::string>(kBroken);
-  if (head["clio_watch"] != kVersion) return Unexpected<std::string>("it is of another version of clio watch");
+  if (head["clio_watch"] != kVersion) return Unexpected<std::string>("the checkpoint was written by a different version of clio watch");
   Watch watch(std::move(settings));
   try {
     const json& models = head.at("models");
@@ -76,9 +76,10 @@ Result<Watch, std::string> Watch::resume(Settings settings, const std::string& c
       models[i].at("why").get_to(standing.why);
       models[i].at("judged").get_to(standing.judged);
     }
-    if (!same) return Unexpected("it was made with -m " + asked + "; expected the same models");
+    if (!same) return Unexpected("the checkpoint was written with -m " + asked + "; expected the same models");
     if (head.value("object", "") != digest_of_script(watch.settings_))
-      return Unexpected<std::string>("it was made with another --object or another version of the script; expected the same");
+      return Unexpected<std::string>(
+          "the checkpoint was written with a different --object or a different version of the script; expected the same object and script");
     head.at("position").get_to(watch.position_);
     watch.saved_digest_ = head.value("digest", "");
     head.at("lines").get_to(watch.lines_);

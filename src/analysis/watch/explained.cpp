@@ -114,8 +114,8 @@ Violation Watch::explained(const History& held, const Model& model, std::size_t 
   if (Verdict& told = judgement.verdicts.front(); overwritten_or_never_written && told.counterexample) {
     told.counterexample->anomaly = Anomaly::order_violation;
     told.counterexample->explanation =
-        "The key no longer held this value when it was read, or never did: it was overwritten so long ago that the write is not "
-        "remembered, or nobody wrote it.";
+        "The key did not have this value when it was read: either the value was overwritten so long ago that Clio has "
+        "dropped the write, or it was never written.";
     told.counterexample->proof.clear();
     told.counterexample->remarks.clear();
   }

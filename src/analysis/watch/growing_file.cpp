@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::size_t kPieceBytes = std::size_t{256} << 10;
 constexpr std::size_t kTailBytes = 4096;
-constexpr const char* kOnlyGrows = " while it was watched; expected a recording that only grows";
+constexpr const char* kOnlyGrows = " while it was being watched; expected a recording that only grows";
 
 std::string said_by_system() { return std::generic_category().message(errno); }
 
@@ -44,7 +44,7 @@ Result<GrowingFile, std::string> GrowingFile::open(const std::string& path) {
   opened.file_ = path == "-" ? STDIN_FILENO : ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
   struct stat status {};
   if (opened.file_ < 0 || ::fstat(opened.file_, &status) != 0) return Unexpected(said_by_system());
-  if (S_ISDIR(status.st_mode)) return Unexpected<std::string>("it is a folder; expected a recording");
+  if (S_ISDIR(status.st_mode)) return Unexpected<std::string>("this is a directory; expected a recording");
   opened.regular_ = S_ISREG(status.st_mode);
   opened.changed_ns_ = change_time_ns(status);
   if (opened.regular_ && path != "-") opened.path_ = path;
@@ -76,8 +76,8 @@ std::uint64_t GrowingFile::bytes_behind() const { return std::max(size(), positi
 std::optional<std::string> GrowingFile::tail_changed() const {
   if (path_.empty()) return std::nullopt;
   std::string now(tail_.size(), '\0');
-  if (!read_at(file_, position_ - tail_.size(), now)) return std::string("it has become shorter") + kOnlyGrows;
-  if (now != tail_) return std::string("it was overwritten") + kOnlyGrows;
+  if (!read_at(file_, position_ - tail_.size(), now)) return std::string("the file was truncated") + kOnlyGrows;
+  if (now != tail_) return std::string("the file was overwritten") + kOnlyGrows;
   return std::nullopt;
 }
 
@@ -87,7 +87,7 @@ std::optional<std::string> GrowingFile::replaced() const {
   struct stat followed {};
   if (::stat(path_.c_str(), &named) != 0 || ::fstat(file_, &followed) != 0) return std::nullopt;
   if (named.st_dev == followed.st_dev && named.st_ino == followed.st_ino) return std::nullopt;
-  return std::string("it was rotated or replaced by another file") + kOnlyGrows;
+  return std::string("the file was rotated or replaced by another file") + kOnlyGrows;
 }
 
 std::optional<std::string> GrowingFile::rewritten(const std::atomic<bool>& stop) const {
@@ -104,7 +104,7 @@ std::optional<std::string> GrowingFile::rewritten(const std::atomic<bool>& stop)
     again.add(piece);
   }
   if (again.text() == digest_.text()) return std::nullopt;
-  return std::string("it was overwritten") + kOnlyGrows;
+  return std::string("the file was overwritten") + kOnlyGrows;
 }
 
 Result<GrowingFile::State, std::string> GrowingFile::read_some(std::string_view& piece, std::size_t bytes_max,
@@ -153,7 +153,8 @@ Result<bool, std::string> GrowingFile::skip(std::uint64_t bytes, std::string_vie
   }
   if (digest_.text() != digest)
     return Unexpected<std::string>(
-        "it is shorter or begins otherwise; expected the recording that the checkpoint was made of, from its beginning");
+        "the recording does not match the checkpoint: it is shorter or starts differently; expected the same recording, from its "
+        "beginning");
   return true;
 }
 

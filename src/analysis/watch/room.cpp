@@ -27,7 +27,8 @@ void Watch::drop(const History& history, const Moment& moment) {
   if (history.object() != Object::register_) {
     if (text_.bytes() <= settings_.text_max) return;
     for (Standing& standing : standings_) {
-      make_unknown(standing, lines_ + 1, "there is no more room, and only of registers can the past be dropped");
+      make_unknown(standing, lines_ + 1,
+                   "the memory limit was reached, and Clio can discard old operations only in histories of registers");
       standing.judged = false;
     }
     return;
@@ -87,7 +88,7 @@ std::vector<bool> Watch::fitting(const History& history, std::vector<bool> open)
   if (!limits_real_time) kept = std::move(both);
   for (Standing& standing : standings_) {
     if (standing.model->needs_times ? limits_real_time : true)
-      make_unknown(standing, lines_ + 1, "there was no room for older operations, which it may concern");
+      make_unknown(standing, lines_ + 1, "the memory limit was reached, and the verdict may depend on older operations that were dropped");
   }
   real_time_limited_ = real_time_limited_ || limits_real_time;
   others_limited_ = true;

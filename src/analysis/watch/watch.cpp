@@ -65,7 +65,7 @@ void Watch::add_line(std::string_view line) {
   if (line.find_first_not_of(" \t\r") == std::string_view::npos) return;
   if (ends_dropped_ && !text_.expects(line)) {
     for (Standing& standing : standings_)
-      make_unknown(standing, lines_, "it completes an operation that had run for so long that it was dropped");
+      make_unknown(standing, lines_, "this line completes a long-running operation that Clio had already dropped from memory");
     return;
   }
   if (text_.add(line, number_of(lines_), number_of(operations_))) ++operations_;
@@ -84,7 +84,7 @@ Result<std::vector<Violation>, InputError> Watch::finish() {
     if (text_.add_last(partial_, number_of(lines_), number_of(operations_))) ++operations_;
     partial_.clear();
   }
-  if (operations_ == 0) abandon("the recording has no operation, so nothing was judged");
+  if (operations_ == 0) abandon("the recording has no operations, so nothing was checked");
   return judge(true, Backlog::none);
 }
 
@@ -108,7 +108,8 @@ void Watch::make_unknown(Standing& standing, std::uint64_t line, std::string why
 
 std::optional<InputError> Watch::refusal(const History& history) const {
   if (kafka::is_kafka(history.header()))
-    return InputError{.line = 0, .message = "found the object kafka, which 'clio check' judges once the recording has ended"};
+    return InputError{
+        .line = 0, .message = "found the object kafka, which 'clio watch' does not support; use 'clio check' once the recording has ended"};
   if (history.header().version_order)
     return InputError{
         .line = 0,
@@ -116,24 +117,24 @@ std::optional<InputError> Watch::refusal(const History& history) const {
   if (history.transactional())
     return InputError{
         .line = 0,
-        .message = "found a transaction; expected single operations ('clio check' judges transactions, once the recording has ended)"};
+        .message = "found a transaction; expected single operations ('clio check' can check transactions once the recording has ended)"};
   if (history.has_scans())
     return InputError{.line = history.line(first_scan(history)),
-                      .message = "found a scan, which 'clio check' judges once the recording has ended"};
+                      .message = "found a scan, which 'clio watch' does not support; use 'clio check' once the recording has ended"};
   const bool others =
       std::any_of(standings_.begin(), standings_.end(), [](const Standing& standing) { return !standing.model->needs_times; });
   if (history.object() != Object::register_ && others) {
     return InputError{.line = 0,
                       .message = "found operations on a " + std::string(name_of(history.object())) +
-                                 "; expected registers (other objects can be watched for linearizable alone: -m linearizable)"};
+                                 "; expected registers (to watch other objects, pass only -m linearizable)"};
   }
   for (std::size_t i = text_.operations(); i-- > 0 && text_.invocation(i) >= judged_lines_;) {
     const OpId op = id_at<OpId>(i);
     if (history.call(op) >= horizon_) continue;
     return InputError{.line = history.line(op),
-                      .message = "an operation is invoked at " + std::to_string(history.call(op)) + ", but all until " +
-                                 std::to_string(horizon_) + " is judged already; expected invocations at most " +
-                                 std::to_string(settings_.late_operations) + " operations late ('clio check' takes any order)"};
+                      .message = "an operation is invoked at " + std::to_string(history.call(op)) + ", but everything up to " +
+                                 std::to_string(horizon_) + " has already been checked; an invocation may appear at most " +
+                                 std::to_string(settings_.late_operations) + " operations late ('clio check' accepts any order)"};
   }
   return std::nullopt;
 }

@@ -2,7 +2,7 @@
 #define CLIO_H
 
 /*
- * Clio from any language: load a history, judge it, read the verdict as JSON, free what was handed out.
+ * Clio's C interface: load a history, check it, read the verdicts as JSON, and free the results.
  *
  *     clio_history *history = NULL;
  *     char *text = NULL;
@@ -15,8 +15,9 @@
  *     clio_free_text(text);
  *     clio_free_history(history);
  *
- * No function throws, aborts on bad input, or keeps state between calls. A history never changes: any number of threads may check it at once, until
- * one of them frees it. Text is UTF-8 and ends with a zero byte; whatever a function hands out as text is freed with clio_free_text.
+ * No function throws, aborts on bad input, or keeps state between calls. Checking never changes a history, so any number of threads may
+ * check the same history concurrently, until it is freed. Text is UTF-8 and NUL-terminated. Use clio_free_text to free any text that a
+ * function returns.
  */
 
 #include <stddef.h>
@@ -31,87 +32,96 @@ extern "C" {
 #define CLIO_API
 #endif
 
-/* What a function answers; of clio_check the same numbers as the exit status of `clio check`. */
+/* Return codes. For clio_check, they are the same as the exit statuses of `clio check`. */
 enum {
-  CLIO_OK = 0,        /* loaded; every asked model holds (asking for none: every model that applies was decided) */
-  CLIO_VIOLATED = 1,  /* some asked model is violated */
-  CLIO_UNUSABLE = 2,  /* bad arguments, unreadable input, or an asked model that does not apply */
-  CLIO_UNDECIDED = 3, /* undecided within the limits, and nothing violated */
-  CLIO_INTERNAL = 4   /* an error of Clio's own */
+  CLIO_OK = 0,        /* success; every requested model holds (if none was requested: every model that applies was decided) */
+  CLIO_VIOLATED = 1,  /* a requested model is violated */
+  CLIO_UNUSABLE = 2,  /* bad arguments, unreadable input, or a requested model that does not apply */
+  CLIO_UNDECIDED = 3, /* no model is violated, but a model could not be decided within the limits */
+  CLIO_INTERNAL = 4   /* an internal error in Clio */
 };
 
 typedef struct clio_history clio_history;
 
-/* Limits of one clio_check. Zero-initialise it: 0 stands for the default of each member. */
+/* The limits for one call of clio_check. Zero-initialise the struct: 0 selects the default of each member. */
 typedef struct clio_options {
-  double timeout_seconds;       /* for each model; default: none */
-  size_t memory_mib;            /* of search tables; default: until the process uses three quarters of the memory */
-  unsigned jobs;                /* threads; default: 1 */
-  int witness;                  /* not 0: also the orders that prove satisfied models */
+  double timeout_seconds;       /* the time limit for each model; default: no limit */
+  size_t memory_mib;            /* the limit for search tables; default: stop when the process uses 3/4 of the available memory */
+  unsigned jobs;                /* the number of threads; default: 1 */
+  int witness;                  /* if not 0, the result includes an order of operations that proves each satisfied model */
 } clio_options;
 
-/* "0.6.0": a constant, not to be freed. */
+/* Returns the version, such as "0.7.0". The string is a constant; do not free it. */
 CLIO_API const char *clio_version(void);
 
 /*
- * Reads a history: of a file, or of text in memory (which is copied as far as needed). `format` is the id of a format, as `clio check --format` takes it; NULL
- * recognises it. On CLIO_OK *history is the history and *error NULL; otherwise *history is NULL and *error says what is wrong ("line 3: ..."), for people.
- * `error` may be NULL.
+ * Reads a history from a file or from text in memory (which is copied as needed). `format` is a format id, as for `clio check --format`;
+ * pass NULL to detect the format. On CLIO_OK, *history is the history and *error is NULL. Otherwise *history is NULL and *error is a
+ * human-readable message ("line 3: ..."). `error` may be NULL.
  */
 CLIO_API int clio_load_file(const char *path, const char *format, clio_history **history, char **error);
 CLIO_API int clio_load_text(const char *text, size_t length, const char *format, clio_history **history, char **error);
 
 /*
- * An object of the user's own: what one correct server would do with each operation (docs/objects.md). From a Lua text, whose errors `error` names, or from functions, so that a program can bring objects in its
- * own language. Where `text` is NULL, `name` is a Lua file's path or the name of an object that ships with Clio. An object may be freed once the histories are loaded that use it.
+ * A user-defined object specifies what a single correct server does with each operation (docs/objects.md). Create an object from a Lua
+ * script, or from callbacks in your own language. An object may be freed once the histories that use it are loaded.
+ *
+ * For clio_object_from_lua, `text` is the script, and errors in the script are reported in `error`. If `text` is NULL, `name` is the path
+ * of a Lua file or the name of an object that ships with Clio.
  */
 typedef struct clio_object clio_object;
 CLIO_API int clio_object_from_lua(const char *name, const char *text, clio_object **object, char **error);
 
-/* Tells Clio one thing that a correct server may do: what it answers (JSON; NULL stands for null) and its state afterwards, any bytes. Equal states have equal bytes. */
+/* Reports one outcome that a correct server may produce: its result (JSON; NULL means null) and its next state. A state may be any bytes,
+ * but equal states must have equal bytes. */
 typedef void (*clio_outcome)(void *to, const char *answer, const char *state, size_t state_size);
 typedef struct clio_object_functions {
-  void *context; /* handed to both */
-  /* Tells the state before any operation by one call of outcome(to, NULL, state, size). `key` and `initial`, what the history says that the key holds, are JSON. */
+  void *context; /* passed to both callbacks */
+  /* Reports the initial state by calling outcome(to, NULL, state, size) once. `key` and `initial` are JSON; `initial` is the key's initial
+   * value according to the history. */
   int (*initial)(void *context, const char *key, const char *initial, clio_outcome outcome, void *to);
-  /* Tells all outcomes of an operation in a state: none where it cannot take effect, several where the server has a choice. `operation` is JSON: {"key":"backup","op":"acquire","process":"a"}. */
+  /* Calls `outcome` once for each possible outcome of `operation` in `state`. There is no outcome if the operation cannot take effect,
+   * and there are several if the server has a choice. `operation` is JSON: {"key":"backup","op":"acquire","process":"a"}. */
   int (*step)(void *context, const char *state, size_t state_size, const char *operation, clio_outcome outcome, void *to);
-} clio_object_functions; /* Both answer 0, or anything else where they fail. With clio_options.jobs above 1 they are called by several threads at once. */
+} clio_object_functions; /* Both callbacks return 0 on success. If clio_options.jobs is above 1, several threads call them at once. */
 CLIO_API int clio_object_from_functions(const char *name, const clio_object_functions *functions, clio_object **object, char **error);
 
-/* As clio_load_file and clio_load_text, but the operations are on this object. */
+/* Like clio_load_file and clio_load_text, but for a history whose operations act on the user-defined `object`. */
 CLIO_API int clio_load_file_of(const clio_object *object, const char *path, const char *format, clio_history **history, char **error);
 CLIO_API int clio_load_text_of(const clio_object *object, const char *text, size_t length, const char *format, clio_history **history, char **error);
 
-/* How a history is read. Zero-initialise it: NULL stands for the default of each member. Durations are written as for `clio check`: "500ms", "250". */
+/* Options for reading a history. Zero-initialise the struct: NULL selects the default of each member. Durations are written as for
+ * `clio check`: "500ms", "250". */
 typedef struct clio_reading {
   const clio_object *object;
   const char *format;
-  const char *staleness;     /* the bound of bounded-staleness; default: what the history says */
-  const char *settled_after; /* for eventual: reads are final that were called at least this long after the last ok update of their key had returned */
+  const char *staleness;     /* the bound for bounded-staleness; default: the bound in the history */
+  const char *settled_after; /* for eventual: a read is final if it began at least this long after its key's last successful update ended */
 } clio_reading;
 
-/* As clio_load_file and clio_load_text, with these options. `reading` may be NULL. */
+/* Like clio_load_file and clio_load_text, but with the options in `reading`, which may be NULL. */
 CLIO_API int clio_load_file_with(const clio_reading *reading, const char *path, clio_history **history, char **error);
 CLIO_API int clio_load_text_with(const clio_reading *reading, const char *text, size_t length, clio_history **history, char **error);
 
-/* Declares that the history's versions order the updates of each key, as `clio check --version-order` does. Returns CLIO_OK, or CLIO_UNUSABLE
- * with a message in `error` (which may be NULL) if the history cannot have a version order. The history is then unchanged. */
+/* Declares that the history's versions order the updates of each key, as `clio check --version-order` does. Returns CLIO_OK on
+ * success. If the history cannot have a version order, leaves the history unchanged and returns CLIO_UNUSABLE with a message in `error`
+ * (which may be NULL). */
 CLIO_API int clio_declare_version_order(clio_history *history, char **error);
 
 /* The number of operations. */
 CLIO_API size_t clio_history_size(const clio_history *history);
 
 /*
- * Judges a history by the models of a comma-separated list; NULL or "" judges every model that applies. `options` may be NULL. *json is one JSON object,
- * as docs/schema/check.schema.json describes it, also where the answer is CLIO_UNUSABLE or CLIO_INTERNAL (then with the member "error").
+ * Checks a history against a comma-separated list of models; NULL or "" checks every model that applies. `options` may be NULL. *json
+ * receives one JSON object, as described by docs/schema/check.schema.json. If the function returns CLIO_UNUSABLE or CLIO_INTERNAL, that
+ * object has the field "error".
  */
 CLIO_API int clio_check(const clio_history *history, const char *models, const clio_options *options, char **json);
 
-/* The model table, what implies what, and the closed lists of anomalies and relations, as `clio models --json` prints them. */
+/* Sets *json to the output of `clio models --json`: the models, the implications between them, and all anomalies and relations. */
 CLIO_API int clio_models(char **json);
 
-/* All take NULL. */
+/* These functions accept NULL. */
 CLIO_API void clio_free_text(char *text);
 CLIO_API void clio_free_object(clio_object *object);
 CLIO_API void clio_free_history(clio_history *history);

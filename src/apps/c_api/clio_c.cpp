@@ -110,7 +110,7 @@ int hand_out(const std::string& path, const clio_reading* reading, clio_history*
     return status;
   };
   try {
-    if (history == nullptr) return failed(CLIO_UNUSABLE, "the place for the history is null");
+    if (history == nullptr) return failed(CLIO_UNUSABLE, "the output pointer for the history is null");
     *history = nullptr;
     const clio::ReadOptions options = reading_of(reading);
     clio::Result<clio::Loaded, std::vector<clio::InputError>> loaded = load(format_of(reading == nullptr ? nullptr : reading->format), options);
@@ -133,7 +133,7 @@ template <class Make>
 int hand_out_object(clio_object** object, char** error, const Make& make) noexcept {
   if (error != nullptr) *error = nullptr;
   int status = CLIO_UNUSABLE;
-  std::string message = "the place for the object is null";
+  std::string message = "the output pointer for the object is null";
   try {
     if (object != nullptr) {
       *object = nullptr;
@@ -206,7 +206,7 @@ int clio_load_text_with(const clio_reading* reading, const char* text, size_t le
     if (!input) return clio::Unexpected(std::vector<clio::InputError>{input.error()});
     const std::string_view whole = input->text();
     if (known == nullptr) known = clio::recognise("", whole.substr(0, clio::kBeginningBytes));
-    if (known == nullptr) throw BadArgument("the format is not recognised; name it");
+    if (known == nullptr) throw BadArgument("the format is not recognised; pass a format id");
     clio::HistoryOrErrors read = clio::read_text(*known, whole, options);
     if (!read) return clio::Unexpected(std::move(read).error());
     return clio::Loaded{.history = std::move(read).value(), .format = known};

@@ -15,7 +15,7 @@ class FunctionServer final : public UserObject::Server {
     outcomes_.clear();
     finish("initial", functions_.initial(functions_.context, key.to_json().c_str(), given.to_json().c_str(), take, this));
     if (outcomes_.size() != 1)
-      throw UserObjectError(name_ + ": initial() told " + std::to_string(outcomes_.size()) + " states; expected one");
+      throw UserObjectError(name_ + ": initial() reported " + std::to_string(outcomes_.size()) + " states; expected one");
     return outcomes_.front().second;
   }
   void step(std::string_view state, const UserObject::Call& call, std::vector<std::string>& after) override {
@@ -37,7 +37,7 @@ class FunctionServer final : public UserObject::Server {
     auto& self = *static_cast<FunctionServer*>(to);
     const Result<Json, JsonFault> json = parse_json(answer == nullptr ? "null" : answer);
     if (!json)
-      self.wrong_ = "an answer is no JSON: " + json.error().message;
+      self.wrong_ = "a result is not valid JSON: " + json.error().message;
     else
       self.outcomes_.emplace_back(to_value(*json), std::string(state == nullptr ? "" : state, state == nullptr ? 0 : size));
   }
@@ -49,7 +49,7 @@ class FunctionServer final : public UserObject::Server {
                                    take, this));
   }
   void finish(const char* function, int status) {
-    if (status != 0) throw UserObjectError(name_ + ": " + function + "() failed with " + std::to_string(status));
+    if (status != 0) throw UserObjectError(name_ + ": " + function + "() failed with status " + std::to_string(status));
     if (!wrong_.empty()) throw UserObjectError(name_ + ": " + function + "(): " + std::exchange(wrong_, {}));
   }
 

@@ -58,20 +58,21 @@ TestDescription test_named(const RecordRequest& request) {
   const bool has_clients = servers.are_own() || !servers.client.empty() || !servers.system.empty();
   if (!has_clients && request.setting("protocol").empty()) servers.system = system_of_urls(servers.at);
   if (servers.system.empty() && (request.launch || !servers.at.empty())) {
-    throw UsageError(has_clients ? "--launch and --at go with --system; Clio always starts the servers of --server, and a client of yours "
-                                   "finds its servers itself"
-                                 : "--launch and --at need --system: redis, postgres, etcd or zookeeper. Only redis://, rediss:// and "
-                                   "postgresql:// name theirs");
+    throw UsageError(
+        has_clients ? "--launch and --at require --system. With --server, Clio always starts the servers; with --client alone, your client "
+                      "must find them itself"
+                    : "--launch and --at require --system: redis, postgres, etcd or zookeeper. You can omit --system only if --at has a "
+                      "redis://, rediss:// or postgresql:// URL");
   }
   if (const std::optional<std::string> objection = objection_to(servers, spelling_of_options())) throw UsageError(*objection);
   if (!servers.system.empty() && request.launch == !servers.at.empty())
-    throw UsageError("--system needs either --launch or --at HOST:PORT,...: shall servers be started, or do they run already?");
+    throw UsageError("--system requires either --launch (to start servers) or --at HOST:PORT,... (to use running servers)");
   std::optional<RuntimeKind> runtime;
   if (!request.runtime.empty()) runtime = request.runtime == "sim" ? RuntimeKind::sim : RuntimeKind::tcp;
   if (!servers.server_file.empty()) expect_outline(servers);
   if (has_clients || !servers.system.empty()) return description_of(std::move(servers), runtime);
   if (request.scenario.empty() && request.setting("protocol").empty())
-    throw UsageError("--server, --client, --protocol, --scenario or --system is missing");
+    throw UsageError("one of --server, --client, --protocol, --scenario or --system is required");
   return {.runtime = runtime.value_or(RuntimeKind::sim)};
 }
 
@@ -99,7 +100,7 @@ std::vector<std::string> warnings_without_servers(const RecordRequest& request) 
   std::vector<std::string> warnings;
   if (request.runtime == "sim") warnings.emplace_back("--runtime sim needs --server or --launch; this run is in real time");
   if (const std::optional<std::string> placeholder = server_placeholder_in(request.servers.client))
-    warnings.push_back(*placeholder + " in --client is filled in only with --server");
+    warnings.push_back(*placeholder + " in --client is not replaced, because this placeholder requires --server");
   return warnings;
 }
 
@@ -136,7 +137,7 @@ void read_asked_scenario(AskedRun& asked) {
   test.role_counts.clear();
   warn_of_overridden_choices(asked);
   if (!file.reads.empty() && !takes(test, "reads"))
-    throw UsageError(where + "settings.reads goes with --system; your client chooses the server that it reads from");
+    throw UsageError(where + "settings.reads requires --system, because your own client decides which server to read from");
   if (std::string& reads = std::get<ServersToRun>(test.what).reads; reads.empty()) reads = file.reads;
 }
 
@@ -152,7 +153,7 @@ void set_asked_settings(const RecordRequest& request, TestDescription& test) {
     if (wrong) refuse_value_of(setting, value, wrong->expected);
   }
   if (test.scenario.faults.swarm && !request.scenario.empty())
-    throw UsageError("--faults swarm does not go with --scenario, which is one run");
+    throw UsageError("--faults swarm cannot be used with --scenario, which describes a single run");
 }
 
 /// Validates the test, and draws what its seed decides.

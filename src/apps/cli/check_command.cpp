@@ -50,16 +50,17 @@ namespace {
 
 constexpr const char* kCheckFooter = R"(Examples:
   clio check history.jsonl                        show which models hold
-  clio check -m linearizable history.jsonl        exit with 1 if it is not linearizable
-  clio check -m causal,sequential --json runs/    check each history in a folder, print JSON
+  clio check -m linearizable history.jsonl        exit with 1 if the history is not linearizable
+  clio check -m causal,sequential --json runs/    check each history in a directory, print JSON
   clio check --report report.html history.jsonl   write a report to explore in a browser
-  clio check --join logs/                         check one log per client as one history
+  clio check --join logs/                         combine the clients' logs into one history
   clio check -m bounded-staleness --staleness 500ms history.jsonl
 
-Exit status (for several histories, the first of 4, 2, 1, 3, 0 that applies):
-  0  every model named with -m holds; without -m, all were decided, even if some are violated
-  1  a model named with -m is violated
-  2  bad usage, unreadable input, or a model named with -m does not apply or is not tested
+Exit status (if histories differ, the order of precedence is 4, 2, 1, 3, 0):
+  0  every model passed with -m holds; without -m, all models were decided (satisfied or violated)
+  1  a model passed with -m is violated
+  2  bad usage, unreadable input, or a model passed with -m does not apply to the history or
+     could not have been violated by it (see --allow-untested)
   3  a model is undecided, because a limit was reached or the check was interrupted
   4  internal error)";
 
@@ -119,31 +120,31 @@ class CheckCommand final : public Command {
     command.add_flag("--events", events_, "Like --json, but also print each verdict as soon as it is known")->group(kOutput);
     command.add_flag("--no-explain", no_explain_, "Print only the verdicts")->group(kOutput);
     command.add_flag("--proof", proof_, "Also print each step of the reasoning behind a violation")->excludes("--no-explain");
-    command.add_flag("--witness", witness_, "For each model that holds, print the order of operations that proves it")->group(kOutput);
-    CLI::Option* picture = command.add_flag("--picture", picture_, "Draw the arrows of every counterexample")->default_str("on a terminal, where they fit")->group(kOutput);
-    command.add_flag("--no-picture", no_picture_, "Never draw arrows")->group(kOutput)->excludes(picture);
+    command.add_flag("--witness", witness_, "For each satisfied model, print an order of operations that proves that the model holds")->group(kOutput);
+    CLI::Option* picture = command.add_flag("--picture", picture_, "Draw every counterexample as a diagram with arrows")->default_str("on a terminal, if the arrows fit")->group(kOutput);
+    command.add_flag("--no-picture", no_picture_, "Never draw counterexamples as diagrams with arrows")->group(kOutput)->excludes(picture);
     command.add_option("--report", report_, "Write an HTML report with the verdicts and a timeline")->type_name("OUT");
-    command.add_option("--trace", trace_, "Show this trace of 'clio record --trace' in the report of one history")->default_str("trace.jsonl beside the history")->type_name("FILE")->group(kOutput);
+    command.add_option("--trace", trace_, "Include this trace from 'clio record --trace' in the HTML report. Requires --report and a single history")->default_str("trace.jsonl beside the history")->type_name("FILE")->group(kOutput);
     command.add_option("--dot", dot_, "Write the counterexamples as a Graphviz graph")->type_name("OUT")->group(kOutput);
-    command.add_option("--certificate", certificate_, "Write a certificate of one verdict, which 'clio verify' can check")->type_name("OUT")->group(kOutput);
-    CLI::Option* json_file = command.add_option("--json-file", json_file_, "Write the verdicts as JSON, besides the usual output")->type_name("OUT")->group(kOutput);
+    command.add_option("--certificate", certificate_, "Write a certificate: a proof of the verdict that 'clio verify' can check. Requires one model and one history")->type_name("OUT")->group(kOutput);
+    CLI::Option* json_file = command.add_option("--json-file", json_file_, "Write the verdicts as JSON, in addition to the usual output")->type_name("OUT")->group(kOutput);
     command.add_option("--junit", junit_, "Write the verdicts as JUnit XML")->type_name("OUT")->group(kOutput);
-    command.add_flag("--allow-untested", allow_untested_, "With -m, accept a history that could not have violated the model, such as one without reads");
-    command.add_flag("--no-future-reads", no_future_reads_, "Count a model as violated if it holds only because a read returns a write that was called after the read had returned")
+    command.add_flag("--allow-untested", allow_untested_, "With -m, do not fail if the history could not have violated the model, for example because it has no reads");
+    command.add_flag("--no-future-reads", no_future_reads_, "Do not allow a read to return the value of a write that began after the read ended. A model that holds only with such a read counts as violated")
         ->excludes("--certificate");
     colour_.add(command);
     limits_.add(command);
     const auto search = std::chrono::duration_cast<std::chrono::seconds>(*limits_.limits_of_classifying().search_time);
-    command.get_option("--timeout")->default_str("no limit; without -m, " + std::to_string(search.count()) + " for each hard search");
+    command.get_option("--timeout")->default_str("no limit with -m; without -m, a search that may take exponential time stops after " + std::to_string(search.count()) + " seconds");
     CLI::Option* memory = command.get_option("--memory");
-    memory->default_str(memory->get_default_str() + "; without -m, half of the machine's for a hard search");
+    memory->default_str(memory->get_default_str() + "; without -m, a search that may take exponential time is also limited to half of the machine's memory");
     input_.add_reading(command);
     slice_.add(command);
-    command.add_option("--shard", shard_, "Check only share K of N of the keys, such as 3/8, and print JSON for --merge")->type_name("K/N")->group(kSeveral);
-    command.add_flag("--merge", merge_, "Combine the results of all shards, given as PATHs")->excludes(json_file)->group(kSeveral);
+    command.add_option("--shard", shard_, "Split the keys into N shards and check only shard K, as in --shard 3/8. Prints JSON for --merge")->type_name("K/N")->group(kSeveral);
+    command.add_flag("--merge", merge_, "Combine the results of all shards. Pass the JSON files from --shard as the PATHs")->excludes(json_file)->group(kSeveral);
     CLI::Option* join = command.add_flag("--join", join_, "Check all files together, as parts of one run")->excludes("--shard", "--merge")->group(kSeveral);
-    add_choice(command, "--join-processes", join_processes_, {"shared", "per-file"}, "With --join, whether a process name in several files is one client or a different one in each file")->default_str("refuse if it matters")->needs(join)->group(kSeveral);
-    add_choice(command, "--join-times", join_times_, {"shared", "none"}, "With --join, whether the files share one clock, or their times are ignored")->default_str("shared, but refuse if in doubt")->needs(join)->group(kSeveral);
+    add_choice(command, "--join-processes", join_processes_, {"shared", "per-file"}, "With --join, how to treat a process name that appears in several files: as one client (shared), or as a different client in each file (per-file)")->default_str("stop with an error if the choice matters")->needs(join)->group(kSeveral);
+    add_choice(command, "--join-times", join_times_, {"shared", "none"}, "With --join, whether the times in all files come from the same clock (shared) or are ignored (none)")->default_str("shared, but stop with an error if the clocks may differ")->needs(join)->group(kSeveral);
     command.footer(kCheckFooter);
   }
 
@@ -156,10 +157,10 @@ class CheckCommand final : public Command {
     const Format* format = input_.format();
     ReadOptions reading = input_.read_options();
     if (!shard_.empty()) take_share(question, inputs, reading);
-    if (!certificate_.empty() && (question.models.size() != 1 || inputs.size() != 1)) throw UsageError("--certificate needs one model (-m) and one history");
-    if (!certificate_.empty() && !question.slice.everything()) throw UsageError("--certificate is about a whole history, not a slice of it");
-    if (join_ && !certificate_.empty()) throw UsageError("--certificate is about one file, which 'clio verify' reads; expected no --join");
-    if (!trace_.empty() && (report_.empty() || inputs.size() != 1)) throw UsageError("--trace needs --report and one history");
+    if (!certificate_.empty() && (question.models.size() != 1 || inputs.size() != 1)) throw UsageError("--certificate requires exactly one model (-m) and one history");
+    if (!certificate_.empty() && !question.slice.everything()) throw UsageError("--certificate requires the whole history; it cannot be used with --key, --process, --from or --to");
+    if (join_ && !certificate_.empty()) throw UsageError("--certificate cannot be used with --join, because 'clio verify' reads a single file");
+    if (!trace_.empty() && (report_.empty() || inputs.size() != 1)) throw UsageError("--trace requires --report and a single history");
     Outputs outputs(console, files_read(inputs));
     const auto output = [&](const char* option, const std::string& path, Derived kind) { return path.empty() ? nullptr : &outputs.open({option, path, kind}); };
     OutputFile* const page = output("--report", report_, Derived::page);
@@ -285,15 +286,15 @@ class CheckCommand final : public Command {
   /// Reads and judges a share of the keys, where models allow it.
   void take_share(const Question& question, const std::vector<Input>& inputs, ReadOptions& reading) {
     const Shard shard = usable(shard_named(shard_), "--shard: ");
-    if (inputs.size() != 1 || inputs.front().path == "-") throw UsageError("--shard is about one file, which all shards read");
-    if (question.models.empty()) throw UsageError("--shard needs models that are judged key by key: -m linearizable, cache, regular or bounded-staleness");
+    if (inputs.size() != 1 || inputs.front().path == "-") throw UsageError("--shard requires a single history file, which all shards read");
+    if (question.models.empty()) throw UsageError("--shard requires -m with a model that can be checked one key at a time: linearizable, cache, regular or bounded-staleness");
     for (const Model* model : question.models) {
       if (*model == kLinearizable || *model == kCache || *model == kRegular || *model == kBoundedStaleness) continue;
-      const char* const why = *model == kEventual ? " needs the final reads of all keys" : " is about all keys together";
-      throw UsageError("--shard: " + std::string(model->id) + why + ", so shards cannot judge it; linearizable, cache, regular and bounded-staleness are judged key by key");
+      const char* const why = *model == kEventual ? " needs the final reads of all keys" : " depends on all keys together";
+      throw UsageError("--shard: " + std::string(model->id) + why + ", so it cannot be checked in shards; only linearizable, cache, regular and bounded-staleness can be checked one key at a time");
     }
     for (const std::string* output : {&certificate_, &report_, &dot_, &junit_}) {
-      if (!output->empty()) throw UsageError("--shard prints its verdict for --merge and writes nothing else");
+      if (!output->empty()) throw UsageError("--shard cannot be used with --certificate, --report, --dot or --junit, because a shard only prints a partial result for --merge");
     }
     std::error_code unknown;
     json_options_ = {.shard = text_of(shard), .bytes = std::filesystem::file_size(inputs.front().path, unknown), .content_digest = digest_of_content(inputs.front().path)};
@@ -301,7 +302,7 @@ class CheckCommand final : public Command {
   }
 
   ExitStatus merge(Console& console) const {
-    if (!shard_.empty() || !models_.empty()) throw UsageError("--merge takes the models from the shards");
+    if (!shard_.empty() || !models_.empty()) throw UsageError("--merge takes the models from the shards; omit -m and --shard");
     std::vector<std::pair<std::string, std::string>> files;
     for (const std::string& path : input_.given()) {
       const Result<InputText, InputError> text = path == "-" ? InputText::standard_input() : InputText::file(path);
@@ -329,7 +330,7 @@ class CheckCommand final : public Command {
     Judgement failed;
     failed.path = input.path;
     if (StopOnSignal::asked().load()) {
-      failed.error = InputError{.line = 0, .message = "not judged: interrupted"};
+      failed.error = InputError{.line = 0, .message = "not checked: interrupted"};
       return failed;
     }
     try {
@@ -411,7 +412,7 @@ class CheckCommand final : public Command {
     console.out << '\n';
     if (warned_) console.out << kWarningsInFull << '\n';
     if (in_short_ && reported_ > 0) {
-      console.out << "'clio check FILE' explains one history, --picture explains and draws them all.\n";
+      console.out << "Run 'clio check FILE' to explain one history, or add --picture to explain and draw all of them.\n";
       for (const std::string& page : input_.pages()) console.out << "About these histories: " << printable(page) << '\n';
     }
     static constexpr std::array<std::string_view, 5> kWhat{" satisfied", " violated", " unusable", " undecided", " internal error"};

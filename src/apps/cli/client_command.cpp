@@ -16,7 +16,7 @@ namespace {
 class ClientCommand final : public Command {
  public:
   explicit ClientCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("client", "Send operations to a store, as the variable CLIO_API describes");
+    CLI::App& command = *program.add_subcommand("client", "Send operations to a store, as described by the environment variable CLIO_API");
     command.add_option("--addresses", addresses_)->required();
     command.add_option("--probe", warm_up_ms_);
     command.add_option("--varies", hints_.varying_fields)->allow_extra_args(false)->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
@@ -29,7 +29,7 @@ class ClientCommand final : public Command {
     if (text == nullptr) throw UsageError("this command is internal; see 'clio try --help'");
     const api::Api api = api::api_in(Members(parsed(text), "api"), warm_up_ms_ ? api::Rules::optional : api::Rules::required);
     const std::vector<std::string> addresses = split_at_commas(addresses_);
-    if (addresses.empty()) throw UsageError("\"addresses\" names no address");
+    if (addresses.empty()) throw UsageError("\"addresses\" contains no address");
     if (!warm_up_ms_) {
       api::serve_session(api, addresses, session_, std::cin, console.raw->out);
       return ExitStatus::holds;

@@ -14,16 +14,16 @@
 namespace clio {
 namespace {
 
-constexpr const char* kCompareFooter = R"(Runs are simulated, so the same seeds give the same table. Only 'systems' runs real servers: each
+constexpr const char* kCompareFooter = R"(Runs are simulated, so the same seeds yield the same table. Only 'systems' runs real servers: each
 run takes half a minute, and eight run at a time.
 
 Examples:
-  clio compare cdn                   see what read-only replicas near the clients gain
-  clio compare failures --seeds 50   make more runs, to see rarer losses
+  clio compare cdn                   measure the benefit of read-only replicas near the clients
+  clio compare failures --seeds 50   run more seeds, to catch rare data loss
   clio compare systems --seeds 3     compare Redis, PostgreSQL, etcd and ZooKeeper, if installed
 
 Exit status:
-  0  the table was printed, whatever it shows
+  0  the table was printed, even if it shows violations
   2  bad usage
   4  internal error)";
 
@@ -36,7 +36,7 @@ class CompareCommand final : public Command {
     command.add_option("COMPARISON", which_, "One of the comparisons below")->type_name(joined(comparisons(), "|", &Comparison::id))->required();
     command.add_option("--seed", seed_, "The seed of the first run")->type_name("S")->capture_default_str();
     command.add_option("--seeds", seeds_, "Number of runs for each row of the table")->type_name("N")->capture_default_str();
-    command.add_option("--rows", rows_, "Measure only these rows of 'systems' (default: all)")->type_name("N,...")->delimiter(',')->allow_extra_args(false);
+    command.add_option("--rows", rows_, "For 'systems', measure only the rows with these numbers (default: all)")->type_name("N,...")->delimiter(',')->allow_extra_args(false);
     CLI::Option* const json = command.add_flag("--json", json_, "Print one JSON object");
     command.add_flag("--markdown", markdown_, "Print the table as Markdown")->excludes(json);
     command.footer(help_section("Comparisons", rows) + kCompareFooter);
@@ -63,7 +63,7 @@ class CompareCommand final : public Command {
     if (!rows_.empty() && which_ != "systems") throw UsageError("--rows is only for 'clio compare systems'");
     const std::size_t last = system_ways().size();
     for (const std::size_t row : rows_) {
-      if (row < 1 || row > last) throw UsageError("--rows has " + std::to_string(row) + "; expected numbers from 1 to " + std::to_string(last));
+      if (row < 1 || row > last) throw UsageError("--rows contains " + std::to_string(row) + "; expected numbers from 1 to " + std::to_string(last));
     }
   }
 

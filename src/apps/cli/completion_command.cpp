@@ -51,8 +51,8 @@ class ManCommand final : public Command {
  public:
   explicit ManCommand(CLI::App& program) : program_(program) {
     CLI::App& command = *program.add_subcommand("man", "Print the manual page")->footer(kManFooter);
-    command.add_flag("--markdown", markdown_, "Print only the options, as docs/options.md has them");
-    command.add_flag("--faults", faults_, "Print only the table of faults, as docs/runs.md has it");
+    command.add_flag("--markdown", markdown_, "Print only the options, as Markdown for docs/options.md");
+    command.add_flag("--faults", faults_, "Print only the table of faults, as Markdown for docs/runs.md");
   }
 
   ExitStatus run(Console& console) override {

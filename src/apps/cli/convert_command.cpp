@@ -18,11 +18,11 @@ namespace {
 constexpr const char* kConvertFooter = R"(Examples:
   clio convert history.edn history.jsonl            convert Jepsen's format to Clio's
   clio convert --to lecture --lossy small.jsonl -   print a history in lecture notation
-  clio convert big.jsonl big.clio                   write binary columns, which load fastest
+  clio convert big.jsonl big.clio                   write Clio's binary format, which loads fastest
 
 Exit status:
   0  the history was written
-  2  bad usage, unreadable input, or the format cannot hold the history (see --lossy)
+  2  bad usage, unreadable input, or the format cannot represent the history (see --lossy)
   3  out of memory
   4  internal error)";
 
@@ -50,8 +50,8 @@ class ConvertCommand final : public Command {
     command.add_option("IN", in_, "A history file, or - for standard input")->type_name("")->required();
     command.add_option("OUT", out_, "The file to write, or - for standard output")->type_name("")->required();
     command.add_option("--from,--format", from_, "The format of IN, from the list below")->default_str("detected")->type_name("FORMAT");
-    command.add_option("--to", to_, "The format of OUT")->default_str("by its extension")->type_name(written_formats())->option_text("FORMAT");
-    command.add_flag("--lossy", lossy_, "Leave out what the format cannot hold, with a warning");
+    command.add_option("--to", to_, "The format of OUT")->default_str("detected from its extension")->type_name(written_formats())->option_text("FORMAT");
+    command.add_flag("--lossy", lossy_, "Omit data that the output format cannot represent, and print a warning");
     input_.add_reading(command, InputOptions::FormatOption::absent);
     command.footer(formats_section() + kConvertFooter);
   }
@@ -76,9 +76,9 @@ class ConvertCommand final : public Command {
     console.out << std::flush;
     progress.clear();
     for (const std::string& what : lost)
-      console.err << in_ << ": " << to.title << " cannot hold " << what << (lossy_ ? "; left out" : "") << '\n';
+      console.err << in_ << ": " << to.title << " cannot represent " << what << (lossy_ ? "; omitted" : "") << '\n';
     if (!lost.empty() && !lossy_) {
-      console.err << "clio: nothing was written; --lossy leaves these out\n";
+      console.err << "clio: nothing was written; pass --lossy to omit this data\n";
       return ExitStatus::unusable;
     }
     out.commit();
@@ -88,9 +88,9 @@ class ConvertCommand final : public Command {
  private:
   [[nodiscard]] const Format& target() const {
     const Format* format = !to_.empty() ? known_format(to_) : recognise(out_, {});
-    if (format == nullptr) throw UsageError("the format of " + out_ + " is not known by its extension; name it with --to");
+    if (format == nullptr) throw UsageError("cannot detect the format of " + out_ + " from its extension; pass --to");
     if (format->write == nullptr)
-      throw UsageError("the format \"" + std::string(format->id) + "\" is read only: Clio does not write " + std::string(format->title));
+      throw UsageError("the format \"" + std::string(format->id) + "\" is read-only: Clio does not write " + std::string(format->title));
     return *format;
   }
 

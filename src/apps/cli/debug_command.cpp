@@ -28,36 +28,42 @@ namespace {
 
 constexpr const char* kDebugFooter = R"(Examples:
   clio debug RUN --at violation --node 1 --run 'redis-cli -p {port} info'
-  clio debug RUN --node redis-1 --run 'redis-cli -h {host} role'     with roles
+  clio debug RUN --node redis-1 --run 'redis-cli -h {host} role'     if the servers have roles
   clio debug RUN --at 2.5s --files disks/
   clio debug RUN --at line:5 --node 0 --gdb
   clio debug RUN --when
 
 Exit status:
-  0  done; with --run, that of the command
-  2  bad usage, or the run could not be made again or ends before the moment
+  0  success; with --run, the exit status of the command
+  2  bad usage, or the run could not be replayed or ends before the requested time
   3  --when was interrupted
   4  internal error)";
 
 class DebugCommand final : public Command {
  public:
   explicit DebugCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("debug", "Look inside a kept run of servers at any moment, or find when it went wrong");
+    CLI::App& command = *program.add_subcommand("debug", "Replay a saved run to inspect its servers, or to find when it went wrong");
     const auto add = [&](const char* name, std::string& value, const char* type, const char* about) {
       return command.add_option(name, value, about)->type_name(type);
     };
-    add("RUN", folder_, "", "The folder of a run that clio gate or clio maelstrom test has kept (docs/debug.md)")->required();
-    add("--at", at_, "MOMENT", "A time such as 2.5s, line:N for when the operation in line N of the history is sent, or violation")
+    add("RUN", folder_, "", "The directory of a run saved by clio gate or clio maelstrom test (docs/debug.md)")->required();
+    add("--at", at_, "MOMENT",
+        "When to stop the run. Pass a time such as 2.5s, 'line:N' to stop when the operation on line N of the history is sent, or "
+        "'violation' to stop at the failure")
         ->default_str("violation");
-    add("--node", node_, "NODE", "The node for --run, --gdb and --core: 1, n1, or with roles volume-2")
-        ->default_str("the one that fails, else the first");
-    add("--run", visit_.command, "COMMAND", "Run this in the simulation, with the node's placeholders such as {port} and {folder}");
-    add("--files", visit_.files, "DIR", "Copy the nodes' folders into this new or empty folder");
+    add("--node", node_, "NODE",
+        "The node for --run, --gdb and --core, such as 1 or n1. If the servers have roles, pass a name such as volume-2")
+        ->default_str("the failing node, else the first node");
+    add("--run", visit_.command, "COMMAND",
+        "Run this command inside the simulation. The command may use the node's placeholders, such as {port} and {folder}");
+    add("--files", visit_.files, "DIR", "Copy the nodes' data directories into this new or empty directory");
     command.add_flag("--gdb", visit_.gdb, "Stop the node and attach gdb to it");
-    add("--core", visit_.core, "FILE", "Write a core file of the node, for gdb, delve and others");
-    command.add_flag("--when", when_, "Go on at random from many moments, and show from which on the run always fails");
+    add("--core", visit_.core, "FILE", "Write a core dump of the node, for a debugger such as gdb or delve");
+    command.add_flag("--when", when_,
+                     "Find when the failure became inevitable. Clio continues the run from many points with new random choices, and "
+                     "reports the first point from which every attempt fails");
     command.add_flag("--json", json_, "With --when, print the result as JSON");
-    command.add_flag("--whole", whole_, "Take the run as it was found instead of the smallest one");
+    command.add_flag("--whole", whole_, "Use the original failing run instead of the smallest run that shrinking found");
     command.footer(kDebugFooter);
   }
 
@@ -69,11 +75,11 @@ class DebugCommand final : public Command {
                                  {.program = platform::own_program().string(), .stop = [] { return StopOnSignal::asked().load(); }});
     Replayed replayed = kept.replay();
     if (replayed.differs) {
-      console.err << "clio: warning: " << kept.name() << " is not the same now as when it was kept\n";
+      console.err << "clio: warning: " << kept.name() << " no longer behaves as it did when it was saved\n";
       for (const Warning& remark : replayed.record.remarks) console.err << "clio: warning: " << remark.text << '\n';
     }
     if (!replayed.finding && at_is_violation())
-      throw UsageError(kept.name() + " does not fail now, so it has no violation; --at still takes a time or a line");
+      throw UsageError(kept.name() + " no longer fails, so there is no violation to stop at; pass a time or line:N to --at");
     return when_ ? find_when(kept, std::move(replayed), console) : visit(kept, replayed, console);
   }
 
@@ -87,15 +93,15 @@ class DebugCommand final : public Command {
     namespace fs = std::filesystem;
     const bool visits = debugs() || !visit_.command.empty() || !visit_.files.empty();
     if (when_ && (visits || !at_.empty() || !node_.empty()))
-      throw UsageError("--when tries many moments, so leave out --at, --node, --run, --files, --gdb and --core");
-    if (!when_ && !visits) throw UsageError("expected what to do: --run COMMAND, --files DIR, --gdb, --core FILE or --when");
-    if (debugs() && !visit_.command.empty()) throw UsageError("--run does not go with --gdb or --core, which stop the node for good");
-    if (json_ && !when_) throw UsageError("--json goes with --when");
+      throw UsageError("--when cannot be used with --at, --node, --run, --files, --gdb or --core, because it tries many points in the run");
+    if (!when_ && !visits) throw UsageError("expected an action: --run COMMAND, --files DIR, --gdb, --core FILE or --when");
+    if (debugs() && !visit_.command.empty()) throw UsageError("--run cannot be used with --gdb or --core, which stop the node permanently");
+    if (json_ && !when_) throw UsageError("--json requires --when");
     std::error_code unknown;
     if (fs::exists(visit_.files, unknown) && !(fs::is_directory(visit_.files, unknown) && fs::is_empty(visit_.files, unknown)))
-      throw UsageError("--files " + visit_.files + " holds something already; name a new or empty folder");
-    if (fs::exists(visit_.core, unknown)) throw UsageError("--core " + visit_.core + " exists already; name a new file");
-    if (visit_.core.find('\n') != std::string::npos) throw UsageError("--core has a line break, which gdb cannot take");
+      throw UsageError("--files " + visit_.files + " is not an empty directory; pass a new or empty directory");
+    if (fs::exists(visit_.core, unknown)) throw UsageError("--core " + visit_.core + " already exists; pass a new file name");
+    if (visit_.core.find('\n') != std::string::npos) throw UsageError("--core contains a line break, which gdb does not accept");
     for (std::string* path : {&visit_.files, &visit_.core}) {
       if (!path->empty()) *path = fs::absolute(*path).string();
     }
@@ -105,11 +111,11 @@ class DebugCommand final : public Command {
 
   static run::Time time_of_line(const gate::KeptFailure& kept, const Replayed& replayed, std::uint64_t line) {
     const History* const history = replayed.record.history.get();
-    if (history == nullptr) throw UsageError("--at: " + kept.name() + " has no history that Clio can read; give a time");
+    if (history == nullptr) throw UsageError("--at: " + kept.name() + " has no history that Clio can read; pass a time");
     for (const OpId op : all_operations(*history)) {
       if (history->line(op) == line) return history->call(op) / (history->header().time_unit.exponent == -9 ? 1000 : 1);
     }
-    throw UsageError("--at: no operation begins in line " + std::to_string(line) + " of the history of " + kept.name());
+    throw UsageError("--at: no operation begins on line " + std::to_string(line) + " of the history of " + kept.name());
   }
 
   [[nodiscard]] run::Time moment(const gate::KeptFailure& kept, const Replayed& replayed) const {
@@ -121,7 +127,7 @@ class DebugCommand final : public Command {
     const std::string microseconds = in_microseconds(at_);
     if (run::Time at = 0; (microseconds != at_ || at_ == "0") && read_number_text(microseconds, at) && at >= 0 && at <= kDay) return at;
     throw UsageError("--at is \"" + at_ +
-                     "\"; expected a time with its unit such as 2500ms, a line of the history such as line:5, or violation");
+                     "\"; expected a time with its unit such as 2500ms, a line of the history such as line:5, or the word violation");
   }
 
   [[nodiscard]] std::size_t node(const Replayed& replayed) const {
@@ -156,10 +162,10 @@ class DebugCommand final : public Command {
       if (step.at < visit_.at && step.kind == Kind::fault && !step.said.empty()) faults.push_back(step.said);
       if (step.at < visit_.at && step.kind == Kind::healing) std::erase(faults, step.said);
     }
-    if (!faults.empty()) console.err << "Faults under way: " << joined(faults, "; ") << ".\n";
+    if (!faults.empty()) console.err << "Active faults: " << joined(faults, "; ") << ".\n";
     const bool names_host = visit_.command.find("host") != std::string::npos || visit_.command.find("address") != std::string::npos;
     if (!replayed.scenario.roles.empty() && !visit_.command.empty() && !names_host)
-      console.err << "The command has a host of its own, as a client has. It reaches the node at {host}, not at localhost.\n";
+      console.err << "The command runs on a separate host, like a client, so it must connect to {host} instead of localhost.\n";
     console.err << "At " << time_text(visit_.at) << " of " << kept.name() << ", on " << replayed.nodes[visit_.node] << ":" << std::endl;
   }
   static std::string time_text(run::Time at) { return decimals(static_cast<double>(at) / run::kMillisecond, 3) + " ms"; }
@@ -176,9 +182,9 @@ class DebugCommand final : public Command {
     (void)!std::system(line.c_str());  // NOLINT(cert-env33-c)
     if (int status = 0; std::ifstream(visit_.done) >> status) return static_cast<ExitStatus>(status);
     const run::Time last = replayed.steps.empty() ? 0 : replayed.steps.back().at;
-    if (visit_.at <= last) throw UsageError(kept.name() + " has not come that far:\n" + run::output_end(folder.path() / "said"));
-    throw UsageError(kept.name() + " has ended before that moment; its last step is at " + time_text(last) +
-                     (kept.is_smallest() ? ". For the times of the run as it was found, add --whole" : ""));
+    if (visit_.at <= last) throw UsageError(kept.name() + " did not reach the requested time:\n" + run::output_end(folder.path() / "said"));
+    throw UsageError(kept.name() + " ended before the requested time; its last step is at " + time_text(last) +
+                     (kept.is_smallest() ? ". To use the times of the original run, pass --whole" : ""));
   }
 
   [[nodiscard]] ExitStatus find_when(const gate::KeptFailure& kept, Replayed replayed, Console& console) const {

@@ -20,8 +20,8 @@
 namespace clio {
 namespace {
 
-constexpr const char* kDrawFooter = R"(A picture shows at most 200 operations or transactions, and 60 processes. A history drawn as ascii
-is in lecture notation, which 'clio check' reads.
+constexpr const char* kDrawFooter = R"(A picture shows at most 200 operations or transactions, and 60 processes. With --as ascii, a history
+is drawn in lecture notation, which 'clio check' can read.
 
 Examples:
   clio draw history.jsonl -o history.svg                    draw the operations of each process
@@ -31,7 +31,7 @@ Examples:
 
 Exit status:
   0  the picture was drawn, whatever the verdict
-  2  bad usage, unreadable input, too much to draw, or nothing to draw (also if undecided)
+  2  bad usage, unreadable input, too much to draw, nothing to draw, or the verdict is unknown
   3  out of memory
   4  internal error)";
 
@@ -41,10 +41,10 @@ class DrawCommand final : public Command {
     CLI::App& command = *program.add_subcommand("draw", "Draw a history or the reason for a verdict as text, SVG, TikZ or Graphviz");
     command.add_option("HISTORY", path_, "A history file, or - for standard input")->type_name("")->required();
     command.add_option("-o,--output", out_, "Write the picture to this file; - is standard output")->type_name("OUT")->default_str(out_);
-    add_choice(command, "--as", form_, {"ascii", "svg", "tikz", "dot"}, "The format of the picture")->default_str("by the extension of OUT, else ascii");
-    add_choice(command, "--what", what_, {"history", "counterexample", "witness"}, "What to draw; a witness is the order that proves a model")->default_str("the history; with -m, the reason for the verdict");
-    command.add_option("-m,--model", model_, "Draw the counterexample or witness of this model")->default_str("with --what, the weakest violated or strongest satisfied model")->type_name("MODEL");
-    command.add_flag("--whole", whole_, "Also draw the operations outside the counterexample, faintly");
+    add_choice(command, "--as", form_, {"ascii", "svg", "tikz", "dot"}, "The format of the picture")->default_str("detected from the extension of OUT, else ascii");
+    add_choice(command, "--what", what_, {"history", "counterexample", "witness"}, "What to draw. A counterexample is a set of operations that violates a model. A witness is an order of operations that satisfies a model")->default_str("history; with -m, counterexample if the model is violated, and witness if it holds");
+    command.add_option("-m,--model", model_, "Draw the counterexample or witness of this model")->default_str("the weakest violated model for --what counterexample, the strongest satisfied model for --what witness")->type_name("MODEL");
+    command.add_flag("--whole", whole_, "Draw the whole history, with the operations outside the counterexample faded");
     limits_.add(command);
     input_.add_reading(command);
     slice_.add(command);
@@ -52,8 +52,8 @@ class DrawCommand final : public Command {
   }
 
   ExitStatus run(Console& console) override {
-    if (whole_ && what_ != "counterexample" && (model_.empty() || !what_.empty())) throw UsageError("--whole is about a counterexample; name it with --what counterexample or -m MODEL");
-    if (what_ == "history" && !model_.empty()) throw UsageError("--what history draws no verdict; -m goes with a counterexample or a witness");
+    if (whole_ && what_ != "counterexample" && (model_.empty() || !what_.empty())) throw UsageError("--whole applies only to a counterexample; pass --what counterexample or -m MODEL");
+    if (what_ == "history" && !model_.empty()) throw UsageError("-m cannot be used with --what history; omit -m, or pass --what counterexample or --what witness");
     const std::vector<const Model*> models = model_.empty() ? std::vector<const Model*>() : models_named({model_});
     if (models.size() > 1) throw UsageError("-m: found several models; expected one");
     const std::string form = form_named();
@@ -122,14 +122,14 @@ class DrawCommand final : public Command {
     std::string undecided;
     for (const Verdict& verdict : judgement.verdicts) {
       const std::string id(verdict.model->id);
-      if (verdict.answer == Answer::unknown) undecided += (undecided.empty() ? "" : "; ") + id + " is not decided: " + verdict.reason;
+      if (verdict.answer == Answer::unknown) undecided += (undecided.empty() ? "" : "; ") + id + " is undecided: " + verdict.reason;
       if (what_ == "counterexample" || verdict.answer != Answer::satisfied || verdict.witness.empty()) continue;
       return draw::picture_of_witness(history, verdict);
     }
     if (!undecided.empty() && (!model_.empty() || what_ == "counterexample")) return Unexpected("nothing to draw: " + undecided);
     if (what_ == "counterexample") return Unexpected("nothing to draw: " + (model_.empty() ? "no model is violated" : model_ + " is not violated") + ", so there is no counterexample");
     if (judgement.verdicts.size() == 1 && judgement.verdicts.front().answer == Answer::violated) return Unexpected("nothing to draw: " + model_ + " is violated, so there is no witness");
-    return Unexpected("nothing to draw: " + (model_.empty() ? std::string("no satisfied model has") : model_ + " is satisfied, but does not have") + " one order for everyone as its witness");
+    return Unexpected("nothing to draw: " + (model_.empty() ? std::string("no satisfied model has a witness that is") : model_ + " is satisfied, but its witness is not") + " a single order of all operations");
   }
 
   [[nodiscard]] std::string rendered(const draw::Picture& picture, const std::string& form, Console& console) const {
@@ -141,9 +141,9 @@ class DrawCommand final : public Command {
 
   /// A history in lecture notation; what that cannot hold is said aloud.
   [[nodiscard]] std::string notation(Console& console, const History& history) const {
-    if (history.has_scans()) throw UsageError("lecture notation cannot hold scans; choose another form");
+    if (history.has_scans()) throw UsageError("lecture notation cannot represent scans; choose another format with --as");
     std::ostringstream text;
-    for (const std::string& what : write_lecture(history, text, {.lossy = true})) console.err << printable(path_) << ": lecture notation cannot hold " << what << "; left out\n";
+    for (const std::string& what : write_lecture(history, text, {.lossy = true})) console.err << printable(path_) << ": lecture notation cannot represent " << what << "; omitted\n";
     return printable_text(std::move(text).str());
   }
 

@@ -39,10 +39,10 @@ constexpr const char* kElleCliFooter = R"(Examples:
   clio elle-cli --model set-full --verbose history.edn
 
 Exit status:
-  0  the answer is true for every file
-  1  the answer is false for a file
+  0  the result is true for every file
+  1  the result is false for at least one file
   2  bad usage or unreadable input
-  3  the answer is unknown for a file, and false for none
+  3  no result is false, but at least one is unknown
   4  internal error)";
 
 /// One of elle-cli's checkers: the object that its histories hold.
@@ -75,11 +75,11 @@ const ElleChecker& elle_checker_named(const std::string& name) {
       std::find_if(kElleCheckers.begin(), kElleCheckers.end(), [&](const ElleChecker& checker) { return checker.name == name; });
   if (found != kElleCheckers.end()) return *found;
   if (name == "comments" || name == "sequential")
-    throw UsageError("--model " + name + " is not supported: it is a check of one test's tables");
+    throw UsageError("--model " + name + " is not supported: it checks the tables of one specific Jepsen test");
   std::vector<std::string_view> names;
   for (const ElleChecker& checker : kElleCheckers) names.push_back(checker.name);
   for (const WorkloadChecker& checker : kWorkloadCheckers) names.push_back(checker.name);
-  throw UsageError("--model \"" + name + "\" is not known; " + expected_word(name, names));
+  throw UsageError("unknown --model \"" + name + "\"; " + expected_word(name, names));
 }
 
 /// What elle-cli prints.
@@ -120,33 +120,34 @@ std::string ignored_operations(const WorkloadChecker& checker, const jepsen::Che
   if (checker.update.empty() || first == all.end()) return {};
   return "--model " + std::string(checker.name) + " ignores " +
          counted(static_cast<std::uint64_t>(std::count_if(first, all.end(), is_other)), "operation") + " other than read and " +
-         std::string(checker.update) + ", first in line " + std::to_string(first->line);
+         std::string(checker.update) + "; the first is on line " + std::to_string(first->line);
 }
 
 class ElleCliCommand final : public Command {
  public:
   explicit ElleCliCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("elle-cli", "Check Jepsen's histories with the options and output of elle-cli");
+    CLI::App& command = *program.add_subcommand("elle-cli", "Check Jepsen histories with the options and output of elle-cli");
     command.add_option("FILE", files_, "Histories in EDN or JSON")->type_name("")->required();
-    command.add_option("-m,--model", model_, "The checker")
+    command.add_option("-m,--model", model_, "The checker to run")
         ->type_name("list-append|rw-register|cas-register|mutex|set|set-full|counter|bank|long-fork")
         ->option_text("CHECKER")
         ->required()
         ->take_last();
     command
         .add_option("-c,--consistency-models", consistency_models_,
-                    "For list-append and rw-register, the models that must hold, by Elle's names and separated by commas")
+                    "For list-append and rw-register, the consistency models that must hold. Use Elle's names, separated by commas")
         ->type_name("MODELS")
         ->capture_default_str()
         ->take_last();
     command
-        .add_option("-a,--anomalies", anomalies_,
-                    "For list-append and rw-register, anomalies that must not occur. The consistency models must forbid them")
+        .add_option(
+            "-a,--anomalies", anomalies_,
+            "For list-append and rw-register, anomalies that must not occur. Each must be forbidden by one of the --consistency-models")
         ->type_name("ANOMALIES")
         ->take_last();
     add_choice(command, "-f,--format", format_, {"edn", "json"}, "The format of the files")->default_str("detected")->take_last();
-    command.add_flag("-v,--verbose", verbose_, "Print a JSON object for each file, with the reasons for its answer");
-    command.add_option("-d,--directory", directory_, "Write the evidence to report.html or report.json in this folder")
+    command.add_flag("-v,--verbose", verbose_, "Print a JSON object for each file, with the reasons for its result");
+    command.add_option("-d,--directory", directory_, "Write the evidence to report.html or report.json in this directory")
         ->type_name("DIRECTORY")
         ->take_last();
     command.add_option("-g,--group-size", group_size_, "For long-fork, the number of keys in each read (required)")
@@ -253,7 +254,7 @@ class ElleCliCommand final : public Command {
     try {
       jepsen::CheckerResult result = checker.check(events);
       if (result.answer == Answer::satisfied && !checker.update.empty() && events.ok_reads().empty())
-        console.err << file << ": warning: no read was answered, so nothing was checked; Jepsen calls that true\n";
+        console.err << file << ": warning: no read succeeded, so nothing was checked; Jepsen reports true in this case\n";
       return result;
     } catch (const jepsen::Unjudgeable& reason) {
       return jepsen::CheckerResult{.answer = Answer::unknown, .fields = {}, .explanation = reason.what()};
@@ -294,8 +295,10 @@ class ElleCliCommand final : public Command {
     if (judged.answer != Answer::satisfied || !readings->as_elle) return judged;
     HistoryOrErrors& other = *readings->as_elle;
     if (other && judge_history(file, std::move(other).value(), checker, asked_, false).answer == Answer::satisfied) return judged;
-    console.err << file << ": unknown, because elle-cli may read the file differently: it takes real time from the order of the events, "
-                << "not from :time, and it believes the reads of :info transactions. 'clio check' does neither.\n";
+    console.err
+        << file
+        << ": unknown, because elle-cli may interpret the file differently. elle-cli derives real-time order from the order of the events "
+        << "instead of :time, and trusts the reads of :info transactions. 'clio check' does neither.\n";
     judged.answer = Answer::unknown;
     return judged;
   }
@@ -335,13 +338,13 @@ class ElleCliCommand final : public Command {
       judged.judgement.path = file;
       judged.judgement.error = InputError{.line = 0,
                                           .message = "found operations of a " + std::string(name_of(history.object())) + "; --model " +
-                                                     model_ + " expects those of a " + std::string(name_of(checker.object))};
+                                                     model_ + " expects operations of a " + std::string(name_of(checker.object))};
       return judged;
     }
     if (history.has_scans()) {
       judged.judgement.path = file;
       judged.judgement.error =
-          InputError{.line = history.line(first_scan(history)), .message = "found a scan, which only 'clio check' judges"};
+          InputError{.line = history.line(first_scan(history)), .message = "found a scan, which only 'clio check' supports"};
       return judged;
     }
     Question question;

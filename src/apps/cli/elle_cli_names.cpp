@@ -88,8 +88,8 @@ void require_ruled_out(const std::string& anomalies, std::span<const ElleModel> 
     const std::vector<ElleModel> all = elle_models();
     const auto weakest =
         std::find_if(all.begin(), all.end(), [&](const ElleModel& model) { return model.violated_with == row && model.holds_with == row; });
-    throw UsageError("--anomalies " + name + " is not supported with these consistency models, which allow it; " +
-                     std::string(weakest->name) + " rules it out");
+    throw UsageError("--anomalies " + name + " is not supported, because the selected consistency models allow this anomaly; " +
+                     std::string(weakest->name) + " forbids it");
   }
 }
 

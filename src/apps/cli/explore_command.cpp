@@ -27,14 +27,15 @@
 namespace clio {
 namespace {
 
-constexpr const char* kExploreFooter = R"(Within the bounds, messages may be late, lost and duplicated any number of times (docs/store.md).
+constexpr const char* kExploreFooter =
+    R"(Within the bounds, messages may be delayed, lost or duplicated any number of times (docs/store.md).
 
 Examples:
-  clio explore --protocol paxos --nodes 3                 confirm Paxos with two proposers
-  clio explore --protocol paxos --approach accept-every   refute a bad approach
+  clio explore --protocol paxos --nodes 3                 verify Paxos with two proposers
+  clio explore --protocol paxos --approach accept-every   find a bug in a flawed protocol
   clio explore --protocol quorum --operations W,RR --mutant no-read-write-back
   clio explore --protocol async-primary-backup -o lost.json
-  clio record --scenario lost.json                        play the failing schedule again
+  clio record --scenario lost.json                        replay the failing schedule
 
 Exit status:
   0  no schedule within the bounds fails
@@ -102,7 +103,7 @@ void refuse_models_that_do_not_apply(const ExploreRequest& request) {
   for (const Model* model : request.models) {
     std::string why = not_applicable(history, *model);
     if (*model == kEventual) why = "a schedule has no final reads";
-    if (*model == kBoundedStaleness) why = "steps take no particular time";
+    if (*model == kBoundedStaleness) why = "steps have no duration";
     if (!why.empty()) throw UsageError(std::string(model->id) + " cannot be explored: " + why + "; try -m linearizable or -m sequential");
   }
 }
@@ -110,25 +111,25 @@ void refuse_models_that_do_not_apply(const ExploreRequest& request) {
 class ExploreCommand final : public Command {
  public:
   explicit ExploreCommand(CLI::App& program)
-      : command_(*program.add_subcommand("explore", "Try all schedules of a small run of the included store, as a model checker does")) {
+      : command_(*program.add_subcommand("explore", "Model-check a small run of the included store by trying all schedules")) {
     add_settings();
-    command_.add_option("-m,--model", models_, "The clients' history must satisfy these models, separated by commas")
+    command_.add_option("-m,--model", models_, "The models that the clients' history must satisfy, separated by commas")
         ->type_name("MODEL")
         ->capture_default_str();
-    command_.add_option("-o,--out", out_, "Write the failing schedule as a scenario; - is standard output")->type_name("OUT");
+    command_.add_option("-o,--out", out_, "Write the failing schedule to this scenario file; - is standard output")->type_name("OUT");
     command_.add_flag("--json", json_, "Print one line of JSON");
     colour_.add(command_);
     add_bounds();
     limits_.add(command_);
     command_.remove_option(command_.get_option("--jobs"));
-    command_.get_option("--timeout")->description("Stop the search after this time; the answer is then unknown");
+    command_.get_option("--timeout")->description("Stop the search after this time; the verdict is then unknown");
     command_.get_option("--memory")->description("Stop the search if it needs more memory than this");
     command_.footer(kExploreFooter);
   }
 
   ExitStatus run(Console& console) override {
     const ExploreRequest request = asked();
-    if (json_ && out_ == "-") throw UsageError("--json and -o both write to standard output; the JSON holds the scenario too");
+    if (json_ && out_ == "-") throw UsageError("--json and -o both write to standard output; the JSON already contains the scenario");
     Outputs outputs(console, {});
     OutputFile* const out = out_.empty() ? nullptr : &outputs.open({"-o", out_});
     const Explored explored = search(request, console);
@@ -143,7 +144,7 @@ class ExploreCommand final : public Command {
       console.err << exploration_text(request, explored, Palette());
     } else {
       console.out << exploration_text(request, explored, colour_.palette(console));
-      if (writes) console.out << "  or with: clio record --scenario " << shell_quoted(out_) << '\n';
+      if (writes) console.out << "  or replay it with: clio record --scenario " << shell_quoted(out_) << '\n';
       if (out != nullptr && !writes) console.out << "  " << out_ << " was not written, because no failing schedule was found.\n";
     }
     if (explored.failure) return ExitStatus::violated;
@@ -157,18 +158,25 @@ class ExploreCommand final : public Command {
     for (const std::string_view name : kHandSettings) {
       if (name != "clients") add_setting(command_, *setting_named(name), settings_[std::string(name)]);
     }
-    command_.get_option("--protocol")->description("The protocol")->type_name(joined(explorable_protocols(), "|"))->group("Options");
+    command_.get_option("--protocol")
+        ->description("The protocol to explore")
+        ->type_name(joined(explorable_protocols(), "|"))
+        ->group("Options");
     command_.get_option("--nodes")->group("Options");
-    command_.get_option("--reads")->default_str("primary if the protocol has it")->group(std::string(setting_named("mutant")->group));
+    command_.get_option("--reads")
+        ->default_str("'primary' if the protocol supports that policy, else 'quorum'")
+        ->group(std::string(setting_named("mutant")->group));
   }
 
   void add_bounds() {
-    CLI::Option* operations =
-        command_.add_option("--operations", operations_, "What each client asks, in order: W writes or proposes, R reads")
-            ->type_name("LIST")
-            ->default_str("W,W for paxos; W,RR for quorum; else WR,R")
-            ->group(kBounds);
-    command_.add_option("--proposers", proposers_, "For paxos, N clients that each propose once")
+    CLI::Option* operations = command_
+                                  .add_option("--operations", operations_,
+                                              "The operations of each client, where W is a write or proposal and R is a read. Separate "
+                                              "clients with commas: W,RR means that one client writes and another reads twice")
+                                  ->type_name("LIST")
+                                  ->default_str("W,W for paxos; W,RR for quorum; else WR,R")
+                                  ->group(kBounds);
+    command_.add_option("--proposers", proposers_, "For paxos, the number of clients. Each proposes one value")
         ->type_name("N")
         ->check(CLI::Range(1, static_cast<int>(store::kHandClientsMax)).description(""))
         ->default_str("2")
@@ -181,12 +189,14 @@ class ExploreCommand final : public Command {
           ->capture_default_str()
           ->group(kBounds);
     };
-    add("--crashes", bounds_.crashes, 0, 9, "The most crashes; a crashed node may restart or stay down");
-    add("--timeouts", bounds_.timeouts, 0, 9, "The most timers that fire and change something");
+    add("--crashes", bounds_.crashes, 0, 9, "Maximum number of crashes; a crashed node may restart or stay down");
+    add("--timeouts", bounds_.timeouts, 0, 9, "Maximum number of timers that fire and have an effect");
     command_.get_option("--timeouts")->default_str("0 for quorum; else " + std::to_string(bounds_.timeouts));
-    add("--waits", bounds_.waits, 0, 9, "With a manager, how often time passes for it, so that it can make a new view");
-    add("--isolations", bounds_.isolations, 0, 9, "With a manager, how many running nodes lose touch with it");
-    add("--steps", bounds_.steps, 1, 250, "The most steps of one schedule");
+    add("--waits", bounds_.waits, 0, 9,
+        "For protocols with a manager, how many times the manager may wait long enough to detect failed nodes and create a new view");
+    add("--isolations", bounds_.isolations, 0, 9,
+        "For protocols with a manager, how many times a running node may be disconnected from the manager");
+    add("--steps", bounds_.steps, 1, 250, "Maximum number of steps in a schedule");
   }
 
   [[nodiscard]] store::RunConfig asked_config() const {
@@ -198,7 +208,7 @@ class ExploreCommand final : public Command {
     if (!protocol->by_hand) throw UsageError(id + " cannot be explored; expected " + listed(known, "or"));
     for (const CLI::Option* option : command_.get_options()) {
       if (option->count() > 0 && !option_matters_to(*protocol, option->get_single_name()))
-        throw UsageError(option->get_name() + " means nothing for " + id + "; leave it out");
+        throw UsageError(option->get_name() + " does not apply to " + id + "; omit it");
     }
     store::RunConfig config = default_config(*protocol);
     if (std::count(protocol->reads.begin(), protocol->reads.end(), store::Reads::primary) > 0) config.reads = store::Reads::primary;

@@ -46,19 +46,19 @@ std::string explored_bounds(const ExploreRequest& request) {
   }
   parts.push_back(counted(bounds.steps, "step"));
   return "at most " + listed(parts) + "." + (bounds.crashes > 0 ? " A crashed node may restart or stay down." : "") +
-         " Messages may be late, lost and duplicated without bound." +
-         (request.config.protocol->managed ? " Heartbeats arrive at once, or are lost by an isolation." : "");
+         " Messages may be delayed, lost or duplicated any number of times." +
+         (request.config.protocol->managed ? " Heartbeats arrive immediately, unless the node is isolated." : "");
 }
 
 std::string explored_without_failure(const ExploreRequest& request, const store::Exploration& search) {
   const store::Entry& protocol = *request.config.protocol;
   std::vector<std::string> checked{"the clients' history satisfies " + listed_ids(request.models)};
   if (decides_once(protocol)) checked.emplace_back("no two values are decided");
-  if (!protocol.managed) checked.emplace_back("no client is seen to wait for ever while a majority runs");
-  std::string text = explore_paragraph("Checked: in every state " + listed(checked) + ".");
+  if (!protocol.managed) checked.emplace_back("no client was found to be stuck while a majority is running");
+  std::string text = explore_paragraph("Checked in every state: " + listed(checked) + ".");
   if (search.cut_by_steps)
     text += explore_paragraph("Schedules of more than " + counted(request.bounds.steps, "step") + " were not tried; raise --steps.");
-  return text + explore_paragraph("This does not prove that every operation terminates, and says nothing of larger runs.");
+  return text + explore_paragraph("This does not prove that every operation terminates, and says nothing about larger runs.");
 }
 
 std::string explored_link(const ScenarioFile& scenario) { return playground_fragment(scenario.config, *scenario.steps); }
@@ -74,7 +74,7 @@ std::string explored_failure(const FailingSchedule& failure, const Palette& pale
       text += explore_paragraph("The clients' history so far satisfies " + std::string(verdict.model->id) + ".");
     }
   }
-  return text + "\n  Play it in the playground:\n    clio.html" + explored_link(failure.scenario) + '\n';
+  return text + "\n  Step through this schedule in the playground:\n    clio.html" + explored_link(failure.scenario) + '\n';
 }
 
 nlohmann::ordered_json explored_bounds_json(const ExploreRequest& request) {
@@ -118,7 +118,7 @@ std::string exploration_text(const ExploreRequest& request, const Explored& expl
   if (explored.failure) text += palette.bad(explored.failure->what);
   if (answer == Answer::satisfied) text += palette.good("no schedule within the bounds fails");
   if (answer == Answer::unknown) text += palette.doubtful("unknown");
-  text += '\n' + explore_paragraph("Clients: " + explored_clients(request) + ". They may ask any node.");
+  text += '\n' + explore_paragraph("Clients: " + explored_clients(request) + ". They may contact any node.");
   text += explore_paragraph("Bounds: " + explored_bounds(request));
   text += explore_paragraph("Searched: " + counted(search.states, "state") + " and " + counted(search.histories, "history") + " in " +
                             duration_text(explored.spent) + ".");

@@ -76,7 +76,7 @@ Explored explore_schedules(const ExploreRequest& request, const Limits& limits) 
     const std::vector<Verdict> verdicts = check(history_of(run, request.config, header), request.models, {.explain = false});
     if (first_with_answer(verdicts, Answer::violated) != nullptr) return false;
     const Verdict* open = first_with_answer(verdicts, Answer::unknown);
-    if (open != nullptr) explored.reason = std::string(open->model->id) + " is unknown for a history: " + open->reason;
+    if (open != nullptr) explored.reason = std::string(open->model->id) + " could not be decided for one of the histories: " + open->reason;
     return open == nullptr;
   };
 

@@ -32,8 +32,8 @@ std::string row_of_fault(const run::FaultType& type) {
 }  // namespace
 
 std::string kinds_of_faults_text() {
-  return "The kinds (docs/runs.md) are " + listed(run::fault_names(run::kOfStore)) + ". Servers that Clio starts also have " +
-         listed(faults_only_of(run::kOfServers, run::kOfStore)) + ", but not " +
+  return "The fault kinds (docs/runs.md) are " + listed(run::fault_names(run::kOfStore)) + ". Servers that Clio starts also support " +
+         listed(faults_only_of(run::kOfServers, run::kOfStore)) + ", but do not support " +
          listed(faults_only_of(run::kOfStore, run::kOfServers), "or");
 }
 

@@ -96,16 +96,11 @@ bool is_drawing(std::string_view path, std::string_view beginning) {
 
 const DerivedNames& names_of(Derived kind) {
   static constexpr DerivedNames kNames[] = {
-      {"an HTML page", "report.html", Extensions(kPage)},
-      {"a Graphviz graph", "graph.dot", Extensions(kGraph)},
-      {"JUnit's XML", "junit.xml", Extensions(kJunit)},
-      {"a certificate", "why.cert", Extensions(kCertificate)},
-      {"an SVG picture", "picture.svg", Extensions(kSvg)},
-      {"a TikZ picture", "picture.tex", Extensions(kTikz)},
-      {"the data of plots", "plots.json", Extensions(kCharts)},
-      {"a drawing", "drawing.txt", Extensions(kDrawing)},
-      {"a trace", "run.trace", Extensions(kTrace)},
-      {"verdicts in JSON", "verdicts.json", Extensions(kVerdicts)},
+      {"an HTML page", "report.html", Extensions(kPage)},  {"a Graphviz graph", "graph.dot", Extensions(kGraph)},
+      {"JUnit XML", "junit.xml", Extensions(kJunit)},      {"a certificate", "why.cert", Extensions(kCertificate)},
+      {"an SVG picture", "picture.svg", Extensions(kSvg)}, {"a TikZ picture", "picture.tex", Extensions(kTikz)},
+      {"plot data", "plots.json", Extensions(kCharts)},    {"a drawing", "drawing.txt", Extensions(kDrawing)},
+      {"a trace", "run.trace", Extensions(kTrace)},        {"verdicts in JSON", "verdicts.json", Extensions(kVerdicts)},
   };
   return kNames[static_cast<std::size_t>(kind)];
 }

@@ -25,16 +25,16 @@ namespace clio {
 namespace {
 
 constexpr const char* kGateFooter = R"(Examples:
-  clio gate gate.json                           run it; the evidence goes to clio-gate/latest
-  clio gate gate.json --base main/result.json   also fail if this change is weaker than main
-  clio gate gate.json --shard 3/8               run one of eight shares on this machine
-  clio gate --merge shards/                     combine the shares into one result
+  clio gate gate.json                           run the gate; save evidence in clio-gate/latest
+  clio gate gate.json --base main/result.json   also fail on any regression from main
+  clio gate gate.json --shard 3/8               run one of eight shards on this machine
+  clio gate --merge shards/                     combine the shards into one result
   clio gate --self-test                         test the included store
 
-Exit status (the first of 4, 2, 1, 3, 0 that applies):
-  0  every expectation is met; with --shard, the share is complete, even if runs failed
-  1  a promise is broken, a result is weaker than the base, or a deliberate bug was not caught
-  2  bad usage, or a run could not be made
+Exit status (if several apply, the order of precedence is 4, 2, 1, 3, 0):
+  0  every expectation is met; with --shard, all of the shard's runs finished, even if some failed
+  1  a guarantee is violated, the result is weaker than --base, or a deliberate bug was not caught
+  2  bad usage, or a run could not be executed
   3  a run is undecided, or the gate was interrupted
   4  internal error)";
 
@@ -43,20 +43,20 @@ class GateCommand final : public Command {
   explicit GateCommand(CLI::App& program) {
     CLI::App& command = *program.add_subcommand("gate", "Test your servers or a protocol in CI: run many seeds under faults and check each");
     const gate::Config usual;
-    command.add_option("CONFIG", path_, "A JSON file that says what to run and what it promises (docs/gate.md)")->type_name("");
-    command.add_option("--base", base_, "Fail if anything is weaker than in this earlier result.json")->type_name("FILE");
-    command.add_option("--out", out_, "Save the evidence in a new folder below this one")->type_name("DIR")->default_str(out_);
+    command.add_option("CONFIG", path_, "A JSON file that defines what to run and which guarantees to check (docs/gate.md)")->type_name("");
+    command.add_option("--base", base_, "Compare with this result.json from an earlier gate, and fail if the guarantees or the test have become weaker")->type_name("FILE");
+    command.add_option("--out", out_, "Save the evidence (results, histories, logs and reports) in a new subdirectory of DIR")->type_name("DIR")->default_str(out_);
     command.add_flag("--json", json_, "Print the result as JSON");
     command.add_flag("--verbose", verbose_, "Print everything that was tested and measured, and how to debug each failure");
     command.add_option("--seeds", seeds_, "Number of seeds")->default_str(kConfigured + std::to_string(usual.seeds.count))->type_name("N");
     command.add_option("--from", from_, "The first seed")->default_str(kConfigured + std::to_string(usual.seeds.from))->type_name("S");
-    command.add_option("--only", only_, "Run only this subject")->type_name("NAME");
+    command.add_option("--only", only_, "Run only the subject (system under test) with this name")->type_name("NAME");
     add_shrink_option(command, shrink_);
-    command.add_option("--shard", shard_, "Run only share K of N of the seeds, such as 3/8")->type_name("K/N");
+    command.add_option("--shard", shard_, "Split the seeds into N shards and run only shard K, as in --shard 3/8")->type_name("K/N");
     colour_.add(command);
-    command.add_flag("--self-test", self_test_, "Test every protocol of the included store, and that each of its deliberate bugs is caught")->group(kInstead);
-    command.add_option("--recheck", recheck_, "Check the runs that a gate saved in this folder again")->type_name("FOLDER")->group(kInstead);
-    command.add_option("--merge", merge_, "Combine the shards in these folders into one result")->type_name("DIR...")->group(kInstead);
+    command.add_flag("--self-test", self_test_, "Test every protocol of the included store, and check that each of its deliberate bugs is caught")->group(kInstead);
+    command.add_option("--recheck", recheck_, "Recheck the runs that a gate saved in this directory")->type_name("FOLDER")->group(kInstead);
+    command.add_option("--merge", merge_, "Combine the shards in these directories into one result")->type_name("DIR...")->group(kInstead);
     limits_.add(command);
     command.get_option("--timeout")->default_str(kConfigured + std::to_string(std::chrono::duration_cast<std::chrono::seconds>(TestLimits().timeout).count()));
     command.get_option("--memory")->default_str(kConfigured + std::to_string(TestLimits().memory_mib));
@@ -65,12 +65,12 @@ class GateCommand final : public Command {
 
   ExitStatus run(Console& console) override {
     const bool configured = !path_.empty();
-    if (configured + self_test_ + !recheck_.empty() + !merge_.empty() != 1) throw UsageError("expected one of CONFIG, --self-test, --recheck FOLDER and --merge DIR");
+    if (configured + self_test_ + !recheck_.empty() + !merge_.empty() != 1) throw UsageError("expected exactly one of CONFIG, --self-test, --recheck FOLDER or --merge DIR");
     std::optional<gate::GateResult> base;
     if (!base_.empty()) base = base_result();
-    if (base && !recheck_.empty()) throw UsageError("--base and --recheck exclude each other: kept runs are a sample");
-    if (only_ && (base || !shard_.empty() || !merge_.empty() || !recheck_.empty())) throw UsageError("--only does not go with --base, --shard, --merge or --recheck");
-    if (shrink_ && !configured && !self_test_) throw UsageError("--shrink goes with CONFIG or --self-test");
+    if (base && !recheck_.empty()) throw UsageError("--base cannot be used with --recheck, because a gate saves only some of its runs");
+    if (only_ && (base || !shard_.empty() || !merge_.empty() || !recheck_.empty())) throw UsageError("--only cannot be used with --base, --shard, --merge or --recheck");
+    if (shrink_ && !configured && !self_test_) throw UsageError("--shrink requires CONFIG or --self-test");
     rerun_.has_summary = recheck_.empty();
     if (!shard_.empty()) return run_shard(console);
     const gate::GateResult result = !merge_.empty() ? merged(console, base ? &*base : nullptr) : recheck_.empty() ? gated(console, base ? &*base : nullptr) : rechecked();
@@ -81,7 +81,7 @@ class GateCommand final : public Command {
  private:
   static constexpr const char* kDefaultOut = "clio-gate";
   static constexpr const char* kInstead = "Instead of CONFIG";
-  static constexpr const char* kConfigured = "as CONFIG says, else ";
+  static constexpr const char* kConfigured = "from CONFIG, else ";
 
   /// --base names a result.json, its folder, or the folder that --out named.
   [[nodiscard]] gate::GateResult base_result() const {
@@ -90,10 +90,10 @@ class GateCommand final : public Command {
     std::string file = base_;
     if (std::filesystem::is_directory(given, error)) {
       file = (given / (std::filesystem::exists(given / "result.json", error) ? "result.json" : "latest/result.json")).string();
-      if (!std::filesystem::exists(file, error)) throw UsageError("--base " + base_ + ": this folder has no result.json or latest/result.json");
+      if (!std::filesystem::exists(file, error)) throw UsageError("--base " + base_ + ": this directory has no result.json or latest/result.json");
     } else if (!std::filesystem::exists(given, error) && !error) {
-      throw UsageError("--base " + base_ + ": no such file or folder. --base takes the result of an earlier gate, not a commit.\n" +
-                       "Run the gate in a checkout of that commit, then give --base CHECKOUT/clio-gate/latest");
+      throw UsageError("--base " + base_ + ": no such file or directory. --base takes the result of an earlier gate, not a commit.\n" +
+                       "Run the gate in a checkout of that commit, then pass --base CHECKOUT/clio-gate/latest");
     }
     gate::GateResult base = usable(gate::read_result(usable(configuration_text(file))), file + ": ");
     describe_old_cases(base, std::filesystem::path(file).replace_filename("configuration.json"));
@@ -183,25 +183,25 @@ class GateCommand final : public Command {
   }
 
   gate::GateResult merged(Console& console, const gate::GateResult* base) {
-    if (seeds_ || from_) throw UsageError("--merge takes the seeds from the shards");
+    if (seeds_ || from_) throw UsageError("--merge takes the seeds from the shards; omit --seeds and --from");
     return usable(running(console, base, [&](const gate::GateOptions& options) { return gate::merge_shards(merge_, options); }));
   }
 
   ExitStatus run_shard(Console& console) {
-    if (!merge_.empty() || !recheck_.empty()) throw UsageError("--shard goes with CONFIG or --self-test");
-    if (!base_.empty()) throw UsageError("--base goes with --merge: a shard is not the whole result");
+    if (!merge_.empty() || !recheck_.empty()) throw UsageError("--shard requires CONFIG or --self-test");
+    if (!base_.empty()) throw UsageError("--base cannot be used with --shard, because a shard is only part of the result; pass --base together with --merge");
     const Shard shard = usable(shard_named(shard_), "--shard: ");
     const Asked all = asked();
-    if (all.config.seeds.budget) throw UsageError(path_ + ": seeds.seconds lets time decide what is run, which shards cannot share; expected seeds.count, or --seeds N");
-    if (all.config.stop_at_first) throw UsageError(path_ + ": stop is \"first\", but a shard does not know of failures elsewhere; expected \"never\"");
+    if (all.config.seeds.budget) throw UsageError(path_ + ": seeds.seconds cannot be used with --shard, because the set of seeds would depend on timing; set seeds.count, or pass --seeds N");
+    if (all.config.stop_at_first) throw UsageError(path_ + ": \"stop\": \"first\" cannot be used with --shard, because a shard cannot see failures in other shards; set it to \"never\"");
     const gate::SharePart part = running(console, nullptr, [&](const gate::GateOptions& options) { return gate::run_shard(all.config, all.text, all.path, options, shard); });
     const std::string folder = part.folder.string();
     if (json_) {
       console.out << nlohmann::ordered_json{{"schema", gate::kResultSchema}, {"shard", text_of(shard)}, {"folder", folder}, {"runs", part.runs}, {"failing", part.failing}, {"interruption", part.interruption}}.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace) << "\n";
     } else {
-      console.out << "shard " << text_of(shard) << ": " << part.runs << " runs, " << part.failing << " of them failing, in " << folder << "\n";
-      if (part.interruption.empty()) console.out << "Once all shards are there: clio gate --merge DIR..., with the folders that hold them.\n";
-      else console.out << "It was interrupted by " << part.interruption << " and has to be run again.\n";
+      console.out << "shard " << text_of(shard) << ": " << counted(part.runs, "run") << ", " << part.failing << " failing; saved in " << folder << "\n";
+      if (part.interruption.empty()) console.out << "When all shards have finished, run clio gate --merge DIR... with their directories.\n";
+      else console.out << "The shard was interrupted by " << part.interruption << " and has to be run again.\n";
     }
     return part.interruption.empty() ? ExitStatus::holds : ExitStatus::undecided;
   }

@@ -20,7 +20,10 @@ double seconds_since(std::chrono::steady_clock::time_point begin) {
 
 void add_shrink_option(CLI::App& command, std::optional<int>& seconds) {
   constexpr int kDay = 86'400;
-  command.add_option("--shrink", seconds, "Shrink each bug for up to this long, as limits.shrink does")
+  command
+      .add_option("--shrink", seconds,
+                  "Spend up to this much real time shrinking each bug. Overrides limits.shrink in the configuration. If neither is set, "
+                  "the limit depends on how many runs it took to find the bug")
       ->type_name("SECONDS")
       ->check(CLI::Range(1, kDay).description(""));
 }
@@ -50,11 +53,11 @@ gate::Rerun GateSession::rerun(std::string command) {
 std::string GateSession::standing_text() const {
   const gate::Standing& standing = *standing_;
   if (const std::optional<run::ShrinkStanding>& small = standing.shrinking) {
-    if (!small->budget_used) return "finding the faults that a failure needs, replay " + std::to_string(small->tried + 1);
+    if (!small->budget_used) return "finding which faults cause the failure, replay " + std::to_string(small->tried + 1);
     const double used = *small->budget_used;
     return "shrinking: " + counted(small->calls, "operation") + " and " + counted(small->faults, "fault") +
            (used < 0.05 || used >= 1 ? "" : ", at most " + time_left_text(seconds_since(shrinking_began_) * (1 - used) / used)) +
-           "; Ctrl-C stops it";
+           "; Ctrl-C stops shrinking";
   }
   if (standing.phase == Phase::calibrating) return "calibrating";
   if (standing.phase == Phase::investigating) return "writing the evidence";
@@ -76,7 +79,7 @@ void GateSession::tick() {
   const std::lock_guard lock(mutex_);
   const bool has_failure = standing_->failing > 0 && standing_->phase == Phase::investigating;
   if (StopOnSignal::asked().load() && has_failure && !std::exchange(has_told_of_signal_, true))
-    progress_.say("interrupted; finishing the report (a second signal quits at once)");
+    progress_.say("interrupted; finishing the report (a second signal quits immediately)");
   progress_.show([this](double) { return standing_text(); });
 }
 

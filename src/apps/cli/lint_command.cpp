@@ -14,8 +14,8 @@ namespace clio {
 namespace {
 
 constexpr const char* kLintFooter = R"(Examples:
-  clio lint history.jsonl   list all errors and warnings with their lines
-  clio lint runs/           do so for each history in a folder
+  clio lint history.jsonl   list all errors and warnings with line numbers
+  clio lint runs/           do the same for each history in a directory
 
 Exit status:
   0  nothing was found
@@ -27,7 +27,7 @@ Exit status:
 class LintCommand final : public Command {
  public:
   explicit LintCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("lint", "Find flaws in a history that could weaken or falsify a verdict");
+    CLI::App& command = *program.add_subcommand("lint", "Find problems in a history that could hide violations or cause false alarms");
     input_.add_paths(command);
     colour_.add(command);
     input_.add_reading(command);
@@ -73,7 +73,7 @@ class LintCommand final : public Command {
       console.out << printable(path) << ": " << counted(loaded.error().size(), "error") << '\n';
       return ExitStatus::violated;
     }
-    progress.engine()->phase = "looking for what weakens verdicts";
+    progress.engine()->phase = "looking for problems";
     const std::vector<LintFinding> findings = lint(loaded->history);
     progress.clear();
     for (const LintFinding& finding : findings) {

@@ -18,7 +18,7 @@ namespace clio {
 namespace {
 
 constexpr const char* kLitmusFooter = R"(Examples:
-  clio litmus histories/lecture   print a table of the verdicts, with ! at unexpected ones
+  clio litmus histories/lecture   print a table of the verdicts; ! marks an unexpected verdict
 
 Exit status:
   0  every verdict is as expected
@@ -82,7 +82,7 @@ class LitmusCommand final : public Command {
       for (const auto& [id, holds] : loaded->history.header().expect) {
         const Model* model = model_named(id);
         if (model == nullptr) {
-          row.judgement.error = InputError{.line = 0, .message = "the header expects something of \"" + id + "\", which is no model"};
+          row.judgement.error = InputError{.line = 0, .message = "the header expects a verdict for \"" + id + "\", which is not a model"};
           return row;
         }
         question.models.push_back(model);
@@ -149,7 +149,7 @@ class LitmusCommand final : public Command {
     }
     if (row.expected.empty()) {
       outcome_ = worse(outcome_, ExitStatus::unusable);
-      console.out << path << "  " << palette_.doubtful("expects nothing: no expect in its header") << '\n';
+      console.out << path << "  " << palette_.doubtful("no \"expect\" in its header") << '\n';
       ++without_expectation_;
       return;
     }
@@ -172,7 +172,7 @@ class LitmusCommand final : public Command {
       const std::string where = printable(row.judgement.path) + ": " + std::string(model.id) + " expected " + expected + ", ";
       if (verdict.answer == Answer::unknown) {
         outcome_ = worse(outcome_, ExitStatus::undecided);
-        surprises_.push_back(where + "not decided: " + verdict.reason);
+        surprises_.push_back(where + "undecided: " + verdict.reason);
         return {palette_.doubtful("?"), 1};
       }
       const bool holds = verdict.answer == Answer::satisfied;
@@ -193,7 +193,7 @@ class LitmusCommand final : public Command {
     for (const std::string& surprise : surprises_) console.out << surprise << '\n';
     console.out << '\n'
                 << counted(files, "history") << ", " << counted(as_expected_, "verdict") << " as expected, " << mismatches_ << " not";
-    if (without_expectation_ > 0) console.out << "; " << counted(without_expectation_, "history") << " without expectation";
+    if (without_expectation_ > 0) console.out << "; " << counted(without_expectation_, "history") << " without expectations";
     console.out << '\n';
   }
 

@@ -26,7 +26,7 @@ namespace {
 constexpr const char* kMaelstromExamples = R"(Examples:
   clio maelstrom test -w echo --bin ./echo --node-count 1 --time-limit 10
   clio maelstrom test --help    show the options of test
-  clio maelstrom analyze        judge the latest run again)";
+  clio maelstrom analyze        recheck the latest run)";
 
 constexpr const char* kMaelstromTestExamples = R"(Examples:
   clio maelstrom test -w echo --bin ./echo --node-count 1 --time-limit 10
@@ -65,14 +65,18 @@ CLI::App& describe_maelstrom(CLI::App& program) {
     command.get_help_ptr()->description("Show this help and exit");
     return command;
   };
-  CLI::App& command = add(program, "maelstrom", "Test a program that speaks Maelstrom's protocol, with seeds", kMaelstromExamples);
-  CLI::App& test = add(command, "test", "Run the nodes under a workload and faults, and judge the run", kMaelstromTestExamples);
-  test.add_option("ARGUMENT")->description("Passed to every node; write -- before any that begins with a dash")->type_name("")->take_all();
+  CLI::App& command =
+      add(program, "maelstrom", "Test a program that speaks Maelstrom's protocol, with reproducible runs", kMaelstromExamples);
+  CLI::App& test = add(command, "test", "Run the nodes under a workload and faults, and check the run", kMaelstromTestExamples);
+  test.add_option("ARGUMENT")
+      ->description("Arguments for every node. Put -- before them if any begins with a dash")
+      ->type_name("")
+      ->take_all();
   describe_options(test, Subcommand::test);
   test.get_option("--bin")->required();
   test.get_option("--node")->take_all();
-  CLI::App& again = add(command, "analyze", "Judge a stored run again, Clio's or Maelstrom's", kMaelstromAnalyzeExamples);
-  again.add_option("FOLDER")->description("The run's folder")->type_name("")->default_str("store/latest");
+  CLI::App& again = add(command, "analyze", "Recheck a run that Clio or Maelstrom stored", kMaelstromAnalyzeExamples);
+  again.add_option("FOLDER")->description("The run's directory")->type_name("")->default_str("store/latest");
   describe_options(again, Subcommand::analyze);
   return command;
 }
@@ -109,11 +113,11 @@ std::filesystem::path folder_to_analyze(const Words& words) {
   const std::optional<std::string> option = words.value("--test");
   if (option && *option != "-1") {
     if (option->find_first_not_of("-0123456789") == std::string::npos) {
-      throw UsageError("--test " + *option + " is not supported: the only index is -1; name the run's folder instead");
+      throw UsageError("--test " + *option + " is not supported: only -1 (the latest run) is accepted; pass the run's directory instead");
     }
     named.push_back(*option);
   }
-  if (named.size() > 1) throw UsageError("expected one folder, found " + listed(named));
+  if (named.size() > 1) throw UsageError("expected one directory, found " + listed(named));
   if (named.empty()) return std::filesystem::path(kUsualStore) / "latest";
   std::filesystem::path path = named.front();
   if (path.filename() != "test.jepsen" && path.filename() != "history.edn") return path;
@@ -123,7 +127,7 @@ std::filesystem::path folder_to_analyze(const Words& words) {
 /// The options of a stored run, under those of this command. It says which options it had to assume.
 Test test_to_analyze(const Words& given, const StoredRun& stored, const std::filesystem::path& folder, std::ostream& out) {
   Words words(Subcommand::test, {});
-  std::string unknown = stored.options.empty() ? "the folder does not tell them" : "";
+  std::string unknown = stored.options.empty() ? "they were not saved in its directory" : "";
   try {
     const Words as_run(Subcommand::test, stored.options);
     (void)test_of(as_run);
@@ -138,17 +142,17 @@ Test test_to_analyze(const Words& given, const StoredRun& stored, const std::fil
     std::error_code ignored;
     const std::string name = std::filesystem::canonical(folder, ignored).parent_path().filename().string();
     if (std::count(std::begin(kWorkloadNames), std::end(kWorkloadNames), name) == 0) {
-      throw UsageError(folder.string() + " does not tell its workload; name it with -w");
+      throw UsageError(folder.string() + " does not record its workload; pass it with -w");
     }
     words.set("--workload", name);
   }
   Test test = test_of(words);
   test.arguments.clear();
   if (stored.by_maelstrom) test.runtime = RuntimeKind::tcp;
-  out << "Judging " << folder.string() << " as a run of " << name_of(test.workload) << ".\n";
+  out << "Checking " << folder.string() << " as a run of " << name_of(test.workload) << ".\n";
   if (!unknown.empty()) {
     out << "The run's options are not known (" << unknown << ").\n"
-        << "If it had --node-count, --concurrency, --consistency-models or --availability, give them again.\n";
+        << "If the run used --node-count, --concurrency, --consistency-models or --availability, pass them again.\n";
   }
   return test;
 }
@@ -158,7 +162,7 @@ int analyze_stored_run(const Words& words, Console& console) {
   const std::filesystem::path folder = folder_to_analyze(words);
   StoredRun stored = usable(read_stored_run(folder));
   const std::string history = (folder / (stored.run.printed_history.empty() ? "history.edn" : "history.txt")).string();
-  if (words.value("--report") == "") throw UsageError("--report needs the name of a file, and got an empty one");
+  if (words.value("--report") == "") throw UsageError("--report needs a file name, but the value is empty");
   clio::Outputs outputs(console, {history, (folder / "history.edn").string()});
   OutputFile* report = words.has("--report") ? &outputs.open({"--report", words.values("--report").back(), Derived::page}) : nullptr;
 
@@ -175,7 +179,7 @@ int analyze_stored_run(const Words& words, Console& console) {
 }
 
 std::string subcommand_refusal(const std::string& name) {
-  if (name == "serve") return "maelstrom serve is not supported; open store/latest/report.html in a browser, it needs no server";
+  if (name == "serve") return "maelstrom serve is not supported; open store/latest/report.html in a browser (no server is needed)";
   if (name == "demo") return "maelstrom demo is not supported; run a demo with: clio maelstrom test -w WORKLOAD --bin DEMO";
   if (name == "doc") return "maelstrom doc is not supported; read docs/maelstrom.md, or: clio maelstrom test --help";
   if (name.empty() || name.starts_with('-')) return "maelstrom needs a command first: test or analyze";

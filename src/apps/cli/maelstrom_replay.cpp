@@ -67,7 +67,7 @@ std::string scenario_lines(const Scenario& scenario, const Test& test) {
     const Invocation operation = invocation_of(call);
     const std::string& node = test.nodes[operation.worker % test.nodes.size()];
     const std::string value = operation.value.is_null() ? "" : " " + operation.value.to_json();
-    events.emplace_back(call.at, "worker " + std::to_string(operation.worker) + " asks " + node + ": " + operation.f + value);
+    events.emplace_back(call.at, "worker " + std::to_string(operation.worker) + " sends to " + node + ": " + operation.f + value);
   }
   std::stable_sort(events.begin(), events.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
 

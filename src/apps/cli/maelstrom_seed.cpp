@@ -73,17 +73,17 @@ std::string first_lines(const Request& request, std::uint64_t seed, std::size_t 
   std::string text = "Testing " + shell_quoted(test.bin) + " with " + std::string(name_of(test.workload)) + " on " +
                      counted(test.nodes.size(), "node") + ", ";
   text += count == 1 ? "seed " + std::to_string(seed) : "seeds " + std::to_string(seed) + " to " + std::to_string(seed + count - 1);
-  text += test.runtime == RuntimeKind::sim ? ".\nTime is simulated, so --seed repeats a run.\n"
-                                           : ".\nTime is real, so --seed does not repeat a run exactly: " + request.why_real + ".\n";
+  text += test.runtime == RuntimeKind::sim ? ".\nTime is simulated, so --seed reproduces a run.\n"
+                                           : ".\nTime is real, so --seed does not reproduce a run exactly: " + request.why_real + ".\n";
   const std::string faults = test.swarm ? test.swarm->list + ", at a time scale of " + milliseconds_text(test.swarm->scale)
                                         : joined(test.nemeses, ", ", nemesis_name);
-  text += "Faults: " + (test.scenario ? "those of the scenario" : faults.empty() ? "none" : faults) + ".\n";
+  text += "Faults: " + (test.scenario ? "from the scenario" : faults.empty() ? "none" : faults) + ".\n";
   if (test.swarm && count == 1) {
     Test drawn = with_seed(test, seed);
     drawn.given.insert(std::begin(kDrawnOptions), std::end(kDrawnOptions));
-    text += "With what the seed has drawn: " + Secrets(joined(options_of(drawn), " ")).command() + "\n";
+    text += "Options generated from the seed: " + Secrets(joined(options_of(drawn), " ")).command() + "\n";
   }
-  if (!has_usual_names(test)) text += "Names of the nodes: " + joined(test.nodes, ", ") + ".\n";
+  if (!has_usual_names(test)) text += "Node names: " + joined(test.nodes, ", ") + ".\n";
   if (!test.arguments.empty()) {
     const auto quoted = [](const std::string& word) { return shell_quoted(word); };
     text += "Each node runs: " + Secrets(shell_quoted(test.bin) + " " + joined(test.arguments, " ", quoted)).command() + "\n";
@@ -154,7 +154,7 @@ std::optional<JudgedRun> SeedRun::find_smallest(const run::Subject& nodes) {
   const std::vector<Finding>& findings = whole_.analysis.findings;
   run::RunRecord record = record_of(test_, whole_.run, findings);
   const std::string limit = short_decimals(static_cast<double>(request_.shrink_limit.count()) / 1000, 3);
-  say("\nShrinking " + scenario_size(as_run({}, record)) + " for up to " + limit + " s (--shrink-limit; Ctrl-C ends it early).\n");
+  say("\nShrinking " + scenario_size(as_run({}, record)) + " for up to " + limit + " s (--shrink-limit; Ctrl-C stops shrinking).\n");
 
   record = record_of(test_, whole_.run, findings, record.findings.front().code);
   const run::Finding finding = record.findings.front();
@@ -162,20 +162,20 @@ std::optional<JudgedRun> SeedRun::find_smallest(const run::Subject& nodes) {
                                    .limit = request_.shrink_limit};
   const run::Shrunk shrunk = shrink(nodes, test_.as_scenario(), {run::Trial::Outcome::fails, std::move(record), finding}, options);
   if (shrunk.repeats && shrunk.smallest == shrunk.whole) {
-    say("No smaller run fails like it" + (shrunk.unfinished.empty() ? "" : " so far: " + shrunk.unfinished) + ".\n");
+    say("No smaller run fails in the same way" + (shrunk.unfinished.empty() ? "" : " so far: " + shrunk.unfinished) + ".\n");
     return std::nullopt;
   }
   signals.emplace();  // forgets a signal, so that the smallest run so far can be made once more
   if (!shrunk.repeats || !keep_smallest(nodes, shrunk.smallest, finding, options)) {
     say(StopOnSignal::asked()
             ? "The smallest run was interrupted.\n"
-            : "The failure did not repeat, so the nodes depend on something outside the simulator (docs/simulator.md).\n");
+            : "The failure did not reproduce, so the nodes depend on something outside the simulator (docs/simulator.md).\n");
     return std::nullopt;
   }
   say("\nAfter " + counted(shrunk.tried, "attempt") + ", the smallest run that fails has " + scenario_size(shrunk.smallest) + ":\n" +
       scenario_lines(shrunk.smallest, test_));
   if (!shrunk.unfinished.empty())
-    say("There may be a smaller one: " + shrunk.unfinished + ".\n" + wrapped(shrunk.needed_text(), 100, "") + "\n");
+    say("A smaller run may exist: " + shrunk.unfinished + ".\n" + wrapped(shrunk.needed_text(), 100, "") + "\n");
   say("\n");
   JudgedRun smallest = judged_again(test_, usable(read_stored_run(folder_ / "smallest")).run, folder_ / "smallest");
   say_findings(smallest);
@@ -197,12 +197,12 @@ void SeedRun::tell_how_to_replay(const run::Subject& nodes, const std::optional<
   if (smallest) say("To replay the smallest run:\n  " + replay_command(request_, test_, folder_ / "smallest" / "scenario.json") + "\n");
   if (test_.runtime != RuntimeKind::sim) return;
   store_for_debugging(request_, test_.seed, folder_);
-  say("To look inside it:\n  clio debug " + shell_quoted(folder_.string()) + " --when\n");
+  say("To debug it:\n  clio debug " + shell_quoted(folder_.string()) + " --when\n");
 }
 
 void SeedRun::finish() {
   if (whole_.run.signal != 0) {
-    say("\nThe run was interrupted and is not judged. What it has written is in " + folder_.string() + ".\n");
+    say("\nThe run was interrupted and was not checked. Its files are in " + folder_.string() + ".\n");
     return;
   }
   say("\n");
@@ -221,9 +221,10 @@ void SeedRun::finish() {
   out_ << "\n" << last_lines(whole_.analysis) << std::flush;
   if (screen_.terminal == nullptr) return;
   if (!request_.warnings.empty() || !shortfalls.empty() || (status() == kValid && !whole_.run.mistakes.empty()))
-    *screen_.terminal << "\nSee the warnings (!) above the map." << std::endl;
+    *screen_.terminal << "\nSee the warnings (!) above the results map." << std::endl;
   if (status() == kValid) return;
-  *screen_.terminal << "\n" << summary() << "\nThe explanation and the replay command are above the map. Report: " << report << std::endl;
+  *screen_.terminal << "\n"
+                    << summary() << "\nThe explanation and the replay command are above the results map. Report: " << report << std::endl;
 }
 
 }  // namespace clio::maelstrom::cli

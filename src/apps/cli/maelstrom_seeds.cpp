@@ -65,7 +65,7 @@ std::optional<MadeSeed> run_until_one_fails(const Request& request, std::ostream
       {&nodes}, {.from = request.test.seed, .count = request.test_count}, static_cast<unsigned>(request.jobs),
       [&] { return !over && !StopOnSignal::asked(); }, make, take);
   if (!latest.empty()) link_as_latest(latest);
-  if (!last) out << "\nThe test was interrupted. Seed " << due << " and those after it are not judged.\n";
+  if (!last) out << "\nThe test was interrupted. Seed " << due << " and later seeds were not checked.\n";
   return last;
 }
 

@@ -16,7 +16,7 @@ extern "C" void leave_with_internal_error(int) { _exit(4); }
 
 /// Files that are too large to be read into memory are mapped, and then the system says so when somebody shortens them.
 extern "C" void leave_without_the_file(int) {
-  constexpr char kWhy[] = "clio: a file of more than 1 GiB became shorter while it was read; check it again when it is complete\n";
+  constexpr char kWhy[] = "clio: a file of more than 1 GiB was truncated while it was being read; check it again when it is complete\n";
   [[maybe_unused]] const auto written = write(STDERR_FILENO, kWhy, sizeof kWhy - 1);
   _exit(2);
 }

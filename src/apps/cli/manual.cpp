@@ -61,7 +61,7 @@ std::string manual_page(const std::vector<CommandView>& commands, std::string_vi
   }
   text += ".SH DESCRIPTION\n" + roff(program.description) +
           "\n.PP\nA history is a file of operations: JSON Lines, lecture notation, or a format that Clio imports. A PATH is a file, a "
-          "folder (every history below it), or - for "
+          "directory (every history below it), or - for "
           "standard input.\n";
   text += ".SH OPTIONS\n";
   for (const OptionView& option : program.options) text += option_entry(option);
@@ -79,8 +79,8 @@ std::string manual_page(const std::vector<CommandView>& commands, std::string_vi
   }
   text +=
       ".SH \"EXIT STATUS\"\n"
-      "Each command lists its own above. If several apply, the first of 4, 2, 1, 3 and 0 counts.\n"
-      ".SH FILES\nPages and histories that are named here, such as docs/gate.md, lie in share/doc/clio where Clio is installed (/usr/share/doc/clio).\n"
+      "Each command lists its exit statuses above. If several apply, the first of 4, 2, 1, 3 and 0 is used.\n"
+      ".SH FILES\nThe pages and histories mentioned here, such as docs/gate.md, are in share/doc/clio under the installation prefix (/usr/share/doc/clio).\n"
       ".SH ENVIRONMENT\n.TP\n.B NO_COLOR\nIf it is set and not empty, Clio uses no colours, except with \\-\\-color always.\n";
   return text;
 }

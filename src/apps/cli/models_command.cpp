@@ -14,20 +14,20 @@ namespace clio {
 namespace {
 
 constexpr const char* kModelsFooter = R"(Examples:
-  clio models                     list the names that -m and --object take
-  clio models causal              say what a model means, and which models are stronger or weaker
-  clio models causal sequential   compare two models, with a history that separates them
-  clio models --json              print the models, anomalies and relations for a program
+  clio models                     list the names that -m and --object accept
+  clio models causal              explain a model, and list stronger and weaker models
+  clio models causal sequential   compare two models, with a history that shows the difference
+  clio models --json              print the models, anomalies and relations as JSON
 
 Exit status:
-  0  the answer was printed
+  0  the information was printed
   2  bad usage
   4  internal error)";
 
 class ModelsCommand final : public Command {
  public:
   explicit ModelsCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("models", "List the models, which implies which, the objects and the anomalies");
+    CLI::App& command = *program.add_subcommand("models", "List the models and their hierarchy, the object types and the anomalies");
     command.add_option("MODEL", names_, "One model to describe, or two to compare")->type_name("");
     command.add_flag("--json", json_, "Print one JSON object");
     colour_.add(command);

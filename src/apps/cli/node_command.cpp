@@ -15,8 +15,8 @@
 namespace clio {
 namespace {
 
-constexpr const char* kNodeFooter = R"(The node prints "listening PORT" when it is ready, and runs until SIGTERM. It accepts the other
-settings of 'clio record' too, but they have no effect. docs/formats/store-wire.md has its messages.
+constexpr const char* kNodeFooter = R"(The node prints "listening PORT" when it is ready, and runs until SIGTERM. Other settings of
+'clio record' are accepted and ignored. docs/formats/store-wire.md describes the node's messages.
 
 Examples:
   clio node --protocol quorum --self 0 --port 7000 --peers 7000,7001,7002 --disk n0.sqlite
@@ -30,12 +30,12 @@ class NodeCommand final : public Command {
  public:
   explicit NodeCommand(CLI::App& program) {
     CLI::App& command = *program.add_subcommand("node", "Run one replica of the included store as a process");
-    command.add_option("--self", self_, "This replica's number, from 0. The number after the last replica is the manager")->type_name("N")->required();
+    command.add_option("--self", self_, "This replica's number, counting from 0. To run the manager, pass the number of replicas")->type_name("N")->required();
     command.add_option("--peers", peers_, "The loopback ports of all nodes, including this one")->type_name("PORT,...")->delimiter(',')->required();
     command.add_option("--port", port_, "The loopback port to listen on; 0 picks a free one")->default_str(std::to_string(port_))->type_name("PORT");
     command.add_option("--disk", disk_, "The SQLite file for the node's durable state")->type_name("FILE")->required();
     command.add_option("--trace", trace_, "Append the node's events to this file")->type_name("FILE");
-    command.add_flag("--spare", spare_, "Wait for SIGUSR2 to join, and leave on SIGUSR1 (only protocols with a manager)");
+    command.add_flag("--spare", spare_, "Start as a spare, which joins the cluster on SIGUSR2 and leaves on SIGUSR1. Only for protocols with a manager");
     for (const Setting& setting : settings()) {
       CLI::Option* option = add_setting(command, setting, values_[std::string(setting.name)]);
       if (setting.name == "protocol") option->description("The protocol to run (required)");
@@ -54,9 +54,9 @@ class NodeCommand final : public Command {
     if (const auto wrong = contradiction_in(config)) throw UsageError(*wrong);
     const std::size_t nodes = config.nodes + (config.protocol->managed ? 1 : 0);
     if (self_ >= nodes) throw UsageError("--self is " + std::to_string(self_) + "; expected 0 to " + std::to_string(nodes - 1));
-    if (peers_.size() != nodes) throw UsageError("--peers names " + std::to_string(peers_.size()) + " ports; expected " + std::to_string(nodes));
+    if (peers_.size() != nodes) throw UsageError("--peers lists " + std::to_string(peers_.size()) + " ports; expected " + std::to_string(nodes));
     if (const std::string held = beginning_of(trace_); !held.empty() && !is_derived(Derived::trace, trace_, held))
-      throw UsageError("--trace would be written into " + trace_ + ", which holds " + what_it_holds(trace_, held) + ", not a trace; name another file");
+      throw UsageError("--trace would append to " + trace_ + ", which contains " + what_it_holds(trace_, held) + ", not a trace; choose another file");
     const std::string ended = store::run_node({.protocol = config.protocol, .options = config.protocol_options(), .self = store::node_at(self_), .port = port_,
                                                .peers = peers_, .disk = disk_, .trace = trace_, .spare = spare_});
     if (ended.empty()) return ExitStatus::holds;

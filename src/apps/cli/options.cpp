@@ -67,7 +67,7 @@ std::string instead_of_format(const std::string& name) {
     if (name.size() >= 4 && title.find(CLI::detail::to_lower(name)) != std::string::npos) of_tool.push_back(format.id);
   }
   if (!of_tool.empty() && of_tool.size() <= 3) return "did you mean " + listed(of_tool, "or") + "?";
-  return "try native, json or csv; 'clio convert --help' lists all";
+  return "try native, json or csv; 'clio convert --help' lists all formats";
 }
 
 /// A few names, then a count: a folder may hold thousands.
@@ -82,11 +82,11 @@ void say_what_is_left_out(const std::string& folder, const FolderContents& conte
       }
       names.push_back(printable(std::filesystem::path(file).lexically_relative(folder).string()));
     }
-    console.err << printable(folder) << ": left out " << counted(contents.others.size(), "file") << " that " << (contents.others.size() == 1 ? "is no history" : "are no histories") << ": " << listed(names) << '\n';
+    console.err << printable(folder) << ": skipped " << counted(contents.others.size(), "file") << " that " << (contents.others.size() == 1 ? "is not a history" : "are not histories") << ": " << listed(names) << '\n';
   }
   if (!contents.of_runs.empty()) {
-    console.err << printable(folder) << ": of a run of Jepsen's its history is judged; left out " << counted(contents.of_runs.size(), "file")
-                << " beside it, which Jepsen keeps of the same events\n";
+    console.err << printable(folder) << ": using only the history file of each Jepsen run; skipped " << counted(contents.of_runs.size(), "file")
+                << " in which Jepsen records the same events\n";
   }
   console.err << std::flush;
 }
@@ -108,7 +108,7 @@ CLI::Option* add_setting(CLI::App& command, const Setting& setting, std::string&
   if (setting.name == "protocol") return option->type_name(joined(store::protocols(), "|", &store::Entry::id))->option_text("PROTOCOL");
   option->type_name(std::string(setting.type));
   if (setting.type == "US") option->option_text("TIME");
-  if (setting.name == "reads") return option->option_text("POLICY")->default_str("depends on the protocol or system");
+  if (setting.name == "reads") return option->option_text("POLICY")->default_str("'sticky' for causal and async-primary-backup; 'quorum' for quorum, paxos, multi-paxos, etcd and zookeeper; else 'primary'");
   return option->default_str(shown_in_help(setting, setting.get(default_config(*store::protocols().front()))));
 }
 
@@ -146,32 +146,32 @@ bool allows_phantoms(const std::vector<std::string>& lists) {
 }
 
 void InputOptions::add_paths(CLI::App& command) {
-  command.add_option("PATH", paths_, "A history file, a folder of histories, or - for standard input")->type_name("")->required();
+  command.add_option("PATH", paths_, "A history file, a directory of histories, or - for standard input")->type_name("")->required();
 }
 
 void InputOptions::add_reading(CLI::App& command, FormatOption format) {
   if (format == FormatOption::present) {
     command.add_option("--format", format_, "Read the files in this format; 'clio convert --help' lists all formats")->default_str("detected")->type_name("FORMAT")->group(kReading);
   }
-  initial_option_ = command.add_option("--initial", initial_, "The value of every key before the first write, as JSON or a plain word; a JSON object gives it by key")->default_str("as the file says, else empty")
+  initial_option_ = command.add_option("--initial", initial_, "The value of every key before the first write, as JSON or a plain word. To give each key its own value, pass a JSON object")->default_str("from the file, else empty")
                         ->type_name("VALUE")
                         ->group(kReading);
   command.add_option("--object", object_, "The type of object that the operations act on: a name from 'clio models', or a Lua script that describes it")->default_str("detected")->type_name("FILE|NAME")->group(kReading);
-  add_choice(command, "--read-nil", read_nil_, {"unknown", "initial"}, "In Jepsen's files, whether a read of nil returned an unknown value or the initial one")->default_str("initial")->group(kReading);
+  add_choice(command, "--read-nil", read_nil_, {"unknown", "initial"}, "In Jepsen histories, what it means if a read returns nil: the result is unknown, or the key has its initial value")->default_str("initial")->group(kReading);
   add_choice(command, "--fail-cas", fail_cas_, {"mismatch", "none"},
-             "In Jepsen's files, whether a failed cas found another value or did not happen")->default_str("decided by its :error and the format")
+             "In Jepsen histories, whether a failed cas found a different value (mismatch) or was not executed (none)")->default_str("inferred from the operation's :error and the file format")
       ->group(kReading);
-  command.add_option("--columns", columns_, "Map Clio's names to those in your CSV or JSON, such as process=client,write=save, or name a JSON file with the mapping")->default_str("detected")->type_name("MAPPING|FILE")->group(kReading);
-  command.add_flag("--version-order", version_order_, "Trust the store's version numbers: they order the updates of each key, and name the update that each read observed")->group(kReading);
+  command.add_option("--columns", columns_, "The names that your CSV or JSON uses for Clio's fields and operations. For example, process=client,write=save means that the column 'client' has the process, and that 'save' is a write. You can also pass a JSON file with the mapping")->default_str("detected")->type_name("MAPPING|FILE")->group(kReading);
+  command.add_flag("--version-order", version_order_, "Use the store's version numbers to order the updates of each key, and to identify the update that each read observed")->group(kReading);
   const auto duration = [](const std::string& text) {
     const Result<Duration, std::string> read = duration_of(text);
     return read ? std::string() : read.error();
   };
-  command.add_option("--staleness", staleness_, "How stale a read may be under bounded-staleness, such as 500ms. A plain number is in the history's time unit")->default_str("as the file says")
+  command.add_option("--staleness", staleness_, "How stale a read may be under bounded-staleness, such as 500ms. A plain number is in the history's time unit")->default_str("from the file")
       ->type_name("DURATION")
       ->group(kAsynchronous)
       ->check(duration);
-  command.add_option("--settled-after", settled_after_, "For eventual, treat a read as final if it began at least this long after the last successful update of its key")->default_str("only reads that the file marks are final")
+  command.add_option("--settled-after", settled_after_, "For eventual, treat a read as final if it began at least this long after the last successful update of its key")->default_str("only reads marked as final in the file")
       ->type_name("DURATION")
       ->group(kAsynchronous)
       ->check(duration);
@@ -186,7 +186,7 @@ ReadOptions InputOptions::read_options() const {
     if (!json && (!object_.empty() || initial_.starts_with('{'))) {  // the state of a user's object, such as the accounts of a bank
       if (const Result<Json, JsonFault> members = parse_json(initial_)) json = to_value(*members);
     }
-    if (!json && initial_.find_first_of("{[\"") == 0) throw UsageError("--initial: " + initial_ + " is neither a value in JSON nor a bare word");
+    if (!json && initial_.find_first_of("{[\"") == 0) throw UsageError("--initial: " + initial_ + " is neither a JSON value nor a plain word");
     options.initial = json ? *json : Value(initial_);
   }
   if (object_.starts_with(kPipedModel) && object_.find_first_of("./") == std::string::npos) {  // else it is a script's file
@@ -213,7 +213,7 @@ ReadOptions InputOptions::read_options() const {
     const std::size_t end = std::min(columns_.find(',', begin), columns_.size());
     const std::string pair = columns_.substr(begin, end - begin);
     const std::size_t sign = pair.find('=');
-    if (sign == std::string::npos || sign == 0) throw UsageError("--columns: found \"" + pair + "\"; expected Clio's word and the file's, such as process=client");
+    if (sign == std::string::npos || sign == 0) throw UsageError("--columns: found \"" + pair + "\"; expected CLIO_NAME=NAME_IN_FILE, such as process=client");
     std::string& words = options.columns[pair.substr(0, sign)];
     words += (words.empty() ? "" : "\n") + pair.substr(sign + 1);
     begin = end + 1;
@@ -239,8 +239,8 @@ std::vector<Input> InputOptions::inputs(Console& console) const {
     if (found->histories.empty()) {
       const auto test = std::find_if(found->others.begin(), found->others.end(), [](const std::string& file) { return file.ends_with("test.jepsen"); });
       std::string why;
-      if (test != found->others.end()) why = ": test.jepsen is a whole test in Jepsen's binary format, which Clio does not read; give it history.edn, history.txt or jepsen.log, which Jepsen keeps beside it";
-      inputs.push_back({.path = path, .error = InputError{.line = 0, .message = "no history found in this folder" + why}});
+      if (test != found->others.end()) why = ": Clio cannot read test.jepsen, which is in Jepsen's binary format; pass history.edn, history.txt or jepsen.log from the same Jepsen run";
+      inputs.push_back({.path = path, .error = InputError{.line = 0, .message = "no history found in this directory" + why}});
     }
     for (std::string& history : found->histories) inputs.push_back({.path = std::move(history), .error = std::nullopt});
   }
@@ -259,7 +259,7 @@ std::vector<std::string> InputOptions::pages() const {
 }
 
 void SliceOptions::add(CLI::App& command) {
-  command.add_option("--key", slice_.keys, "Keep only operations on this key; may be repeated. Use JSON quotes to match only a string")
+  command.add_option("--key", slice_.keys, "Keep only operations on this key; may be repeated. To match only the string \"1\" and not the number 1, include the double quotes")
       ->type_name("KEY")
       ->group(kSlices)
       ->allow_extra_args(false)
@@ -271,10 +271,10 @@ void SliceOptions::add(CLI::App& command) {
       ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
   const auto time = [](const std::string& text) {
     Time number = 0;
-    return read_number_text(text, number) ? std::string() : "\"" + text + "\" is not an integer of 64 bits";
+    return read_number_text(text, number) ? std::string() : "\"" + text + "\" is not a 64-bit integer";
   };
-  command.add_option("--from", slice_.from, "Keep only operations called at or after this time")->type_name("TIME")->group(kSlices)->check(time);
-  command.add_option("--to", slice_.to, "Keep only operations called at or before this time")->type_name("TIME")->group(kSlices)->check(time);
+  command.add_option("--from", slice_.from, "Keep only operations that began at or after this time")->type_name("TIME")->group(kSlices)->check(time);
+  command.add_option("--to", slice_.to, "Keep only operations that began at or before this time")->type_name("TIME")->group(kSlices)->check(time);
 }
 
 void LimitOptions::add(CLI::App& command) {
@@ -291,7 +291,7 @@ void LimitOptions::add(CLI::App& command) {
       ->type_name("SECONDS")
       ->group(kLimits)
       ->check(positive);
-  command.add_option("--memory", memory_mib_, "Give up on a model if its search needs more memory than this")->default_str("3/4 of the available memory, for the whole process")
+  command.add_option("--memory", memory_mib_, "Give up on a model if its search needs more memory than this")->default_str("stop when the process uses 3/4 of the available memory")
       ->type_name("MIB")
       ->group(kLimits)
       ->check(positive_integer)

@@ -42,7 +42,8 @@ std::string link_to_command(std::string name) {
 }  // namespace
 
 std::string options_page(const std::vector<CommandView>& commands) {
-  std::string page = "<!-- Written by scripts/reference.py. -->\n# Options\n\n`clio COMMAND --help` shows the same, with examples.\n";
+  std::string page =
+      "<!-- Written by scripts/reference.py. -->\n# Options\n\n`clio COMMAND --help` shows the same options, with examples.\n";
   std::map<std::string, std::string> command_of_row;
   for (const CommandView& command : commands) {
     if (command.has_commands) continue;

@@ -16,20 +16,20 @@
 namespace clio {
 namespace {
 
-constexpr const char* kOutcomesFooter = R"(A program is a history of registers in the lecture's notation, with reads that have no answer:
+constexpr const char* kOutcomesFooter = R"(A program is a history of registers in lecture notation, in which some reads have no result:
   A: W(x)1 R(y)
   B: W(y)1 R(x)
-Such a read may return the initial value or any value that is written to its key. A program may
-have up to 16 of them, and up to 1000000 outcomes.
+Such a read may return the initial value or any value that is written to its key. An outcome is one
+combination of results. A program may have up to 16 such reads, and up to 1000000 outcomes.
 
 Examples:
   clio outcomes program.txt                       compare the lecture's main models in a table
-  clio outcomes -m sequential program.txt         list what sequential allows, and why not the rest
+  clio outcomes -m sequential program.txt         list allowed outcomes, and explain forbidden ones
   clio outcomes -m causal --json program.txt      print a line for each outcome that causal allows
 
 Exit status:
   0  every outcome was decided
-  1  a model named with -m allows no outcome
+  1  a model passed with -m allows no outcome
   2  bad usage, unreadable input, too many outcomes, or a model that does not apply
   3  some outcomes are undecided within the limits, or out of memory
   4  internal error)";
@@ -45,16 +45,16 @@ std::vector<const Model*> models_of_a_course(const History& history) {
 class OutcomesCommand final : public Command {
  public:
   explicit OutcomesCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("outcomes", "List the answers that a model allows for the reads of a small program");
-    command.add_option("PATH", path_, "A program in the lecture's notation, or - for standard input")->type_name("")->required();
+    CLI::App& command = *program.add_subcommand("outcomes", "List the results that a model allows for the reads of a small program");
+    command.add_option("PATH", path_, "A program in lecture notation, or - for standard input")->type_name("")->required();
     command.add_option("-m,--model", models_, "Use these models, separated by commas; 'clio models' lists them")
         ->default_str("linearizable, sequential, causal and pram")
         ->type_name("MODEL")
         ->allow_extra_args(false)
         ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
     CLI::Option* json = command.add_flag("--json", json_, "Print one line of JSON for each allowed outcome");
-    command.add_flag("--all", all_, "Print every outcome and every reason, however many there are")->excludes(json);
-    command.add_option("--timeout", timeout_, "Stop deciding after this time; the remaining outcomes are then unknown")
+    command.add_flag("--all", all_, "Print all outcomes and all explanations, even if there are many")->excludes(json);
+    command.add_option("--timeout", timeout_, "Stop checking after this time; the remaining outcomes are then unknown")
         ->default_str("no limit")
         ->type_name("SECONDS");
     colour_.add(command);
@@ -102,17 +102,18 @@ class OutcomesCommand final : public Command {
 
   static std::string beyond_limit(const std::string& found, std::size_t limit) {
     return "the program has " + found + ", and the limit is " + std::to_string(limit) +
-           "; give some reads their answers, as in R(x)1, or judge a single outcome with 'clio check'";
+           "; fill in the results of some reads, as in R(x)1, or check a single outcome with 'clio check'";
   }
 
   static std::string why_no_program(const lecture::Program& program) {
     if (program.history.object() != Object::register_) {
       return "outcomes are listed only for registers, not for a " + std::string(name_of(program.history.object())) +
-             "; write the answers down and judge them with 'clio check'";
+             "; fill in the results and check the history with 'clio check'";
     }
     const std::size_t reads = program.open_reads.size();
-    if (reads == 0) return "no read lacks its answer; leave some out, as in \"A: W(x)1 R(y)\", or judge this history with 'clio check'";
-    return reads > kOpenReadsMax ? beyond_limit(counted(reads, "read") + " without an answer", kOpenReadsMax) : std::string();
+    if (reads == 0)
+      return "every read already has a result; omit some results, as in \"A: W(x)1 R(y)\", or check this history with 'clio check'";
+    return reads > kOpenReadsMax ? beyond_limit(counted(reads, "read") + " without a result", kOpenReadsMax) : std::string();
   }
 
   static void tell_beside_json(const OutcomeSpace& space, const OutcomeTable& table, std::ostream& err) {

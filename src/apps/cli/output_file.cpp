@@ -152,14 +152,14 @@ bool called_like(Derived kind, std::string_view path) {
 
 /// What to type instead of an output that would destroy a file.
 std::string advice(const Output& output, const std::string& beginning, const std::vector<std::string>& inputs) {
-  if (!output.kind) return "name another file";
+  if (!output.kind) return "choose another file";
   const std::string path = shell_quoted(output.path);
   for (const std::string& input : inputs) {  // the two names may have changed places
     const std::string held = beginning_of(input);
     if (is_derived(*output.kind, input, held) || (called_like(*output.kind, input) && !holds_history(input, held))) return "did you mean " + output.option + " " + shell_quoted(input) + " " + path + "?";
   }
   if (holds_history(output.path, beginning)) return "did you mean " + output.option + " " + std::string(names_of(*output.kind).example) + " " + path + "?";
-  return "name another file, or remove this one first";
+  return "choose another file, or remove this one first";
 }
 
 }  // namespace
@@ -205,7 +205,7 @@ OutputFile::OutputFile(std::string path, std::ostream& standard_output) : path_(
   if (path_ == "-") return;
   const Target target = target_of(path_);
   if (target.descriptor == STDOUT_FILENO) return;
-  if (!target.path.has_filename()) cannot_write(path_, "this names no file");
+  if (!target.path.has_filename()) cannot_write(path_, "the path has no file name");
   int descriptor = -1;
   struct stat old {};
   const bool exists = ::stat(target.path.c_str(), &old) == 0;
@@ -248,7 +248,7 @@ OutputFile& Outputs::open(const Output& output) {
   const std::optional<Identity> identity = identity_of(output.path, STDOUT_FILENO);
   for (const Output& other : opened_) {
     if ((output.path == "-" && other.path == "-") || (identity && identity == identity_of(other.path, STDOUT_FILENO)))
-      throw UsageError(other.option + " and " + output.option + " both write to " + (output.path == "-" ? "standard output" : output.path) + "; each needs a file of its own");
+      throw UsageError(other.option + " and " + output.option + " both write to " + (output.path == "-" ? "standard output" : output.path) + "; each needs its own file");
   }
   const std::string beginning = output.path == "-" ? std::string() : beginning_of(output.path);
   const bool is_input = std::any_of(inputs_.begin(), inputs_.end(), [&](const std::string& input) {
@@ -257,7 +257,7 @@ OutputFile& Outputs::open(const Output& output) {
   const std::string would = output.option + " would replace " + output.path + ", which ";
   if (is_input) throw UsageError(would + "this command reads; " + advice(output, beginning, inputs_));
   if (output.kind && !beginning.empty() && !is_derived(*output.kind, output.path, beginning))
-    throw UsageError(would + "holds " + what_it_holds(output.path, beginning) + ", not " + std::string(names_of(*output.kind).title) + "; " + advice(output, beginning, inputs_));
+    throw UsageError(would + "contains " + what_it_holds(output.path, beginning) + ", not " + std::string(names_of(*output.kind).title) + "; " + advice(output, beginning, inputs_));
   // A history stays exact wherever it is read on; for a terminal, and in what people read, it has to be printable.
   files_.push_back(std::make_unique<OutputFile>(output.path, output.kind || console_.out_is_terminal ? console_.out : console_.raw->out));
   opened_.push_back(output);

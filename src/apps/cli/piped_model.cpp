@@ -46,9 +46,10 @@ std::optional<std::uint32_t> number_in_text(std::string_view text) {
 std::uint32_t number_of_operation(const UserObject::Call& call) {
   const Value* const number = call.request.member("number");
   if (number == nullptr || !number->as_int() || *number->as_int() < 0 || !std::in_range<std::int32_t>(*number->as_int()))
-    throw UserObjectError("found an operation without a \"number\"; expected the number by which the model knows it");
+    throw UserObjectError("found an operation without a \"number\"; expected the number that identifies it in the model");
   if (call.answer != nullptr)
-    throw UserObjectError("found an operation with a result; expected only its \"number\", which stands for both");
+    throw UserObjectError(
+        "found an operation with a result; expected only its \"number\", which identifies both the request and the result");
   return static_cast<std::uint32_t>(*number->as_int());
 }
 
@@ -93,7 +94,7 @@ class ModelPipe {
       begin = end + 1;
       if (word == "?" && one != operation) continue;
       const std::optional<std::uint32_t> after = word == "-" ? kRejected : number_in_text(word);
-      if (!after) refuse(question, reply, "a state's number or - for each operation");
+      if (!after) refuse(question, reply, "a state number or \"-\" for each operation");
       known_[key(one)] = *after;
     }
     return known_.at(key(operation));
@@ -124,7 +125,7 @@ class ModelPipe {
       for (const std::uint32_t state : std::set(numbers->begin() + 1, numbers->end())) found->rejecting.push_back(std::to_string(state));
       if (history.status(found->first_wrong) != Status::ok) found.reset();
     }
-    if (!found) refuse(question, reply, "?, an order of all operations that returned, or a rejected operation");
+    if (!found) refuse(question, reply, "\"?\", an order of all operations that returned, or a rejected operation");
     return found;
   }
 

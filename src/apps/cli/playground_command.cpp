@@ -25,18 +25,20 @@ Exit status:
 class PlaygroundCommand final : public Command {
  public:
   explicit PlaygroundCommand(CLI::App& program) {
-    program.add_subcommand("playground", "Print the path of the playground, which is Clio in a web page")->footer(kPlaygroundFooter);
+    program.add_subcommand("playground", "Print the path of the playground, a web page that runs Clio in your browser")
+        ->footer(kPlaygroundFooter);
   }
 
   ExitStatus run(Console& console) override {
     const std::filesystem::path program = platform::own_program();
-    if (program.empty()) throw UsageError("cannot tell where this program is; look for share/clio/clio.html where Clio is installed");
+    if (program.empty())
+      throw UsageError("cannot determine the path of this program; look for share/clio/clio.html where Clio is installed");
     const std::filesystem::path expected = installed_share_folder() / "clio.html";
     std::error_code unknown;
     const std::filesystem::path page = std::filesystem::canonical(expected, unknown);
     if (!std::filesystem::is_regular_file(page, unknown)) {
       throw UsageError("there is no playground at " + expected.string() +
-                       "; build it with scripts/playground.sh in Clio's sources, and if you installed Clio, install it again");
+                       "; build it with scripts/playground.sh in Clio's source tree, then reinstall Clio if you use an installed copy");
     }
     // Another program needs the exact bytes of the path.
     (console.out_is_terminal ? console.out : console.raw->out) << page.string() << "\n";

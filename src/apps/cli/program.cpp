@@ -30,13 +30,13 @@ constexpr const char* kProgramFooter = R"(Examples:
   clio check history.jsonl                  show which models hold, and explain the violations
   clio check -m linearizable history.jsonl  exit with 1 if the history is not linearizable
   clio try --help                           test your own key-value store with one command
-  clio gate gate.json                       run a test under many seeds, and shrink what fails
+  clio gate gate.json                       run a test with many seeds, and shrink any failures
   clio recipe run redis                     see how Redis loses acknowledged writes
   clio check --help                         show the options, examples and exit statuses of check
 
 Exit status (see each command's help for details):
-  0  success; every model named with -m holds
-  1  a model named with -m is violated
+  0  success; every model passed with -m holds
+  1  a model passed with -m is violated
   2  bad usage or unreadable input
   3  undecided within the limits, or out of memory
   4  internal error)";
@@ -80,7 +80,7 @@ class Program {
   }
 
   ExitStatus run(std::span<const std::string> arguments, Console& console) {
-    if (arguments.empty()) throw UsageError("a command is needed; 'clio --help' lists them");
+    if (arguments.empty()) throw UsageError("a command is required; 'clio --help' lists the commands");
     if (!arguments.front().starts_with("-") && !known(arguments.front())) {
       throw UsageError("unknown command \"" + arguments.front() + "\"; " + instead_of(arguments.front()));
     }
@@ -106,7 +106,7 @@ class Program {
   /// An output without a name comes from a shell's variable that is not set; nobody meant to do without the file.
   static void refuse_empty_names(const CLI::App& command) {
     for (const CLI::Option* option : command.get_options()) {
-      if (option->get_type_name() == "OUT" && option->count() > 0 && option->results().back().empty()) throw UsageError(option->get_name() + " needs the name of a file, and got an empty one");
+      if (option->get_type_name() == "OUT" && option->count() > 0 && option->results().back().empty()) throw UsageError(option->get_name() + " needs a file name, but the value is empty");
     }
   }
 

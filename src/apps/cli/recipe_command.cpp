@@ -32,16 +32,16 @@ using gate::Recipe;
 constexpr int kSeedsMax = 1'000'000'000;
 
 constexpr const char* kRecipeFooter = R"(Examples:
-  clio recipe                                 list the recipes, and what is installed
-  clio recipe run nats                        show what NATS loses, and check what it promises
-  clio recipe run nats --with ~/nats/bin      the same with your own build of the server
-  clio recipe copy starter-http my-gate       begin a gate for your own server
+  clio recipe                                 list the recipes and the programs that they need
+  clio recipe run nats                        reproduce NATS's data loss, and check its guarantees
+  clio recipe run nats --with ~/nats/bin      do the same with your own build of the server
+  clio recipe copy starter-http my-gate       create a gate for your own server
   clio recipe run ./my-gate                   run that copy
 
 Exit status:
-  0  success; the store keeps what it promises, and each known loss shows
-  1  a promise is broken, or a known loss did not show
-  2  bad usage, a program is missing, or a run could not be made
+  0  success; the store's guarantees held, and each known issue was reproduced
+  1  a guarantee was violated, or a known issue was not reproduced
+  2  bad usage, a program is missing, or a run could not be executed
   3  a run is undecided, or the recipe was interrupted
   4  internal error)";
 
@@ -67,7 +67,7 @@ Recipe recipe_named(const std::string& name) {
     names.push_back(recipe.name());
     if (recipe.name() != name) continue;
     if (!is_here || fs::equivalent(name, recipe.folder, unknown)) return recipe;
-    throw UsageError(name + " is both a folder here and one of Clio's recipes; write ./" + name + " or " + recipe.folder.string());
+    throw UsageError(name + " is both a local directory and one of Clio's recipes; pass ./" + name + " or " + recipe.folder.string());
   }
   if (is_here) return usable(gate::read_recipe(name));
   throw UsageError("there is no recipe \"" + name + "\"; " + expected_word(name, {names.begin(), names.end()}));
@@ -81,12 +81,12 @@ void list_recipes(std::ostream& out) {
       out << (i == 0 ? "" : ", ") << recipe.needs[i].name << (provision.versions[i] ? "" : " (missing)");
     out << "\n" << std::flush;
   }
-  out << "\n'clio recipe run NAME' runs one, or says how to install what it needs.\n";
+  out << "\n'clio recipe run NAME' runs a recipe, or explains how to install the programs that it needs.\n";
 }
 
 void copy_recipe(const Recipe& recipe, const fs::path& target, std::ostream& out) try {
   if (fs::exists(target) && !(fs::is_directory(target) && fs::is_empty(target)))
-    throw UsageError(target.string() + " exists already; expected a new or empty folder");
+    throw UsageError(target.string() + " already exists; expected a new or empty directory");
   std::vector<fs::path> files;
   for (const fs::path& file : fs::directory_iterator(recipe.folder)) {
     if (file.filename() != "__pycache__" && file.filename() != "clio-gate") files.push_back(file);
@@ -116,12 +116,12 @@ bool can_be_started(const fs::path& program) {
 /// Without the recipe's server in the folder, the run would test another build than the user believes.
 std::string folder_of_build(const Recipe& recipe, const fs::path& given) {
   const std::string option = "--with " + given.string() + ": ";
-  if (recipe.needs.empty()) throw UsageError(option + "the recipe has no needs, so it names no server");
+  if (recipe.needs.empty()) throw UsageError(option + "the recipe's \"needs\" list is empty, so there is no server program to replace");
   const std::string& server = recipe.needs.front().name;
   std::error_code unknown;
   const fs::path program = fs::absolute(fs::is_directory(given, unknown) ? given / server : given, unknown);
   if (program.filename() != server || !fs::is_regular_file(program, unknown))
-    throw UsageError(option + "expected a folder with the program " + server);
+    throw UsageError(option + "expected a directory that contains the program " + server);
   if (!can_be_started(program)) throw UsageError(option + server + " cannot be started; it is not executable, or its loader is missing");
   return fs::canonical(program.parent_path()).string();
 }
@@ -141,29 +141,33 @@ void make_search_paths_absolute() {
 class RecipeCommand final : public Command {
  public:
   explicit RecipeCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("recipe", "Show what real stores lose, or begin a gate for your own server");
+    CLI::App& command = *program.add_subcommand("recipe", "Reproduce known issues of real stores, or create a gate for your own server");
     command.footer(kRecipeFooter)->require_subcommand(0, 1);
     const auto add = [&](const char* name, const char* description) {
       CLI::App* action = command.add_subcommand(name, description)->group("Commands")->footer(kRecipeFooter);
       action->get_help_ptr()->description("Show this help and exit");
-      action->add_option("RECIPE", name_, "A name from 'clio recipe', or the folder of a copy")->type_name("")->required();
+      action->add_option("RECIPE", name_, "A name from 'clio recipe', or the directory of a copied recipe")->type_name("")->required();
       return action;
     };
-    run_ = add("run", "Find a store's known losses, and check what it promises");
-    run_->add_option("--with", with_, "Take the server from this folder, such as that of your own build")->type_name("DIR");
-    run_->add_option("--only", only_, "Run only this subject of the recipe; or promises, or losses")->type_name("NAME");
-    run_->add_option("--seeds", seeds_, "Number of seeds for each promise, and at most for each loss")
-        ->default_str("as the recipe says")
+    run_ = add("run", "Reproduce a store's known issues, and check its guarantees");
+    run_->add_option("--with", with_, "Use the server program in this directory, such as your own build")->type_name("DIR");
+    run_->add_option(
+            "--only", only_,
+            "Run only the subject with this name. Pass 'promises' to check all guarantees, or 'losses' to reproduce all known issues")
+        ->type_name("NAME");
+    run_->add_option("--seeds", seeds_,
+                     "Check each guarantee with this many seeds, and try at most this many to reproduce each known issue")
+        ->default_str("from the recipe")
         ->type_name("N")
         ->check(CLI::Range(1, kSeedsMax).description(""));
     run_->add_option("--from", from_, "The first seed")->default_str("1")->type_name("S")->check(CLI::Range(0, kSeedsMax).description(""));
     add_shrink_option(*run_, shrink_);
-    run_->add_option("--out", out_, "Save the evidence below this folder")->type_name("DIR")->default_str(out_);
+    run_->add_option("--out", out_, "Save the evidence below this directory")->type_name("DIR")->default_str(out_);
     colour_.add(*run_);
     limits_.add(*run_);
-    for (const char* limit : {"--timeout", "--memory"}) run_->get_option(limit)->default_str("as the recipe says");
-    copy_ = add("copy", "Copy a recipe, to edit it");
-    copy_->add_option("DIR", target_, "A new folder")->type_name("")->required();
+    for (const char* limit : {"--timeout", "--memory"}) run_->get_option(limit)->default_str("from the recipe");
+    copy_ = add("copy", "Copy a recipe so that you can edit it");
+    copy_->add_option("DIR", target_, "A new or empty directory")->type_name("")->required();
   }
 
   ExitStatus run(Console& console) override {
@@ -185,7 +189,7 @@ class RecipeCommand final : public Command {
 
   ExitStatus run_recipe(const Recipe& recipe, Console& console) {
     const Palette palette = colour_.palette(console);
-    if (out_.empty()) throw UsageError("--out needs the name of a folder, and got an empty one");
+    if (out_.empty()) throw UsageError("--out needs a directory name, but the value is empty");
     make_search_paths_absolute();
     const fs::path out = fs::absolute(out_).lexically_normal(), program = platform::own_program();
     // A server file may use a program that comes with Clio as its client.
@@ -199,7 +203,7 @@ class RecipeCommand final : public Command {
     const std::vector<Side> sides = sides_of(recipe, build, provision);
 
     console.out << palette.strong(printable(recipe.name() + ": " + recipe.about)) << "\n";
-    if (!provision.server.empty()) console.out << "  first on PATH: " << printable(provision.server) << "\n";
+    if (!provision.server.empty()) console.out << "  server program: " << printable(provision.server) << "\n";
     for (std::size_t i = 0; i < recipe.needs.size(); ++i)
       console.out << "  " << printable(recipe.needs[i].name + ": " + provision.versions[i].value_or("")) << "\n";
     ExitStatus status = ExitStatus::holds;
@@ -211,11 +215,11 @@ class RecipeCommand final : public Command {
       status = worse(status, exit_status_of(result));
       const auto passed = std::count_if(result.cases.begin(), result.cases.end(), [](const auto& one) { return one.passed(); });
       outcomes.push_back(std::to_string(passed) + " of " + std::to_string(result.cases.size()) +
-                         (side.file == Recipe::kLosses ? " known losses showed" : " promises were kept"));
+                         (side.file == Recipe::kLosses ? " known issues reproduced" : " guarantees held"));
       const auto has_known = [](const auto& one) { return one.grades.contains(run::Grade::known); };
       if (side.file != Recipe::kLosses && std::ranges::any_of(result.cases, has_known)) outcomes.back() += ", apart from known failures";
       if (!result.interrupted || result.interruption == gate::kFirstFailure) continue;
-      outcomes.emplace_back("it was interrupted");
+      outcomes.emplace_back("the recipe was interrupted");
       break;
     }
     fs::current_path(before);
@@ -239,7 +243,7 @@ class RecipeCommand final : public Command {
       for (const gate::Case& one : side.config.cases) {
         if (one.canary != (side.file == Recipe::kLosses))
           throw UsageError(file + ": " + one.subject +
-                           (one.canary ? " is a canary; move it to losses.json" : " is no canary; move it to gate.json"));
+                           (one.canary ? " is a canary; move it to losses.json" : " is not a canary; move it to gate.json"));
         if (names.back() != one.subject) names.push_back(one.subject);
       }
       if (only_ && *only_ != side.name) std::erase_if(side.config.cases, [&](const gate::Case& one) { return one.subject != *only_; });
@@ -262,7 +266,7 @@ class RecipeCommand final : public Command {
     rerun_.is_editable = name_.find('/') != std::string::npos || name_ == ".";
     return result;
   } catch (const gate::UnwritableEvidence& unwritable) {
-    throw UsageError(std::string(unwritable.what()) + "; name another folder with --out");
+    throw UsageError(std::string(unwritable.what()) + "; pass another directory with --out");
   }
 
   CLI::App *run_ = nullptr, *copy_ = nullptr;

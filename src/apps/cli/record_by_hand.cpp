@@ -20,7 +20,7 @@ namespace {
 
 void refuse_options_of_timed_runs(const RecordRequest& request) {
   const auto refuse = [&](const std::string& option) {
-    throw UsageError(option + " means nothing for " + request.scenario + ", whose steps say all that happens; leave it out");
+    throw UsageError(option + " does not apply to " + request.scenario + ", whose steps define the whole run; omit it");
   };
   if (request.runtime == "tcp") refuse("--runtime tcp");
   if (!request.outputs.folder.empty()) refuse("--folder");
@@ -34,7 +34,7 @@ void take_all(store::HandRun& run, std::span<const store::Step> steps, const std
     const std::string wrong = run.take(steps[i]);
     if (wrong.empty()) continue;
     std::string message = path + ": steps[" + std::to_string(i) + "] is \"" + store::text_of(steps[i]);
-    throw UsageError(message.append("\", but with these options ").append(wrong));
+    throw UsageError(message.append("\", but the options on the command line make this step impossible: ").append(wrong));
   }
 }
 

@@ -154,10 +154,10 @@ class ClientRecording {
                              .only_asserts = run.exits.empty() && !run.is_intact()};
     const bool servers_failed = !findings_of(run, asked_.test.judges_servers(), std::identity()).empty();
     if (run.ok == 0 && !history.empty() && !servers_failed) {
-      console_.err << "clio: no operation succeeded, so there is nothing to judge; was the store reached?\n";
+      console_.err << "clio: no operation succeeded, so there is nothing to check; can the client reach the store?\n";
       if (servers_.are_own())
         console_.err << "The client must connect to " << (config_.roles.empty() ? "{ports} or {addresses}" : "{ROLE.addresses}")
-                     << ". If its answers have a \"why\", the summary shows it.\n";
+                     << ". If the client's responses have a \"why\" field, the summary shows that text.\n";
       return ExitStatus::unusable;
     }
     if (!asked_.scenario_file.empty()) return compare_with(asked_.story, outcome, history, told);
@@ -254,7 +254,7 @@ class ClientRecording {
     for (const Warning& warning : overwritten.warnings()) warn(warning);
     if (!overwritten.note().empty()) console_.err << "clio: " << secrets_.hidden_in(overwritten.note()) << '\n';
     const bool waits = console_.err_is_terminal && overwritten.is_alarming() && !asked_.test.simulated();
-    if (waits) console_.err << "clio: the run begins in " << kTimeToInterrupt.count() << " seconds; Ctrl-C stops it\n";
+    if (waits) console_.err << "clio: the run begins in " << kTimeToInterrupt.count() << " seconds; press Ctrl-C to cancel\n";
     console_.err << std::flush;
     return waits ? kTimeToInterrupt : std::chrono::seconds(0);
   }
@@ -316,14 +316,14 @@ class ClientRecording {
   void write_capture(OutputFile& file) {
     capture_.write(file.stream(), config_.cluster().names());
     file.commit();
-    if (capture_.is_full()) warn({"capture-full", "the capture has only the first 256 MiB of the traffic"});
+    if (capture_.is_full()) warn({"capture-full", "the packet capture has only the first 256 MiB of the traffic"});
   }
 
   [[noreturn]] void report_stop(const ClientRunResult& run) const {
     for (const std::string& event : run.events) print_lines(event, console_.err);
     print_troubles(run, console_.err);
     if (!journal_) throw UsageError(run.stopped + "; nothing was recorded");
-    throw UsageError(run.stopped + "; " + journal_->path() + " holds what was recorded until then");
+    throw UsageError(run.stopped + "; " + journal_->path() + " contains the recording up to that point");
   }
 
   [[nodiscard]] Result<Loaded, std::vector<InputError>> load_journal() const {
@@ -333,10 +333,10 @@ class ClientRecording {
   [[nodiscard]] History recorded_history(const ClientRunResult& run) const {
     Result<Loaded, std::vector<InputError>> loaded = load_journal();
     if (!loaded && config_.plan)
-      throw UsageError("a request of the scenario cannot be judged: " + journal_->path() + ": " + loaded.error().front().message);
+      throw UsageError("a request in the scenario cannot be checked: " + journal_->path() + ": " + loaded.error().front().message);
     if (!loaded) {
       journal_->remove();  // nobody can read it
-      throw UsageError("an answer of the client cannot be judged: " + loaded.error().front().message);
+      throw UsageError("a response from the client cannot be checked: " + loaded.error().front().message);
     }
     History history = with_faults(with_final_marks(std::move(loaded->history), run.final_reads), run.faults, config_.roles);
     if (config_.workload.version_order && history.object() == Object::register_ && !history.has_scans())
@@ -362,7 +362,9 @@ class ClientRecording {
     for (const FailedAssertion& assertion : run.assertions) print_lines(assertion.headline(), out);
     for (const FailedCheck& check : run.failed_checks) print_lines(check.headline() + check.last_lines, out);
     if (!run.unavailable.empty())
-      print_lines((run.majority_stalled ? "the majority does not serve: " : "not available again: ") + run.unavailable, out);
+      print_lines(
+          (run.majority_stalled ? "a majority of the nodes does not serve requests: " : "the store was not available: ") + run.unavailable,
+          out);
     for (const Warning& remark : run.remarks) print_lines("note: " + remark.text, out);
   }
 
@@ -374,8 +376,8 @@ class ClientRecording {
     out << "  " << all << ": " << statuses_text(run.ok, run.failed, run.unknown) << "; " << milliseconds_text(run.ended)
         << (asked_.test.simulated() ? " of virtual time\n" : " of real time\n");
     if (run.found > 0) {
-      out << "  " << counted(run.found, "key") << " held something before the run, which is in the history's header";
-      if (run.values_after > 0) out << "; it wrote " << run.values_after + 1 << " and on";
+      out << "  " << counted(run.found, "key") << " already had a value before the run (see the history's header)";
+      if (run.values_after > 0) out << "; this run wrote values from " << run.values_after + 1 << " upwards";
       out << '\n';
     }
     if (config_.faults.swarm) out << wrapped(world_text(config_), 100, "  ") << '\n';
@@ -402,16 +404,17 @@ class ClientRecording {
   void advise(const ClientRunResult& run, std::ostream& out) const {
     const bool long_run_asked = config_.duration != asked_.usual.duration && !config_.plan && !config_.faults.swarm;
     if (long_run_asked && run.ended < config_.duration) {
-      out << "  the operations ran out before --duration was over; --ops " << operations_for_duration(config_) << " would last that long\n";
+      out << "  all operations finished before --duration elapsed; pass --ops " << operations_for_duration(config_)
+          << " to fill the whole duration\n";
     }
     if (!files_.folder.empty()) {
       print_lines("the servers' logs are in " + (std::filesystem::path(files_.folder) / "logs").string(), out);
     } else if (asked_.test.judges_servers() && run.is_intact() && run.unavailable.empty()) {  // else run_system() has kept them
-      out << "  --folder DIR keeps the servers' logs and data\n";
+      out << "  to keep the servers' logs and data, pass --folder DIR\n";
     }
     if (!asked_.test.judges_servers()) return;
-    out << (asked_.test.simulated() ? "  clio record with the options above repeats this run\n"
-                                    : "  a run in real time cannot be repeated exactly; one with --runtime sim can\n");
+    out << (asked_.test.simulated() ? "  to reproduce this run, run clio record with the options above\n"
+                                    : "  a run in real time cannot be reproduced exactly; for reproducible runs, pass --runtime sim\n");
   }
 
   const RunSecrets& secrets_;

@@ -30,17 +30,17 @@
 namespace clio {
 namespace {
 
-constexpr const char* kRecordFooter = R"(Placeholders in --server and its --client:
-  {id}, {nodes}         this node's number from 0 (in a client: its session); the number of nodes
-  {folder}              this node's data, which is kept over restarts
+constexpr const char* kRecordFooter = R"(Placeholders in --server, and in --client when it is used with --server:
+  {id}, {nodes}         this node's or client's number, counting from 0; the number of nodes
+  {folder}              this node's data directory, which is kept across restarts
   {port}, {address}     where this node listens: its port, or 127.0.0.1:PORT
   {ports}, {addresses}  the ports, or HOST:PORT, of all nodes, separated by commas
-  {other_addresses}     the same without this node; also {other_ports} and {other_ids}
-  {peer_port}, {peer_ports}, {peer_addresses}  a second set, for traffic between the nodes
-  {host}, {ROLE.hosts}, {ROLE.addresses}, ...  with the roles of a server file
+  {other_addresses}     the addresses of all other nodes; also {other_ports} and {other_ids}
+  {peer_port}, {peer_ports}, {peer_addresses}  a second port, for traffic between nodes
+  {host}, {ROLE.hosts}, {ROLE.addresses}, ...  the nodes of a role that a server file defines
 
 A time has a unit, as in --think 200ms or --faults crash,crash_for=2s.
-A bare number is microseconds.
+A number without a unit means microseconds.
 
 Examples:
   clio record --server 'python3 node.py {id} {folder} {ports}' --nodes 3 \
@@ -53,12 +53,12 @@ Examples:
   clio record --scenario histories/lecture/scenarios/async_failover.json
 
 Exit status:
-  0  the run was recorded; 'clio check' says whether it is consistent
-  1  the included store broke an invariant, a server broke an assertion, a server ended by itself
-     or the servers did not recover (these two not with --system in real time), or a scenario did
-     not go as expected; the history is still written
-  2  bad usage, the run could not be made, or no operation of a client succeeded
-  3  a model that a scenario expects is undecided
+  0  the run was recorded; use 'clio check' to see whether it is consistent
+  1  the run failed, but the history was still written. A run fails if an invariant of the
+     included store, a server's assertion or a scenario's expectation fails. Except with --system
+     in real time, it also fails if a server exits unexpectedly or the servers do not recover
+  2  bad usage, the run could not be executed, or no client operation succeeded
+  3  the scenario expects a verdict for a model, but that model is undecided
   4  internal error)";
 
 /// An option that the system's program takes under the same name.
@@ -66,38 +66,38 @@ struct LoginOption {
   const char *name, *type, *description, *otherwise;
 };
 constexpr std::array<LoginOption, 5> kLoginOptions{{
-    {"--user", "NAME", "Log in as this user", "the URL's, else the store's default"},
-    {"--password-file", "FILE", "Read the password from this file", "the variable CLIO_PASSWORD"},
-    {"--tls-ca", "FILE", "Use TLS, and trust the certificates in this PEM file", "those that this machine trusts"},
+    {"--user", "NAME", "Log in as this user", "the user in the URL, else the store's default user"},
+    {"--password-file", "FILE", "Read the password from this file", "the environment variable CLIO_PASSWORD"},
+    {"--tls-ca", "FILE", "Use TLS, and trust the certificates in this PEM file", "the system's trusted certificates"},
     {"--tls-cert", "FILE", "Use TLS with this client certificate", "none"},
-    {"--tls-key", "FILE", "The key of the client certificate", "in the file of --tls-cert"},
+    {"--tls-key", "FILE", "The private key of the client certificate", "read from the --tls-cert file"},
 }};
 
 class RecordCommand final : public Command {
  public:
   explicit RecordCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("record", "Record a history of your server, a real store such as Redis, or the included store");
+    CLI::App& command = *program.add_subcommand("record", "Record a history from your server, a store such as Redis, or the included store");
     const std::string source(setting_named("protocol")->group), workload(setting_named("keys")->group);
     const std::string running(setting_named("nodes")->group), checks(setting_named("rejoin")->group);
-    command.add_option("--server", request_.servers.server, "Your own server, started and broken by Clio; needs --client. A shell runs the command once for each node (docs/own-server.md)")->type_name("COMMAND")->group(kOwnServer);
-    command.add_option("--client", request_.servers.client, "The client of your server. A shell runs the command once for each client. Without --server, the server must run already (docs/clients.md)")->type_name("COMMAND")->group(kOwnServer);
-    command.add_option("--server-file", request_.servers.server_file, "Instead of --server, for servers that need more than one command (docs/formats/server-file.md)")->type_name("FILE")->group(kOwnServer);
-    command.add_option("--client-api", request_.servers.api, "Instead of --client, use the built-in client with these templates and rules (docs/try.md)")->type_name("JSON")->group(kOwnServer);
+    command.add_option("--server", request_.servers.server, "The shell command that starts one node of your server. Clio runs this command once for each node, and injects faults. Requires --client (docs/own-server.md)")->type_name("COMMAND")->group(kOwnServer);
+    command.add_option("--client", request_.servers.client, "The shell command that starts one client of your server. Clio runs this command once for each client. Without --server, the server must already be running (docs/clients.md)")->type_name("COMMAND")->group(kOwnServer);
+    command.add_option("--server-file", request_.servers.server_file, "Instead of --server, start the servers as this file describes. Use this option if the servers need more than one command (docs/formats/server-file.md)")->type_name("FILE")->group(kOwnServer);
+    command.add_option("--client-api", request_.servers.api, "Instead of --client, use Clio's built-in client, with these request templates and response rules (docs/try.md)")->type_name("JSON")->group(kOwnServer);
     add_start_options(command, request_.servers, kOwnServer);
     command.add_option("-o,--out", request_.outputs.history, "Write the history to this file; - is standard output. Required, except with --scenario")->type_name("OUT")->group(kOutput);
-    command.add_option("--folder", request_.outputs.folder, "Keep the servers' data in DIR/NODE and their logs in DIR/logs. The included store has data only with --runtime tcp")->type_name("DIR")->default_str("a temporary one")->group(kOutput);
-    command.add_option("--trace", request_.outputs.trace, "Also write a trace of messages, faults and what the nodes did or logged")->type_name("OUT")->group(kOutput);
-    command.add_option("--pcap", request_.outputs.pcap, "Also write the traffic of simulated servers as pcapng, for Wireshark. It holds secrets as they were sent")->type_name("OUT")->group(kOutput);
-    command.add_option("--tested", request_.outputs.tested, "Also write what the run has tested, as JSON")->type_name("OUT")->group(kOutput);
-    add_choice(command, "--runtime", request_.runtime, {"sim", "tcp"}, "Run the servers in virtual time, where a seed repeats a run exactly, or in real time")
-        ->default_str("sim; tcp with --launch")
+    command.add_option("--folder", request_.outputs.folder, "Keep the servers' data in DIR/NODE and their logs in DIR/logs. The included store writes data files only with --runtime tcp")->type_name("DIR")->default_str("a temporary directory")->group(kOutput);
+    command.add_option("--trace", request_.outputs.trace, "Also write a trace of messages, faults, and the nodes' events and log lines")->type_name("OUT")->group(kOutput);
+    command.add_option("--pcap", request_.outputs.pcap, "Also write the traffic of simulated servers as pcapng, for Wireshark. Secrets in the traffic are not hidden")->type_name("OUT")->group(kOutput);
+    command.add_option("--tested", request_.outputs.tested, "Also write the run's coverage (what it tested) as JSON")->type_name("OUT")->group(kOutput);
+    add_choice(command, "--runtime", request_.runtime, {"sim", "tcp"}, "Run the servers in the simulator (sim), where a seed reproduces a run exactly, or in real time (tcp)")
+        ->default_str("tcp with --launch, else sim")
         ->group(running);
     const auto add_repeated = [&](const char* name, const char* type, std::vector<std::string>& values, const std::string& description, const std::string& group) {
-      command.add_option(name, values, description + ". It may be repeated")->type_name(type)->allow_extra_args(false)->multi_option_policy(CLI::MultiOptionPolicy::TakeAll)->group(group);
+      command.add_option(name, values, description + ". May be repeated")->type_name(type)->allow_extra_args(false)->multi_option_policy(CLI::MultiOptionPolicy::TakeAll)->group(group);
     };
-    add_repeated("--choose", "NAME=VALUE", request_.servers.choose, "Give a choice of the server file this value, instead of drawing one", running);
-    add_repeated("--path", "DIR", request_.servers.path, "Put this folder first on the PATH of servers and clients", running);
-    command.add_option("--leader", request_.servers.leader, "The text or /regular expression/ by which a server's log says that it has become the leader; rounds know the usual words")->type_name("TEXT")->group(running);
+    add_repeated("--choose", "NAME=VALUE", request_.servers.choose, "Use this value for a choice that the server file defines, instead of picking a value at random", running);
+    add_repeated("--path", "DIR", request_.servers.path, "Prepend this directory to the PATH of servers and clients", running);
+    command.add_option("--leader", request_.servers.leader, "The text or /regular expression/ that a server logs when it becomes the leader. By default, Clio recognises common phrases such as 'became leader'")->type_name("TEXT")->group(running);
     const run::Scenario of_store, of_client = default_client_config(), of_launch = default_system_config();
     for (const Setting& setting : settings()) {
       if (setting.name == "protocol") continue;
@@ -109,37 +109,37 @@ class RecordCommand final : public Command {
       add_default(of_launch, of_client, " with --server or --launch");
     }
     add_repeated("--fail-on", "TEXT", request_.fail_on, "Fail the run if a server logs a line with this text, or with this /regular expression/", checks);
-    command.add_option("--finally", request_.servers.finally, "Fail the run unless this command succeeds after the faults, within --liveness. It may be repeated")
+    command.add_option("--finally", request_.servers.finally, "Run this command after the faults have healed, and fail the run unless the command succeeds within the --liveness timeout. NAME identifies the check in reports. May be repeated")
         ->type_name("NAME COMMAND")->allow_extra_args(false)->multi_option_policy(CLI::MultiOptionPolicy::TakeAll)->group(checks);
-    add_repeated("--agree", "/REGEX/", request_.rules.agree, "Fail the run if two lines of the logs have the same first group, but another second group or node (docs/assertions.md)", checks);
-    add_repeated("--never-falls", "/REGEX/", request_.rules.never_falls, "Fail the run if this group of a server's lines is a number that falls while the server lives", checks);
+    add_repeated("--agree", "/REGEX/", request_.rules.agree, "Fail the run if the servers' logs disagree. With two capture groups, matching lines that have the same first group must have the same second group. With one group, lines that have the same group must come from the same node (docs/assertions.md)", checks);
+    add_repeated("--never-falls", "/REGEX/", request_.rules.never_falls, "Capture a number from each server's log with this expression, and fail the run if the number decreases while the server keeps running", checks);
     CLI::Option* faults = command.get_option("--faults");
     faults->description(faults->get_description() + ". " + kinds_of_faults_text());
     CLI::Option* duration = command.get_option("--duration");
-    duration->description(duration->get_description() + ". With --server it also sets --ops, unless that is given");
-    command.add_option_function<std::string>("--key-prefix", [this](const std::string& text) { request_.servers.key_prefix = text; }, "With --client or --system, start every key with this text")
+    duration->description(duration->get_description() + ". With --server, the default for --ops is chosen to fill this duration");
+    command.add_option_function<std::string>("--key-prefix", [this](const std::string& text) { request_.servers.key_prefix = text; }, "A prefix for every key; applies to --client and --system")
         ->type_name("TEXT")
         ->default_str(std::string(kOwnKeyPrefix) + " with --at, else none")
         ->group(workload);
     command.get_option("--object")->default_str("register");
     command.add_option("--order", order_)->group("");
-    command.add_option("--system", request_.servers.system, "A real store: redis, postgres, etcd or zookeeper. Its own settings may follow, as in 'redis --wait 1' (docs/recipes.md)")->type_name("SYSTEM")->group(source);
+    command.add_option("--system", request_.servers.system, "Test a real store: redis, postgres, etcd or zookeeper. Options for that store may follow, as in 'redis --wait 1' (docs/recipes.md)")->type_name("SYSTEM")->group(source);
     command.add_flag("--launch", request_.launch, "With --system, start its servers on this machine and stop them after the run")->group(source);
-    command.add_option("--at", request_.servers.at, "With --system, use these running servers instead. URLs work too; redis://, rediss:// and postgresql:// need no --system (docs/deployments.md)")->type_name("HOST:PORT,...")->group(source);
+    command.add_option("--at", request_.servers.at, "With --system, connect to these running servers instead of starting new ones. You can also pass URLs. With a redis://, rediss:// or postgresql:// URL, --system is optional (docs/deployments.md)")->type_name("HOST:PORT,...")->group(source);
     add_setting(command, *setting_named("protocol"), request_.settings["protocol"]);
-    command.add_option("--scenario", request_.scenario, "A scripted run with expected results: of the included store, or with --server or --launch of those servers (docs/formats/scenario.md)")->type_name("FILE")->group(source);
+    command.add_option("--scenario", request_.scenario, "Run this scripted scenario and check its expected results. The scenario runs on the included store, unless you pass --server or --launch (docs/formats/scenario.md)")->type_name("FILE")->group(source);
     for (const LoginOption& option : kLoginOptions) {
       command.add_option_function<std::string>(option.name, [this, name = option.name](const std::string& value) { request_.servers.login.emplace_back(std::string_view(name).substr(2), value); }, option.description)
           ->type_name(option.type)
           ->default_str(option.otherwise)
-          ->group("Logging in, with --at");
+          ->group("Authentication and TLS (with --at)");
     }
     command.set_help_all_flag("--help-all", "Also show the settings of the included protocols");
     command.footer(kRecordFooter);
   }
 
   ExitStatus run(Console& console) override {
-    if (order_.empty() && request_.outputs.history.empty() && request_.scenario.empty()) throw UsageError("-o is missing: where shall the history go?");
+    if (order_.empty() && request_.outputs.history.empty() && request_.scenario.empty()) throw UsageError("-o is missing; pass the file to write the history to");
     AskedRun asked = order_.empty() ? asked_run(request_) : ordered_run(order_);
     return asked.test.is(kProtocol) ? record_store(asked, console) : record_clients(std::move(asked), console);
   }
@@ -151,7 +151,7 @@ class RecordCommand final : public Command {
   [[nodiscard]] ExitStatus record_store(const AskedRun& asked, Console& console) const {
     const RecordOutputs& files = asked.outputs;
     const ScenarioFile scenario{asked.story, asked.test.of_store(), asked.steps};
-    if (scenario.steps && !files.tested.empty()) throw UsageError("--tested does not go with a scenario that has steps");
+    if (scenario.steps && !files.tested.empty()) throw UsageError("--tested cannot be used with a scenario that has steps");
     if (scenario.steps) return record_by_hand(request_, scenario, console);
     const store::RunConfig& config = scenario.config;
     const bool real = !asked.test.simulated();
@@ -197,7 +197,7 @@ class RecordCommand final : public Command {
     try {
       if (files.folder.empty()) temporary.emplace();
     } catch (const std::system_error& error) {
-      throw UsageError(std::string("no temporary folder: ") + error.what());
+      throw UsageError(std::string("cannot create a temporary directory: ") + error.what());
     }
     const std::string folder = temporary ? temporary->path().string() : files.folder;
     Result<store::RunResult, std::string> run = journalled_run(config, {.program = platform::own_program().string(), .folder = folder, .journal = &recorded.recorder()});
@@ -205,7 +205,7 @@ class RecordCommand final : public Command {
       recorded.remove();
       throw UsageError("the replicas cannot be run: " + run.error());
     }
-    if (!run) throw UsageError("the replicas cannot be run on: " + run.error() + "; " + recorded.path() + " holds what was recorded until then");
+    if (!run) throw UsageError("the replicas cannot continue: " + run.error() + "; " + recorded.path() + " contains the recording up to that point");
     return std::move(run).value();
   }
 
@@ -220,10 +220,10 @@ class RecordCommand final : public Command {
     if (scenario.config.faults.swarm) out << wrapped(world_text(scenario.config, scenario.config.protocol->managed), 100, "  ") << '\n';
     for (const run::Fault& fault : faults_begun(run, scenario.config)) out << "  " << fault_in_words(fault) << '\n';
     if (scenario.config.workload.final_reads && !store::has_final_reads(scenario.config)) {
-      out << "  the closing reads are not marked final, because replicas may need longer to settle; give --settle " << store::settling_time(scenario.config) << " or more\n";
+      out << "  the last reads are not marked final, because replicas may need longer to converge; pass --settle " << store::settling_time(scenario.config) << " or more\n";
     }
     if (!run.broken.empty()) out << "  an invariant broke " << run.broken << '\n';
-    if (!run.unavailable.empty()) out << "  not available again: " << run.unavailable << '\n';
+    if (!run.unavailable.empty()) out << "  the store was not available: " << run.unavailable << '\n';
   }
 
   RecordRequest request_;

@@ -15,7 +15,8 @@ namespace clio {
 namespace {
 
 UsageError old_journal_error(const std::string& out) {
-  return UsageError{out + ".rec is the recording of a run that did not end; judge it, or move it away"};
+  return UsageError{out +
+                    ".rec is the recording of an unfinished run; check it with 'clio check', or move it elsewhere before you record again"};
 }
 
 }  // namespace
@@ -64,7 +65,8 @@ std::unique_ptr<Journal> journal_for(const std::string& out, const std::string& 
 
 void refuse_change_of_scenario(std::string_view setting) {
   if (setting != "protocol" && setting != "nodes" && setting != "clients" && setting != "keys") return;
-  throw UsageError("--" + std::string(setting) + " cannot be changed in a scenario, whose plan and faults are made for it");
+  throw UsageError("--" + std::string(setting) +
+                   " cannot be used with this scenario, because the scenario's operations and faults depend on that setting");
 }
 
 ExitStatus compare_with(const ScenarioStory& scenario, RunOutcome outcome, const History& history, std::ostream& out) {
@@ -78,7 +80,7 @@ ExitStatus compare_with(const ScenarioStory& scenario, RunOutcome outcome, const
   } else {
     line("servers kept running", outcome.intact ? "yes" : "no", outcome.intact == scenario.invariants);
   }
-  line("available again", outcome.available ? "yes" : "no", outcome.available == scenario.available);
+  line("store recovered", outcome.available ? "yes" : "no", outcome.available == scenario.available);
 
   std::vector<const Model*> models;
   models.reserve(scenario.expect.size());

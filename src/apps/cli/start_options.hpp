@@ -9,7 +9,9 @@ namespace clio {
 
 /// Adds the options that control how the nodes of --server start. `group` is their heading in the help.
 inline void add_start_options(CLI::App& command, ServersToRun& servers, const std::string& group) {
-  command.add_option("--first-server", servers.first_server, "Run this command instead of --server on the first node, such as a primary")
+  command
+      .add_option("--first-server", servers.first_server,
+                  "On the first node, run this command instead of --server, for example to start a primary")
       ->type_name("COMMAND")
       ->group(group);
   command.add_option("--first-id", servers.start.first_id, "The {id} of the first node. Reports still call that node n0")
@@ -17,11 +19,11 @@ inline void add_start_options(CLI::App& command, ServersToRun& servers, const st
       ->default_str("0")
       ->check(CLI::Range(0, kFirstIdMax).description(""))
       ->group(group);
-  command.add_flag("--start-in-order", servers.start.in_order, "Start each node a few seconds after the previous one listens")
+  command.add_flag("--start-in-order", servers.start.in_order, "Start each node a few seconds after the previous node starts listening")
       ->group(group);
   command
       .add_flag("--own-directory", servers.start.own_directory,
-                "Run each node in its {folder}, which gets links to the files of the working directory")
+                "Use each node's {folder} as its working directory. Clio fills it with links to the files in the current directory")
       ->group(group);
 }
 

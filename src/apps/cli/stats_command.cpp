@@ -17,7 +17,8 @@
 namespace clio {
 namespace {
 
-constexpr const char* kStatsFooter = R"(Staleness is a lower bound: by how many writes, and for how long, a value was certainly out of date.
+constexpr const char* kStatsFooter = R"(Staleness is how far out of date a read's value was, in writes and in time. Clio reports a lower
+bound, so the true staleness may be higher.
 
 Examples:
   clio stats history.jsonl                      print the measurements
@@ -25,7 +26,7 @@ Examples:
   clio stats --report plots.html run.jsonl      plot staleness, latency, throughput and availability
 
 Exit status:
-  0  every history was measured, even if a limit ended a search
+  0  every history was measured, even if a search reached a limit
   2  bad usage, unreadable input, or nothing to plot
   3  out of memory
   4  internal error)";
@@ -36,15 +37,15 @@ class StatsCommand final : public Command {
     CLI::App& command = *program.add_subcommand("stats", "Measure size, concurrency, latency, staleness and lost writes");
     input_.add_paths(command);
     command.add_flag("--json", json_, "Print one line of JSON for each history");
-    command.add_option("--report", report_, "Plot one history. OUT ends in .html, .svg, or .json for the data")->type_name("OUT")->group(kPlots);
-    command.add_option("--trace", trace_, "Shade the faults of this trace of 'clio record --trace'")->type_name("FILE")->group(kPlots);
-    add_choice(command, "--unit", unit_, {"ns", "us", "ms", "s"}, "The unit of the history's times, for the axes")->default_str("as the file says")->group(kPlots);
+    command.add_option("--report", report_, "Plot a single history. The extension of OUT selects the format: .html, .svg, or .json for the raw data")->type_name("OUT")->group(kPlots);
+    command.add_option("--trace", trace_, "Shade the periods when faults were active, according to this trace from 'clio record --trace'")->type_name("FILE")->group(kPlots);
+    add_choice(command, "--unit", unit_, {"ns", "us", "ms", "s"}, "The unit of the history's times, for the axes")->default_str("from the file")->group(kPlots);
     colour_.add(command);
     limits_.add(command);
     command.get_option("--timeout")
-        ->description("Give up each search after this time")
-        ->default_str("no limit for k-atomicity; for the least staleness bound, " + std::to_string(kLeastBoundTime.count()) + " s plus " + std::to_string(kLeastBoundReadings) + " times the reading time");
-    command.get_option("--memory")->description("Give up a search that needs more memory than this");
+        ->description("Stop each search after this time")
+        ->default_str("no limit for k-atomicity; the search for the smallest staleness bound gets " + std::to_string(kLeastBoundTime.count()) + " s plus " + std::to_string(kLeastBoundReadings) + " times as long as loading the history took");
+    command.get_option("--memory")->description("Stop a search that needs more memory than this");
     input_.add_reading(command);
     command.footer(kStatsFooter);
   }
@@ -53,8 +54,8 @@ class StatsCommand final : public Command {
     const Format* format = input_.format();
     ReadOptions reading = input_.read_options();
     const std::vector<Input> inputs = input_.inputs(console);
-    if (report_.empty() && (!trace_.empty() || !unit_.empty())) throw UsageError("--trace and --unit are about plots: they need --report OUT");
-    if (!report_.empty() && inputs.size() != 1) throw UsageError("--report plots one history; found " + std::to_string(inputs.size()));
+    if (report_.empty() && (!trace_.empty() || !unit_.empty())) throw UsageError("--trace and --unit apply only to plots; pass --report OUT");
+    if (!report_.empty() && inputs.size() != 1) throw UsageError("--report requires a single history; found " + std::to_string(inputs.size()));
     if (!report_.empty() && !report_.ends_with(".html") && !report_.ends_with(".svg") && !report_.ends_with(".json")) throw UsageError("--report: found " + report_ + "; expected a name that ends with .html, .svg or .json");
     const Palette palette = colour_.palette(console);
     Outputs outputs(console, {inputs.front().path, trace_, input_.columns()});
@@ -118,14 +119,14 @@ class StatsCommand final : public Command {
     const draw::MeasureOptions options{.unit = unit_, .faults = shades_of(trace, history)};
     std::vector<draw::Chart> charts = draw::charts_of(history, staleness, options);
     if (!report_.ends_with(".json")) std::stable_partition(charts.begin(), charts.end(), [](const draw::Chart& chart) { return chart.dots; });
-    if (charts.empty()) throw UsageError("--report: " + path + " has neither times nor reads whose staleness can be measured: nothing to plot");
+    if (charts.empty()) throw UsageError("--report: " + path + " has nothing to plot: it has no timestamps, and no reads whose staleness can be measured");
     if (report_.ends_with(".json")) {
       file.stream() << draw::json_of(charts) << '\n';
     } else if (report_.ends_with(".svg")) {
       file.stream() << draw::svg_of(charts);
     } else {
       const std::string& name = history.header().name;
-      file.stream() << draw::page_of(name.empty() ? path : name, path + ": " + counted(history.size(), "operation") + ". Staleness is a certain lower bound.", charts);
+      file.stream() << draw::page_of(name.empty() ? path : name, path + ": " + counted(history.size(), "operation") + ". Staleness is a lower bound; the true value may be higher.", charts);
     }
     file.commit();
   }

@@ -25,11 +25,11 @@ namespace clio {
 namespace {
 
 constexpr const char* kTryFooter = R"(Placeholders in --server:
-  {id}, {nodes}         this node's number from 0; the number of nodes
-  {folder}              this node's data directory. Without it, --own-directory is implied
+  {id}, {nodes}         this node's number, counting from 0; the number of nodes
+  {folder}              this node's data directory; if it is not used, --own-directory is implied
   {port}, {address}     where this node listens for clients: its port, or 127.0.0.1:PORT
   {ports}, {addresses}  the same for all nodes, separated by commas; {ports[0]} is one entry
-  {other_addresses}     the same without this node; also {other_ports} and {other_ids}
+  {other_addresses}     the addresses of all other nodes; also {other_ports} and {other_ids}
   {peer_port}, {peer_addresses}, {other_peer_addresses}, ...  a second port for each node
 
 Placeholders in templates: {key}, {value}, {expected}, their base64 forms {key64}, {value64} and
@@ -53,12 +53,12 @@ std::string rules_text(const api::Api& api) {
   using enum api::Meaning;
   std::string text;
   for (const auto& [meaning, label] : {std::pair(acknowledged, "a write is acknowledged by"),
-                                       {value, "a read returns its value in"},
+                                       {value, "a read's response looks like"},
                                        {missing, "a missing key looks like"},
                                        {swapped, "a cas succeeds with"}}) {
     std::set<std::string> rules;
     for (const std::string& rule : api.rules_for(meaning)) rules.insert(api::abbreviated(rule));
-    const std::string found = rules.empty() ? "nothing known, so only reads of a value are checked" : joined(rules, "  or  ");
+    const std::string found = rules.empty() ? "(not known, so only reads that return a value are checked)" : joined(rules, "  or  ");
     if (meaning != swapped || !api.cas.empty()) text += padded(label, 29) + printable(found) + "\n";
   }
   return text;
@@ -79,7 +79,7 @@ std::string weaker_models_text(const gate::CaseResult& one) {
   }
   if (strongest.empty()) return "The store failed without any fault, and no weaker model held in that run.";
   return "The store failed without any fault. Weaker models held in that run: " + listed_ids(strongest) +
-         ". If it promises no more, pass a model such as --keeps " + std::string(strongest.back()->id) + ".";
+         ". If the store guarantees no more than that, pass a model such as --keeps " + std::string(strongest.back()->id) + ".";
 }
 
 class TryCommand final : public Command {
@@ -94,13 +94,15 @@ class TryCommand final : public Command {
       add(name, values, type, description, group)->allow_extra_args(false)->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
     };
     const char *const nodes = "The nodes", *const requests = "Requests", *const test = "The test";
-    const char* const rules = "Rules that override the probe (docs/try.md)";
+    const char* const rules = "What responses mean (by default, Clio finds out with test requests; see docs/try.md)";
     add("--server", gate_.servers.server, "COMMAND", "The shell command that starts one node", nodes);
     add("--nodes", gate_.nodes, "N", "The number of nodes", nodes)->default_str("3");
     add_start_options(command, gate_.servers, nodes);
-    add("--server-file", gate_.servers.server_file, "FILE", "Instead of --server, for nodes that need configuration files or host names",
+    add("--server-file", gate_.servers.server_file, "FILE",
+        "Instead of --server, start the nodes as this file describes. Use this option if the nodes need configuration files or host names",
         nodes);
-    add_choice(command, "--api", protocol_, {"http", "lines", "resp"}, "The protocol: HTTP, lines of text over TCP, or that of Redis")
+    add_choice(command, "--api", protocol_, {"http", "lines", "resp"},
+               "The protocol: HTTP, lines of text over TCP, or the Redis protocol (RESP)")
         ->default_str(protocol_)
         ->group(requests);
     add("--write", api_.write, "TEMPLATE", "The request that sets a key. For HTTP, it is 'METHOD PATH [BODY]'", requests);
@@ -112,22 +114,28 @@ class TryCommand final : public Command {
     for (const auto& [meaning, description] : {std::pair(acknowledged, "This response acknowledges a write"),
                                                {value, "This response returns the {value} of a key"},
                                                {missing, "This response means that the key has no value"},
-                                               {swapped, "This response means that a compare-and-set has succeeded"},
-                                               {mismatch, "This response means that a compare-and-set has found another value"},
-                                               {unknown, "This response promises nothing"}})
+                                               {swapped, "This response means that a compare-and-set succeeded"},
+                                               {mismatch, "This response means that a compare-and-set found a different value"},
+                                               {unknown, "This response means that the operation may or may not have taken effect"}})
       add_repeated("--" + name_of(meaning), api_.rules[meaning], "PATTERN", description, rules);
-    add_repeated("--varies", hints_.varying_fields, "FIELD", "The number after this name may change", rules);
-    command.add_flag("--no-missing", hints_.no_missing, "Check only the reads that return a value")->group(rules)->excludes("--missing");
-    add_repeated("--keeps", gate_.keeps, "MODEL", "The consistency model that the store promises", test);
+    add_repeated("--varies", hints_.varying_fields, "FIELD", "Allow the number in this field to vary between responses", rules);
+    command
+        .add_flag("--no-missing", hints_.no_missing,
+                  "Check only the reads that return a value. Use this option if no response reliably means that a key is missing")
+        ->group(rules)
+        ->excludes("--missing");
+    add_repeated("--keeps", gate_.keeps, "MODEL", "The consistency model that the store guarantees", test);
     command.get_option("--keeps")->default_str("linearizable");
-    add("--faults", gate_.faults, "LIST", "The faults to inject. For a store without a disk, pass swarm,-crash", test)
+    add("--faults", gate_.faults, "LIST",
+        "The faults to inject. If the store keeps its data only in memory, pass swarm,-crash to exclude crashes", test)
         ->default_str(gate_.faults);
     add("--seeds", gate_.seeds, "N", "The number of runs with faults", test)->default_str(std::to_string(gate_.seeds));
     add("--liveness", gate_.liveness, "TIME", "How long the nodes may take to start, recover or converge", test)->default_str("30s");
-    add_choice(command, "--runtime", gate_.runtime, {"sim", "tcp"}, "Run in the simulator, or in real time")
+    add_choice(command, "--runtime", gate_.runtime, {"sim", "tcp"}, "Run in the simulator (sim), or in real time (tcp)")
         ->default_str("sim")
         ->group(test);
-    add("--save", save_, "FILE", "Save the gate under this name. No file is ever overwritten", test)->default_str("clio-try.json");
+    add("--save", save_, "FILE", "Save the test in this file, for 'clio gate' to run again. An existing file is never overwritten", test)
+        ->default_str("clio-try.json");
     add_shrink_option(command, shrink_seconds_);
     colour_.add(command);
     limits_.add(command);
@@ -138,7 +146,7 @@ class TryCommand final : public Command {
     complete_options();
     const std::optional<api::Api> learnt = probed();
     if (!learnt) {
-      console.out << "interrupted during the probe\n";
+      console.out << "interrupted while probing the store's responses\n";
       return ExitStatus::undecided;
     }
     console.out << rules_text(*learnt) << std::flush;
@@ -181,7 +189,7 @@ class TryCommand final : public Command {
     if (api_.protocol == api::Protocol::resp && api_.write.empty()) api_.write = "SET {key} {value}";
     if (api_.protocol == api::Protocol::resp && api_.read.empty()) api_.read = "GET {key}";
     if (api_.write.empty() || api_.read.empty())
-      throw UsageError("--write and --read are needed, such as --write 'PUT /kv/{key} {value}' --read 'GET /kv/{key}'");
+      throw UsageError("--write and --read are required, such as --write 'PUT /kv/{key} {value}' --read 'GET /kv/{key}'");
     const std::vector<const Model*> models = models_named(gate_.keeps.empty() ? std::vector<std::string>{"linearizable"} : gate_.keeps);
     gate_.keeps.clear();
     for (const Model* model : models) gate_.keeps.emplace_back(model->id);
@@ -220,7 +228,7 @@ class TryCommand final : public Command {
       const Result<CommandBesideServers, std::string> ended = run_client_once(test.scenario, run, arguments);
       if (StopOnSignal::asked()) return std::nullopt;
       const CommandBesideServers probe = usable(ended);
-      if (probe.output.empty()) throw UsageError("the probe could not run; check --addresses");
+      if (probe.output.empty()) throw UsageError("could not probe the store's responses; check --addresses");
       const nlohmann::ordered_json outcome = parsed(probe.output);
       if (outcome.contains("api")) return api::api_in(Members(outcome["api"], "api"));
       if (!question.empty() && outcome["has_read_back"] == false) break;
@@ -246,7 +254,7 @@ class TryCommand final : public Command {
     console.out << "\n" << gate::text_report(result, kWidth, colour_.palette(console), gate::Caught::hidden, gate::Detail::brief, rerun);
     if (one.faults == kWithoutFaults && one.grades.contains(run::Grade::violated))
       console.out << wrapped(weaker_models_text(one), kWidth, "") << "\n";
-    console.out << "The test is saved with its rules. To run it in CI: " << printable(rerun.command) << "\n";
+    console.out << "The test and its response rules are saved. To run it in CI: " << printable(rerun.command) << "\n";
     return status;
   }
 

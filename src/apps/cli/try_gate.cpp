@@ -48,7 +48,7 @@ std::string save_gate(const std::string& text, const std::string& path) {
     }
     if (errno != EEXIST) throw UsageError(name + " cannot be written: " + std::strerror(errno) + "; pass another file as --save");
     if (std::error_code unknown; std::filesystem::is_regular_file(name, unknown) && run::file_text(name) == text) return name;
-    if (!path.empty()) throw UsageError(path + " exists and has other contents; delete it, or pass another name as --save");
+    if (!path.empty()) throw UsageError(path + " already exists with different contents; delete it, or pass another name as --save");
   }
 }
 

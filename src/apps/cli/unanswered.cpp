@@ -24,10 +24,10 @@ std::vector<std::string> unanswered_warning(const ClientRunResult& run, const Hi
   if (!is_most && only_failed_updates(history).value_or(0) == 0) return {};
   std::string headline = is_most ? "most operations did not succeed (" : "no write succeeded (";
   headline += std::to_string(run.failed) + " failed and " + std::to_string(run.unknown) + " unknown of " +
-              std::to_string(run.ok + unanswered) + "), so a model that holds says little";
+              std::to_string(run.ok + unanswered) + "), so this run tests very little";
   if (run.coverage.slowest_us >= run::kMillisecond)
-    headline += "; syncs took up to " + milliseconds_text(run.coverage.slowest_us) + ", which slow_sync lowers";
-  if (!run.faults.empty()) headline += "; if the faults are the cause, try fewer or shorter ones";
+    headline += "; syncs took up to " + milliseconds_text(run.coverage.slowest_us) + " (lower slow_sync to shorten them)";
+  if (!run.faults.empty()) headline += "; if faults are the cause, try fewer or shorter faults";
   std::vector<std::string> lines{headline};
 
   std::vector<std::pair<std::string, std::size_t>> reasons(run.reasons.begin(), run.reasons.end());
@@ -35,7 +35,7 @@ std::vector<std::string> unanswered_warning(const ClientRunResult& run, const Hi
   reasons.resize(std::min(reasons.size(), kReasonsShownMax));
   std::size_t others = unanswered;
   for (const auto& [reason, count] : reasons) {
-    lines.push_back(counted(count, "time") + " " + printable(shortened(without_secrets(reason), kReasonLengthMax)));
+    lines.push_back(counted(count, "time") + ": " + printable(shortened(without_secrets(reason), kReasonLengthMax)));
     others -= std::min(others, count);
   }
   if (others > 0) lines.push_back(counted(others, "time") + " for other reasons");

@@ -32,7 +32,7 @@ class VerifyCommand final : public Command {
   explicit VerifyCommand(CLI::App& program) {
     CLI::App& command = *program.add_subcommand("verify", "Check that a certificate proves its verdict about a history");
     command.add_option("CERTIFICATE", certificate_, "A file that 'clio check --certificate' wrote")->type_name("")->required();
-    command.add_option("HISTORY", history_, "The history, or - for standard input. Give the same options for reading as when the certificate was made")->type_name("")->required();
+    command.add_option("HISTORY", history_, "The history, or - for standard input. Pass the same input options, such as --format, that were used to create the certificate")->type_name("")->required();
     colour_.add(command);
     input_.add_reading(command);
     command.footer(kVerifyFooter);
@@ -73,8 +73,8 @@ class VerifyCommand final : public Command {
     if (!loaded) return std::nullopt;
     verify::Answer answer = verify::verify(loaded->history, certificate);
     if (answer.outcome != verify::Ruling::accepted) return std::nullopt;
-    answer.message += "\nThe certificate is for the object etcd, which leaves out versions, compactions, and what keys-only and old reads "
-                      "found. 'clio check' now judges these too, with etcd-mvcc.";
+    answer.message += "\nThe certificate uses the object type 'etcd', which ignores versions, compactions, and the results of keys-only reads "
+                      "and of reads at old revisions. 'clio check' now uses 'etcd-mvcc', which checks these too.";
     return answer;
   }
 

@@ -38,7 +38,8 @@ Exit status:
   0  every line was checked, and the models hold
   1  a model is violated
   2  bad usage, or the recording is unreadable, malformed or was replaced
-  3  a model is undecided, lines remain unchecked, or the recording could not have violated it
+  3  a model is undecided, some lines were not checked, or the recording could not have violated
+     a model (for example, because it has no reads)
   4  internal error)";
 
 using Clock = std::chrono::steady_clock;
@@ -75,27 +76,32 @@ class WatchCommand final : public Command {
     command
         .add_option("--object", object_,
                     "The type of object that the operations act on: a name from 'clio models', or a Lua script that describes it")
-        ->default_str("as the recording says")
+        ->default_str("from the recording")
         ->type_name("FILE|NAME");
     command.add_flag("--keep-going", keep_going_, "Continue after a violation, and report all of them");
-    command.add_option("--idle", idle_, "Stop when the file has not grown for this long; 0 checks only what is there")
+    command.add_option("--idle", idle_, "Stop when the file has not grown for this long; 0 checks only the current contents")
         ->default_str("wait forever")
         ->type_name("SECONDS")
         ->check(number_from(0));
     command.add_option("--checkpoint", checkpoint_, "Save the progress in this file, and resume from it if it exists")->type_name("OUT");
-    command.add_option("--status", status_every_, "Print a status line on standard error this often")
+    command.add_option("--status", status_every_, "Print a status line on standard error at this interval")
         ->default_str(short_decimals(kStatusSeconds, 3) + " on a terminal, else never")
         ->type_name("SECONDS")
         ->check(number_from(0.001));
     command.add_flag("--proof", proof_, "Also print each step of the reasoning behind a violation");
     command.add_flag("--json", json_, "Print one line of JSON for each event");
     colour_.add(command);
-    command.add_option("--memory", memory_mib_, "Use about this much memory. Dropping old operations to fit may leave a verdict unknown")
+    command
+        .add_option("--memory", memory_mib_,
+                    "Use about this much memory. If Clio must discard old operations to stay within the limit, a verdict may be unknown")
         ->default_str(std::to_string(memory_mib_))
         ->type_name("MIB")
         ->group("Limits")
         ->check(number_from(64));
-    command.add_option("--timeout", timeout_, "Give up on a model if one check of the operations in memory takes longer than this")
+    command
+        .add_option(
+            "--timeout", timeout_,
+            "Give up on a model if a single check takes longer than this. Each check covers the operations that are still in memory")
         ->default_str(short_decimals(timeout_, 3))
         ->type_name("SECONDS")
         ->group("Limits")
@@ -110,8 +116,8 @@ class WatchCommand final : public Command {
     if (!file) throw UsageError(path_ + ": " + file.error());
     if (watch.position() > 0) {
       const Result<bool, std::string> skipped = file->skip(watch.position(), watch.saved_digest());
-      if (!skipped) throw UsageError(path_ + ": " + skipped.error() + " (remove " + checkpoint_ + " to judge this one)");
-      console.err << printable(path_) << ": goes on behind line " << watch.lines() << '\n';
+      if (!skipped) throw UsageError(path_ + ": " + skipped.error() + " (remove " + checkpoint_ + " to check this recording)");
+      console.err << printable(path_) << ": resuming after line " << watch.lines() << '\n';
     }
     const StopOnSignal stop;
     const GraceAfterSignal grace(out_of_time_);
@@ -142,7 +148,7 @@ class WatchCommand final : public Command {
     settings.limits.interrupted = &out_of_time_;
     for (const Model* model : settings.models) {
       if (!watch::can_watch(*model)) {
-        throw UsageError(std::string(model->id) + " cannot be judged before the recording has ended ('clio check -m " +
+        throw UsageError(std::string(model->id) + " can be checked only on a complete recording (use 'clio check -m " +
                          std::string(model->id) + "'); expected linearizable, cache, causal-convergent or a session guarantee");
       }
     }
@@ -160,8 +166,8 @@ class WatchCommand final : public Command {
     watch::Watch resumed = usable(watch::Watch::resume(settings(), saved), checkpoint_ + ": ");
     if (!resumed.saved_digest().empty()) return resumed;
     if (resumed.position() > 0) {
-      console.err << printable(checkpoint_) << ": this checkpoint of an earlier version does not identify its recording, so "
-                  << printable(path_) << " is judged from its first line\n";
+      console.err << printable(checkpoint_) << ": this checkpoint is from an older Clio and does not say which recording it belongs to, so "
+                  << printable(path_) << " is checked from its first line\n";
     }
     return watch::Watch(settings());
   }
@@ -221,7 +227,7 @@ class WatchCommand final : public Command {
       save(watch, file, console);
     }
     if (backlog == watch::Backlog::some) {
-      watch.abandon("the watch was interrupted before it had read the rest");
+      watch.abandon("interrupted before the rest of the recording was read");
       tell_unknown(watch, console);
     } else if (const std::optional<ExitStatus> over = tell(watch, watch.finish(), console)) {
       return *over;
@@ -276,8 +282,8 @@ class WatchCommand final : public Command {
                     << '\n';
       } else {
         console.out << error_text(path_, {.line = standing.unknown_from,
-                                          .message = "from here on " + model_id(standing) + " is unknown" +
-                                                     (standing.judged ? " unless violated" : "") + ": " + standing.why})
+                                          .message = "from this line on, " + model_id(standing) + " is unknown" +
+                                                     (standing.judged ? " unless a violation is found" : "") + ": " + standing.why})
                     << '\n';
       }
     }
@@ -329,7 +335,7 @@ class WatchCommand final : public Command {
     status_shown_ = now;
     const std::string text = "line " + std::to_string(watch.lines()) + "  " + counted(watch.operations(), "operation") + "  " +
                              std::to_string(file.bytes_behind() >> 10) + " KiB behind  " + memory_in_use() +
-                             std::to_string(watch.operations_held()) + " operations held";
+                             std::to_string(watch.operations_held()) + " operations in memory";
     if (console.err_is_terminal)
       console.raw->err << kWipe << text << std::flush;
     else

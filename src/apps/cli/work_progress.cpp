@@ -35,7 +35,7 @@ std::string runs_text(double seconds, std::uint64_t runs, std::uint64_t runs_max
                      decimals(rate, rate < 1    ? 2
                                     : rate < 10 ? 1
                                                 : 0) +
-                     " a second";
+                     " per second";
   const double left = runs_max > runs && runs > 0 ? static_cast<double>(runs_max - runs) / rate : seconds_max - seconds;
   return left <= 0 ? text : text + ", " + time_left_text(left);
 }

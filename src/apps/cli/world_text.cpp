@@ -20,9 +20,9 @@ std::string lasting_faults_text(const run::Faults& faults) {
     if (type.chance.ratio != nullptr && faults.*type.chance.ratio > 0)
       all.push_back(std::string(type.name) + " of " + short_decimals(100 * faults.*type.chance.ratio, 1) + "%");
   }
-  if (faults.old_duplicates != 0) all.emplace_back("old datagrams after restarts");
+  if (faults.old_duplicates != 0) all.emplace_back("old datagrams redelivered after restarts");
   if (faults.skew_max > 0) all.push_back("clocks up to " + milliseconds_text(faults.skew_max) + " apart");
-  if (faults.threads_for > 0) all.push_back("threads held for up to " + milliseconds_text(faults.threads_for));
+  if (faults.threads_for > 0) all.push_back("threads paused for up to " + milliseconds_text(faults.threads_for));
   return joined(all, ", ");
 }
 
@@ -56,8 +56,8 @@ std::string focus_text(const run::Scenario& scenario) {
   switch (scenario.faults.focus->kind) {
     case run::Focus::Kind::outage: return "one long outage";
     case run::Focus::Kind::slow_links: return "slow links";
-    case run::Focus::Kind::cut_clients: return "clients are cut off";
-    case run::Focus::Kind::after_answers: return "faults just after answers";
+    case run::Focus::Kind::cut_clients: return "clients are partitioned";
+    case run::Focus::Kind::after_answers: return "faults just after responses";
   }
   return "";
 }
@@ -66,7 +66,7 @@ std::string focus_text(const run::Scenario& scenario) {
 
 std::string world_text(const run::Scenario& scenario, bool managed) {
   const run::Faults& faults = scenario.faults;
-  std::vector<std::string> parts{scenario.workload.opening_reads ? "" : "from boot", rounds_text(scenario), focus_text(scenario),
+  std::vector<std::string> parts{scenario.workload.opening_reads ? "" : "active from start-up", rounds_text(scenario), focus_text(scenario),
                                  lasting_faults_text(faults), recurring_faults_text(faults, managed)};
   std::erase(parts, "");
   return "fault profile: " + (parts.empty() ? "no faults" : joined(parts, "; "));

@@ -38,7 +38,7 @@ bool find_launcher(char (&path)[PATH_MAX]) {
 int main(int argc, char** argv) {
   char launcher[PATH_MAX];
   if (!find_launcher(launcher)) {
-    std::fprintf(stderr, "clio: cannot find its own file: %s\n", std::strerror(errno));
+    std::fprintf(stderr, "clio: cannot find its own executable: %s\n", std::strerror(errno));
     return kUnusable;
   }
   const char* const name = std::strrchr(launcher, '/') + 1;
@@ -57,8 +57,8 @@ int main(int argc, char** argv) {
     if (access(needed, R_OK) == 0) continue;
     std::fprintf(stderr,
                  "%s: cannot read %s: %s\n"
-                 "This program needs the folders lib/clio and libexec/clio beside its folder bin.\n"
-                 "Keep the package together and link to the program instead of copying it: ln -s PACKAGE/bin/%s FOLDER\n",
+                 "This program needs the directories lib/clio and libexec/clio beside its bin directory.\n"
+                 "Do not copy the program out of its package; create a symbolic link instead: ln -s PACKAGE/bin/%s DIRECTORY\n",
                  name, needed, std::strerror(errno), name);
     return kUnusable;
   }

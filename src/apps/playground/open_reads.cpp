@@ -26,7 +26,8 @@ std::string outcomes_of_open_reads(std::string_view text) {
   const Result<lecture::Program, std::vector<InputError>> program = lecture::read_program(input->text());
   if (!program || program->open_reads.empty() || program->history.object() != Object::register_) return {};
   const History& history = program->history;
-  const char* const too_many = "This is too much to list here. Give some reads their answers, or save the text and run clio outcomes.";
+  const char* const too_many =
+      "This program is too large to list its outcomes here. Fill in the results of some reads, or save the text and run clio outcomes.";
   if (history.size() > kProgramOperationsMax || program->open_reads.size() > kOpenReadsMax) return too_many;
   const OutcomeSpace space(history, program->open_reads);
   if (space.size() > kListedOutcomesMax) return too_many;

@@ -118,8 +118,8 @@ std::string scene_request(const store::Command& command, const store::RunConfig&
 
 std::string scene_outcome(const store::Recorded& operation, const store::RunConfig& config) {
   const store::Command& command = operation.command;
-  if (operation.status == store::Completed::Status::unknown) return scene_request(command, config) + ": no answer";
-  if (operation.status == store::Completed::Status::fail) return scene_request(command, config) + ": refused";
+  if (operation.status == store::Completed::Status::unknown) return scene_request(command, config) + ": no response";
+  if (operation.status == store::Completed::Status::fail) return scene_request(command, config) + ": rejected";
   if (command.operation == store::Operation::read) return "read " + value_in_words(operation.value) + key_in_words(command, config);
   if (command.operation == store::Operation::write) return "wrote " + value_in_words(command.value) + key_in_words(command, config);
   return scene_request(command, config) + (operation.success ? ": chosen" : ": not chosen");

@@ -47,16 +47,16 @@ std::string fault_sentence(const run::Fault& fault, bool begins, const store::Ru
   switch (fault.kind) {
     case FaultKind::partition:
       if (!begins) return "The partition heals";
-      return fault.cut == run::Cut::symmetric ? "A partition cuts off " + side
+      return fault.cut == run::Cut::symmetric ? "A partition isolates " + side
                                               : "A partition (" + std::string(name_of(fault.cut)) + ") begins";
     case FaultKind::hold:
       return (begins ? "Messages from " : "New messages from ") + node + " to " + side +
-             (begins ? " now take " + milliseconds_text(fault.amount) + " longer" : " are quick again");
-    case FaultKind::clog: return "The links of " + node + (begins ? " become slow" : " are quick again");
-    case FaultKind::pause: return node + (begins ? " pauses" : " goes on");
-    case FaultKind::slow: return node + (begins ? " becomes slow" : " is quick again");
-    case FaultKind::leave: return node + (begins ? " asks to leave" : " asks to join again");
-    case FaultKind::join: return begins ? node + " asks to join" : "";
+             (begins ? " now take " + milliseconds_text(fault.amount) + " longer" : " are fast again");
+    case FaultKind::clog: return "The links of " + node + (begins ? " become slow" : " are fast again");
+    case FaultKind::pause: return node + (begins ? " pauses" : " resumes");
+    case FaultKind::slow: return node + (begins ? " becomes slow" : " is fast again");
+    case FaultKind::leave: return node + (begins ? " asks to leave the cluster" : " asks to rejoin the cluster");
+    case FaultKind::join: return begins ? node + " asks to join the cluster" : "";
     case FaultKind::replace: return begins ? node + " loses its disk" : "";
     default: break;  // a crash has events of its own, and the store has no other faults
   }
@@ -151,10 +151,10 @@ std::string StoreStory::sentence(std::size_t number) const {
   const bool from_manager = episode.message != RunTimeline::kNone && timeline_.messages[episode.message].membership;
   if (event == nullptr || from_manager) {
     const bool manager = store::index(episode.node) >= config_.nodes;
-    if (episode.view) return node + (manager ? " makes view " : " learns of view ") + std::to_string(*episode.view);
+    if (episode.view) return node + (manager ? " creates view " : " learns of view ") + std::to_string(*episode.view);
     if (episode.leads && from_manager) return node + " gets its lease and serves as primary";
     if (event == nullptr) return "A timer fires at " + node;
-    return node + " hears from " + story_node(event->peer, config_);
+    return node + " receives a message from " + story_node(event->peer, config_);
   }
   const std::string client = scene_client(event->token.session);
   switch (event->what) {
@@ -173,7 +173,7 @@ std::string StoreStory::sentence(std::size_t number) const {
     case EventKind::completed: {
       const store::Recorded& operation = operations[event->operation];
       if (operation.status == store::Completed::Status::unknown) return client + " gives up waiting";
-      return client + " has its answer (" + scene_outcome(operation, config_) + ")";
+      return client + " receives a response (" + scene_outcome(operation, config_) + ")";
     }
     case EventKind::fault:
     case EventKind::healed: return fault_sentence(fault_of(*event, timeline_.run), event->what == EventKind::fault, config_);

@@ -15,7 +15,8 @@ void check_rules(const Api& api, Members& members, Rules rules) {
   for (const Meaning meaning : {Meaning::acknowledged, Meaning::value, Meaning::swapped}) {
     const bool is_needed = rules == Rules::required && (meaning != Meaning::swapped || !api.cas.empty());
     if (is_needed && api.rules_for(meaning).empty())
-      throw WrongMember{members.path(name_of(meaning)) + " is missing; a gate does not learn rules, but clio try does"};
+      throw WrongMember{members.path(name_of(meaning)) +
+                        " is missing; run 'clio try' to learn the response patterns, because a gate cannot"};
   }
   for (const std::string& rule : api.rules_for(Meaning::value)) {
     if (std::ranges::count_if(tokens_of(rule), &Token::is_value) != 1)
@@ -54,7 +55,7 @@ Api api_in(Members members, Rules rules) {
   }
   for (const std::string& header : api.headers) {
     const bool is_header = header.find(':') != std::string::npos && header.find_first_of("\r\n") == std::string::npos;
-    if (api.protocol != Protocol::http) throw WrongMember{members.path("headers") + " needs the protocol http"};
+    if (api.protocol != Protocol::http) throw WrongMember{members.path("headers") + " is only allowed with the protocol \"http\""};
     if (!is_header) expected(members.path("headers"), header, "one line such as \"Accept: application/json\"");
   }
   check_rules(api, members, rules);

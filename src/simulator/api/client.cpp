@@ -29,12 +29,13 @@ class BuiltInClient {
     const std::string op = asked.at("op");
     const bool is_known = op == "read" || op == "write" || (op == "cas" && !api_.cas.empty());
     if (op == "ready") has_other_object_ = true;
-    if (!is_known || has_other_object_) return failed("fail", "the built-in client has only the operations of its templates, on registers");
+    if (!is_known || has_other_object_)
+      return failed("fail", "the built-in client supports only register operations that have a request template");
     Request request{op == "read" ? Kind::read : op == "write" ? Kind::write : Kind::cas, asked.at("key")};
     for (const auto& [name, number] : {std::pair("value", &request.value), {"expected", &request.expected}}) {
       if (!asked.contains(name)) continue;
       if (!asked[name].is_number_unsigned() || asked[name] == 0 || asked[name] > kValueMax)
-        return failed("fail", "a template cannot express the " + std::string(name) + " " + asked[name].dump());
+        return failed("fail", "the built-in client does not support the " + std::string(name) + " " + asked[name].dump());
       *number = asked[name];
     }
     return carry_out(request);

@@ -98,8 +98,8 @@ class Learner {
   Api learnt() {
     using enum Meaning;
     if (std::ranges::all_of(all_, &Observation::is_warm_up)) {
-      throw Question{"no value that was written could be read back. The last responses to " + shell_quoted(api_.write) + " were" +
-                         last_responses(all_, Kind::write) + "\nand those to " + shell_quoted(api_.read) + " were" +
+      throw Question{"no written value could be read back. The last responses to " + shell_quoted(api_.write) + " were" +
+                         last_responses(all_, Kind::write) + "\nThe last responses to " + shell_quoted(api_.read) + " were" +
                          last_responses(all_, Kind::read) + "\nCheck --write and --read, and that the nodes form a cluster.",
                      false};
     }
@@ -132,13 +132,14 @@ class Learner {
     if (rules.empty()) {
       const bool needs_rule = meaning == Meaning::acknowledged || meaning == Meaning::value;
       if (needs_rule && unexplained(kind).empty())
-        throw Question{"your patterns match every response, and leave none for --" + name_of(meaning) + ":" + last_responses(all_, kind)};
+        throw Question{"cannot learn a pattern for --" + name_of(meaning) +
+                       ", because your other patterns already match every response:" + last_responses(all_, kind)};
       for (const Shape& shape : choose(unexplained(kind))) rules.push_back(shape.text());
     } else if (with_meaning(kind, meaning).empty()) {
-      throw Question{
-          "--" + name_of(meaning) +
-          " matches none of the responses. A pattern must match a whole response, with the members of JSON in sorted order, such as" +
-          quotation(unexplained(kind))};
+      throw Question{"--" + name_of(meaning) +
+                     " matches none of the responses. A pattern must match a whole response, with JSON fields in sorted order. "
+                     "The unmatched responses were" +
+                     quotation(unexplained(kind))};
     }
     for (const Observation* one : with_meaning(kind, meaning)) api_.timeout = std::max(api_.timeout, 2 * one->took);
   }
@@ -175,11 +176,11 @@ class Learner {
         if (&other == &shape || without_node_names(other) == without_node_names(shape)) continue;
         const std::vector<std::size_t> numbers = other_numbers(other.pattern, masked(one->response.text, one->request.key));
         const bool is_field = !numbers.empty() && numbers.front() > 0;
-        throw Question{std::string("the probe cannot tell whether these responses to ") + subject +
-                       " mean the same:" + quotation({other, shape}) + "\nIf they do, pass " +
+        throw Question{std::string("the probe cannot determine whether these responses to ") + subject +
+                       " have the same meaning:" + quotation({other, shape}) + "\nIf they mean the same, pass " +
                        (is_field ? "--varies " + shell_quoted(field_of(shape.pattern, numbers.front())) : options(meaning, shapes)) +
-                       "\nIf the first one promises less, pass " + option(Meaning::unknown, other) +
-                       "\nIf the second one promises less, pass " + option(Meaning::unknown, shape)};
+                       "\nIf the first response guarantees less, pass " + option(Meaning::unknown, other) +
+                       "\nIf the second response guarantees less, pass " + option(Meaning::unknown, shape)};
       }
     }
     return shapes;
@@ -196,9 +197,9 @@ class Learner {
       with_effect.push_back(shape);
       if (looks_like_error(api_.protocol, shape.pattern)) continue;
       if (worst->effect == Effect::none) {
-        throw Question{std::string("the probe got this response to ") + subject + " that took effect, and also to one that did not:" +
-                       quotation({shape}) + "\nIf it means success, so that the store has lost an update, pass " + option(meaning, shape) +
-                       "\nIf it promises nothing, pass " + option(Meaning::unknown, shape)};
+        throw Question{std::string("the probe received the same response both when ") + subject + " took effect and when it did not:" +
+                       quotation({shape}) + "\nIf this response means success (and the store therefore lost an update), pass " +
+                       option(meaning, shape) + "\nIf it guarantees nothing, pass " + option(Meaning::unknown, shape)};
       }
       by_worst_effect[worst->effect].push_back(shape);
     }
@@ -207,8 +208,8 @@ class Learner {
                      (shapes.empty() ? last_responses(all_, meaning == Meaning::swapped ? Kind::cas : Kind::write)
                                      : quotation(with_effect.empty() ? shapes : with_effect)) +
                      (with_effect.empty()
-                          ? "\nCheck the template. Clio needs a response that acknowledges the update."
-                          : "\nIf the store promises that the update is done, pass " + option(meaning, with_effect.front()))};
+                          ? "\nCheck the request template. Clio needs a response that acknowledges the update."
+                          : "\nIf the store guarantees that the update has taken effect, pass " + option(meaning, with_effect.front()))};
     }
     // If all updates take effect late, the store acknowledges them early.
     return unambiguous(meaning, subject, by_worst_effect.rbegin()->second,
@@ -216,7 +217,8 @@ class Learner {
   }
 
   [[nodiscard]] Shapes of_values(const Shapes& shapes) const {
-    if (shapes.empty()) throw Question{"--unknown or --missing matches every response that contains a value, so no read can be checked"};
+    if (shapes.empty())
+      throw Question{"no read can be checked, because your --unknown or --missing patterns match every response with a value"};
     return unambiguous(Meaning::value, "a read", shapes, [](const Shape& shape, const Observation& one) {
       return match(shape.pattern, masked(one.response.text, one.request.key)) == one.first_value;
     });
@@ -242,43 +244,43 @@ class Learner {
     const auto is_server_error = [&](const Shape& shape) { return api_.protocol == Protocol::http && shape.text().starts_with('5'); };
     if (!std::ranges::all_of(safe, is_server_error)) std::erase_if(safe, is_server_error);
     if (safe.empty() && !recurring.empty() && std::ranges::none_of(with_meaning(Kind::read, Meaning::unknown), is_evidence))
-      ask_about_missing(recurring.front(), "a node also gave it for a key that it had returned before");
+      ask_about_missing(recurring.front(), "a node also sent this response for a key after it had returned a value for that key");
     for (const Shape& shape : safe) expect_no_other_meaning(shape, values);
     return unambiguous(Meaning::missing, "a read of a new key", safe, [](const Shape&, const Observation&) { return true; });
   }
 
   void expect_no_other_meaning(const Shape& missing, const Observations& values) const {
     if (api_.protocol == Protocol::http && missing.text().starts_with('5'))
-      ask_about_missing(missing, "that status usually reports an error");
+      ask_about_missing(missing, "a 5xx status usually indicates an error");
     for (const Shape& write : unexplained(Kind::write)) {
-      if (write.text() == missing.text())
-        ask_about_missing(missing, "it is also the response to a write that is rejected:" + quotation({write}));
+      if (write.text() == missing.text()) ask_about_missing(missing, "a rejected write received the same response:" + quotation({write}));
     }
     const Response& response = missing.seen.front()->response;
     for (const Observation* one : response.state == Response::State::unframed ? values : Observations()) {
       const Tokens whole = masked(one->response.text, one->request.key);
       if (response.lines < std::max<std::size_t>(one->response.lines, 1) &&
           is_beginning_of(whole, masked(response.text, missing.seen.front()->request.key)))
-        ask_about_missing(missing, "a crash could cut this response off to the same bytes:" + quotation({one}, text_of(whole)));
+        ask_about_missing(missing,
+                          "the following response would look the same if a crash truncated it:" + quotation({one}, text_of(whole)));
     }
   }
 
   [[noreturn]] static void ask_about_missing(const Shape& shape, const std::string& doubt) {
     throw Question{"this response to a read of a new key may mean that the key is missing:" + quotation({shape}) + "\nBut " + doubt +
                    "\nTo check only the reads that return a value, pass --no-missing"
-                   "\nIf it always means that the key is missing, pass " +
+                   "\nIf the response always means that the key is missing, pass " +
                    option(Meaning::missing, shape)};
   }
 
   void expect_working_updates() const {
     for (const Observation& one : all_) {
       if (one.request.kind == Kind::cas && one.request.expected != one.last_value && one.effect != Observation::Effect::none)
-        throw Question{"a compare-and-set wrote its value although the key had another one than {expected}. The response was" +
-                       quotation({&one}, one.response.text) + "\nCheck --cas. If it is right, this is a bug in the store."};
+        throw Question{"a compare-and-set took effect although the key did not have the expected value. The response was" +
+                       quotation({&one}, one.response.text) + "\nCheck --cas. If the template is correct, this is a bug in the store."};
     }
     if (std::ranges::all_of(with_meaning(Kind::write, Meaning::acknowledged), [](const Observation* one) { return one->first_value == 0; }))
-      throw Question{"no write of a key that already had a value was acknowledged. The other responses were" +
-                     quotation(unexplained(Kind::write)) + "\n--write must both insert and overwrite, and --acknowledged must match both."};
+      throw Question{"no write to an existing key was acknowledged. The unmatched responses were" + quotation(unexplained(Kind::write)) +
+                     "\nThe --write request must work for both new and existing keys, and --acknowledged must match both responses."};
   }
 
   /// The gate does not warn about these responses.

@@ -144,7 +144,8 @@ std::optional<std::string> lack_of_template(const Api& api, Kind kind) {
   if (api.protocol != Protocol::http) return std::nullopt;
   const HttpTemplate parts(text);
   if (!parts.path.starts_with('/') || !std::ranges::all_of(parts.method, [](unsigned char c) { return std::isupper(c) != 0; }))
-    return "METHOD /PATH [BODY] without a host, such as 'PUT /kv/{key} {value}'. For other protocols, choose lines or resp";
+    return "METHOD /PATH [BODY] without a host, such as 'PUT /kv/{key} {value}'. If the store does not use HTTP, choose the protocol "
+           "'lines' or 'resp'";
   if (parts.has_json() && parse_shallow<nlohmann::json>(parts.body_for({kind, "k0", 1, 2}), nullptr, false).is_discarded())
     return R"(a body that is valid JSON, such as {"key": "{key}", "value": "{value}"})";
   return std::nullopt;

@@ -150,7 +150,7 @@ Response send_request(const Api& api, const Request& request, const std::string&
     return std::chrono::ceil<std::chrono::milliseconds>(end - std::chrono::steady_clock::now());
   };
   const std::optional<std::string> sent = bytes_of(api, request, address);
-  if (!sent) return {State::unsent, "a line of text cannot carry a key with a space or a control character"};
+  if (!sent) return {State::unsent, "the lines protocol does not support a key with a space or a control character"};
   systems::TimedSocket socket(address, static_cast<int>(timeout.count() / 2));  // that leaves time for another node
   socket.connect();
   socket.begin_requests();

@@ -16,7 +16,7 @@ std::string refusal_of_read(Object object, const Value& value) {
   const auto history = std::move(builder).build();
   if (history) return "";
   const char* const empty = object == Object::counter ? "0" : object == Object::text ? "\"\"" : "[]";
-  return history.error().front().message + (value.is_null() ? std::string(", and ") + empty + " for a key that holds nothing" : "");
+  return history.error().front().message + (value.is_null() ? std::string(", and ") + empty + " for an empty key" : "");
 }
 
 /// Why no history can hold these rows of a scan.
@@ -52,8 +52,8 @@ std::string AnswerCheck::objection_to_step(const Value& request, const Value& an
   answer.each_member([&](const std::string& name, const Value&) { stray = request.member(name) == nullptr ? name : stray; });
   // Clients may leave out an answer that says nothing, such as "ok".
   if (!script_->only_reads(op) && (stray.empty() || !script_answers(request))) return "";
-  return (stray.empty() ? "found no answer" : "found the field " + Value(stray).to_json() + ", which is not judged") +
-         "; expected what the server answered in \"result\", also if that is null";
+  return (stray.empty() ? "found no result" : "found the field " + Value(stray).to_json() + ", which Clio does not check") +
+         "; expected the server's response in \"result\", even if it is null";
 }
 
 bool AnswerCheck::script_answers(const Value& request) try {

@@ -29,7 +29,7 @@ void ClientErrors::line_over() {
 
 void ClientErrors::pass_on() {
   passing_on_ = true;
-  if (dropped_ > 0) tell_("(" + std::to_string(dropped_) + " lines before these)");
+  if (dropped_ > 0) tell_("(" + std::to_string(dropped_) + " earlier lines omitted)");
   for (const std::string& line : std::exchange(held_back_, {})) tell_(line);
   dropped_ = 0;
 }

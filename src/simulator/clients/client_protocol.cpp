@@ -28,7 +28,7 @@ std::string_view answer_of(Kind kind) {
 /// Takes from a transaction that is told again what its operations were answered. Answers what is wrong.
 std::string read_transaction(const Json& told, const ClientRequestLine& request, ClientAnswerLine& answer) {
   const Value::Array& asked = *request.call.member("txn")->as_array();
-  if (told.type != Json::Type::array || told.items.size() != asked.size()) return "is " + told.description() + "; expected the " + std::to_string(asked.size()) + " operations again";
+  if (told.type != Json::Type::array || told.items.size() != asked.size()) return "is " + told.description() + "; expected the " + std::to_string(asked.size()) + " operations of the request, in the same order";
   Value::Array operations;
   for (std::size_t i = 0; i < asked.size(); ++i) {
     const std::string& op = *asked[i].member("op")->as_string();
@@ -113,14 +113,14 @@ Result<ClientAnswerLine, std::string> read_answer(std::string_view line, const C
       answer.success = *success;
       if (other) answer.answer.emplace_back(name, answer.success);
     } else if (name == "value" || name == "success") {
-      return wrong("found \"" + name + "\" in the answer to a " + op + ", which has none");
+      return wrong("found \"" + name + "\" in the response to a " + op + ", which does not return that field");
     } else if (name == "node") {
       const bool integer = member.scalar.as_int() != nullptr;
       if (!integer && member.type != Json::Type::string) return wrong("\"node\" is " + member.description() + "; expected an integer or a string");
       answer.node = member.scalar;
     } else if (name == "version") {
       const std::int64_t* version = member.scalar.as_int();
-      if (version == nullptr) return wrong("\"version\" is " + member.description() + "; expected an integer of 64 bits");
+      if (version == nullptr) return wrong("\"version\" is " + member.description() + "; expected a signed 64-bit integer");
       answer.version = *version;
     } else if (name == "why") {
       const std::string* why = member.scalar.as_string();
@@ -132,10 +132,10 @@ Result<ClientAnswerLine, std::string> read_answer(std::string_view line, const C
       return wrong("found the unknown field " + quoted(std::string_view(name)) + "; expected id, status, value, success, node, version or why");
     }
   }
-  if (answer.status == Status::ok && expected == "value" && json->find(expected) == nullptr) return wrong("\"value\" is missing; expected what was read, null where there was nothing");
+  if (answer.status == Status::ok && expected == "value" && json->find(expected) == nullptr) return wrong("\"value\" is missing; expected the value that was read, or null if there was none");
   if (answer.status == Status::ok && expected == "success" && json->find(expected) == nullptr) return wrong("\"success\" is missing; expected true or false");
-  if (answer.status == Status::ok && request.call.member("txn") != nullptr && json->find("txn") == nullptr) return wrong("\"txn\" is missing; expected the operations again, with what each was answered");
-  if (answer.version && !answer.node) return wrong("found \"version\" without \"node\"; expected the node that had applied it");
+  if (answer.status == Status::ok && request.call.member("txn") != nullptr && json->find("txn") == nullptr) return wrong("\"txn\" is missing; expected the operations of the request, each with its result");
+  if (answer.version && !answer.node) return wrong("found \"version\" without \"node\"; expected the node that reported this version");
   return answer;
 }
 

@@ -142,9 +142,9 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
     find_places_in_plan();
     sessions_.end_history();
     if (const std::optional<std::size_t> nodes = closing_.too_few_nodes(); nodes && hooks_.of_system && hooks_.warned) {
-      hooks_.warned(
-          {"few-final-readers", "only " + std::to_string(*nodes) + " of " + std::to_string(hooks_.random_replicas) +
-                                    " servers answered the final reads, so the history says nothing about whether the others converge"});
+      hooks_.warned({"few-final-readers",
+                     "only " + std::to_string(*nodes) + " of " + std::to_string(hooks_.random_replicas) +
+                         " servers responded to the final reads, so the history does not show whether the other servers converge"});
     }
     return now_();
   }
@@ -185,9 +185,9 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
       const ClientRequestLine write{.kind = Kind::write, .key = sessions_.name_of_key(key), .value = value};
       (void)log_.invoke(name, write);
       log_.complete(name, write, {.status = Status::unknown});
-      sessions_.note("before the run some sessions read " + shortened(value.to_json(), 40) + " of " + write.key +
-                     ", others did not: recorded as a write of session " + std::to_string(name) +
-                     ", of which nobody knows where it has arrived");
+      sessions_.note("before the run, some sessions read " + shortened(value.to_json(), 40) + " from " + write.key +
+                     " and other sessions did not; Clio records this value as a write by session " + std::to_string(name) +
+                     " with an unknown outcome");
     }
   }
 
@@ -351,7 +351,7 @@ void note_closing_writes(const ClosingWrites& writes, const run::Scenario& confi
   if (!writes.asked()) return;
   result.coverage.write_after_faults = {1, writes.succeeded() ? 1U : 0U};
   if (writes.succeeded() || writes.is_excused()) return;  // the coverage tells of an excuse that every run has
-  result.unavailable = not_recovered(config, "no update succeeded") + " (the last one: " + writes.last_failure() + ")";
+  result.unavailable = not_recovered(config, "no update succeeded") + " (the last attempted update: " + writes.last_failure() + ")";
   result.unavailable_code = "no update succeeds";
 }
 
@@ -360,7 +360,8 @@ void note_majority(const MajorityCalls& calls, const run::Scenario& config, Clie
   if (!calls.stalled() || !result.unavailable.empty()) return;
   result.majority_stalled = true;
   result.unavailable = "no update succeeded for " + milliseconds_text(config.liveness) + " while only " +
-                       joined(calls.minority(), " and ", [&](run::Node node) { return node_name(node, config.roles); }) + " stayed cut off";
+                       joined(calls.minority(), " and ", [&](run::Node node) { return node_name(node, config.roles); }) +
+                       " stayed partitioned from the majority";
 }
 
 /// Warns of keys that may hold somebody's data. Returns how long the user gets to interrupt the run.
@@ -437,7 +438,7 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
       need_each_node({runtime, *writes, config, hooks.pause, hooks.leader_of, waits_for}, result);
   }
   if (!config.workload.final_reads && hooks.recovered && config.faults != run::Faults())
-    result.remarks.push_back({"recovery-untested", "final reads are off, so nothing shows that the servers recover from the faults"});
+    result.remarks.push_back({"recovery-untested", "final reads are disabled, so the servers' recovery from the faults is not tested"});
   if (!goes_on) result.stopped = sessions.failure().value_or(result.stopped);
   sessions.end(kClientEndingMax);
   return result;

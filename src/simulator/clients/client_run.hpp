@@ -52,7 +52,7 @@ struct ServerExit {
     return title + " " + ending.text() + (at ? " at " + milliseconds_text(*at) : " before the first operation") + (reason.empty() ? "" : ": " + reason);
   }
   [[nodiscard]] std::string text() const {
-    std::string text = headline() + (of_child ? "" : "; it is started again") + (times == 1 ? "" : " (the first of " + std::to_string(times) + " times)");
+    std::string text = headline() + (of_child ? "" : "; Clio restarts it") + (times == 1 ? "" : " (this happened " + std::to_string(times) + " times; the first is shown)");
     for (const char c : last_lines) text += c == '\n' ? "\n  " : std::string(1, c);
     return text;
   }

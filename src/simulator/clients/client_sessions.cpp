@@ -15,8 +15,8 @@ namespace {
 std::string exchange_of(const SessionClient& client) {
   constexpr std::size_t kShownMax = 300;
   const std::string request = text_of(client.request());
-  return "\n  request: " + shortened(request.substr(0, request.size() - 1), kShownMax) +
-         "\n  answer:  " + shortened(client.answered(), kShownMax);
+  return "\n  request:  " + shortened(request.substr(0, request.size() - 1), kShownMax) +
+         "\n  response: " + shortened(client.answered(), kShownMax);
 }
 
 }  // namespace
@@ -70,7 +70,7 @@ bool ClientSessions::start_client(Session& session) {
   command.environment.insert(command.environment.end(), hooks_.environment.begin(), hooks_.environment.end());
   const std::optional<std::string> refused = session.client.start(std::move(command));
   if (refused)
-    give_up("no client can be started: " + *refused);
+    give_up("cannot start a client: " + *refused);
   else
     ++result_.processes;
   return !refused;
@@ -90,7 +90,7 @@ void ClientSessions::probe(std::size_t place, std::size_t key, run::Time since, 
     // Other sessions may have got in at other servers, but this one would be turned away again.
     if (hooks_.of_system && !recording_ && reply.error().ending && reply.error().ending->has_status(2)) {
       if (!failure_) session.client.show_errors();
-      return give_up("the run cannot begin, for the reason above");
+      return give_up("the run cannot begin because of the client's error shown above");
     }
     // If no client has ever answered, or one misunderstands the protocol from the start, a new one would do no better.
     const bool worth_another = some_client_answered_ && (recording_ || reply.error().garbled.empty());
@@ -100,9 +100,10 @@ void ClientSessions::probe(std::size_t place, std::size_t key, run::Time since, 
     if (!failure_) session.client.show_errors();
     const std::string waited = milliseconds_text(config_.liveness);
     const bool never_spoke = !some_client_answered_ && reply.error().late;
-    give_up((worth_another ? "no new client could be used for " + waited + "; the last one " : "the client cannot be used: it ") +
-            reply.error().why + " (asked: " + described(session.client.request()) + ")" +
-            (never_spoke ? "; does it end each answer with a line break and flush it?" : ""));
+    give_up(
+        (worth_another ? "could not start a working client within " + waited + "; the last client " : "the client cannot be used: it ") +
+        reply.error().why + " (request: " + described(session.client.request()) + ")" +
+        (never_spoke ? "; check that the client ends each response with a line break and flushes its output" : ""));
   };
   session.client.ask(std::move(request), config_.liveness, probes_, replied);
 }
@@ -126,13 +127,13 @@ void ClientSessions::ask(std::size_t place, ClientRequestLine request,
       if (!reply.error().garbled.empty()) note_garbled(client, reply.error().garbled);
       if (reply.error().ending) result_.coverage.count_unusable("the client " + reply.error().why);
       count_reason(Status::unknown, "the client " + reply.error().why);
-      rename(place, reply.error().why + " (asked: " + described(asked) + ", now unknown)");
+      rename(place, reply.error().why + " (request: " + described(asked) + ", outcome unknown)");
       return then(asked, ClientAnswerLine{});
     }
     if (reply->status != Status::ok) note_failure(place, asked, *reply);
     if (const std::string objection = reply->status == Status::ok ? answer_check_.objection(asked, *reply) : ""; !objection.empty()) {
       result_.misanswered = result_.misanswered || !failure_;
-      give_up("the client's answer cannot be judged: " + objection + exchange_of(client));
+      give_up("the client's response cannot be checked: " + objection + exchange_of(client));
       return then(asked, ClientAnswerLine{});
     }
     then(asked, *reply);
@@ -156,7 +157,7 @@ void ClientSessions::note_garbled(const SessionClient& client, const std::string
   run::Coverage& coverage = result_.coverage;
   if (hooks_.warned && coverage.unusable_answers.size() < kToldMax && !coverage.unusable_answers.contains(why))
     hooks_.warned(
-        {"unusable-answers", "an operation is unknown, because the client's answer cannot be used: " + why + exchange_of(client)});
+        {"unusable-answers", "an operation's outcome is unknown, because the client's response is invalid: " + why + exchange_of(client)});
   coverage.count_unusable(why);
   coverage.unusable_ok += claims_success(client.answered()) ? 1 : 0;
 }
@@ -169,7 +170,7 @@ void ClientSessions::count_reason(Status status, const std::string& why) {
 void ClientSessions::rename(std::size_t place, const std::string& why) {
   Session& session = *sessions_[place];
   const std::size_t name = new_name();
-  note(place, "the client " + why + "; goes on as session " + std::to_string(name));
+  note(place, "the client " + why + "; continuing as session " + std::to_string(name));
   session.name = name;
   std::fill(session.seen.begin(), session.seen.end(), Value());
 }

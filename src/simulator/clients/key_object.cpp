@@ -29,12 +29,14 @@ void refuse_foreign_requests(const run::Plan& plan, const KeyObject& object, boo
     const run::Call& call = plan[i];
     const std::string where = "plan[" + std::to_string(i) + "] of the scenario ";
     if (call.request.is_null()) continue;
-    if (script == nullptr) throw UsageError(where + "has a request, which needs the setting object; a register's needs transactions too");
+    if (script == nullptr)
+      throw UsageError(where +
+                       "has a \"request\", which requires the \"object\" setting (and, for registers, the \"transactions\" setting)");
     const std::vector<std::string>& known = script->operations();
     for (const Value& step : call.steps() != nullptr ? *call.steps() : Value::Array{call.request}) {
       const Value& op = *step.member("op");
       if (!known.empty() && !(scans && op == Value("scan")) && !std::binary_search(known.begin(), known.end(), *op.as_string()))
-        throw UsageError(where + "asks for " + op.to_json() + "; a " + script->name() + " has " + joined(known, ", "));
+        throw UsageError(where + "has the operation " + op.to_json() + "; a " + script->name() + " supports " + joined(known, ", "));
       if (object.built_in) refuse_wrong_members(step, where);
     }
   }
@@ -43,8 +45,7 @@ void refuse_foreign_requests(const run::Plan& plan, const KeyObject& object, boo
 KeyObject named_key_object(const run::Workload& workload) {
   const std::string& name = workload.object;
   KeyObject object;
-  if (workload.transaction_max > 1 && name.empty())
-    throw UsageError("--transactions needs --object: transactions of what? (list, register, ...)");
+  if (workload.transaction_max > 1 && name.empty()) throw UsageError("--transactions requires --object, such as list or register");
   if (workload.is_plain()) return object;
   object.built_in = object_named(name).has_value();
   object.script = object.built_in ? object_named_or_built_in(name) : nullptr;

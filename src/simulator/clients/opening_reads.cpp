@@ -68,9 +68,10 @@ void OpeningReads::answered(std::size_t place, run::Time since, const ClientAnsw
   } else if (need_values_ && now - since < config_.liveness) {
     return sessions_.alarm(place).after(ClientSessions::kRetryAfter, [this, place, since] { read(place, since); });
   } else if (need_values_) {
-    return sessions_.give_up("what " + sessions_.name_of_key(key) + " holds could not be read before the run, for " +
-                             milliseconds_text(config_.liveness) + "; the last answer was " + std::string(name_of(answer.status)) +
-                             (why.empty() ? "" : ", " + Value(why).to_json()) + " (where there is nothing, it is ok and null)");
+    return sessions_.give_up("the initial value of " + sessions_.name_of_key(key) + " could not be read within " +
+                             milliseconds_text(config_.liveness) + "; the last response was " + std::string(name_of(answer.status)) +
+                             (why.empty() ? "" : ", " + Value(why).to_json()) +
+                             " (for a missing key, the client must return ok with the value null)");
   }
   ++reader.done;
   read_next(place);
@@ -83,8 +84,8 @@ void OpeningReads::note_refused_keys() {
   const auto& [place, why] = refused_.begin()->second;
   const std::string others = refused_.size() == 1 ? "" : " and " + counted(refused_.size() - 1, "other key");
   sessions_.note(place, "reads of " + sessions_.name_of_key(refused_.begin()->first) + others + " failed before the run" +
-                            (why.empty() ? "" : " (" + why + ")") + ": taken to hold nothing" +
-                            (starts_servers_ ? "" : "; if an earlier run left something there, empty the store first"));
+                            (why.empty() ? "" : " (" + why + ")") + ", so Clio assumes that there is no initial value" +
+                            (starts_servers_ ? "" : "; if an earlier run left data there, empty the store first"));
 }
 
 /// If sessions have read different values of a key, all read it again after `settle`.

@@ -18,7 +18,7 @@ std::string overwriting(const std::string& what, const std::vector<std::string>&
   std::string text = "this run overwrites " + what + ": ";
   for (std::size_t i = 0; i < shown; ++i) text += (i == 0 ? "" : ", ") + keys[i];
   if (shown < keys.size()) text += " and " + std::to_string(keys.size() - shown) + " more";
-  return text + "; --key-prefix chooses other keys";
+  return text + "; pass --key-prefix to use other keys";
 }
 
 }  // namespace
@@ -31,7 +31,7 @@ std::vector<Warning> Overwritten::warnings() const {
 }
 
 std::string Overwritten::note() const {
-  return integers.empty() ? "" : overwriting("integers, probably those of an earlier run", integers);
+  return integers.empty() ? "" : overwriting("integers that an earlier run probably wrote", integers);
 }
 
 Overwritten overwritten_by_run(const FoundBefore& found, const std::set<std::size_t>& written_keys,

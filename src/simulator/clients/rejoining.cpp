@@ -70,8 +70,8 @@ std::string culprit_text(const RecoveredRun& run, std::size_t failed, const std:
     some_served = true;
     suspects = suspects.intersected(turns[turn].nodes);
   }
-  if (!some_served || suspects.empty()) return "the other nodes cannot do without " + names_of(away, run.config.roles, "and");
-  return names_of(suspects, run.config.roles, "or") + " has not come back";
+  if (!some_served || suspects.empty()) return "the other nodes cannot accept updates without " + names_of(away, run.config.roles, "and");
+  return names_of(suspects, run.config.roles, "or") + " has not rejoined the cluster";
 }
 
 }  // namespace

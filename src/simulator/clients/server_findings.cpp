@@ -49,7 +49,7 @@ run::Finding finding_of(const FailedCheck& check, const Shown& shown) {
           .code = code,
           .what = shown(check.headline()),
           .output = check.last_lines.empty() ? "" : shown(check.last_lines.substr(1)) + "\n",
-          .remark = "If it only needs more time, raise liveness.",
+          .remark = "If the check only needs more time, raise \"liveness\".",
           .line = code + ": " + shown(check.last_lines.substr(check.last_lines.rfind('\n') + 1))};
 }
 
@@ -70,7 +70,7 @@ std::vector<run::Finding> findings_of(const ClientRunResult& made, bool judges_s
     lack.code = "the majority does not serve", lack.what = made.unavailable;
   } else if (made.lacks_node) {
     lack.code = run::kNotBack, lack.what = shown(made.unavailable);
-    lack.remark = "If your store need not survive this, set rejoin to no.";
+    lack.remark = "If your store is not meant to tolerate this, set \"rejoin\" to \"no\".";
   } else if (made.has_unreadable_keys) {
     lack.code = "keys stay unreadable", lack.output = shown(made.unavailable.substr(end + 1)) + "\n";
   } else {

@@ -53,11 +53,11 @@ void SessionClient::take_output(std::string_view bytes) {
 }
 
 void SessionClient::take_line(const std::string& line) {
-  if (!then_) return lose({.why = "wrote without being asked: " + Value(line.substr(0, 60)).to_json()});
+  if (!then_) return lose({.why = "wrote output while no request was pending: " + Value(line.substr(0, 60)).to_json()});
   answered_ = line;
   const Result<ClientAnswerLine, std::string> answer = read_answer(line, request_);
   if (!answer && accepts_ == Accepts::answers)
-    return lose({.why = "answered what cannot be understood: " + answer.error(), .garbled = answer.error()});
+    return lose({.why = "sent a response that was not valid: " + answer.error(), .garbled = answer.error()});
   contacts_ = program_->take_contacts();
   deadline_.cancel();
   errors_.pass_on();

@@ -35,15 +35,16 @@ std::string fault_label(const Fault& fault, const Roles& roles, const std::strin
     return text + (fault.with_clients ? " with clients" : "") + (fault.cut == Cut::bridge ? " around " + node : "");
   }
   if (fault.kind == Fault::Kind::command) return text + " on " + node;
-  if (fault.holds_thread()) return "hold of a thread of " + node + " at " + site_of(fault);
+  if (fault.holds_thread()) return "paused thread on " + node + " at " + site_of(fault);
   if (fault.kind == Fault::Kind::finalize) return text;
   if (fault.is_change_by_command()) return (fault.kind == Fault::Kind::add ? "addition of " : "removal of ") + node;
-  if (fault.kind == Fault::Kind::stall) return text + " by " + milliseconds_text(fault.amount) + " of a sync of " + node;
+  if (fault.kind == Fault::Kind::stall) return text + " (" + milliseconds_text(fault.amount) + ") of one sync on " + node;
   if (fault.kind == Fault::Kind::round)
-    return fault.side.size() < 2 ? "round in which no node talks" : "round of " + node_set_text(fault.side, roles);
+    return fault.side.size() < 2 ? "round with all nodes disconnected" : "round with " + node_set_text(fault.side, roles) + " connected";
   if (fault.kind == Fault::Kind::hold) {
-    text += fault.amount != 0 ? " by " + amount : " of";
-    return text + " what " + node + (fault.overtaken ? " has sent to " : " sends to ") + node_set_text(fault.side, roles);
+    text += fault.amount != 0 ? " (delay by " + amount + ")" : " (delay)";
+    return text + " of packets that " + node + (fault.overtaken ? " has already sent to " : " sends to ") +
+           node_set_text(fault.side, roles);
   }
   if (fault.kind == Fault::Kind::reset && !fault.side.empty())
     return text + " between " + node + " and " + node_set_text(fault.side, roles);
@@ -63,7 +64,7 @@ std::string site_of(const Fault& fault) {
 
 std::string text_of(const HeldThread& held, const Roles& roles) {
   const Time length = held.to - held.from;
-  return "a thread of " + node_name(held.fault.node(), roles) + " held for " +
+  return "a thread of " + node_name(held.fault.node(), roles) + " paused for " +
          (length < kMillisecond ? "less than 1 ms" : milliseconds_text(length)) + " at " +
          (held.place.empty() ? site_of(held.fault) : held.place);
 }

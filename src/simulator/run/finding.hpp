@@ -87,7 +87,7 @@ struct Finding {
 
 /// Returns the finding for a run that reached a limit. `why` is the run's own description of that limit.
 [[nodiscard]] inline Finding finding_of_limit(const std::string& why) {
-  return {.grade = Grade::cut_short, .what = "it reached a limit of Clio's: " + why};
+  return {.grade = Grade::cut_short, .what = "it reached one of Clio's limits: " + why};
 }
 
 /// If a `finally` check (a user's command that runs at the end) fails, the finding's code is this prefix followed by the check's name.

@@ -28,14 +28,15 @@ NodeSet Membership::missing_from_some_set(Random& random) const {
 
 std::string_view Membership::why_not(Node node, bool adds) const {
   const Rules* const rules = rules_of(node);
-  if (rules == nullptr) return "the server file has no members for it";
-  if (adds ? is_in(node) : is_out(node)) return adds ? "it is a member" : "it is no member";
-  if (!adds && rules->nodes.without(leaving_.with(doubtful_).with(node)).size() < rules->least) return "too few members would be certain";
+  if (rules == nullptr) return "the server file has no membership commands for the node";
+  if (adds ? is_in(node) : is_out(node)) return adds ? "the node is already a member" : "the node is not a member";
+  if (!adds && rules->nodes.without(leaving_.with(doubtful_).with(node)).size() < rules->least)
+    return "too few confirmed members would remain";
   // A node must never be emptied while it may be a member, nor be added with the data of a member that was removed.
   const State& state = states_[index(node)];
   const bool turns = leaving_.contains(node) == adds;
   if (rules->returns_empty && turns && (doubtful_.contains(node) || state.adding + state.removing > 0))
-    return "its last change is not over";
+    return "the node's previous membership change has not completed";
   return "";
 }
 

@@ -36,7 +36,7 @@ class RoundWords {
     const Time end = place + 1 < rounds_.size() ? rounds_[place + 1].at : std::numeric_limits<Time>::max();
     const std::string before = leaders(round, -1, round.at), afterwards = leaders(round, round.until, end);
     std::vector<std::string> parts{listed(round.side, "and", [this](Node node) { return name(node); }) + " could talk",
-                                   before.empty() ? "" : "before, " + before,
+                                   before.empty() ? "" : "earlier, " + before,
                                    leaders(round, round.at, round.until),
                                    updates(round, true),
                                    updates(round, false),
@@ -57,7 +57,7 @@ class RoundWords {
     for (const RoundAccount::Lead& lead : round.leaders) {
       if (lead.at >= from && lead.at < to) names.push_back(name(lead.node));
     }
-    return names.empty() ? "" : some_of(names) + " took the lead";
+    return names.empty() ? "" : some_of(names) + " became leader";
   }
 
   [[nodiscard]] static std::string updates(const RoundAccount& round, bool acknowledged) {
@@ -76,9 +76,9 @@ class RoundWords {
     for (const RoundAccount::Late& link : round.late) {
       const std::size_t number = number_of_round_at(rounds_, link.since);
       links.push_back(std::to_string(link.packets) + " from " + name(link.from) + " to " + name(link.to) +
-                      (number == 0 ? "" : " (since round " + std::to_string(number) + ")"));
+                      (number == 0 ? "" : " (waiting since round " + std::to_string(number) + ")"));
     }
-    return links.empty() ? "" : "late packets: " + some_of(links);
+    return links.empty() ? "" : "delayed packets arrived: " + some_of(links);
   }
 
   [[nodiscard]] std::string crashes(Time from, Time to, const std::string& when) const {

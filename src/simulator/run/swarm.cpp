@@ -71,7 +71,7 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
       const bool is_scale = parameter != "slowest";
       Time& time = parameter == "scale" ? swarm.scale : is_scale ? swarm.scale_min : swarm.slowest;
       if (read_number_text(value, time) && time >= (is_scale ? kScaleMin : kSlowestMin) && time <= kScaleMax) continue;
-      return Unexpected(("found \"" + item).append("\"; expected ").append(parameter) + "= and a time from " +
+      return Unexpected(("found \"" + item).append("\"; expected ").append(parameter) + "= with a time from " +
                         (is_scale ? "1ms" : "100us") + " to 60s");
     }
     if (parameter == kRoundsName) {
@@ -89,28 +89,28 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
     } else if (kind_named(offered, name) != nullptr) {
       (item.starts_with('-') ? left_out : added).insert(name);
     } else if (item == kRoundsName) {
-      return Unexpected<std::string>("found \"rounds\", which needs servers in the simulator; expected swarm");
+      return Unexpected<std::string>("found \"rounds\", which requires servers in the simulator; use \"swarm\" instead");
     } else if (is_word_of_swarm(name)) {
       continue;
     } else if (item != "swarm" && faults_named(item + "=0.5")) {
-      return Unexpected("found \"" + item + "\"; expected " + item + "= and a share from 0 to 1");
+      return Unexpected("found \"" + item + "\"; expected " + item + "= with a fraction from 0 to 1");
     } else if (item != "swarm") {
-      return Unexpected("found \"" + item + "\" beside swarm; expected one of " + joined(offered, ", ", &Swarm::Kind::name) +
-                        ", with - in front to leave it out, or a parameter with a value, such as down_max=1");
+      return Unexpected("found \"" + item + "\" in a swarm's fault list; expected one of " + joined(offered, ", ", &Swarm::Kind::name) +
+                        " (prefix a fault with - to exclude it), or a parameter with a value, such as down_max=1");
     }
   }
   swarm.only_rounds = std::find(said.begin(), said.end(), "swarm") == said.end();
   for (const Swarm::Kind& kind : offered) {
     if (added.contains(kind.name) && left_out.contains(kind.name))
-      return Unexpected("found both " + kind.name + " and -" + kind.name + "; expected one of them");
+      return Unexpected("found both " + kind.name + " and -" + kind.name + "; expected only one of them");
     const bool comes_by_clock = (kind.by_name && kind.name != "threads") || kind.name == "clog" || kind.name == "loss";
     if (swarm.only_rounds && comes_by_clock && added.contains(kind.name))
-      return Unexpected("found " + kind.name + ", which rounds do not have; expected swarm," + kind.name +
-                        ", which also has faults by the clock");
+      return Unexpected("found " + kind.name + ", which cannot be combined with rounds; use \"swarm," + kind.name +
+                        "\" instead, which also injects faults outside rounds");
     if ((!kind.by_name || added.contains(kind.name)) && !left_out.contains(kind.name)) swarm.kinds.push_back(kind);
   }
   swarm.list = joined(said, ",");
-  if (swarm.scale_min > swarm.scale) return Unexpected<std::string>("found scale_min without a scale that is at least as long");
+  if (swarm.scale_min > swarm.scale) return Unexpected<std::string>("scale_min requires scale, and must not be greater than scale");
   // Rounds cut the network, and at a pace of their own.
   const bool suit = swarm.find("partition") != nullptr && !swarm.has_fixed_pace();
   if (!suit && !added.contains(kRoundsName))

@@ -19,29 +19,32 @@ NodeSet Versions::nodes_with(std::size_t version) const {
 }
 
 std::string_view Versions::why_not(Fault::Kind kind, Node node) const {
-  if (kind == Fault::Kind::finalize && !rules_.finalizes) return "the server file has no finalize";
+  if (kind == Fault::Kind::finalize && !rules_.finalizes) return "the server file has no finalize command";
   if (kind == Fault::Kind::finalize) node = rules_.nodes.at(0);
-  if (!rules_.nodes.contains(node)) return "the server file has no versions for it";
+  if (!rules_.nodes.contains(node)) return "the server file does not define versions for the node";
   const std::size_t version = of(node);
   const bool has_older = version > 0 && !nodes_with(version - 1).empty(), has_newer = !nodes_with(version + 1).empty();
   if (kind == Fault::Kind::finalize) {
-    if (version == 0 || has_older || has_newer) return "not all nodes are new";
-    return version == finalized_ ? "it has succeeded before" : "";
+    if (version == 0 || has_older || has_newer) return "not all nodes have been upgraded";
+    return version == finalized_ ? "this version is already finalized" : "";
   }
-  if (version != last_started_[index(node)]) return "it has not started since its last move";
+  if (version != last_started_[index(node)]) return "the node has not restarted since its last version change";
   if (kind == Fault::Kind::upgrade) {
-    if (version + 1 == rules_.count) return "it has the newest version";
+    if (version + 1 == rules_.count) return "the node already has the newest version";
     if (has_older) return "another node is a version behind";
     for (const Node other : rules_.nodes) {
       if (of(other) < last_started_[index(other)]) return "another node is being rolled back";  // and all would be new for a moment
     }
-    return rules_.finalizes && version > finalized_ ? "its version is not finalized" : "";
+    return rules_.finalizes && version > finalized_ ? "the node's version is not finalized" : "";
   }
-  if (version == lowest_) return version == 0 ? "it has the oldest version" : "finalize was tried";
+  if (version == lowest_)
+    return version == 0 ? "the node already has the oldest version" : "Clio has already tried to finalize the version";
   if (has_newer) return "another node is a version ahead";
   bool is_mixed = false;  // an old node that is about to become new does not count
   for (const Node other : rules_.nodes) is_mixed = is_mixed || of(other) < version;
-  return rules_.roll_back == RollBack::always || (rules_.roll_back == RollBack::while_mixed && is_mixed) ? "" : "roll_back forbids it";
+  return rules_.roll_back == RollBack::always || (rules_.roll_back == RollBack::while_mixed && is_mixed)
+             ? ""
+             : "the roll_back setting does not allow it";
 }
 
 std::optional<Fault::Kind> Versions::some_move(Node node, bool lingers, Random& random) const {

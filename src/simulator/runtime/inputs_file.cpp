@@ -19,7 +19,7 @@ InputsFile::InputsFile() {
     json.at("variables").get_to(inputs_.variables);
     inputs_.processor = json.value("processor", "x86_64");
   } catch (const std::exception&) {
-    throw tracer::Error("CLIO_INPUTS names " + path_ + ", which is no list of a run's inputs; remove it");
+    throw tracer::Error("CLIO_INPUTS is set to " + path_ + ", which is not a valid list of a run's inputs; remove that file");
   }
 }
 

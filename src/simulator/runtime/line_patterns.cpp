@@ -29,7 +29,7 @@ bool has_flags(const std::string& pattern) {
 
 Result<std::shared_ptr<regex_t>, std::string> compiled_expression(const std::string& expression) {
   for (std::size_t at = 0; at + 1 < expression.size(); ++at) {
-    if (expression[at] == '\\' && expression[++at] == 'd') return Unexpected<std::string>("write [0-9] for \\d");
+    if (expression[at] == '\\' && expression[++at] == 'd') return Unexpected<std::string>("write [0-9] instead of \\d");
   }
   auto compiled = std::make_unique<regex_t>();
   if (const int error = regcomp(compiled.get(), expression.c_str(), REG_EXTENDED); error != 0) {
@@ -80,10 +80,10 @@ Result<LinePatterns, std::string> LinePatterns::of(const std::vector<std::string
   for (const std::string& pattern : patterns) {
     const std::string found = "found \"" + pattern + "\"; expected ";
     if (pattern.empty() || pattern.find_first_of(std::string_view("\n\r\0", 3)) != std::string::npos)
-      return Unexpected(found + "a part of one line");
+      return Unexpected(found + "non-empty text on a single line");
     if (pattern.size() > 2 && pattern.starts_with('/') && pattern.ends_with('/')) {
       const auto compiled = compiled_expression(pattern.substr(1, pattern.size() - 2));
-      if (!compiled) return Unexpected(found + "a regular expression as grep -E takes it (" + compiled.error() + ")");
+      if (!compiled) return Unexpected(found + "a regular expression in the syntax of grep -E (" + compiled.error() + ")");
       all.searches_.emplace_back([expression = *compiled](std::string line) {
         std::replace(line.begin(), line.end(), '\0', ' ');
         regmatch_t match{};

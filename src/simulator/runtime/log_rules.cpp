@@ -92,9 +92,10 @@ std::vector<Warning> RuleWatch::remarks() const {
   std::vector<Warning> all;
   for (const Rule& rule : rules_) {
     const auto add = [&](const char* code, const char* what) { all.push_back({code, "the rule " + rule.name + what}); };
-    if (rule.had_unreadable_number) add("rule-unreadable", " did not judge some lines, because their number is not decimal");
-    if (rule.had_long_line) add("rule-long-line", " did not judge some lines, because they have more than 4,096 bytes; print a digest");
-    if (rule.has_forgotten) add("rule-forgot", " had more than 100,000 first groups in one run, and forgot the oldest");
+    if (rule.had_unreadable_number) add("rule-unreadable", " skipped some lines because the captured number is not decimal");
+    if (rule.had_long_line) add("rule-long-line", " skipped some lines because they are longer than 4,096 bytes; log a digest instead");
+    if (rule.has_forgotten)
+      add("rule-forgot", " may miss violations: its first group captured more than 100,000 values in one run, so it forgot the oldest");
   }
   return all;
 }

@@ -165,9 +165,9 @@ Warning bypass_warning(const std::optional<std::string>& port, const std::string
   const std::string prefix = !port ? "NAME_" : port->empty() ? "" : *port + "_";
   return {"bypassed-proxy", from + " connects directly to " +
                                 (port ? other + "'s own {" + prefix + "port}" : "a port of " + other + " that Clio does not know") +
-                                ", so partitions and delays miss that traffic. " +
-                                (port ? "" : "Name the port under \"ports\" in the server file. ") +
-                                "Where a node tells others its address, give it {advertised_" + prefix + "address} or {advertised_" +
+                                ", so partitions and delays do not affect that traffic. " +
+                                (port ? "" : "List the port under \"ports\" in the server file. ") +
+                                "For the address that a node advertises to others, use {advertised_" + prefix + "address} or {advertised_" +
                                 prefix + "port}. If the server has no option for that, use --runtime sim"};
 }
 
@@ -247,7 +247,7 @@ class RealRuntime final : public Runtime {
   }
 
   void set_paused(std::size_t node, bool paused) override {
-    if (!platform::is_linux()) return stop("pausing a program needs Linux; leave out the fault pause");
+    if (!platform::is_linux()) return stop("pausing a program requires Linux; disable the pause fault");
     signal_node(node, paused ? SIGSTOP : SIGCONT);
     paused_[node] = paused;
     // A process that was just being started has missed the signal.
@@ -329,7 +329,7 @@ class RealRuntime final : public Runtime {
         .translate = [this, name](std::span<char> bytes) { translate(name, bytes); }};
     auto front = std::make_unique<Front>(io_, std::move(ways), port);
     front->datagrams.async_wait(boost::asio::ip::udp::socket::wait_read, [this, node](boost::system::error_code error) {
-      if (!error) stop("a UDP datagram was sent to " + name_of(node) + ", but --runtime tcp carries only TCP; use --runtime sim");
+      if (!error) stop("a UDP datagram was sent to " + name_of(node) + ", but --runtime tcp supports only TCP; use --runtime sim");
     });
     return front;
   }
@@ -408,7 +408,7 @@ class RealRuntime final : public Runtime {
         if (port.second == node) front->proxy.set_open(runs);
       }
     } catch (const boost::system::system_error& error) {
-      stop("a proxy cannot listen again: " + error.code().message());
+      stop("a proxy cannot reopen its port: " + error.code().message());
     }
   }
 

@@ -42,7 +42,7 @@ std::string quoted_lines(const std::vector<std::string>& lines, const std::strin
 ServerLog::ServerLog(const std::filesystem::path& file, std::function<void(const std::string& line)> logged) : logged_(std::move(logged)) {
   if (file.empty()) return;
   file_.open(file, std::ios::binary);
-  if (!file_) throw std::runtime_error(file.string() + " cannot be written");
+  if (!file_) throw std::runtime_error("cannot write to " + file.string());
 }
 
 void ServerLog::take(const tracer::DeadlySignal& signal, run::Time now) {

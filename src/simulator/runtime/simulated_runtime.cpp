@@ -72,7 +72,7 @@ std::int64_t message_limit() {
   const char* text = std::getenv("CLIO_MESSAGE_LIMIT");
   std::int64_t limit = Flood::kUsualLimit;
   if (text == nullptr || *text == '\0' || (read_number_text(text, limit) && limit > 0)) return limit;
-  throw tracer::Error(std::string("CLIO_MESSAGE_LIMIT is \"") + text + "\"; expected a number, such as 1000000");
+  throw tracer::Error(std::string("CLIO_MESSAGE_LIMIT is \"") + text + "\"; expected a positive integer, such as 1000000");
 }
 
 class SimulatedRuntime final : public Runtime {
@@ -132,7 +132,7 @@ class SimulatedRuntime final : public Runtime {
   std::optional<std::string> run_until(const std::function<bool()>& done) override {
     while (!stopped_ && !StopOnSignal::asked() && !done()) {
       guarded([this] {
-        if (!simulator_->step()) throw tracer::Error("every simulated program waits, and nothing will wake one");
+        if (!simulator_->step()) throw tracer::Error("every simulated program is waiting, and nothing will wake any of them");
         if (flood_.complaint()) throw tracer::LimitReached(*flood_.complaint());
       });
     }
@@ -270,8 +270,8 @@ class SimulatedRuntime final : public Runtime {
       if (calls.empty()) return;
       runtime_.add_cause({"refused-call", "the simulator refused " + joined(calls, ", ") +
                                               (state_->running ? " before the " : " just before the ") + name_ +
-                                              (state_->running ? " failed to answer" : " ended") +
-                                              ". That is a limit of the simulator, and may be the cause" + runtime_.way_out_});
+                                              (state_->running ? " failed to respond" : " exited") +
+                                              ". This limitation of the simulator may have caused the failure" + runtime_.way_out_});
     }
 
    private:
@@ -314,9 +314,9 @@ class SimulatedRuntime final : public Runtime {
   }
 
   void remark_on_date(const std::string& program) {
-    add_cause({"simulated-date", "the " + program + " says that a certificate is not yet valid. The simulated date is " +
-                                     run::text_of_date(date_) +
-                                     R"(; set a later one with --date tomorrow, or "settings": {"date": "tomorrow"} in a gate's subject)"});
+    add_cause({"simulated-date",
+               "the " + program + " reports that a certificate is not yet valid. The simulated date is " + run::text_of_date(date_) +
+                   R"(; for a later date, pass --date tomorrow, or set "settings": {"date": "tomorrow"} in a gate's subject)"});
   }
 
   [[nodiscard]] HostId free_client_host() const {
@@ -402,7 +402,7 @@ class SimulatedRuntime final : public Runtime {
     if (!is_lost) return;
     event.bytes.clear(), event.label.clear(), event.continues = 0;
     event.what = run::TraceEvent::What::dropped;
-    event.text = fate.loss == run::Network::Loss::cut ? "the network is cut" : "lost";
+    event.text = fate.loss == run::Network::Loss::cut ? "the network is partitioned" : "lost";
     links_.trace(std::move(event));
   }
 
@@ -454,7 +454,7 @@ class SimulatedRuntime final : public Runtime {
 
 Result<std::unique_ptr<Runtime>, std::string> simulated_runtime(const std::string& folder, const run::Scenario& scenario,
                                                                 const std::string& real_time_option) {
-  const std::string way_out = "; " + real_time_option + " runs the programs in real time, without the simulator";
+  const std::string way_out = "; use " + real_time_option + " to run the programs in real time, without the simulator";
   tracer::Options options;
   try {
     read_simulator_variables(options);

@@ -30,7 +30,9 @@ void on_signal(int caught) {
 
 }  // namespace
 
-std::string stop_text(int signal) { return signal == kLimitSignal ? "its time was over" : "stopped by signal " + std::to_string(signal); }
+std::string stop_text(int signal) {
+  return signal == kLimitSignal ? "the run's time limit was reached" : "stopped by signal " + std::to_string(signal);
+}
 
 StopOnSignal::StopOnSignal() {
   if (outermost_stop != nullptr && outermost_stop_pid == getpid()) return;

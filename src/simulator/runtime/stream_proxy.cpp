@@ -101,7 +101,7 @@ struct StreamProxy::Link : std::enable_shared_from_this<StreamProxy::Link> {
                 .node = run::node_at(arrives ? way.to : way.from),
                 .peer = run::node_at(arrives ? way.from : way.to),
                 .message = number,
-                .text = what == What::dropped ? "the network is cut"
+                .text = what == What::dropped ? "the network is partitioned"
                         : way.size == 0       ? "close"
                                               : traffic_text({way.bytes.data(), way.size}),
                 .bytes = std::string(way.bytes.data(), what == What::sent ? way.size : 0),

@@ -73,8 +73,8 @@ class Visitor {
         }
       }
     }
-    std::cerr << "The folders of " << printable(joined(visited_.nodes, ", ")) << " at " << milliseconds_text(visit_.at) << " are in "
-              << printable(visit_.files) << ".\n";
+    std::cerr << "The directories of " << printable(joined(visited_.nodes, ", ")) << " at " << milliseconds_text(visit_.at)
+              << " were copied to " << printable(visit_.files) << ".\n";
   }
 
   /// It runs as a client does, so that it can ask a node that is cut off from the others.
@@ -99,20 +99,20 @@ class Visitor {
     bool is_late = false;
     runtime.at(runtime.now() + kCommandMax, [&is_late] { is_late = true; });
     const std::optional<std::string> stopped = runtime.run_until([&] { return is_late; });
-    throw std::runtime_error(stopped.value_or("the command has not ended within 60 simulated seconds"));
+    throw std::runtime_error(stopped.value_or("the command did not exit within 60 simulated seconds"));
   }
 
   [[nodiscard]] int call_gdb() const {
     const std::size_t which = visit_.node;
     const int process = visited_.runtime.snapshots()->hand_over(static_cast<tracer::HostId>(which));
-    if (process == 0) throw std::runtime_error(visited_.nodes[which] + " does not run at " + milliseconds_text(visit_.at));
+    if (process == 0) throw std::runtime_error(visited_.nodes[which] + " is not running at " + milliseconds_text(visit_.at));
     std::string command = "exec 3>&- 4>&- gdb -q -iex 'set debuginfod enabled off' -p " + std::to_string(process);
     if (!visit_.gdb) command += " -batch >/dev/null 2>&1";
     if (!visit_.core.empty()) command += " -ex " + shell_quoted("gcore " + visit_.core);
     const run::Ending how = ending_of(std::system(command.c_str()));  // NOLINT(cert-env33-c): gdb needs the terminal
     if (how.has_status(kNotFound)) throw std::runtime_error("gdb is missing; on Debian, install it with apt-get install gdb");
     if (visit_.core.empty()) return how.has_status(0) ? 0 : kUnusable;
-    if (!std::filesystem::exists(visit_.core)) throw std::runtime_error("gdb has not written " + visit_.core);
+    if (!std::filesystem::exists(visit_.core)) throw std::runtime_error("gdb did not write " + visit_.core);
     const std::string program = std::filesystem::read_symlink("/proc/" + std::to_string(process) + "/exe").string();
     std::cerr << "To open the core file: gdb " << printable(shell_quoted(program) + " " + shell_quoted(visit_.core)) << '\n';
     return 0;

@@ -70,8 +70,9 @@ void ChangeCommands::ended(UnderWay& one, const run::Ending& how, const std::str
   if (one.is_scheduled && is_of_members && !refused) of_members_.add({1, succeeded ? 1U : 0U});
   const std::string end = how.text() + (last_line.empty() ? "" : " (" + shortened(last_line, kQuotedMax) + ")");
   if (how.has_status(kNotExecutable) || how.has_status(kNoSuchCommand))
-    mistake_ = "the shell cannot run the command " + name_of(one.fault) + ": it " + end;
-  const std::string told = succeeded ? " is done" : (refused ? " was refused: its command " : " is in doubt: its command ") + end;
+    mistake_ = "the shell cannot run the \"" + name_of(one.fault) + "\" command: it " + end;
+  const std::string told =
+      succeeded ? " succeeded" : (refused ? " was rejected: its command " : " has an unknown outcome: its command ") + end;
   const auto found = insisting_.find(node);
   if (succeeded || found == insisting_.end() || found->second.last_end.empty())
     hooks_.tell(node, label_of(one.fault, launch_.roles) + told);
@@ -106,23 +107,26 @@ void ChangeCommands::insist(run::Node node, bool adds) {
   const Insisting& tries = insisting_.try_emplace(node, Insisting{.since = runtime_.now()}).first->second;
   if (runtime_.now() >= tries.since + config_.liveness) {
     if (!adds && tries.was_refused) {  // the command would succeed if an earlier try had removed the node
-      hooks_.tell(node, label_of(fault, launch_.roles) + " is given up, as it is still refused");
+      hooks_.tell(node, label_of(fault, launch_.roles) + " is abandoned, because the store keeps rejecting it");
       insisting_.erase(node);
       return insist(node, true);
     }
     failure_ = label_of(fault, launch_.roles) + " did not succeed for " + milliseconds_text(config_.liveness) +
-               " after the faults had healed: its command last " + tries.last_end + "; see fault-" + name_of(fault) + ".log";
+               " after the faults had healed: on the last attempt, the command " + tries.last_end + "; see fault-" + name_of(fault) +
+               ".log";
     if (!adds && changes_.members.rules_of(node)->refused_status == 0)
-      failure_ += "\nIf the store refuses this by design, let the command exit with status 75, and add \"refused\": 75 to members.";
+      failure_ +=
+          "\nIf the store rejects this removal by design, make the command exit with status 75, and add \"refused\": 75 to \"members\".";
   } else if (runtime_.now() >= tries.next) {
-    if (tries.last_end.empty()) hooks_.tell(node, label_of(fault, launch_.roles) + " is tried until it succeeds, as the faults are over");
+    if (tries.last_end.empty())
+      hooks_.tell(node, label_of(fault, launch_.roles) + " begins now that the faults have healed, and is retried until it succeeds");
     change_members(fault).is_scheduled = false;
   }
 }
 
 void ChangeCommands::add_to(run::Coverage& coverage) const {
   for (const std::string& command : refused_)
-    coverage.unchecked["some changes of members, because the command " + command + " refused them"] = 1;
+    coverage.unchecked["some membership changes, because the " + command + " command rejected them"] = 1;
   for (const auto& [name, effect] : effects_) coverage.faults[name] = effect;
   coverage.member_changes = of_members_;
   if (changes_.versions.nodes().empty()) return;

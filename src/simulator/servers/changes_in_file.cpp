@@ -49,7 +49,7 @@ void add_versions(Launch& launch, Members& file) {
   members.nothing_else();
   if (versions.order.size() < 2) expected(members.path("order"), members.required("order"), "at least two versions, the oldest first");
   if (versions.rules.nodes.empty())
-    throw WrongMember{"versions has no effect; write {version} in the command of a process that takes faults"};
+    throw WrongMember{"\"versions\" has no effect; use {version} in the command of a process that faults can target"};
 }
 
 }  // namespace
@@ -59,14 +59,14 @@ void add_names_of_changes(Members& file, std::vector<std::string>& faults) {
     for (const std::string& name : faults) {
       const run::FaultType* const type = run::fault_type_named(name);
       if (name == family || (type != nullptr && type->family == family))
-        expected("a name in faults", name, "another name in a file with " + family);
+        expected("a name in faults", name, "a different name, because this name already refers to the file's field " + family);
     }
     faults.push_back(family);
   };
   const nlohmann::ordered_json* const roles = file.find("roles");
   const auto has_members = [](const nlohmann::ordered_json& role) { return Members(role, "roles").find(run::kMembersName) != nullptr; };
   if (roles != nullptr && file.find(run::kMembersName) != nullptr)
-    throw WrongMember{"members and roles exclude each other; put members into a role"};
+    throw WrongMember{R"(a file with "roles" cannot have "members" at the top level; move "members" into a role)"};
   if (roles != nullptr ? std::any_of(roles->begin(), roles->end(), has_members) : file.find(run::kMembersName) != nullptr)
     add(run::kMembersName);
   if (file.find(run::kVersionsName) != nullptr) add(run::kVersionsName);
@@ -91,7 +91,7 @@ void expect_version_in_each_start(const Launch& launch, Members& file) {
     if (!has_it(one.command + one.first_start + one.join_command)) continue;
     if (!has_it(one.command) || (!one.join_command.empty() && !has_it(one.join_command)))
       throw WrongMember{"the " + std::string(has_it(one.command) ? "join_command" : "command") + " of the process " + one.name +
-                        " lacks {version}, so it would not be upgraded"};
+                        " does not use {version}, so the process would not be upgraded"};
   }
 }
 

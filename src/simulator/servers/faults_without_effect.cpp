@@ -24,30 +24,32 @@ std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has
   if (config.schedule) {
     for (const run::Fault& fault : *config.schedule) {
       const std::string what = fault_in_words(fault, config.roles) + (fault.at >= config.duration ? " did not happen" : " ended early");
-      if (fault.until > config.duration) found.push_back({"no-fault-met", what + ", because the setting duration ends all faults"});
+      if (fault.until > config.duration)
+        found.push_back({"no-fault-met", what + ", because all faults end at the time set by \"duration\""});
     }
     return found;
   }
   const run::Faults& faults = config.faults;
   has_data = has_data && in_tmp.empty();
-  const Warning no_data{"no-data", in_tmp.empty()
-                                       ? "no server keeps a file in its {folder}, so the faults disk and replace take nothing away. "
-                                         "If the store is meant to forget its data in a crash, test it with the faults swarm,-crash"
-                                       : "a server keeps more in /tmp than in its {folder}, such as " + in_tmp +
-                                             ", and the faults disk and replace take nothing from there; keep its data in {folder}"};
+  const Warning no_data{
+      "no-data", in_tmp.empty() ? "no server stores a file in its {folder}, so the disk and replace faults have no data to destroy. "
+                                  "If the store is meant to lose its data in a crash, set the faults to \"swarm,-crash\""
+                                : "a server stores more in /tmp than in its {folder}, such as " + in_tmp +
+                                      ", but the disk and replace faults do not affect /tmp; make the server store its data in {folder}"};
   if (faults.preempts == 0 && faults.threads_for > 0)
-    found.push_back({"fault-not-enabled", "threads_for has no effect: add the fault threads"});
+    found.push_back({"fault-not-enabled", "threads_for has no effect without the threads fault; add \"threads\" to the faults"});
   if (faults.swarm)
     return has_data || faults.swarm->find("crash") == nullptr || faults.swarm->find("disk") == nullptr ? found : std::vector{no_data};
   for (const run::FaultType& type : run::fault_table()) {
     if (!is_tuned_in_vain(type, faults)) continue;
-    std::string text = "the settings of ";
-    found.push_back({"fault-not-enabled", text.append(type.name).append(" have no effect: add the fault ").append(type.name)});
+    std::string text = "the parameters of the ";
+    found.push_back(
+        {"fault-not-enabled", text.append(type.name).append(" fault have no effect, because it is disabled; add it to the faults")});
   }
   if (faults.forgets == 0 && (faults.kills > 0 || faults.torn > 0 || faults.garbage > 0))
-    found.push_back({"fault-not-enabled", "the settings of disk have no effect: add the fault disk"});
+    found.push_back({"fault-not-enabled", "the parameters of the disk fault have no effect, because it is disabled; add it to the faults"});
   if (faults.forgets != 0 && faults.crash_every == 0)
-    found.push_back({"disk-without-crash", "the fault disk loses nothing without a crash: add the fault crash"});
+    found.push_back({"disk-without-crash", "the disk fault loses data only in a crash; add \"crash\" to the faults"});
   if (!has_data && ((faults.forgets != 0 && faults.crash_every > 0) || faults.replace_every > 0)) found.push_back(no_data);
   return found;
 }

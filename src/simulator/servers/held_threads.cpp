@@ -136,7 +136,7 @@ bool HeldThreads::hold(std::size_t number, const std::function<std::string()>& p
 }
 
 void HeldThreads::trace(const Hold& hold) {
-  const std::string label = "hold of a thread at " + (hold.told.place.empty() ? site_of(hold.fault) : hold.told.place);
+  const std::string label = "paused thread at " + (hold.told.place.empty() ? site_of(hold.fault) : hold.told.place);
   const std::string text = label + " on " + node_name(hold.fault.node(), config_.roles) + " from " + std::to_string(hold.told.from);
   if (hold.is_over) return events_.trace({.what = run::TraceEvent::What::healed, .text = text});
   events_.trace(
@@ -177,7 +177,8 @@ void HeldThreads::finish(ClientRunResult& result) {
   if (!config_.schedule || !planned_.empty()) add_sites(result.coverage);
   if (holds_.size() < planned_.size()) {
     result.remarks.push_back({"no-fault-met", std::to_string(planned_.size() - holds_.size()) +
-                                                  " of the scenario's holds met no thread; a site belongs to one build of a program"});
+                                                  " of the scenario's \"threads\" faults did not pause a thread; their code addresses are "
+                                                  "valid for only one build of the program"});
   }
 }
 

@@ -71,7 +71,7 @@ std::optional<std::string> Launch::fix(const std::string& assignment) {
     return std::nullopt;
   }
   return "cannot choose " + assignment + "; expected NAME=VALUE for one of the server file's choices, " +
-         (choices.empty() ? "but there is none" : "which are " + joined(choices, ", ", &Choice::name)) +
+         (choices.empty() ? "but the file has no choices" : "which are " + joined(choices, ", ", &Choice::name)) +
          (roles.empty() ? "" : ", or ROLE.nodes=N");
 }
 
@@ -85,7 +85,8 @@ Result<run::Choices, std::string> Launch::choose(const run::Scenario& scenario) 
     }
     if (choice.values[choice.chosen] != choice.values.front()) unusual[choice.name] = choice.values[choice.chosen];
   }
-  if (!asked.empty()) return Unexpected("the scenario has the choice " + asked.begin()->first + ", which the server file lacks");
+  if (!asked.empty())
+    return Unexpected("the scenario sets the choice \"" + asked.begin()->first + "\", which the server file does not define");
   return unusual;
 }
 
@@ -97,7 +98,7 @@ Result<SystemProgram, std::string> SystemProgram::named(const std::string& syste
   const bool here = beside.is_absolute() && access(beside.c_str(), X_OK) == 0;
   SystemProgram program{.command = here ? shell_quoted(beside.string()) : "clio-" + name, .arguments = system.substr(name.size())};
   if (!here && !output_of("command -v " + program.command))
-    return Unexpected("there is no program clio-" + name + ", neither beside clio nor on the PATH; docs/recipes.md says what it needs");
+    return Unexpected("cannot find the program clio-" + name + " next to clio or on the PATH; see docs/recipes.md for its requirements");
   return program;
 }
 
@@ -117,9 +118,9 @@ Result<Launch, std::string> launch_of_system(const SystemProgram& program, const
   const Result<std::string, std::string> text = output_of(program.line("servers", all_settings));
   if (!text) return Unexpected(text.error());
   try {
-    if (text->find("@listen:") != std::string::npos) throw WrongMember{"it is from an older Clio; build it again"};
+    if (text->find("@listen:") != std::string::npos) throw WrongMember{"it was built for an older version of Clio; rebuild it"};
     const nlohmann::ordered_json json = parsed(*text);
-    Members file(json, "", "its answer");
+    Members file(json, "", "its output");
     const std::string arguments = all_settings + " " + file.text("arguments");
     Launch launch = launch_in(file, nodes);
     launch.ready = "exec " + program.line("ready", arguments);

@@ -15,9 +15,9 @@ namespace {
 
 /// What to try when a process has ended before the servers were ready.
 std::string advice_on_early_end(const run::Ending& how, const std::string& last_lines) {
-  if (how.has_status(0)) return "\nA server must stay in the foreground: leave out & and options such as --daemonize.";
-  if (how.has_status(127)) return "\nThe shell did not find the command. It starts in your working folder, with your PATH.";
-  if (how.has_status(126)) return "\nThe shell cannot execute the command. Name its interpreter, or use chmod +x.";
+  if (how.has_status(0)) return "\nA server must stay in the foreground: remove & and options such as --daemonize.";
+  if (how.has_status(127)) return "\nThe shell did not find the command. Commands run in your working directory, with your PATH.";
+  if (how.has_status(126)) return "\nThe shell cannot execute the command. Run it through its interpreter, or use chmod +x.";
   if (last_lines.find("already in use") != std::string::npos) return "\nEach node needs its own ports: use {port} and {peer_port}.";
   return "";
 }
@@ -140,7 +140,7 @@ void NodeProcesses::ended(Node& node, Process& process, const run::Ending& how) 
   if (!node.runs_any()) node.stopping.reset();
   const bool may_exit = was_asked || (!process.is_setup && changes_.members.may_be_out(run::node_at(node.number)));
   if (may_exit && !process.log.last_words().is_crash(how, since, runtime_.now()))
-    return ended_as_it_may(node, process.title + " " + (how.kind == run::Ending::Kind::killed ? "ended" : how.text()), was_asked);
+    return ended_as_it_may(node, process.title + " " + (how.kind == run::Ending::Kind::killed ? "terminated" : how.text()), was_asked);
   if (process.is_setup && how.has_status(0)) {
     program.reset();
     disks_.end_setup(node.number);
@@ -156,9 +156,9 @@ void NodeProcesses::ended(Node& node, Process& process, const run::Ending& how) 
   const bool fenced = process.fenced && how == run::Ending{run::Ending::Kind::killed, SIGKILL};
   if (fenced || disks_.excuses_exit(node.number, how)) {
     events_.list(process.title +
-                 (fenced ? " was fenced" + events_.at_time() : " " + how.text() + events_.at_time() + ", as its disk was broken"));
+                 (fenced ? " was fenced" + events_.at_time() : " " + how.text() + events_.at_time() + ", because its disk was broken"));
     has_excused_ = has_excused_ || !fenced;
-    if (node.number < launch_.nodes) trace_stop(node, "", fenced ? "is fenced" : how.text() + ", as its disk is broken");
+    if (node.number < launch_.nodes) trace_stop(node, "", fenced ? "is fenced" : how.text() + ", because its disk was broken");
     return events_.at(runtime_.now() + (fenced ? kRestartAfter : run::kSecond), [this, &node] { run_node(node); });
   }
   if (program) program->remark_on_refusals();
@@ -179,7 +179,10 @@ void NodeProcesses::end_if_crashed(Node& node, Process& process, const run::Endi
 void NodeProcesses::ended_as_it_may(Node& node, const std::string& what, bool was_asked) {
   const run::Node which = run::node_at(node.number);
   node.has_left = !was_asked && changes_.members.is_out(which);
-  tell_end(node, "the " + what + (was_asked ? " after SIGTERM" : node.has_left ? " as no member" : " as a doubtful member"));
+  tell_end(node, "the " + what +
+                     (was_asked       ? " after SIGTERM"
+                      : node.has_left ? " while it was not a member"
+                                      : " while the outcome of its membership change was unknown"));
   const run::Time rest = changes_.members.is_being_added(which) ? run::kSecond : kDoubtfulRestartAfter;
   events_.at(runtime_.now() + (was_asked ? 0 : rest), [this, &node] { run_node(node); });
 }
@@ -212,7 +215,7 @@ void NodeProcesses::strike(Node& node) {
       disks_.crash(node.number, *fault, events_.began().value_or(0), [&] { node.kill(what + events_.at_time()); });
   if (const std::string& name = node.name; !lost.empty() && !replaced) {
     events_.annotate({events_.now(), events_.now(), name + " lost " + lost, clio::Value(name)});
-    events_.list(name + " lost power" + events_.at_time() + ", and with it " + lost);
+    events_.list(name + " lost power" + events_.at_time() + ", and its disk lost " + lost);
     for (Process& process : node.processes) process.log.mark("the disk lost " + lost);
   }
   ++node.down;
@@ -249,7 +252,7 @@ void NodeProcesses::bring_back(run::Node which, bool empties) {
   node.has_left = false;
   if (empties) {
     node.kill("emptied, to be added" + events_.at_time());
-    tell_end(node, node.name + " is emptied, to be added");
+    tell_end(node, node.name + "'s data is erased so that the node can be added again");
     if (!node.renew_folder()) disks_.adopt_files(node.number);
     node.set_up = false;
   }
@@ -269,7 +272,7 @@ void NodeProcesses::break_disk(run::Node which, const run::Fault& fault, bool be
   Node& node = nodes_.at(index(which));
   const auto stop = [&] {
     node.kill("killed, to read its disk again" + events_.at_time());
-    if (node.traced_as_running) trace_stop(node, "", "is killed, to read its disk again");
+    if (node.traced_as_running) trace_stop(node, "", "is killed so that it rereads its disk");
   };
   if (!begins) disks_.end(fault, stop);
   if (const std::string damage = begins ? disks_.begin(fault, stop) : ""; !damage.empty()) {
@@ -299,7 +302,7 @@ bool NodeProcesses::is_limit_used_by_slow_stop(run::Node next) const {
 
 void NodeProcesses::tell_end(Node& node, const std::string& what) {
   events_.tell_end(run::node_at(node.number), what);
-  if (node.traced_as_running && !node.runs_any()) trace_stop(node, "", "has ended");
+  if (node.traced_as_running && !node.runs_any()) trace_stop(node, "", "has stopped");
 }
 
 void NodeProcesses::trace_stop(Node& node, std::string how, std::string label) {

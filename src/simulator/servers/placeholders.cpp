@@ -109,7 +109,7 @@ class PlaceholderFiller {
     const std::size_t dot = name.find('.');
     const std::vector<std::string> all = dot == std::string_view::npos ? std::vector<std::string>() : list(name.substr(dot + 1), separator);
     if (all.empty() && dot != std::string_view::npos)
-      throw std::runtime_error("{" + std::string(name) + "} names no list; expected such as {members.addresses}");
+      throw std::runtime_error("{" + std::string(name) + "} does not name a list; expected a list such as {members.addresses}");
     std::vector<std::string> entries;
     for (std::size_t id = 0; id < group().size; ++id) {
       if (view_.changes->members.is_in(group().node(id)) || view_.at_home == group().first + id)
@@ -127,8 +127,8 @@ class PlaceholderFiller {
       const std::string_view name = inside.substr(0, inside.find('['));
       const bool is_list = name == "hosts" || name.ends_with("ports") || name.ends_with("addresses");
       if (!is_list && (std::ranges::count(known, name) == 0 || std::ranges::none_of(launch_.roles, is_near))) return std::nullopt;
-      throw std::runtime_error(shown + " names no role; expected one of " + joined(launch_.roles, ", ", &run::Role::name) + ", as in {" +
-                               launch_.roles.front().name + ".hosts[0]}");
+      throw std::runtime_error(shown + " does not name a role; expected one of " + joined(launch_.roles, ", ", &run::Role::name) +
+                               ", as in {" + launch_.roles.front().name + ".hosts[0]}");
     }
     PlaceholderFiller of_role(
         launch_, runtime_,
@@ -146,9 +146,10 @@ class PlaceholderFiller {
       for (const std::string& name : known) of_roles.push_back(braced(role.name + "." + name));
     }
     const std::string hint = did_you_mean(shown, std::vector<std::string_view>(of_roles.begin(), of_roles.end()));
-    if (!hint.empty()) throw std::runtime_error(shown + " is no placeholder; " + hint);
-    throw std::runtime_error(shown + " is no placeholder; expected " + joined(known, ", ", braced) + ", {other_addresses} and the like" +
-                             (of_roles.empty() ? "" : ", or one of these after a role, as in {" + launch_.roles.front().name + ".hosts}"));
+    if (!hint.empty()) throw std::runtime_error(shown + " is not a placeholder; " + hint);
+    throw std::runtime_error(
+        shown + " is not a placeholder; expected " + joined(known, ", ", braced) + ", or a form such as {other_addresses}" +
+        (of_roles.empty() ? "" : ", or one of these prefixed with a role, as in {" + launch_.roles.front().name + ".hosts}"));
   }
 
   [[nodiscard]] std::string id_text(std::size_t id) const { return std::to_string(launch_.start.first_id + id); }
@@ -171,8 +172,8 @@ class PlaceholderFiller {
     if (!cluster_.has_roles() || view_.node < launch_.nodes) return;
     const auto in_role = [&](const run::Role& role) { return "{" + role.name + "." + std::string(name) + "}"; };
     throw std::runtime_error(
-        "{" + std::string(name) + "} needs a role here; write " + listed(launch_.roles, "or", in_role) +
-        (launch_.roles.size() == 1 ? "" : ". Each reaches only its own role, so name every role that serves requests"));
+        "{" + std::string(name) + "} requires a role here; use " + listed(launch_.roles, "or", in_role) +
+        (launch_.roles.size() == 1 ? "" : ". Each placeholder covers only one role, so include every role that serves requests"));
   }
 
   std::optional<std::string> own_value_of(std::string_view inside, const std::string& shown) {
@@ -184,14 +185,14 @@ class PlaceholderFiller {
       expect_role_for(name);
     if (std::optional<std::string> value = single(name, view_.node)) {
       if (!index.empty())
-        throw std::runtime_error(shown + " has an index, but {" + std::string(name) + "} is no list" +
-                                 (name == "host" ? "; {hosts} is one" : ""));
+        throw std::runtime_error(shown + " has an index, but {" + std::string(name) + "} is not a list" +
+                                 (name == "host" ? "; use {hosts}" : ""));
       return value;
     }
     std::string separator = ",";
     std::vector<std::string> entries = is_list_of_members(name) ? list_of_members(name, separator) : list(name, separator);
     if (const auto others = entries.empty() ? list_of_others(name, separator) : std::nullopt) {
-      if (others->empty() && !index.empty()) throw std::runtime_error(shown + " names no node, because there is only one");
+      if (others->empty() && !index.empty()) throw std::runtime_error(shown + " does not refer to a node, because there is only one node");
       entries = *others;
     } else if (entries.empty()) {
       if (!looks_like_placeholder(name, known) && !(cluster_.has_roles() && names::plain_word(name) == "hostname")) return std::nullopt;
@@ -201,7 +202,7 @@ class PlaceholderFiller {
     std::size_t node = entries.size();
     const char* const end = std::from_chars(index.data() + 1, index.data() + index.size(), node).ptr;
     if (node >= entries.size() || std::string_view(end, index.data() + index.size()) != "]")
-      throw std::runtime_error(shown + " names no node; expected an index from 0 to " + std::to_string(entries.size() - 1));
+      throw std::runtime_error(shown + " does not refer to a node; expected an index from 0 to " + std::to_string(entries.size() - 1));
     return entries[node];
   }
 
@@ -224,7 +225,8 @@ class PlaceholderFiller {
     if (advertised) name.remove_prefix(kAdvertised.size());
     for (const std::string& prefix : port_prefixes(launch_)) {
       if (name != prefix + "port" && name != prefix + "address") continue;
-      if (node >= launch_.nodes) throw NoOwnPort("a process beside the nodes has no {" + std::string(name) + "}; use a list");
+      if (node >= launch_.nodes)
+        throw NoOwnPort("{" + std::string(name) + "} is not available in a process that does not belong to a node; use a list placeholder");
       if (runtime_ == nullptr) return "";
       const std::string port = prefix.substr(0, prefix.size() - 1);
       const bool own = simulated || (!advertised && view_.at_home == node);

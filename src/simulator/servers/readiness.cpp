@@ -86,10 +86,11 @@ std::optional<std::string> Readiness::silence_of(std::size_t node) const {
     is_local = is_local || one.port == port;
     if (one.is_stream) others.insert(one.port);
   }
-  if (is_local) return "listens on " + std::to_string(port) + " only at localhost, where no other host reaches it; let it listen at {host}";
-  if (others.empty()) return silence + R"(; if it needs none, give its role "port": "none")";
+  if (is_local)
+    return "listens on " + std::to_string(port) + " only at localhost, which other hosts cannot reach; make it listen on {host}";
+  if (others.empty()) return silence + R"(; if the node needs no port, set "port": "none" in its role)";
   return silence + ", but on " + joined(others, ", ", [](std::uint16_t other) { return std::to_string(other); }) +
-         R"(; give its role that as "port")";
+         R"(; set "port" in its role to the port that it uses)";
 }
 
 std::optional<std::size_t> Readiness::silent_node(const run::Cluster::Group& group) const {
@@ -108,9 +109,9 @@ std::string Readiness::missing() const {
 }
 
 std::string Readiness::advice() const {
-  const std::string slow = "If they need more time, raise --liveness.";
+  const std::string slow = "If the servers need more time, raise --liveness.";
   if (!command_.empty() || !launch_.roles.empty()) return "\n" + slow;
-  return "\nEach server must listen on 127.0.0.1 at {port}, which is also its own entry of {ports}. " + slow;
+  return "\nEach server must listen on 127.0.0.1 at {port}, which equals that server's entry in {ports}. " + slow;
 }
 
 }  // namespace clio

@@ -39,7 +39,7 @@ RunFolder::RunFolder(const std::string& given, const std::vector<std::string>& d
     if (lock_ >= 0) close(lock_);
     const auto* const system = dynamic_cast<const std::system_error*>(&error);
     const std::string why = system == nullptr ? error.what() : system->code().message();
-    throw std::runtime_error((given.empty() ? "no temporary folder: " : "--folder " + given + ": ") + why);
+    throw std::runtime_error((given.empty() ? "cannot create a temporary directory: " : "--folder " + given + ": ") + why);
   }
 }
 
@@ -48,7 +48,8 @@ RunFolder::~RunFolder() { close(lock_); }
 void RunFolder::claim(const std::vector<std::string>& data_folders) {
   lock_ = open(path_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   if (lock_ < 0) throw std::system_error(errno, std::generic_category());
-  if (flock(lock_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) throw std::runtime_error("another run uses it; give another folder");
+  if (flock(lock_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK)
+    throw std::runtime_error("another run is using this directory; pass a different directory");
 
   std::set<std::string> earlier;
   std::ifstream list(path_ / kMadeByClio);
@@ -59,7 +60,7 @@ void RunFolder::claim(const std::vector<std::string>& data_folders) {
   needed.insert(needed.end(), data_folders.begin(), data_folders.end());
   for (const std::string& name : needed) {
     if (!earlier.contains(name) && std::filesystem::exists(std::filesystem::symlink_status(path_ / name)))
-      throw std::runtime_error("it holds " + name + ", which Clio did not make; remove that, or give another folder");
+      throw std::runtime_error("the directory contains " + name + ", which Clio did not create; remove it, or pass a different directory");
   }
 
   for (const std::string& name : earlier) std::filesystem::remove_all(path_ / name);
@@ -87,7 +88,7 @@ std::string RunFolder::keep_logs() {
   std::error_code failed;
   std::filesystem::permissions(logs, std::filesystem::perms::owner_all, failed);  // as private as the temporary folder was
   std::filesystem::rename(logs, kept, failed);
-  return failed ? "no folder (" + failed.message() + "); give --folder" : kept;
+  return failed ? "a temporary directory that could not be kept (" + failed.message() + "); pass --folder" : kept;
 }
 
 }  // namespace clio

@@ -39,20 +39,20 @@ bool is_in_swarm(RuntimeKind runtime, const run::FaultType& type) {
   return type.in_servers && !type.by_name && (runtime == RuntimeKind::sim || type.real_time == InRealTime::in_all);
 }
 
-std::string needs_simulator(std::string_view kind) { return "the fault " + std::string(kind) + " needs --runtime sim"; }
+std::string needs_simulator(std::string_view kind) { return "the " + std::string(kind) + " fault needs --runtime sim"; }
 
 std::string no_server_fault(std::string_view item, RuntimeKind runtime, const std::vector<std::string>& own) {
   const std::size_t equals = item.find('=');
   std::string member(item.substr(0, equals));
   std::replace(member.begin(), member.end(), '-', '_');
   if (server_fault_of(member + "=") != nullptr) {
-    const char* const value = run::faults_named(member + "=0.5")                        ? "a share from 0 to 1"
+    const char* const value = run::faults_named(member + "=0.5")                        ? "a fraction from 0 to 1"
                               : faults_in_microseconds(member + "=1s").ends_with("=1s") ? "a whole number"
                                                                                         : "a time such as 2s";
-    return "found \"" + std::string(item) + "\"; expected " + member + "= and " + value;
+    return "found \"" + std::string(item) + "\"; expected " + member + "= with " + value;
   }
   if (item.starts_with('-') || run::is_word_of_swarm(item))
-    return "found \"" + std::string(item) + "\", which goes only with swarm, as in swarm,-clock";
+    return "found \"" + std::string(item) + "\", which is valid only with swarm, as in swarm,-clock";
   std::vector<std::string_view> names;
   for (const run::FaultType& type : run::fault_table()) {
     if (type.in_servers && runtime_has(runtime, type)) names.push_back(type.name);
@@ -68,7 +68,7 @@ std::optional<std::string> too_large_to_simulate(const std::string& item) {
   const std::size_t equals = item.find('=');
   const bool drift = item.starts_with("drift_ppm=");
   if (equals == std::string::npos || std::strtod(item.c_str() + equals + 1, nullptr) <= (drift ? kDriftMax : kYear)) return std::nullopt;
-  return "found \"" + item + "\"; the simulator takes at most " + (drift ? "500000" : "a year");
+  return "found \"" + item + "\"; the simulator accepts at most " + (drift ? "500000" : "a year");
 }
 
 /// Adapts a partition that was drawn for the included store.
@@ -164,7 +164,7 @@ Result<run::Faults, std::string> faults_of_servers(std::string_view list, Runtim
   run::Faults faults = run::faults_named(joined(items, ",")).value_or(run::Faults());
   faults.commands = std::move(commands);
   if (faults.clock_every > 0 && faults.clock_jump == 0)
-    return Unexpected("clock_every needs a clock_jump; write clock,clock_every=" + std::to_string(faults.clock_every));
+    return Unexpected("clock_every requires clock_jump; use clock,clock_every=" + std::to_string(faults.clock_every));
   return faults;
 }
 
@@ -175,14 +175,14 @@ std::optional<std::string> beyond_runtime(const run::Scenario& config, RuntimeKi
   if (!config.schedule) return std::nullopt;
   for (const run::Fault& fault : *config.schedule) {
     const run::FaultType& type = type_of(fault.kind);
-    if ((type.scheduled & run::kOfServers) == 0) return "servers do not have the fault " + std::string(type.name);
+    if ((type.scheduled & run::kOfServers) == 0) return "the " + std::string(type.name) + " fault is not supported for servers";
     if (runtime == RuntimeKind::sim) continue;
     if (!runtime_has(runtime, type)) return needs_simulator(type.name);
-    if (fault.torn) return "a torn crash needs --runtime sim";
-    if (fault.in_sync) return "a crash in a sync needs --runtime sim";
-    if (fault.with_clients) return "a partition with clients needs --runtime sim";
-    if (fault.kind == run::Fault::Kind::hold && fault.amount == 0) return "a hold without an amount needs --runtime sim";
-    if (fault.kind == run::Fault::Kind::reset && !fault.side.empty()) return "a reset with a side needs --runtime sim";
+    if (fault.torn) return "a crash with a torn write needs --runtime sim";
+    if (fault.in_sync) return "a crash during a sync needs --runtime sim";
+    if (fault.with_clients) return "a partition that includes clients needs --runtime sim";
+    if (fault.kind == run::Fault::Kind::hold && fault.amount == 0) return "a hold fault without \"amount\" needs --runtime sim";
+    if (fault.kind == run::Fault::Kind::reset && !fault.side.empty()) return "a reset fault with \"side\" needs --runtime sim";
   }
   return std::nullopt;
 }
@@ -208,7 +208,7 @@ std::optional<std::string> need_of_majority(const run::Scenario& config) {
   const run::Cluster cluster = config.cluster();
   std::size_t nodes = 0;
   for (const run::Cluster::Group& group : cluster.groups()) nodes = std::max(nodes, group.takes_faults() ? group.size : 0);
-  if (nodes < 3) return cluster.has_roles() ? "at least 3 nodes in a role that takes faults" : "at least 3 nodes";
+  if (nodes < 3) return cluster.has_roles() ? "at least 3 nodes in a role that faults can target" : "at least 3 nodes";
   const std::size_t clients = (nodes + 1) / 2;  // a client may know only its own node
   if (config.workload.sessions >= clients) return std::nullopt;
   return "at least " + std::to_string(clients) + " clients with " + std::to_string(nodes) + " nodes";

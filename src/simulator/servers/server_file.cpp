@@ -21,7 +21,7 @@ constexpr std::size_t kNodesOfRolesMax = run::kNodesMax - 1;
 
 void expect_plain_name(const std::string& name, const std::string& where) {
   if (name.empty() || name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_") != std::string::npos || name[0] < 'a')
-    expected(where, name, "a name of small letters, digits and _ that begins with a letter");
+    expected(where, name, "a name of lowercase letters, digits and _ that begins with a letter");
 }
 
 /// A member that is an object with names of the user's; absent is empty.
@@ -37,7 +37,7 @@ Launch::Texts files_of_process(Members& process) {
   for (const auto& [name, content] : entries.items()) {
     const std::filesystem::path path = std::filesystem::path(name).lexically_normal();
     if (!path.has_filename() || path.is_absolute() || *path.begin() == ".." || path == ".")
-      expected("a name in " + process.path("files"), name, "the path of a file inside the node's folder");
+      expected("a name in " + process.path("files"), name, "the path of a file inside the node's directory");
     std::string text = content.is_string() ? content.get<std::string>() : "";
     if (!content.is_string()) {
       const auto is_line = [](const LaunchJson& line) { return line.is_string(); };
@@ -57,9 +57,10 @@ void add_process(Launch& launch, const run::Cluster::Group& group, Members membe
   process.join_command = members.text("join_command");
   const auto returns_empty = [&](const Launch::MemberCommands& one) { return one.rules.returns_empty && one.rules.nodes == group.nodes(); };
   if (!process.join_command.empty() && std::ranges::none_of(launch.members, returns_empty))
-    throw WrongMember{members.path("join_command") + R"( has no effect; it needs members with "returns": "empty")"};
+    throw WrongMember{members.path("join_command") + R"( has no effect; it is used only if "members" has "returns": "empty")"};
   expect_plain_name(process.name, members.path("name"));
-  if (process.name == kSetupName) expected(members.path("name"), process.name, "another name, since the set-up command has this one");
+  if (process.name == kSetupName)
+    expected(members.path("name"), process.name, "a different name, because this one is reserved for the set-up command");
   const std::string command = members.required_text("command"), first_command = members.text("first_command");
   std::size_t begin = group.first, end = group.first + group.size;
   if (const LaunchJson* const node = members.find("node")) {
@@ -67,7 +68,8 @@ void add_process(Launch& launch, const run::Cluster::Group& group, Members membe
     if (!is_beside && (!node->is_number_unsigned() || node->get<std::size_t>() >= group.size)) {
       const std::string nodes = "a node from 0 to " + std::to_string(group.size - 1);
       expected(members.path("node"), *node,
-               group.role == nullptr ? R"("none" or )" + nodes : nodes + R"(; what no fault hits is a role with "faults": false)");
+               group.role == nullptr ? R"("none" or )" + nodes
+                                     : nodes + R"(; to exempt a process from faults, use a role with "faults": false)");
     }
     begin = is_beside ? launch.nodes : group.first + node->get<std::size_t>();
     end = begin + 1;
@@ -94,7 +96,7 @@ void add_processes(Launch& launch, const run::Cluster::Group& group, Members& ow
     add_process(launch, group, Members((*processes)[i], where + "[" + std::to_string(i) + "]"));
   for (const run::Node node : group.nodes()) {
     if (std::ranges::count(launch.processes, index(node), &Launch::Process::node) > 0) continue;
-    throw WrongMember{group.role == nullptr ? "no process runs on node " + std::to_string(index(node)) + "; add one, or give fewer --nodes"
+    throw WrongMember{group.role == nullptr ? "no process runs on node " + std::to_string(index(node)) + "; add one, or reduce --nodes"
                                             : "no process runs on " + node_name(node, launch.roles) + "; add one to " + where};
   }
 }
@@ -105,8 +107,8 @@ std::vector<Launch::OwnFault> own_faults_in(Members& file, run::Roles& roles) {
   const LaunchJson entries = named_entries(file, "faults");
   for (const auto& [name, value] : entries.items()) {
     if (name.empty() || name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_-") != std::string::npos || name[0] < 'a')
-      expected("a name in faults", name, "a name of small letters, digits, - and _ that begins with a letter");
-    if (is_name_of_fault(name)) expected("a name in faults", name, "one that no fault of Clio's has");
+      expected("a name in faults", name, "a name of lowercase letters, digits, - and _ that begins with a letter");
+    if (is_name_of_fault(name)) expected("a name in faults", name, "a name that is not already a built-in fault");
     if (!value.is_string() && !value.is_object()) expected("faults." + name, value, "a command, or an object with command and undo");
     const LaunchJson object = value.is_string() ? LaunchJson{{"command", value}} : value;
     Members fault(object, "faults." + name);
@@ -115,7 +117,7 @@ std::vector<Launch::OwnFault> own_faults_in(Members& file, run::Roles& roles) {
       const auto found = std::ranges::find(roles, role, &run::Role::name);
       if (found == roles.end())
         expected(fault.path("role"), role,
-                 roles.empty() ? "none, because the file has no roles" : "one of " + joined(roles, ", ", &run::Role::name));
+                 roles.empty() ? "no role, because the file has no roles" : "one of " + joined(roles, ", ", &run::Role::name));
       found->commands.push_back(name);
     }
     fault.nothing_else();
@@ -126,7 +128,7 @@ std::vector<Launch::OwnFault> own_faults_in(Members& file, run::Roles& roles) {
 void expect_free_placeholder(const Launch& launch, const std::string& name, const std::string& where) {
   expect_plain_name(name, where);
   const std::vector<std::string> taken = placeholder_names(launch);
-  if (std::find(taken.begin(), taken.end(), name) != taken.end()) expected(where, name, "one that no placeholder has");
+  if (std::find(taken.begin(), taken.end(), name) != taken.end()) expected(where, name, "a name that is not already a placeholder");
 }
 
 void add_choices(Launch& launch, Members& file) {
@@ -135,7 +137,7 @@ void add_choices(Launch& launch, Members& file) {
     expect_free_placeholder(launch, name, "a name in choices");
     if (!values.is_array() || values.empty()) expected("choices." + name, values, "an array of at least one value");
     if (file.json().dump().find("{" + name + "}") == std::string::npos)
-      throw WrongMember{"choices." + name + " has no effect; write {" + name + "} where its value belongs"};
+      throw WrongMember{"choices." + name + " has no effect; write {" + name + "} where the chosen value should be inserted"};
     Launch::Choice choice{name, {}};
     for (const LaunchJson& value : values) {
       if (value.is_structured() || value.is_null()) expected("an entry of choices." + name, value, "a string, a number, true or false");
@@ -150,7 +152,7 @@ Launch::Texts environment_in(Members& owner) {
   const std::string where = owner.path("environment");
   const LaunchJson variables = named_entries(owner, "environment");
   for (const auto& [name, value] : variables.items()) {
-    if (name.empty() || name.find('=') != std::string::npos) expected("a name in " + where, name, "the name of a variable");
+    if (name.empty() || name.find('=') != std::string::npos) expected("a name in " + where, name, "the name of an environment variable");
     if (!value.is_string()) expected(std::string(where).append(".").append(name), value, "a string");
     environment.emplace_back(name, value.get<std::string>());
   }
@@ -174,8 +176,8 @@ void expect_name_of_role(const std::string& name) {
   constexpr std::size_t kLengthMax = 60;
   if (name.empty() || name.size() > kLengthMax || name[0] < 'a' ||
       name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != std::string::npos)
-    expected("a name in roles", name, "a host name: at most 60 small letters, digits and -, with a letter first");
-  if (name == "client") expected("a name in roles", name, "another name, since the hosts of clients have this one");
+    expected("a name in roles", name, "a host name: at most 60 lowercase letters, digits and -, beginning with a letter");
+  if (name == "client") expected("a name in roles", name, "a different name, because this one is reserved for the clients' hosts");
 }
 
 std::vector<std::size_t> counts_in(Members& role) {
@@ -211,9 +213,10 @@ ServerFileOutline outline_in(Members& file, const std::vector<std::string>& choo
     outline.counts.push_back(std::move(counts));
   }
   if (most > kNodesOfRolesMax)
-    throw WrongMember{"roles has up to " + std::to_string(most) + " nodes; expected at most " + std::to_string(kNodesOfRolesMax)};
+    throw WrongMember{"the roles have up to " + std::to_string(most) + " nodes in total; expected at most " +
+                      std::to_string(kNodesOfRolesMax)};
   if (file.find("roles") != nullptr && std::ranges::none_of(outline.roles, &run::Role::faults))
-    throw WrongMember{"roles has no role that takes faults; expected at least one"};
+    throw WrongMember{"all roles are exempt from faults; expected at least one role that faults can target"};
   for (Launch::OwnFault& fault : own_faults_in(file, outline.roles)) outline.faults.push_back(std::move(fault.name));
   add_names_of_changes(file, outline.faults);
   return outline;
@@ -258,7 +261,8 @@ Launch::OfRole ports_of_role(Launch& launch, const std::string& name, Members& r
 }
 
 void add_roles(Launch& launch, Members& file) {
-  if (file.find("processes") != nullptr) throw WrongMember{"processes and roles exclude each other; put each process into a role"};
+  if (file.find("processes") != nullptr)
+    throw WrongMember{R"(a file with "roles" cannot have "processes" at the top level; move each process into a role)"};
   const run::Cluster cluster = launch.cluster();
   for (const run::Cluster::Group& group : cluster.groups()) {
     const std::string& name = group.role->name;
@@ -305,7 +309,7 @@ Launch launch_in(Members& file, std::size_t nodes, const run::Roles& roles) {
     expected("clio_servers", *version, "1, the only version that this Clio reads");
   run::Roles offered = outline_in(file, {}).roles;
   if (!std::ranges::equal(offered, roles, {}, &run::Role::name, &run::Role::name))
-    throw WrongMember{"its roles have changed since the run was drawn"};
+    throw WrongMember{"its roles have changed since the run was generated"};
   Launch launch{.nodes = nodes,
                 .roles = roles,
                 .ports = file.texts("ports"),
@@ -330,7 +334,7 @@ Launch launch_in(Members& file, std::size_t nodes, const run::Roles& roles) {
   for (const std::string& port : launch.ports) expect_plain_name(port, "an entry of ports");
   for (const std::string& port : launch.translated_ports) {
     if (port != "peer" && std::find(launch.ports.begin(), launch.ports.end(), port) == launch.ports.end())
-      expected("an entry of translated_ports", port, "peer or an entry of ports");
+      expected("an entry of translated_ports", port, R"("peer" or a name that is listed in "ports")");
   }
   add_lists(launch, file);
   add_choices(launch, file);

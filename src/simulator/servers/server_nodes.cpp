@@ -142,7 +142,7 @@ std::optional<Warning> data_outside(const std::deque<ServerNode>& nodes, tracer:
                                    : "make the server write to {folder}, or set own_directory (--own-directory)";
     return Warning{run::kDataOutside, "a server wrote " + (is_local ? relative : file.string()) +
                                           ", which is outside {folder}. All nodes and runs share that file, and power failures do not "
-                                          "affect it. If it contains data, delete it and " +
+                                          "affect it. If the file contains the store's data, delete it and " +
                                           advice};
   }
   return std::nullopt;
@@ -160,7 +160,7 @@ std::optional<std::string> missing_process(const std::deque<ServerNode>& nodes) 
   for (const ServerNode& node : nodes) {
     for (const ServerProcess& process : node.processes) {
       if (process.is_setup ? node.set_up : process.program != nullptr) continue;
-      return process.title + (process.is_setup ? " has not succeeded" : " keeps ending") + process.log.lines_of_end();
+      return process.title + (process.is_setup ? " has not succeeded" : " is exiting repeatedly") + process.log.lines_of_end();
     }
   }
   return std::nullopt;

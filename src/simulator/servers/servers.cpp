@@ -40,7 +40,8 @@ void expect_faults_of_file(const Launch& launch, const run::Changes& changes, co
     const std::string name = name_of(fault), family = family_of(fault);
     const bool is_known = fault.kind == run::Fault::Kind::command ? std::ranges::count(launch.faults, name, &Launch::OwnFault::name) > 0
                                                                   : family == name || changes.are_named(family);
-    if (!is_known) throw std::runtime_error("the run has the fault " + name + ", but the server file has no " + family);
+    if (!is_known)
+      throw std::runtime_error("the run has a fault of kind " + name + ", but the server file does not define \"" + family + "\"");
   }
 }
 
@@ -164,7 +165,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       unavailable_ = why_not_ready(readiness_);
       remark_on_refusals(nodes_);
     }
-    if (readiness_.ready() && !met_.empty()) recovery_ = "all servers take part again" + events_.at_time();
+    if (readiness_.ready() && !met_.empty()) recovery_ = "all servers are ready again" + events_.at_time();
     return true;
   }
 
@@ -178,7 +179,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     const run::NodeSet before = std::exchange(kept_paused_, nodes);
     for (const bool pauses : {false, true}) {
       for (const run::Node node : pauses ? nodes : before) {
-        events_.trace_check({.kind = run::Fault::Kind::pause, .nodes = {node}}, pauses, "so that the others are needed");
+        events_.trace_check({.kind = run::Fault::Kind::pause, .nodes = {node}}, pauses, "to check that the other nodes have rejoined");
         set_paused(node, pauses);
       }
     }
@@ -213,9 +214,9 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if (result.stopped.empty()) result.stopped = change_commands_.mistake();
     if (config_.schedule && left_out_ > 0)
       result.remarks.push_back(
-          {"no-fault-met", std::to_string(left_out_) + " of the scenario's faults could not begin; the run lists them as left out"});
+          {"no-fault-met", std::to_string(left_out_) + " of the scenario's faults could not begin; the run lists them as skipped"});
     if (!processes_.exits().keeps_ending().empty() && result.unavailable.empty())
-      result.unavailable = "the " + processes_.exits().keeps_ending() + " keeps ending";
+      result.unavailable = "the " + processes_.exits().keeps_ending() + " is exiting repeatedly";
     if (!result.unavailable.empty()) remark_on_refusals(nodes_);
     result.remarks.insert(result.remarks.end(), remarks_.begin(), remarks_.end());
     if (const auto outside = runtime_.machines() != nullptr ? data_outside(nodes_, *runtime_.machines()) : std::nullopt)
@@ -225,9 +226,9 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       for (Warning& remark : faults_without_effect(config_, have_data(nodes_), in_tmp)) result.remarks.push_back(std::move(remark));
     }
     if (processes_.has_excused())
-      result.remarks.push_back({"stopped-by-disk", "a server exited because its disk was broken, which is no failure"});
+      result.remarks.push_back({"stopped-by-disk", "a server exited because of an injected disk fault; this does not count as a failure"});
     if (processes_.had_slow_stop())
-      result.coverage.unchecked["a whole shutdown, because a node did not end in time after SIGTERM, and was killed"] = 1;
+      result.coverage.unchecked["graceful shutdown, because a node did not exit in time after SIGTERM and was killed"] = 1;
     result.exits = processes_.exits().all();
     result.coverage.slowest_us = config_.faults.slow_sync;
     result.coverage.exposed_us = std::min(healed_at_.value_or(now()), config_.duration);
@@ -241,7 +242,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
 
  private:
   using What = run::TraceEvent::What;
-  static constexpr std::string_view kWhyLastingCut = "until the others serve";
+  static constexpr std::string_view kWhyLastingCut = "until the majority accepts an update";
   static constexpr std::size_t kReasonMax = 300;
   static constexpr run::Time kLookEvery = 100 * run::kMillisecond;
 
@@ -426,7 +427,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     network_.end(*lasting_cut_);
     events_.trace_check(*lasting_cut_, false, kWhyLastingCut);
     events_.annotate(run::annotation_of(*lasting_cut_, config_.roles));
-    events_.list(fault_in_words(*lasting_cut_, config_.roles) + ", when all other faults had healed");
+    events_.list(fault_in_words(*lasting_cut_, config_.roles) + ", after all other faults had healed");
     lasting_cut_.reset();
   }
 
@@ -451,7 +452,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   bool allows(const run::Fault& fault) override {
     const std::string why = obstacle_to(fault);
     if (why.empty()) return true;
-    events_.tell(fault.node(), label_of(fault, config_.roles) + " was left out, because " + why);
+    events_.tell(fault.node(), label_of(fault, config_.roles) + " was skipped, because " + why);
     ++left_out_;
     return false;
   }
@@ -463,7 +464,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if ((fault.kind == Kind::command || fault.is_change_by_command()) && commands_.is_full())
       return std::to_string(FaultCommands::kRunningMax) + " commands are still running";
     if (fault.kind == Kind::restart && (nodes_[index(fault.node())].stopping || !nodes_[index(fault.node())].runs_any()))
-      return "it is not running";
+      return "the node is not running";
     const bool takes_down =
         fault.kind == Kind::crash || fault.kind == Kind::replace || fault.kind == Kind::restart || fault.moves_version();
     return takes_down && !config_.schedule && processes_.is_limit_used_by_slow_stop(fault.node()) ? "another node is still shutting down"

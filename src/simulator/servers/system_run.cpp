@@ -56,7 +56,7 @@ Result<ClientRunResult, std::string> run_at(const run::Scenario& config, const S
   if (program->takes_hidden_arguments()) return run_clients(config, kExportArguments + client, hooks);
   if (secret && hooks.warned) {
     hooks.warned({"password-visible",
-                  program->command + " takes the password only on its command line, where other users can see it (docs/deployments.md)"});
+                  program->command + " accepts the password only on its command line, where other users can see it (docs/deployments.md)"});
   }
   return run_clients(config, "eval " + shell_quoted(client) + " \"$CLIO_SETTINGS\"", hooks);
 }
@@ -67,9 +67,9 @@ Result<Launch, std::string> with_checks_of(const ServersToRun& run, Result<Launc
   checks.insert(checks.end(), run.finally.begin(), run.finally.end());
   for (const auto& [name, command] : checks) {
     const std::string check = "finally: the check \"" + printable(name) + "\" ";
-    if (name.empty() || name != printable(name)) return Unexpected(check + "needs a name of one line");
+    if (name.empty() || name != printable(name)) return Unexpected(check + "needs a printable one-line name");
     if (command.find_first_not_of(" \t\n") == std::string::npos) return Unexpected(check + "has no command");
-    if (std::ranges::count(checks, name, &Launch::Texts::value_type::first) > 1) return Unexpected(check + "is given twice");
+    if (std::ranges::count(checks, name, &Launch::Texts::value_type::first) > 1) return Unexpected(check + "is defined twice");
   }
   return launch;
 }
@@ -89,7 +89,8 @@ Result<Launch, std::string> launch_of_run(const ServersToRun& run, const run::Sc
     const Result<SystemProgram, std::string> program = SystemProgram::named(run.system);
     if (!program) return Unexpected(program.error());
     if (names_password(program->arguments) && program->takes_hidden_arguments())
-      return Unexpected(std::string("servers that Clio starts have no password; take it out of --system, or give --at"));
+      return Unexpected(std::string(
+          "servers that Clio starts do not use a password; remove the password from --system, or pass --at to use running servers"));
     Result<Launch, std::string> launch = launch_of_system(*program, settings_of_system(run, config), nodes);
     if (!launch) return Unexpected(kNotStarted + launch.error());
     return launch;
@@ -108,8 +109,8 @@ Result<Launch, std::string> launch_of_run(const ServersToRun& run, const run::Sc
   if (!client) return Unexpected(client.error());
   if (!client->empty()) launch->client = *client;
   if (launch->client.empty())
-    return Unexpected(std::string("the servers need a client: give --client COMMAND") +
-                      (run.server.empty() ? ", or \"client\" in the server file" : ""));
+    return Unexpected(std::string("the servers need a client: pass --client COMMAND") +
+                      (run.server.empty() ? ", or set \"client\" in the server file" : ""));
   return launch;
 }
 
@@ -178,9 +179,9 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   for (const std::string& pattern : launch.fail_on) result.coverage.fail_on[pattern] = 1;
   for (Warning& remark : runtime.remarks()) result.remarks.push_back(std::move(remark));
   if (run.runtime != RuntimeKind::sim && !launch.roles.empty()) {
-    result.remarks.push_back(
-        {"roles-in-real-time",
-         "in real time every {host} is 127.0.0.1, and every {port} is a free one; host names and fixed ports need --runtime sim"});
+    result.remarks.push_back({"roles-in-real-time",
+                              "in real time, every {host} is 127.0.0.1 and every {port} is an arbitrary free port; host names and fixed "
+                              "ports need --runtime sim"});
   }
   if (const std::string obstacle = run.at_moment ? runtime.snapshots()->obstacle() : ""; !obstacle.empty())
     result.remarks.push_back({run::kNoSnapshot, "runs are slower, because they cannot share a cluster start: " + obstacle});
@@ -210,8 +211,8 @@ Result<std::string, std::string> path_with(const std::vector<std::string>& folde
   for (const std::string& folder : folders) {
     std::error_code unknown;
     const std::string whole = std::filesystem::canonical(folder, unknown).string();
-    if (!std::filesystem::is_directory(whole, unknown)) return Unexpected(folder + " cannot be put on the PATH: it is no folder");
-    if (whole.find(':') != std::string::npos) return Unexpected(whole + " cannot be put on the PATH: it has a colon");
+    if (!std::filesystem::is_directory(whole, unknown)) return Unexpected(folder + " cannot be put on the PATH: it is not a directory");
+    if (whole.find(':') != std::string::npos) return Unexpected(whole + " cannot be put on the PATH: it contains a colon");
     path += whole + ":";
   }
   const char* const before = std::getenv("PATH");
@@ -284,7 +285,7 @@ Result<ClientRunResult, std::string> run_system(const run::Scenario& config, con
   if (!launch) return Unexpected(launch.error());
   const auto is_path = [](const auto& variable) { return variable.first == "PATH"; };
   if (!servers.path.empty() && std::any_of(launch->environment.begin(), launch->environment.end(), is_path))
-    return Unexpected("the server file's environment sets PATH, so its servers would not be taken from " + servers.path.front());
+    return Unexpected("the server file's environment overrides PATH, so its programs would not be looked up in " + servers.path.front());
   for (const std::string& choice : servers.choose) {
     if (const std::optional<std::string> wrong = launch->fix(choice)) return Unexpected(*wrong);
   }

@@ -200,7 +200,8 @@ Outcome Call::refuse(int error, const std::string& what) const {
 CallTable::Row& CallTable::new_row(long number) {
   const auto place = static_cast<std::size_t>(number);
   rows_.resize(std::max(rows_.size(), place + 1));
-  if (rows_[place].handler || rows_[place].untraced) throw std::logic_error("two families have the system call " + name_of_call(number));
+  if (rows_[place].handler || rows_[place].untraced)
+    throw std::logic_error("two families register the system call " + name_of_call(number));
   return rows_[place];
 }
 

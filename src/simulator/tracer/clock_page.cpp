@@ -91,7 +91,7 @@ void ClockPage::prepare(Tracee& tracee, Host& host) {
 void ClockPage::map(Tracee& tracee) const {
   const long mapped = tracee.execute(SYS_mmap, {kCode, kScratch + kScratchBytes - kCode, PROT_READ | PROT_WRITE | PROT_EXEC,
                                                 MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED_NOREPLACE, ~0ULL, 0});
-  if (mapped != static_cast<long>(kCode)) throw Error("the simulator cannot put its clock into a program's memory");
+  if (mapped != static_cast<long>(kCode)) throw Error("the simulator cannot map its clock into a program's memory");
   tracee.write_code(kCode, {clio_vdso, offset_in_code(clio_vdso_end)});
   if (!processor::kCounterTrapLasts) tracee.execute(SYS_prctl, {PR_SET_TSC, PR_TSC_SIGSEGV});
   if (clocks_ != nullptr) segment_.attach(tracee, kClocks, SHM_REMAP);

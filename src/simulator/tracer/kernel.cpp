@@ -61,10 +61,13 @@ Kernel::Kernel(Options options)
       scheduler_(*this, options_) {
   if (options_.inputs != nullptr) hold_to_inputs();
   if (int mode = 0; prctl(PR_GET_TSC, &mode) != 0)
-    remarks_.emplace_back("this kernel cannot trap the processor's counter, so a program that reads it may not repeat; Linux 6.12 can");
+    remarks_.emplace_back(
+        "this kernel cannot intercept reads of the processor's cycle counter, so programs that read it may not be deterministic; "
+        "use Linux 6.12 or later");
   if (!Spawner::fixes_addresses()) {
     remarks_.emplace_back(
-        "address randomization cannot be turned off here, so runs may differ; a container needs --security-opt seccomp=unconfined");
+        "address randomization cannot be disabled here, so runs may not be reproducible; a container needs --security-opt "
+        "seccomp=unconfined");
   }
 }
 
@@ -79,7 +82,7 @@ Kernel::~Kernel() {
 void Kernel::hold_to_inputs() {
   const std::string name_of_processor(processor::kName), before = std::exchange(options_.inputs->processor, name_of_processor);
   if (!before.empty() && before != name_of_processor) {
-    remarks_.push_back("the processor is " + name_of_processor + ", and was " + before + " in the kept run, so this one may differ");
+    remarks_.push_back("the processor is " + name_of_processor + " but was " + before + " in the original run, so this run may differ");
     *options_.inputs = {};  // they are those of other programs
     return;
   }
@@ -89,7 +92,7 @@ void Kernel::hold_to_inputs() {
   }
   std::vector<std::string> paths = files_->changed_inputs();
   paths.resize(std::min(paths.size(), kChangedInputsMax));
-  for (const std::string& path : paths) remarks_.push_back(path + " has changed since the kept run, so this one may differ");
+  for (const std::string& path : paths) remarks_.push_back(path + " has changed since the original run, so this run may differ");
 }
 
 std::optional<std::string> Kernel::inherited_variable(const char* name) const {
@@ -307,7 +310,7 @@ void Kernel::set_clock_offset(HostId id, Nanos offset) {
 void Kernel::remark(const Program& program, const std::string& what) {
   const auto same = [&](const std::string& remark) { return remark.ends_with(what); };
   if (remarks_.size() > kRemarksMax || std::any_of(remarks_.begin(), remarks_.end(), same)) return;
-  remarks_.push_back(remarks_.size() == kRemarksMax ? "further remarks of the simulator are left out"
+  remarks_.push_back(remarks_.size() == kRemarksMax ? "further warnings from the simulator are omitted"
                                                     : "the " + program.command.name + " " + what);
 }
 

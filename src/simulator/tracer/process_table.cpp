@@ -126,7 +126,7 @@ void ProcessTable::retire(Thread& thread) {
   std::erase_if(process.pending, [&](const PendingSignal& signal) { return signal.for_thread && signal.thread == thread.id; });
   for (PendingSignal& signal : process.pending) signal.thread = signal.thread == thread.id ? 0 : signal.thread;
   const auto place = std::find_if(process.threads.begin(), process.threads.end(), [&](const auto& one) { return one.get() == &thread; });
-  invariant(place != process.threads.end(), "a thread ends only once");
+  invariant(place != process.threads.end(), "a thread exits only once");
   retired_.push_back(std::move(*place));
   process.threads.erase(place);
 }
@@ -220,7 +220,7 @@ void ProcessTable::tell_relatives(Process& process) {
 }
 
 void ProcessTable::tell_parent(Process& process) {
-  invariant(process.status && process.threads.empty(), "a parent hears of a child's end after all its threads have ended");
+  invariant(process.status && process.threads.empty(), "a parent is notified only after all the child's threads have exited");
   Process* const parent = process.parent;
   if (parent == nullptr) return remove(process);
   const Process::Action& action = parent->actions[SIGCHLD];

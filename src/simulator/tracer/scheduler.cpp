@@ -118,9 +118,9 @@ void Scheduler::suspend(Thread& thread, Nanos until) {
 
 void Scheduler::run_turn() {
   Thread& thread = *runnable_[random_() % runnable_.size()];
-  invariant(thread.state == Thread::State::ready && !thread.process.status, "only ready threads of living processes get a turn");
-  invariant(!thread.process.stopped && !thread.process.host.paused, "stopped processes and paused hosts stand still");
-  invariant(thread.call || !thread.futex, "a thread waits for a futex only inside of its call");
+  invariant(thread.state == Thread::State::ready && !thread.process.status, "only ready threads of live processes are scheduled");
+  invariant(!thread.process.stopped && !thread.process.host.paused, "stopped processes and paused hosts do not run");
+  invariant(thread.call || !thread.futex, "a thread waits for a futex only during a system call");
   thread.timer.cancel();
   try {
     for (std::uint64_t calls = 1 + random_() % kCallsOfTurnMax; calls > 0 && thread.state == Thread::State::ready; --calls) {
@@ -133,8 +133,8 @@ void Scheduler::run_turn() {
   } catch (const Tracee::Died& died) {
     kernel_.processes().died(thread, died.status);
   } catch (const Tracee::Stuck&) {
-    throw Error(thread_in_words(thread) + " waits in the real kernel, in or after " + last_call_of(thread) +
-                "; the simulator cannot end that wait");
+    throw Error(thread_in_words(thread) + " is blocked in the real kernel, during or after " + last_call_of(thread) +
+                "; the simulator cannot unblock it");
   }
 }
 
@@ -181,7 +181,7 @@ Outcome Scheduler::handle(Call& call) {
   const std::vector<CallTable::Row>& rows = kernel_.calls().rows();
   const auto number = static_cast<std::size_t>(call.number());
   if (number >= rows.size() || !rows[number].handler)
-    return call.refuse(ENOSYS, "makes the system call " + name_of_call(call.number()) + ", which the simulator does not have");
+    return call.refuse(ENOSYS, "makes the system call " + name_of_call(call.number()) + ", which the simulator does not support");
   try {
     const Outcome outcome = rows[number].handler(call);
     if (outcome.kind != Outcome::Kind::passed) return outcome;
@@ -197,7 +197,7 @@ Outcome Scheduler::handle(Call& call) {
 void Scheduler::run_to_next_call(Thread& thread) {
   Agenda& agenda = kernel_.agenda();
   const Host& host = thread.process.host;
-  invariant(!thread.call, "a thread runs on only after its call was answered");
+  invariant(!thread.call, "a thread resumes only after its system call has a result");
   if (thread.process.program->command.has_traps) kernel_.traps().before_run(thread);
   kernel_.clock_page().show(host, agenda.now());
   const Probed stop = run_to_stop(thread);
@@ -266,12 +266,12 @@ void Scheduler::look_at_cpu_time(Thread& thread) {
   const Options& options = kernel_.options();
   if (options.interrupted && options.interrupted()) throw Error("the run was interrupted");
   if (!thread.idleness.has_used_up(options.spin_limit, cpu_time_of(thread.tracee.id()), kernel_.agenda().now())) return;
-  throw LimitReached(
-      thread_in_words(thread) + " has used " + std::to_string(options.spin_limit.count()) + " ms of CPU time without waiting for anything" +
-      stack_in_words(thread) + "; its last system call was " + last_call_of(thread) +
-      ". If it waits in a loop that counts its rounds, let it sleep or yield there, or turn off busy polling. If it only computes, " +
-      "raise CLIO_SPIN_LIMIT, as in CLIO_SPIN_LIMIT=60s" +
-      (has_held_thread(thread.process) ? ". It may wait for a thread that the fault threads holds" : ""));
+  throw LimitReached(thread_in_words(thread) + " has used " + std::to_string(options.spin_limit.count()) +
+                     " ms of CPU time without waiting for anything" + stack_in_words(thread) + "; its last system call was " +
+                     last_call_of(thread) +
+                     ". If the thread is busy-waiting in a loop with a counter, make it sleep or yield, or disable busy polling. "
+                     "If it is only computing, raise CLIO_SPIN_LIMIT, as in CLIO_SPIN_LIMIT=60s" +
+                     (has_held_thread(thread.process) ? ". It may be waiting for a thread that the 'threads' fault has paused" : ""));
 }
 
 }  // namespace clio::tracer

@@ -32,7 +32,7 @@ void note_overrun(Process& process, const siginfo_t& taken) {
 }
 
 void really_send(Thread& thread, const siginfo_t& signal) {
-  invariant(thread.state == Thread::State::ready, "only the running thread is really sent a signal");
+  invariant(thread.state == Thread::State::ready, "only the running thread is sent a real signal");
   note_overrun(thread.process, signal);
   thread.delivering = signal;
   syscall(SYS_tgkill, thread.process.real_id, thread.tracee.id(), signal.si_signo);

@@ -47,7 +47,7 @@ std::vector<sock_filter> filter_of(const CallTable& table) {
   std::vector<sock_filter> filter(static_cast<std::size_t>(bytes) / sizeof(sock_filter));
   const bool read = pread(file, filter.data(), static_cast<std::size_t>(bytes), 0) == bytes;
   close(file);
-  if (failed != 0 || !read) throw Error("libseccomp cannot make the filter of system calls");
+  if (failed != 0 || !read) throw Error("libseccomp cannot build the system call filter");
   return filter;
 }
 
@@ -92,7 +92,8 @@ std::string why_no_tracing() {
   if (scope > 1) return "kernel.yama.ptrace_scope is " + std::to_string(scope) + ", and the simulator needs 0 or 1";
   std::ifstream status("/proc/self/status");
   for (std::string line; std::getline(status, line);) {
-    if (line.starts_with("TracerPid:") && line != "TracerPid:\t0") return "Clio itself runs under a debugger, strace or the like";
+    if (line.starts_with("TracerPid:") && line != "TracerPid:\t0")
+      return "Clio itself is running under a debugger or a tracer such as strace";
   }
   return "a security policy forbids ptrace; a container may need --cap-add SYS_PTRACE";
 }
@@ -100,12 +101,13 @@ std::string why_no_tracing() {
 [[noreturn]] void refuse_spawn(int status, const std::string& folder) {
   switch (WIFEXITED(status) ? WEXITSTATUS(status) : 0) {
     case kEmulated:
-      throw Error("programs may not be traced here: this Clio for " + std::string(processor::kName) +
-                  " runs under an emulator, such as QEMU or Rosetta. Use a Clio and servers that are built for this machine's processor "
+      throw Error("programs may not be traced here: this " + std::string(processor::kName) +
+                  " build of Clio is running under an emulator, such as QEMU or Rosetta. Use builds of Clio and your servers for this "
+                  "machine's processor "
                   "(docs/install.md)");
     case kNoTracing: throw Error("programs may not be traced here: " + why_no_tracing());
     case kNoFolder: throw Error("a program cannot start in " + folder);
-    case kNoFilter: throw Error("programs may not be traced here: the kernel refuses a seccomp filter");
+    case kNoFilter: throw Error("programs may not be traced here: the kernel rejected the simulator's seccomp filter");
     default: throw Error("/bin/sh cannot be started in the simulator");
   }
 }

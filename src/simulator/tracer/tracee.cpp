@@ -243,7 +243,7 @@ void Tracee::release(processor::Registers registers) const {
 
 void Tracee::attach(pid_t process, pid_t group) {
   become(process, process, group);
-  if (ptrace(PTRACE_ATTACH, id_, nullptr, nullptr) != 0) throw Error("a copy of a process may not be traced");
+  if (ptrace(PTRACE_ATTACH, id_, nullptr, nullptr) != 0) throw Error("cannot attach to the copy of a process with ptrace");
   while (waitpid(id_, nullptr, __WALL) < 0 && errno == EINTR) {
   }
   set_options();

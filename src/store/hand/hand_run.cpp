@@ -38,11 +38,11 @@ std::string HandRun::refusal(const RunConfig& config) {
     for (const Entry* one : protocols()) {
       if (one->by_hand) able.emplace_back(one->id);
     }
-    return std::string(config.protocol->id) +
-           " does not run step by step; these do: " + list_words(able, [](const std::string& id) { return id; });
+    return std::string(config.protocol->id) + " cannot run step by step; the protocols that can are " +
+           list_words(able, [](const std::string& id) { return id; });
   }
   const auto too_many = [](const char* what, std::size_t most, std::size_t found) {
-    return "a run step by step has at most " + std::to_string(most) + ' ' + what + ", not " + std::to_string(found);
+    return "a step-by-step run has at most " + std::to_string(most) + ' ' + what + ", not " + std::to_string(found);
   };
   if (config.nodes > kHandNodesMax) return too_many("nodes", kHandNodesMax, config.nodes);
   if (config.workload.sessions > kHandClientsMax) return too_many("clients", kHandClientsMax, config.workload.sessions);
@@ -94,12 +94,13 @@ std::string HandRun::objection(const Step& step) const {
     return step.nth == 1 ? "no " + link + " is in flight"
                          : "fewer than " + std::to_string(step.nth) + " messages " + link + " are in flight";
   }
-  if (step.what == Step::What::give_up) return waiting(step.client) ? "" : client + " waits for nothing";
+  if (step.what == Step::What::give_up) return waiting(step.client) ? "" : client + " is not waiting for a response";
   if (begins_operation(step.what)) {
     if (step.what != Step::What::read && step.what != storing_step(*config_.protocol)) {
-      return "clients of " + std::string(config_.protocol->id) + (step.what == Step::What::write ? " propose a value" : " write a value");
+      return "clients of " + std::string(config_.protocol->id) +
+             (step.what == Step::What::write ? " use propose, not write" : " use write, not propose");
     }
-    if (waiting(step.client)) return client + " still waits for an answer; it can give-up";
+    if (waiting(step.client)) return client + " is still waiting for a response; use give-up to stop waiting";
     return cluster_.runs(step.node) ? "" : node + " is down";
   }
   if (cluster_.allows(step.what, step.node)) return {};
@@ -107,7 +108,7 @@ std::string HandRun::objection(const Step& step) const {
   if (step.what == Step::What::crash || step.what == Step::What::timer)
     return node + (cluster_.runs(step.node) ? " has no timer running" : " is down");
   if (!config_.protocol->managed) return std::string(config_.protocol->id) + " has no manager";
-  return node + (step.what == Step::What::isolate ? " is isolated already" : " is not isolated");
+  return node + (step.what == Step::What::isolate ? " is already isolated" : " is not isolated");
 }
 
 std::string HandRun::take(const Step& step) {
@@ -135,7 +136,7 @@ void HandRun::carry(const Step& step, Recorder& recorder) {
     recorder.tell("The network loses " + what + " to " + to);
     recorder.dropped(message, "lost");
   } else if (!cluster_.runs(message.to)) {
-    recorder.tell(to + " is down and misses " + what);
+    recorder.tell(to + " is down, so it does not receive " + what);
     recorder.dropped(message, "the receiver is down");
   } else {
     recorder.tell(to + " receives " + what);
@@ -152,8 +153,8 @@ void HandRun::carry_out(const Step& step, Recorder& recorder) {
     case Step::What::propose: recorder.tell(client + " asks " + node + " to propose " + std::to_string(step.value)); break;
     case Step::What::read: recorder.tell(client + " asks " + node + " for the value"); break;
     case Step::What::timer: recorder.tell("The timer of " + node + " fires"); break;
-    case Step::What::isolate: recorder.tell(node + " loses touch with the manager"); break;
-    case Step::What::reconnect: recorder.tell(node + " reaches the manager again"); break;
+    case Step::What::isolate: recorder.tell(node + " is disconnected from the manager"); break;
+    case Step::What::reconnect: recorder.tell(node + " is reconnected to the manager"); break;
     case Step::What::crash:
       recorder.tell(node + " crashes");
       recorder.crashed(step.node);
@@ -228,9 +229,9 @@ std::string HandRun::stuck() const {
   }
   if (waiting.empty()) return {};
   const std::string who = list_words(waiting, client_name) + (waiting.size() == 1 ? " waits" : " wait");
-  if (down.empty()) return who + " for ever, although all nodes run: asking again changes nothing";
+  if (down.empty()) return who + " for ever, although all nodes are running; retrying does not help";
   return who + " for as long as " + list_words(down, node_name) + (down.size() == 1 ? " is" : " are") +
-         " down, although a majority runs: asking again changes nothing";
+         " down, although a majority is running; retrying does not help";
 }
 
 }  // namespace clio::store

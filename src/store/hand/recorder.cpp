@@ -16,7 +16,7 @@ constexpr Time kReaction = kMillisecond / 2;
 std::string answer_words(const Command& command, const Answer& answer) {
   if (answer.outcome == Outcome::uncertain) return "is told that the outcome is unknown";
   if (answer.outcome != Outcome::ok)
-    return answer.redirect == kNobody ? "is turned away" : "is turned away and sent to " + node_name(answer.redirect);
+    return answer.redirect == kNobody ? "receives a rejection" : "is rejected and redirected to " + node_name(answer.redirect);
   if (command.operation == Operation::read) return answer.value ? "reads " + value_words(answer.value) : "finds no value";
   if (command.operation == Operation::write) return "is told that its write of " + value_words(command.value) + " is done";
   return "is told that " + value_words(answer.success ? command.value : answer.value) + " is decided";
@@ -98,7 +98,7 @@ void HandRun::Recorder::replied(Node from, const Reply& reply) {
 void HandRun::Recorder::give_up(Session client) {
   const std::size_t operation = run_.clients_.waiting(client).value_or(0);
   run_.clients_.give_up(client, now_ + kReaction);
-  tell(client_name(client) + " stops waiting for its answer");
+  tell(client_name(client) + " stops waiting for a response");
   completed(client, operation);
 }
 
@@ -115,7 +115,7 @@ void HandRun::Recorder::noted(Node node, const Note& note) {
   run_.chosen_.watch(node, note, story_);
   if (note.what == Note::What::leads) tell(node_name(node) + " now serves as primary");
   if (index(node) < run_.cluster_.replicas()) return;
-  if (note.what == Note::What::waits) tell("The manager makes no view: " + note.text);
+  if (note.what == Note::What::waits) tell("The manager cannot create a view: " + note.text);
   if (note.what != Note::What::view) return;
   for (const Node one : NodeSet::first(run_.cluster_.replicas())) {
     const Cluster::Host& host = run_.cluster_.host(one);
@@ -124,7 +124,7 @@ void HandRun::Recorder::noted(Node node, const Note& note) {
     if (!silent.empty()) tell(node_name(one) + " tells the manager that it has waited too long for " + list_words(silent, node_name));
   }
   const View view = run_.cluster_.view();
-  tell("The manager makes view " + std::to_string(view.number) + " of " + list_words(view.members, node_name) + ", with " +
+  tell("The manager creates view " + std::to_string(view.number) + " of " + list_words(view.members, node_name) + ", with " +
        node_name(view.primary) + " as primary");
 }
 

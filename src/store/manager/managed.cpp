@@ -64,7 +64,7 @@ void Managed::hear(Time now, const Received& received, Effects& effects) {
   const auto message = membership::decode(received.bytes);
   const auto* word = message ? std::get_if<membership::Word>(&*message) : nullptr;
   if (word == nullptr || received.from != manager_) {
-    effects.note({.what = Note::What::rejected, .node = received.from, .text = "not a word of the manager"});
+    effects.note({.what = Note::What::rejected, .node = received.from, .text = "not a valid message from the manager"});
     return;
   }
   if (word->life != life_) return;  // to an earlier life

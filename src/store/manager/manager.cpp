@@ -121,7 +121,7 @@ void Manager::hear(Time now, const Received& received, Effects& effects) {
   const auto message = membership::decode(received.bytes);
   const auto* beat = message ? std::get_if<membership::Heartbeat>(&*message) : nullptr;
   if (beat == nullptr || index(received.from) >= nodes_ || beat->life == 0) {
-    effects.note({.what = Note::What::rejected, .node = received.from, .text = "not a member's heartbeat"});
+    effects.note({.what = Note::What::rejected, .node = received.from, .text = "not a valid heartbeat from a member"});
     return;
   }
   heartbeat(now, received.from, *beat, effects);
@@ -208,12 +208,12 @@ void Manager::decide(Time now, Effects& effects) {
     members = give_way ? others : alive_now;
     primary = give_way ? other : choose_primary(now, members);
   }
-  if (primary == kNobody) return wait("no node that holds everything acknowledged is alive", effects);
-  if (members.size() < members_min_) return wait("too few nodes are alive for a view", effects);
+  if (primary == kNobody) return wait("no live node has all acknowledged writes", effects);
+  if (members.size() < members_min_) return wait("too few nodes are alive to form a view", effects);
   if (broken && members == current_.view.members && primary == current_.view.primary) {
     bool same_lives = true;
     for (const Node member : members) same_lives = same_lives && known_[index(member)].life == current_.lives[index(member)];
-    if (same_lives) return wait("the primary does not reach enough nodes", effects);
+    if (same_lives) return wait("the primary cannot reach enough nodes", effects);
   }
   const bool lease_died = lease_.holder != kNobody && known_[index(lease_.holder)].life > lease_.life;
   if (primary != lease_.holder && now < lease_.until && !lease_died) {  // the tick comes back to it
@@ -241,7 +241,7 @@ NodeSet Manager::without_leavers(Time now, NodeSet members, Effects& effects) {
     if (hand_over_ && known_[index(primary)].handed_over) staying.erase(primary);
     stuck = stuck || !hand_over_;
   }
-  if (stuck) wait("too few nodes would stay", effects);
+  if (stuck) wait("too few nodes would remain in the view", effects);
   else waits_.clear();
   return staying;
 }
@@ -279,7 +279,7 @@ Node Manager::choose_primary(Time now, NodeSet candidates) const {
 
 void Manager::install(Time now, Node primary, NodeSet members, Effects& effects) {
   for (const Node member : current_.view.members) {
-    if (!alive(now, member)) explain(effects, "The failure detector takes ", member, " for dead, because no heartbeat has come in time");
+    if (!alive(now, member)) explain(effects, "The failure detector considers ", member, " dead, because no heartbeat arrived in time");
   }
   if (const Node former = current_.view.primary; former != kNobody && former != primary) {  // whom it did not reach says little about whom the next one reaches
     for (Known& node : known_) node.shunned_until = kLongAgo;

@@ -120,8 +120,8 @@ class NodeProcess {
   void take(std::list<Guest>::iterator guest, const Frame& frame) {
     if (!guest->hello) {
       const std::optional<Hello> hello = frame.kind == FrameKind::hello ? wire::decode<Hello>(frame.payload) : std::nullopt;
-      if (!hello || !hello->acceptable()) return leave(guest, "a greeting that is none of ours");
-      if (!hello->client && hello->id >= peers_.size()) return leave(guest, "a greeting of node " + std::to_string(hello->id) + ", which does not exist");
+      if (!hello || !hello->acceptable()) return leave(guest, "the first frame is not a valid greeting");
+      if (!hello->client && hello->id >= peers_.size()) return leave(guest, "the greeting is from node " + std::to_string(hello->id) + ", which does not exist");
       guest->hello = hello;
       if (hello->client) clients_[hello->id] = &*guest;
       return;
@@ -131,12 +131,12 @@ class NodeProcess {
       const auto request = wire::decode<ClientRequest>(frame.payload);
       if (request && index(request->token.session) == guest->hello->id) return step(*request);
     }
-    leave(guest, "a frame that is not understood");
+    leave(guest, "received an invalid frame");
   }
 
   void leave(std::list<Guest>::iterator guest, const std::string& why) {
     if (!why.empty()) {
-      std::cerr << "n" << index(config_.self) << ": cut off a connection: " << why << '\n';
+      std::cerr << "n" << index(config_.self) << ": closed a connection: " << why << '\n';
       tell({.at = monotonic_now(), .what = run::TraceEvent::What::noted, .node = config_.self, .note = {.what = Note::What::rejected, .text = why}});
     }
     std::erase_if(clients_, [&](const auto& client) { return client.second == &*guest; });

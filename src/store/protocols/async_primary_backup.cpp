@@ -55,7 +55,7 @@ std::unique_ptr<Protocol> async_replica(Node self, const Options& options) {
 const Entry& async_primary_backup_entry() {
   static const Entry kEntry{
       .id = "async-primary-backup",
-      .about = "writes are ordered by a primary and answered before the backups hold them: a failover can lose them",
+      .about = "a primary orders the writes and acknowledges them before the backups have them, so a failover can lose writes",
       .cite = "Tanenbaum and van Steen, Distributed Systems, on primary-based protocols; semi-synchronous as in MySQL's replication",
       .managed = true,
       .cas = true,

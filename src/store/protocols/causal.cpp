@@ -191,7 +191,7 @@ void Replica::receive(Node from, const Writes& message, Effects& effects) {
     arrived_[index(from)].try_emplace(write.number, write);
   }
   apply_what_can_be(effects);
-  if (!arrived_[index(from)].empty()) explain(effects, self_, " keeps a write back until it has the writes that this one depends on");
+  if (!arrived_[index(from)].empty()) explain(effects, self_, " delays a write until all the writes that it depends on have arrived");
   for (const Node origin : all_.without(self_)) {
     const std::uint64_t upto = held_.clock[index(origin)];
     if (origin == from || upto != before[index(origin)]) effects.send(origin, wire::encode(Message(Held{upto})));

@@ -69,7 +69,7 @@ std::string gist_of_bytes(std::string_view bytes) {
 std::string words_of(const Ballot& ballot) { return "ProposalSN " + ballot_words(ballot); }
 
 std::string words_of(const Majority& some) {
-  return (some.nodes.size() >= majority(some.all) ? "a majority (" : "a mere minority (") + words_of(some.nodes) + ")";
+  return (some.nodes.size() >= majority(some.all) ? "a majority (" : "only a minority (") + words_of(some.nodes) + ")";
 }
 
 std::string paxos::Replica::gist(std::string_view bytes) const { return gist_of_bytes<Message>(bytes); }
@@ -78,10 +78,10 @@ std::vector<Fact> paxos::Replica::facts() const {
   const auto doing = [&](const Proposer& one) -> std::string {
     const std::string count = count_words(one.answered, deciders_);
     switch (one.phase) {
-      case Phase::asking: return "reads, " + count + " answers";
-      case Phase::preparing: return "prepares " + ballot_words(one.ballot) + ", has " + count + " promises";
-      case Phase::accepting: return "proposes " + value_words(one.choice.value) + ", has " + count + " acceptors";
-      case Phase::backing_off: return "outbid, waits for its timer";
+      case Phase::asking: return "reading, " + count + " responses";
+      case Phase::preparing: return "preparing " + ballot_words(one.ballot) + ", has " + count + " promises";
+      case Phase::accepting: return "proposing " + value_words(one.choice.value) + ", has " + count + " acceptances";
+      case Phase::backing_off: return "outbid, waiting for its timer";
       case Phase::idle: break;
     }
     return "idle";
@@ -98,9 +98,10 @@ std::string quorum::Replica::gist(std::string_view bytes) const { return gist_of
 std::vector<Fact> quorum::Replica::facts() const {
   const auto doing = [&](const Work& one) {
     if (one.phase == Phase::asking) {
-      return "queries for a " + std::string(name_of(one.command.operation)) + ": " + count_words(one.answered, sizes_.read) + " answers";
+      return "querying replicas for a " + std::string(name_of(one.command.operation)) + ": " + count_words(one.answered, sizes_.read) +
+             " responses";
     }
-    return "stores " + value_words(one.newest.value) + ": " + count_words(one.holders, sizes_.write) + " hold it";
+    return "storing " + value_words(one.newest.value) + ": " + count_words(one.holders, sizes_.write) + " copies";
   };
   return {
       {"value", per_key_words(store_, [](const Written& one) { return value_words(one.value); })},
@@ -111,11 +112,11 @@ std::vector<Fact> quorum::Replica::facts() const {
 std::string PrimaryBackup::gist(std::string_view bytes) const { return gist_of_bytes<primary_backup::Message>(bytes); }
 
 std::vector<Fact> PrimaryBackup::facts() const {
-  std::string role = "no member";
+  std::string role = "not a member";
   if (leads())
-    role = serves() ? "primary" : "primary, does not serve yet";
+    role = serves() ? "primary" : "primary, not serving yet";
   else if (view_.members.contains(self_))
-    role = brought_ ? "backup" : "backup, catches up";
+    role = brought_ ? "backup" : "backup, catching up";
   std::string log = list_words(log_, entry_words);
   if (base_ > 0) log = "a snapshot of " + writes_words(base_) + (log_.empty() ? "" : ", " + log);
   return {{"role", role},
@@ -138,16 +139,17 @@ std::vector<Fact> causal::Replica::facts() const {
   for (const auto& of_one_node : arrived_) kept_back += of_one_node.size();
   return {{"value", per_key_words(held_.values, [](const Register& one) { return value_words(one.value); })},
           {"applied", writes_words(version())},
-          {"kept back", writes_words(kept_back)}};
+          {"delayed", writes_words(kept_back)}};
 }
 
 std::vector<Fact> Manager::facts() const {
   const View& view = current_.view;
-  return {{"view", view.number == 0 ? "none" : std::to_string(view.number)},
-          {"primary", view.number == 0 ? "none" : node_name(view.primary)},
-          {"members", list_words(view.members, node_name)},
-          {"state",
-           !waits_.empty() ? waits_ : (view.number > 0 && established_.view == view ? "the view serves" : "the view does not serve yet")}};
+  return {
+      {"view", view.number == 0 ? "none" : std::to_string(view.number)},
+      {"primary", view.number == 0 ? "none" : node_name(view.primary)},
+      {"members", list_words(view.members, node_name)},
+      {"state",
+       !waits_.empty() ? waits_ : (view.number > 0 && established_.view == view ? "the view is active" : "the view is not active yet")}};
 }
 
 }  // namespace clio::store

@@ -91,16 +91,16 @@ namespace clio::store {
 const Entry& multi_paxos_entry() {
   static const Entry kEntry{
       .id = "multi-paxos",
-      .about = "a replicated log under a stable leader: each slot is decided by a majority, every replica applies the log in order",
+      .about = "a replicated log with a stable leader; a majority decides each slot, and every replica applies the log in order",
       .cite = "Lamport 1998; Lamport 2001",
       .cas = true,
       .reads = {Reads::quorum, Reads::lease},
-      .mutants = {{"forgotten-promise", "a replica does not remember what it has promised, and votes in ballots that it has ruled out", Reads::quorum, "linearizable"},
-                  {"adopted-value-ignored", "a new leader proposes its own commands where others may have been chosen", Reads::quorum, "linearizable"},
-                  {"quorum-of-f", "as many replicas decide as may fail", Reads::quorum, "linearizable"},
-                  {"unsafe-lease", "a leader answers from its own state for as long as it hears of no other", Reads::lease, "linearizable"},
-                  {"lies-about-completion", "a write is answered when it is proposed", Reads::quorum, "linearizable"},
-                  {"snapshot-loses-sessions", "a snapshot leaves out what sessions have done, and a retried command is done twice", Reads::quorum, "linearizable"}},
+      .mutants = {{"forgotten-promise", "a replica forgets its promise, and votes in ballots that it had promised to reject", Reads::quorum, "linearizable"},
+                  {"adopted-value-ignored", "a new leader proposes its own commands for slots in which other commands may have been chosen", Reads::quorum, "linearizable"},
+                  {"quorum-of-f", "a quorum has only f replicas instead of a majority, where f is the number that may fail", Reads::quorum, "linearizable"},
+                  {"unsafe-lease", "a leader serves reads from its own state until it learns of another leader, even after its lease has expired", Reads::lease, "linearizable"},
+                  {"lies-about-completion", "a write is acknowledged as soon as it is proposed", Reads::quorum, "linearizable"},
+                  {"snapshot-loses-sessions", "snapshots omit the record of each client's completed commands, so a retried command is executed twice", Reads::quorum, "linearizable"}},
       .promise = multi_paxos::promise,
       .replica = multi_paxos::replica,
       .invariants = multi_paxos::invariants};

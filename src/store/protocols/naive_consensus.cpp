@@ -76,9 +76,9 @@ class NaiveReplica final : public ConsensusReplica {
   std::vector<Fact> facts() const override {
     const auto value = [](const Choice& choice) { return value_words(choice.value); };
     const std::string doing = list_words(works_, [&](const Work& work) {
-      return (proposes(work.request) ? "offers " + value_words(work.request.command.value) : "reads") + ", has heard of " + list_words(work.held, value);
+      return (proposes(work.request) ? "offering " + value_words(work.request.command.value) : "reading") + ", has seen " + list_words(work.held, value);
     });
-    return {{"accepted value", acceptors_.contains(self_) ? per_key_words(held_, value) : "no acceptor"},
+    return {{"accepted value", acceptors_.contains(self_) ? per_key_words(held_, value) : "not an acceptor"},
             {"decided value", per_key_words(decided_, value)},
             {"proposer", works_.empty() ? "idle" : doing}};
   }
@@ -141,8 +141,8 @@ class NaiveReplica final : public ConsensusReplica {
     if (choice.token.request == 0) return;
     Choice& held = held_[key];
     const bool first = held.token.request == 0;
-    if (held == choice) return explain(effects, self_, " has accepted ", held.value, " already");
-    if (!first && options_.approach != Approach::accept_every) return explain(effects, self_, " refuses this proposal: it keeps the first value that it accepted, ", held.value);
+    if (held == choice) return explain(effects, self_, " has already accepted ", held.value);
+    if (!first && options_.approach != Approach::accept_every) return explain(effects, self_, " rejects this proposal: it keeps the first value that it accepted, ", held.value);
     if (first) explain(effects, self_, " accepts ", choice.value, ", the first value that it is offered");
     else explain(effects, self_, " accepts every value, so ", choice.value, " replaces ", held.value);
     held = choice;
@@ -160,11 +160,11 @@ class NaiveReplica final : public ConsensusReplica {
   void receive(Node from, const Holds& holds, Effects& effects) {
     for (std::size_t i = 0; i < works_.size(); ++i) {
       if (works_[i].number != holds.number) continue;
-      if (works_[i].answered.contains(from)) return explain(effects, self_, " ignores it: it has counted ", from, " already");
+      if (works_[i].answered.contains(from)) return explain(effects, self_, " ignores the message, because it has already counted a response from ", from);
       hear(works_[i], from, holds.choice);
       return conclude(i, effects);
     }
-    explain(effects, self_, " ignores it: it answers a request that is over");
+    explain(effects, self_, " ignores the response, because the request has already ended");
   }
 
   static void hear(Work& work, Node from, const Choice& choice) {
@@ -186,8 +186,8 @@ class NaiveReplica final : public ConsensusReplica {
       works_.erase(works_.begin() + static_cast<std::ptrdiff_t>(position));
       return;
     }
-    if (work.answered == acceptors_) explain(effects, "All have answered, but the votes are split: ", self_, " sees no majority");
-    else explain(effects, self_, " waits for an answer from ", acceptors_.without(work.answered));
+    if (work.answered == acceptors_) explain(effects, "All acceptors have responded, but the votes are split: ", self_, " sees no majority");
+    else explain(effects, self_, " waits for a response from ", acceptors_.without(work.answered));
   }
 
   const Node self_;

@@ -99,7 +99,7 @@ void Replica::request(const ClientRequest& request, Effects& effects) {
   if (!takes(request)) return effects.reply(request.token, {.outcome = Outcome::refused, .success = false});
   const Key key = request.command.key;
   if (const auto decided = decided_.find(key); decided != decided_.end()) {
-    explain(effects, self_, " has decided ", decided->second.value, " already, so it asks nobody");
+    explain(effects, self_, " has already decided ", decided->second.value, ", so it contacts no other node");
     return effects.reply(request.token, answer_of(request, decided->second));
   }
   Proposer& proposer = proposers_[key];
@@ -108,14 +108,14 @@ void Replica::request(const ClientRequest& request, Effects& effects) {
   }
   proposer.waiting.push_back(request);
   if (proposer.phase == Phase::idle) return begin(key, proposer, effects);
-  explain(effects, self_, " is busy with an earlier request, so this one waits");
+  explain(effects, self_, " is busy with an earlier request, so the new request must wait");
 }
 
 void Replica::fired(Key key, Effects& effects) {
   Proposer& proposer = proposers_[key];
   if (proposer.phase == Phase::idle) return;
   if (proposer.phase == Phase::backing_off) return begin(key, proposer, effects);
-  explain(effects, self_, " asks again those who have not answered");
+  explain(effects, self_, " resends its request to the nodes that have not responded");
   send_phase(key, proposer, effects);
 }
 
@@ -150,13 +150,13 @@ void Replica::ask(Key key, Proposer& proposer, Effects& effects) {
 }
 
 void Replica::conclude_asking(Key key, Proposer& proposer, Effects& effects) {
-  if (proposer.answered.size() < deciders_) return explain(effects, self_, " has ", proposer.answered.size(), " of the ", deciders_, " answers that it needs");
+  if (proposer.answered.size() < deciders_) return explain(effects, self_, " has ", proposer.answered.size(), " of the ", deciders_, " responses that it needs");
   if (proposer.highest.round == 0) {
     explain(effects, self_, " has heard from ", Majority{proposer.answered, all_.size()}, ", and none of them reports an accepted value");
     return conclude_undecided(key, proposer, effects);
   }
   if (proposer.agreeing >= deciders_) return announce(key, proposer, effects);
-  explain(effects, "The answers differ, so ", self_, " cannot tell whether ", proposer.choice.value, " is chosen");
+  explain(effects, "The responses differ, so ", self_, " cannot tell whether ", proposer.choice.value, " is chosen");
   prepare(key, proposer, effects);  // completes it
 }
 
@@ -178,7 +178,7 @@ void Replica::prepare(Key key, Proposer& proposer, Effects& effects) {
   proposer.ballot = {std::max(acceptor.promised.round, proposer.outbid.round) + 1, self_};
   proposer.answered.clear();
   proposer.highest = {}, proposer.agreeing = 0;
-  explain(effects, self_, " picks ", proposer.ballot, ", promises it itself, and asks the others for their promises");
+  explain(effects, self_, " picks ", proposer.ballot, ", records its own promise, and asks the other nodes for their promises");
   promise(key, acceptor, proposer.ballot, effects);
   told(proposer, self_, acceptor.accepted, acceptor.choice);
   send_phase(key, proposer, effects);
@@ -190,16 +190,16 @@ void Replica::propose(Key key, Proposer& proposer, Effects& effects) {
   const auto own = std::find_if(proposer.waiting.begin(), proposer.waiting.end(), proposes);
   const bool has_own = own != proposer.waiting.end(), reported = proposer.highest.round != 0;
   explain(effects, self_, " has promises from ", Majority{proposer.answered, all_.size()});
-  if (reported) explain(effects, "The highest proposal that they report as accepted has ", proposer.highest, " and value ", proposer.choice.value);
+  if (reported) explain(effects, "The highest accepted proposal in their responses has ", proposer.highest, " and value ", proposer.choice.value);
   else explain(effects, "None of them reports an accepted value");
   if (!reported && !has_own) return conclude_undecided(key, proposer, effects);
   if (has_own && (!reported || options_.has("adopted-value-ignored"))) {
-    explain(effects, reported ? "Because of a bug, " : "So ", self_, " is free to propose its own ", own->command.value);
+    explain(effects, reported ? "Because of a bug, " : "So ", self_, " is free to propose its own value ", own->command.value);
     proposer.choice = {own->token, own->command.value};
   } else if (has_own && own->command.value != proposer.choice.value) {
-    explain(effects, "In case that is chosen, ", self_, " must adopt ", proposer.choice.value, " instead of its own ", own->command.value);
+    explain(effects, "That value may have been chosen, so ", self_, " must adopt ", proposer.choice.value, " instead of its own ", own->command.value);
   } else {
-    explain(effects, "In case that is chosen, ", self_, " must propose ", proposer.choice.value);
+    explain(effects, "That value may have been chosen, so ", self_, " must propose ", proposer.choice.value);
   }
   Acceptor& acceptor = acceptors_[key];
   if (acceptor.promised > proposer.ballot) return lose(key, proposer, acceptor.promised, effects);
@@ -223,7 +223,7 @@ void Replica::lose(Key key, Proposer& proposer, const Ballot& to, Effects& effec
   proposer.outbid = std::max(proposer.outbid, to);
   explain(effects, self_, " gives up ", proposer.ballot, ", because the higher ", to, " has been promised");
   if (!options_.back_off) return begin(key, proposer, effects);
-  explain(effects, "It backs off until its timer fires");
+  explain(effects, "It waits for its timer before it tries again");
   proposer.phase = Phase::backing_off;
   const Time unit = options_.timing.retry / 8;
   effects.set_timer(Timer{key}, unit, unit << std::min(proposer.losses++, kBackOffDoublings));
@@ -244,18 +244,18 @@ void Replica::send_phase(Key key, const Proposer& proposer, Effects& effects) {
 
 /// Says why an answer comes too late.
 void Replica::ignore(Key key, Effects& effects) const {
-  explain(effects, self_, " ignores it: ", decided_.contains(key) ? "it has decided already" : "it answers an attempt that is over");
+  explain(effects, self_, " ignores the response, because ", decided_.contains(key) ? "it has already decided" : "that attempt has already ended");
 }
 
 bool Replica::is_repeated(const Proposer& proposer, Node from, Effects& effects) const {
   if (!proposer.answered.contains(from)) return false;
-  explain(effects, self_, " ignores it: it has counted ", from, " already");
+  explain(effects, self_, " ignores the message, because it has already counted a response from ", from);
   return true;
 }
 
 void Replica::receive(Node from, const Promised& promised, Effects& effects) {
   Proposer& proposer = proposers_[promised.key];
-  if (proposer.phase == Phase::accepting && promised.ballot == proposer.ballot) return explain(effects, self_, " ignores it: it has enough promises already");
+  if (proposer.phase == Phase::accepting && promised.ballot == proposer.ballot) return explain(effects, self_, " ignores the message, because it already has enough promises");
   if (proposer.phase != Phase::preparing || promised.ballot != proposer.ballot) return ignore(promised.key, effects);
   if (is_repeated(proposer, from, effects)) return;
   told(proposer, from, promised.accepted, promised.choice);
@@ -269,7 +269,7 @@ void Replica::receive(Node from, const Accepted& accepted, Effects& effects) {
   if (is_repeated(proposer, from, effects)) return;
   proposer.answered.insert(from);
   if (proposer.answered.size() >= deciders_) return announce(accepted.key, proposer, effects);
-  explain(effects, self_, " knows of ", proposer.answered.size(), " of the ", deciders_, " acceptors that it needs");
+  explain(effects, self_, " has ", proposer.answered.size(), " of the ", deciders_, " acceptances that it needs");
 }
 
 void Replica::receive(Node, const Rejected& rejected, Effects& effects) {
@@ -293,13 +293,13 @@ void Replica::receive(Node from, const Told& message, Effects& effects) {
 bool Replica::knows(Node from, Key key, Effects& effects) const {
   const auto decided = decided_.find(key);
   if (decided == decided_.end()) return false;
-  explain(effects, self_, " has decided ", decided->second.value, " already, and answers with that");
+  explain(effects, self_, " has already decided ", decided->second.value, ", and responds with that value");
   effects.send(from, wire::encode(Message(Decided{key, decided->second})));
   return true;
 }
 
 void Replica::reject(Node from, const Rejected& rejected, Effects& effects) const {
-  explain(effects, self_, " rejects it, because it has promised the higher ", rejected.promised);
+  explain(effects, self_, " rejects the proposal, because it has promised the higher ", rejected.promised);
   effects.send(from, wire::encode(Message(rejected)));
 }
 
@@ -307,7 +307,7 @@ void Replica::receive(Node from, const Prepare& prepare, Effects& effects) {
   if (prepare.ballot.node != from || knows(from, prepare.key, effects)) return;
   Acceptor& acceptor = acceptors_[prepare.key];
   if (prepare.ballot < acceptor.promised) return reject(from, {prepare.key, prepare.ballot, acceptor.promised}, effects);
-  explain(effects, self_, " promises to accept no lower ProposalSN");
+  explain(effects, self_, " promises not to accept a lower ProposalSN");
   if (acceptor.accepted.round != 0) explain(effects, "It reports that it has accepted ", acceptor.choice.value, " with ", acceptor.accepted);
   promise(prepare.key, acceptor, prepare.ballot, effects);
   effects.send(from, wire::encode(Message(Promised{prepare.key, prepare.ballot, acceptor.accepted, acceptor.choice})));
@@ -323,8 +323,8 @@ void Replica::receive(Node from, const Accept& message, Effects& effects) {
   Acceptor& acceptor = acceptors_[message.key];
   const bool outbid = message.ballot < acceptor.promised;
   if (outbid && !options_.has("forgotten-promise")) return reject(from, {message.key, message.ballot, acceptor.promised}, effects);
-  if (message.ballot == acceptor.accepted) explain(effects, self_, " has accepted this ProposalSN already, and says so again");
-  else explain(effects, self_, " accepts ", message.choice.value, outbid ? ", although it has promised a" : ", because it has promised no", " higher ProposalSN");
+  if (message.ballot == acceptor.accepted) explain(effects, self_, " has already accepted this ProposalSN, and confirms it again");
+  else explain(effects, self_, " accepts ", message.choice.value, outbid ? ", although it has promised a" : ", because it has not promised a", " higher ProposalSN");
   accept(message.key, acceptor, message.ballot, message.choice, effects);
   effects.send(from, wire::encode(Message(Accepted{message.key, message.ballot})));
 }

@@ -132,16 +132,16 @@ namespace clio::store {
 const Entry& paxos_entry() {
   static const Entry kEntry{
       .id = "paxos",
-      .about = "each key is decided once, by Basic Paxos: cas from null proposes, plain writes are refused",
+      .about = "Basic Paxos decides each key's value once; clients propose with a cas from null, and plain writes are rejected",
       .cite = "Lamport 2001",
       .cas = true,
       .any_writer = true,
       .by_hand = true,
       .reads = {Reads::quorum},
-      .mutants = {{"forgotten-promise", "an acceptor accepts what it has promised not to", Reads::quorum, "linearizable"},
-                  {"adopted-value-ignored", "a proposer proposes its own value whatever has been accepted", Reads::quorum, "linearizable"},
-                  {"quorum-of-f", "as many acceptors decide as may fail", Reads::quorum, "linearizable"},
-                  {"lies-about-completion", "a proposal is answered when it is proposed", Reads::quorum, "linearizable"}},
+      .mutants = {{"forgotten-promise", "an acceptor accepts proposals that it has promised to reject", Reads::quorum, "linearizable"},
+                  {"adopted-value-ignored", "a proposer proposes its own value even if another value has been accepted", Reads::quorum, "linearizable"},
+                  {"quorum-of-f", "a quorum has only f acceptors instead of a majority, where f is the number that may fail", Reads::quorum, "linearizable"},
+                  {"lies-about-completion", "a proposal is acknowledged immediately, before it is chosen", Reads::quorum, "linearizable"}},
       .promise = paxos::promise,
       .replica = paxos::replica,
       .invariants = paxos::invariants};

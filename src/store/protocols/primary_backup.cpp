@@ -117,7 +117,7 @@ void PrimaryBackup::write(Time now, const ClientRequest& request, Effects& effec
   const Version previous = end();
   const LogEntry entry{.view = view_.number, .token = token, .command = request.command};
   log_.push_back(entry);
-  explain(effects, self_, " is the primary, so it puts the write into its log and sends it to its backups");
+  explain(effects, self_, " is the primary, so it appends the write to its log and sends the write to the backups");
   for (const Node member : view_.members.without(self_)) {
     Backup& backup = backups_[index(member)];
     if (backup.held == previous) backup.waiting_since = now;
@@ -138,12 +138,12 @@ void PrimaryBackup::read_locally(Time now, const ClientRequest& request, Effects
   const Version wanted = bugs_.forgets_context ? 0 : shown(request.context);
   const bool nobody_has_more = !policy_.synchronous && may_serve(now);  // what the session has seen beyond this is lost
   if (shows() >= std::max(wanted, shows_min_) || nobody_has_more) return answer_read(request.token, request.command.key, effects);
-  explain(effects, self_, " lets the read wait, because its copy may lack writes that it must show");
+  explain(effects, self_, " delays the read, because its copy may be missing writes that the read must see");
   parked_.push_back({.token = request.token, .key = request.command.key, .wanted = wanted, .until = now + timing_.retry});
 }
 
 void PrimaryBackup::answer_read(Token token, Key key, Effects& effects) const {
-  explain(effects, self_, " answers from its own copy", leads() ? "" : ", without asking the primary");
+  explain(effects, self_, " serves the read from its own copy", leads() ? "" : ", without contacting the primary");
   Answer answer{.outcome = Outcome::ok, .success = true, .value = state_.value(key), .version = reported_for(key, applied_), .redirect = kNobody, .context = {applied_}};
   if (bugs_.serve_uncommitted) {
     for (std::size_t i = applied_ - base_; i < log_.size(); ++i) {
@@ -168,10 +168,10 @@ void PrimaryBackup::answer_parked(Time now, Effects& effects) {
 
 /// Sends the client elsewhere. A write that this node has had in its order, or may have had in an earlier life, may still be done.
 void PrimaryBackup::turn_away(const ClientRequest& request, Effects& effects) const {
-  if (!view_.members.contains(self_)) explain(effects, self_, view_.number == 0 ? " refuses: it knows no view yet" : " refuses: it is no member of its view");
-  else if (!leads()) explain(effects, self_, " refuses: it is a backup, and only the primary may do that");
-  else if (!serves()) explain(effects, self_, " refuses: it is the primary, but its view does not serve yet");
-  else explain(effects, self_, hands_over_ ? " refuses: it is handing over to another primary" : " refuses: its lease as primary has run out");
+  if (!view_.members.contains(self_)) explain(effects, self_, view_.number == 0 ? " rejects the request, because it has not received a view yet" : " rejects the request, because it is not a member of the latest view that it knows");
+  else if (!leads()) explain(effects, self_, " is a backup, so it rejects the request, which only the primary may handle");
+  else if (!serves()) explain(effects, self_, " is the primary, but rejects the request because its view is not active yet");
+  else explain(effects, self_, hands_over_ ? " rejects the request, because it is handing over to another primary" : " rejects the request, because its lease as primary has expired");
   Answer answer{.outcome = Outcome::redirected, .value = {}, .redirect = leads() ? kNobody : view_.primary, .context = {}};
   if (request.command.operation != Operation::read) {
     const auto asked = asked_.find(request.token.session);

@@ -162,11 +162,11 @@ class PrimaryBackup final : public ManagedProtocol {
 namespace primary_backup {
 
 // Deliberate bugs that both kinds of replication can have.
-inline constexpr Mutant kNoFencing{"no-fencing", "a primary serves without a lease and when deposed, and backups take messages of older views", Reads::primary, "linearizable"};
-inline constexpr Mutant kNoStateTransfer{"no-state-transfer", "members of a new view are not brought to the primary's state", Reads::primary, "linearizable"};
-inline constexpr Mutant kLiesAboutCompletion{"lies-about-completion", "a backup says that it holds what it has thrown away or not yet made durable", Reads::primary,
+inline constexpr Mutant kNoFencing{"no-fencing", "a primary keeps serving without a lease or after it is replaced, and backups accept messages from older views", Reads::primary, "linearizable"};
+inline constexpr Mutant kNoStateTransfer{"no-state-transfer", "the members of a new view do not receive the primary's state", Reads::primary, "linearizable"};
+inline constexpr Mutant kLiesAboutCompletion{"lies-about-completion", "a backup confirms writes that it has discarded or has not yet synced to disk", Reads::primary,
                                              "linearizable"};
-inline constexpr Mutant kForgetsContext{"forgets-context", "a replica answers a session that has seen more than it has", Reads::sticky, "read-your-writes"};
+inline constexpr Mutant kForgetsContext{"forgets-context", "a replica serves a client that has seen writes that the replica does not have yet", Reads::sticky, "read-your-writes"};
 
 }  // namespace primary_backup
 

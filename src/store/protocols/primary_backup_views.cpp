@@ -137,16 +137,16 @@ bool PrimaryBackup::from_my_primary(Node from, std::uint64_t view) const {
 
 /// Says why a message of this view is of no use.
 void PrimaryBackup::ignore(std::uint64_t view, Effects& effects) const {
-  if (view_.number == 0) explain(effects, self_, " ignores it: it knows no view yet");
-  else if (view != view_.number) explain(effects, self_, " ignores it: it is in view ", view_.number, ", not in view ", view);
-  else explain(effects, self_, " ignores it: it does not fit its own log");
+  if (view_.number == 0) explain(effects, self_, " ignores the message, because it has not received a view yet");
+  else if (view != view_.number) explain(effects, self_, " is in view ", view_.number, ", so it ignores this message from view ", view);
+  else explain(effects, self_, " ignores the message, which does not match its own log");
 }
 
 // As primary.
 
 void PrimaryBackup::on(Time, Node from, const Report& report, Effects& effects) {
   if (!leads() || report.view != view_.number || !view_.members.contains(from)) return ignore(report.view, effects);
-  explain(effects, self_, " sends its log, because a view serves only when all its members have the same");
+  explain(effects, self_, " sends its log, because a view becomes active only when all its members have the same log");
   Bring bring{.view = view_.number, .from = report.applied, .snapshot = std::nullopt, .entries = {}};
   if (!matches(report)) {
     bring.from = applied_;
@@ -166,8 +166,8 @@ void PrimaryBackup::on(Time now, Node from, const Held& held, Effects& effects) 
   Backup& backup = backups_[index(from)];
   const bool news = !backup.brought || held.version > backup.held;
   backup.brought = true;
-  if (!news) return explain(effects, self_, " ignores it: it knows that already");
-  explain(effects, self_, " now knows that ", from, " holds ", held.version == end() ? "its whole log" : "a part of its log");
+  if (!news) return explain(effects, self_, " ignores the message, which contains nothing new");
+  explain(effects, self_, " now knows that ", from, " has ", held.version == end() ? "its whole log" : "part of its log");
   backup.held = held.version;
   backup.waiting_since = now;
   establish_if_all_are_brought();
@@ -204,7 +204,7 @@ void PrimaryBackup::explain_commit(Effects& effects) const {
     if (backups_[index(member)].held < std::max(committed, applied_ + 1)) lacking.insert(member);
   }
   if (committed <= applied_) {
-    if (applied_ < end()) explain(effects, self_, " cannot commit log entry ", applied_ + 1, " yet: it has no confirmation from ", lacking);
+    if (applied_ < end()) explain(effects, self_, " cannot commit log entry ", applied_ + 1, " yet, because it has no confirmation from ", lacking);
   } else if (lacking.empty()) {
     explain(effects, "Every backup has confirmed log entry ", committed, ", so ", self_, " commits it");
   } else {
@@ -270,7 +270,7 @@ void PrimaryBackup::on(Time now, Node from, const Bring& bring, Effects& effects
     } else if (bring.from != applied_) {
       return ignore(bring.view, effects);  // an answer to a report of an earlier life
     }
-    explain(effects, self_, " replaces its log with the primary's, and confirms that");
+    explain(effects, self_, " replaces its log with the primary's log, and sends a confirmation");
     log_.erase(log_.begin() + static_cast<std::ptrdiff_t>(applied_ - base_), log_.end());
     log_.insert(log_.end(), bring.entries.begin(), bring.entries.end());
     brought_ = true;
@@ -281,14 +281,14 @@ void PrimaryBackup::on(Time now, Node from, const Bring& bring, Effects& effects
     if (!policy_.synchronous) apply_up_to(end(), now, effects);
     else answer_parked(now, effects);
   } else {
-    explain(effects, self_, " has the primary's log already, and says so again");
+    explain(effects, self_, " already has the primary's log, and sends another confirmation");
   }
   effects.send(from, wire::encode(primary_backup::Message(Held{.view = bring.view, .version = end()})));
 }
 
 void PrimaryBackup::on(Time now, Node from, const Replicate& message, Effects& effects) {
   if (!from_my_primary(from, message.view)) return ignore(message.view, effects);
-  if (!brought_) return explain(effects, self_, " ignores it: it must first get the log of its view's primary");
+  if (!brought_) return explain(effects, self_, " ignores the message, because it must first receive the log from the primary of its view");
   heard_ = true;
   if (bugs_.no_state_transfer && message.previous > end()) {  // the deliberate bug: as if it held what it was never brought
     applied_ = base_ = message.previous;
@@ -306,13 +306,13 @@ void PrimaryBackup::on(Time now, Node from, const Replicate& message, Effects& e
     if (next.key() == end() + 1) append(next.mapped(), effects);
   }
   if (!message.entries.empty()) {
-    if (end() > had) explain(effects, self_, " extends its log to entry ", end(), ", and confirms that");
-    else explain(effects, self_, version > end() ? " cannot use it yet, because an earlier write is missing" : " holds that already, and says so again");
+    if (end() > had) explain(effects, self_, " extends its log to entry ", end(), ", and sends a confirmation");
+    else explain(effects, self_, version > end() ? " cannot append these entries yet, because an earlier write is missing" : " already has these entries, and sends another confirmation");
     const Version held = bugs_.lies_about_completion ? std::max(version, end()) : end();
     effects.send(from, wire::encode(primary_backup::Message(Held{.view = message.view, .version = held})));
   }
   const Version shown = !policy_.synchronous ? end() : std::min(message.committed, end());
-  if (shown > applied_) explain(effects, self_, " applies its log up to entry ", shown, policy_.synchronous ? ", because the primary has committed it" : " at once");
+  if (shown > applied_) explain(effects, self_, " applies its log up to entry ", shown, policy_.synchronous ? ", because the primary has committed it" : " immediately");
   else if (message.entries.empty()) explain(effects, self_, " has nothing new to apply");
   apply_up_to(shown, now, effects);
 }

@@ -132,13 +132,13 @@ void Replica::add(Work work, Effects& effects) {
 void Replica::advance(std::size_t position, Effects& effects) {
   Work& work = works_[position];
   if (work.phase == Phase::asking) {
-    if (work.answered.size() < sizes_.read) return explain(effects, self_, " needs the timestamps of ", sizes_.read, " replicas, and has those of ", work.answered);
-    if (work.command.operation == Operation::write && options_.has("stale-counter")) explain(effects, "Because of a bug, ", self_, " asks nobody");
+    if (work.answered.size() < sizes_.read) return explain(effects, self_, " needs the timestamps of ", sizes_.read, " replicas, and so far has heard from ", work.answered);
+    if (work.command.operation == Operation::write && options_.has("stale-counter")) explain(effects, "Because of a bug, ", self_, " does not query the other replicas");
     else explain(effects, self_, " has heard from a read quorum (", work.answered, ")");
     work.phase = Phase::storing;
     if (work.command.operation == Operation::write) {
       choose_timestamp(work, effects);
-      explain(effects, "It gives ", work.newest.value, " a timestamp above all that it has seen");
+      explain(effects, "It gives the value ", work.newest.value, " a timestamp higher than any that it has seen");
       if (options_.has("lies-about-completion")) {
         const Work told = work;
         send_phase(told, effects);
@@ -153,11 +153,11 @@ void Replica::advance(std::size_t position, Effects& effects) {
     }
     if (work.holders.size() < sizes_.write) {
       const bool read = work.command.operation == Operation::read;
-      explain(effects, "Before it answers, it must ", read ? "write that back to " : "store that at ", sizes_.write, " replicas");
+      explain(effects, "Before it responds, it must ", read ? "write this value back to " : "store this value at ", sizes_.write, " replicas");
       return send_phase(work, effects);
     }
   }
-  if (work.holders.size() < sizes_.write) return explain(effects, self_, " knows of ", work.holders.size(), " of the ", sizes_.write, " copies that it needs");
+  if (work.holders.size() < sizes_.write) return explain(effects, self_, " has ", work.holders.size(), " of the ", sizes_.write, " confirmations that it needs");
   explain(effects, "A write quorum (", work.holders, ") has stored ", work.newest.value, " or a newer value");
   finish(position, effects);
 }
@@ -219,10 +219,10 @@ void Replica::receive(Node from, const Query& query, Effects& effects) {
 
 void Replica::receive(Node from, const Found& found, Effects& effects) {
   const std::size_t position = position_of(found.work);
-  if (position == works_.size()) return explain(effects, self_, " ignores it: it answers a request that is over");
+  if (position == works_.size()) return explain(effects, self_, " ignores the response, because the request has already ended");
   Work& work = works_[position];
-  if (work.phase != Phase::asking) return explain(effects, self_, " ignores it: it has heard from a read quorum already");
-  if (work.answered.contains(from)) return explain(effects, self_, " ignores it: it has counted ", from, " already");
+  if (work.phase != Phase::asking) return explain(effects, self_, " ignores the message, because it has already heard from a read quorum");
+  if (work.answered.contains(from)) return explain(effects, self_, " ignores the message, because it has already counted a response from ", from);
   work.answered.insert(from);
   if (found.written.timestamp > work.newest.timestamp) work.newest = found.written, work.holders.clear();
   if (found.written.timestamp == work.newest.timestamp) work.holders.insert(from);
@@ -231,7 +231,7 @@ void Replica::receive(Node from, const Found& found, Effects& effects) {
 
 void Replica::receive(Node from, const Store& store, Effects& effects) {
   const bool newer = store.written.timestamp > held(store.key).timestamp;
-  explain(effects, self_, newer ? " stores it, because the timestamp is newer than its own" : " only confirms it, because its own timestamp is at least as new");
+  explain(effects, self_, newer ? " stores the value, because the timestamp is newer than its own" : " sends a confirmation but keeps its own value, whose timestamp is at least as new");
   apply(store.key, store.written, effects);
   effects.note({.what = Note::What::acknowledged, .token = store.written.token, .key = store.key, .value = store.written.value, .version = applied_, .node = from, .text = {}});
   effects.send(from, wire::encode(Message(Stored{store.work})));
@@ -239,8 +239,8 @@ void Replica::receive(Node from, const Store& store, Effects& effects) {
 
 void Replica::receive(Node from, const Stored& stored, Effects& effects) {
   const std::size_t position = position_of(stored.work);
-  if (position == works_.size() || works_[position].phase != Phase::storing) return explain(effects, self_, " ignores it: it answers a request that is over");
-  if (works_[position].holders.contains(from)) return explain(effects, self_, " ignores it: it has counted ", from, " already");
+  if (position == works_.size() || works_[position].phase != Phase::storing) return explain(effects, self_, " ignores the response, because the request has already ended");
+  if (works_[position].holders.contains(from)) return explain(effects, self_, " ignores the message, because it has already counted a response from ", from);
   works_[position].holders.insert(from);
   advance(position, effects);
 }
@@ -250,7 +250,7 @@ void Replica::retransmit(Time now, Effects& effects) {
   for (std::size_t i = works_.size(); i-- > 0;) {
     Work& work = works_[i];
     if (now - work.since >= kGiveUpAfterRetries * options_.timing.retry) {
-      explain(effects, self_, " gives up a request, because it has found no quorum in time");
+      explain(effects, self_, " gives up on a request, because it did not reach a quorum in time");
       const Outcome outcome = work.command.operation == Operation::read ? Outcome::refused : Outcome::uncertain;
       effects.reply(work.token, {.outcome = outcome, .success = false, .value = {}, .version = applied_, .redirect = kNobody, .context = {}});
       drop(i);

@@ -110,7 +110,7 @@ namespace clio::store {
 const Entry& quorum_entry() {
   static const Entry kEntry{
       .id = "quorum",
-      .about = "any replica coordinates: reads and writes ask a quorum for the newest timestamp and store at a quorum",
+      .about = "any replica can coordinate a read or write: it asks a quorum for the newest timestamp, then stores a value at a quorum",
       .cite = "Attiya, Bar-Noy and Dolev 1995; Lynch and Shvartsman 1997",
       .managed = false,
       .cas = false,
@@ -118,11 +118,11 @@ const Entry& quorum_entry() {
       .writes_move = false,
       .by_hand = true,
       .reads = {Reads::quorum},
-      .mutants = {{"quorum-of-f", "quorums are as many nodes as may fail, so that two need not meet", Reads::quorum, "linearizable"},
-                  {"no-read-write-back", "a read answers before a write quorum holds what it returns", Reads::quorum, "linearizable"},
-                  {"lies-about-completion", "a write is answered when its coordinator alone holds it", Reads::quorum, "linearizable"},
-                  {"timestamp-not-durable", "a replica acknowledges a write that it does not make durable, and forgets it in a crash", Reads::quorum, "linearizable"},
-                  {"stale-counter", "a write counts on from its coordinator's own timestamp without asking for the newest", Reads::quorum, "linearizable"}},
+      .mutants = {{"quorum-of-f", "a quorum has only f nodes, where f is the number that may fail, so two quorums may not overlap", Reads::quorum, "linearizable"},
+                  {"no-read-write-back", "a read returns its value without first writing it back to a quorum", Reads::quorum, "linearizable"},
+                  {"lies-about-completion", "a write is acknowledged when only its coordinator has stored it", Reads::quorum, "linearizable"},
+                  {"timestamp-not-durable", "a replica acknowledges a write without syncing it to disk, so a crash loses the write", Reads::quorum, "linearizable"},
+                  {"stale-counter", "a write increments its coordinator's own timestamp instead of asking a quorum for the newest timestamp", Reads::quorum, "linearizable"}},
       .promise = quorum::promise,
       .replica = quorum::replica,
       .invariants = quorum::invariants};

@@ -99,7 +99,7 @@ void Origin::remember(Effects& effects) {
 void Origin::receive(Node from, std::string_view bytes, Effects& effects) {
   const auto message = wire::decode<Message>(bytes);
   if (!message || from == Node{0} || index(from) >= nodes_) {
-    effects.note({.what = Note::What::rejected, .value = {}, .node = from, .text = "not a message of a replica"});
+    effects.note({.what = Note::What::rejected, .value = {}, .node = from, .text = "not a valid message from a replica"});
     return;
   }
   Reader& reader = readers_[index(from)];

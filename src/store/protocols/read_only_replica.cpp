@@ -119,7 +119,7 @@ void Replica::timer(Time now, Timer timer, Effects& effects) {
 void Replica::receive(Time now, Node from, std::string_view bytes, Effects& effects) {
   const auto message = wire::decode<Message>(bytes);
   if (!message || from != kOrigin) {
-    effects.note({.what = Note::What::rejected, .value = {}, .node = from, .text = "not a message of the origin"});
+    effects.note({.what = Note::What::rejected, .value = {}, .node = from, .text = "not a valid message from the origin"});
     return;
   }
   std::visit(

@@ -143,17 +143,17 @@ std::unique_ptr<Protocol> replica_or_origin(Node self, const Options& options) {
 const Entry& read_only_replicas_entry() {
   static const Entry kEntry{
       .id = "read-only-replicas",
-      .about = "one origin takes the writes; replicas near their clients answer reads, by push, pull or poll of state, operations or invalidations",
+      .about = "one origin accepts the writes, and replicas near the clients serve reads; replicas receive state, operations or invalidations by push, pull or poll",
       .cite = "Tanenbaum and van Steen, Distributed Systems, on content distribution; sessions' versions: Terry et al. 1994",
       .managed = false,
       .cas = true,
       .synchronously = Synchronously::by_holding,
       .reads = {Reads::primary, Reads::sticky, Reads::any},
-      .mutants = {{"lies-about-completion", "the origin answers before a write is durable", Reads::primary, "linearizable"},
-                  {"forgets-context", "a replica answers a session that has seen more than it has", Reads::sticky, "read-your-writes"},
-                  {"skips-updates", "a replica throws away every fourth value, write or invalidation it is told of (push, poll)", Reads::sticky, "sequential"},
-                  {"applies-out-of-order", "a replica takes what comes last for newest", Reads::sticky, "sequential"},
-                  {"ignores-time-to-live", "a replica uses a copy for ever, whatever its session has seen (pull)", Reads::sticky, "read-your-writes"}},
+      .mutants = {{"lies-about-completion", "the origin acknowledges a write before the write is durable", Reads::primary, "linearizable"},
+                  {"forgets-context", "a replica serves a client that has seen writes that the replica does not have yet", Reads::sticky, "read-your-writes"},
+                  {"skips-updates", "with push or poll, a replica discards every fourth value, write or invalidation that it receives", Reads::sticky, "sequential"},
+                  {"applies-out-of-order", "a replica treats the update that arrives last as the newest", Reads::sticky, "sequential"},
+                  {"ignores-time-to-live", "with pull, a replica serves a cached copy for ever, even to a client that has seen a newer value", Reads::sticky, "read-your-writes"}},
       .promise = replicas_promise,
       .replica = replica_or_origin,
       .invariants = [](const Options& options) -> std::unique_ptr<Invariants> { return std::make_unique<ReadOnlyInvariants>(options); }};

@@ -315,7 +315,7 @@ void Simulation::transmit(run::Endpoint from, run::Endpoint to, std::variant<std
     ++run_.count.lost;
     if (config_.trace && bytes != nullptr) {
       trace({.at = now_, .what = TraceEvent::What::dropped, .node = node_at(from), .peer = node_at(to), .message = fate.number,
-             .text = fate.loss == run::Network::Loss::cut ? "the network is cut" : "lost"});
+             .text = fate.loss == run::Network::Loss::cut ? "the network is partitioned" : "lost"});
     }
     return;
   }

@@ -47,9 +47,9 @@ nlohmann::ordered_json parsed(std::string_view text) {
   } catch (const nlohmann::ordered_json::parse_error& error) {
     if (const std::optional<std::string> fault = json_fault(text)) throw WrongMember{*fault};
     const std::string_view before = text.substr(0, std::min(error.byte, text.size()));
-    throw WrongMember{"line " + std::to_string(1 + std::count(before.begin(), before.end(), '\n')) + ": the text is not JSON"};
+    throw WrongMember{"line " + std::to_string(1 + std::count(before.begin(), before.end(), '\n')) + ": the text is not valid JSON"};
   } catch (const nlohmann::ordered_json::exception&) {  // out_of_range, which does not say where
-    throw WrongMember{"a number is too large for a floating-point number"};
+    throw WrongMember{"a number is outside the floating-point range"};
   }
 }
 

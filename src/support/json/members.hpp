@@ -44,7 +44,7 @@ class Members {
   /// It must not be empty.
   [[nodiscard]] std::string required_text(const std::string& name) {
     const nlohmann::ordered_json& value = required(name);
-    if (!value.is_string() || value.get<std::string>().empty()) expected(path(name), value, "a string that is not empty");
+    if (!value.is_string() || value.get<std::string>().empty()) expected(path(name), value, "a non-empty string");
     return value.get<std::string>();
   }
   [[nodiscard]] bool truth(const std::string& name, bool otherwise);

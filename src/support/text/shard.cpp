@@ -22,7 +22,7 @@ Result<Shard, std::string> shard_named(std::string_view text) {
     if (also_wrong == std::errc() && behind == end && shard.number >= 1 && shard.number <= shard.of && shard.of <= kMostShards)
       return shard;
   }
-  return Unexpected("found \"" + std::string(text) + "\"; expected one of several shares, from 1/8 to 8/8");
+  return Unexpected("found \"" + std::string(text) + "\"; expected a shard such as 3/8 (the third of eight)");
 }
 
 bool has_key(const Shard& shard, const Value& key) {
@@ -36,7 +36,7 @@ std::string gap_in(std::vector<std::pair<Shard, std::string>> shards) {
   std::uint64_t next = 1;
   for (std::size_t i = 0; i < shards.size() && shards[i].first.number <= next; ++i, ++next) {
     const auto& [shard, place] = shards[i];
-    if (shard.number < next) return "shard " + text_of(shard) + " is there twice: " + shards[i - 1].second + " and " + place;
+    if (shard.number < next) return "shard " + text_of(shard) + " appears twice: " + shards[i - 1].second + " and " + place;
   }
   const std::uint64_t of = shards.front().first.of;
   return next <= of ? "shard " + text_of(Shard{next, of}) + " is missing" : "";

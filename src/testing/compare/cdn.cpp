@@ -85,22 +85,22 @@ std::vector<Cell> measured(const CdnWay& way, std::uint64_t seed, std::size_t se
 }  // namespace
 
 Table compare_cdn(std::uint64_t seed, std::size_t seeds) {
-  Table table{.id = "cdn", .title = "Read-only replicas near their clients against one far origin", .settings = {}, .columns = {}, .rows = {}};
+  Table table{.id = "cdn", .title = "Read-only replicas near their clients versus one distant origin", .settings = {}, .columns = {}, .rows = {}};
   table.settings = {
       seeds_text(seed, seeds) + "; each run lasts 6 s of virtual time, and the origin is down from 2 s to 4 s",
-      "4 places: the origin with 4 writers, and 3 with a replica and 4 readers each; 10 keys (skew 1); a reader asks about every 150 ms, a writer about every second",
-      "one way takes about 0.5 ms within a place and 45 ms more between places; time to live 1 s, poll every 500 ms, a client gives up after 600 ms"};
-  table.columns = {{"store", "store", "who answers reads, and how replicas learn of writes"},
-                   {"reads", "reads", "asked"},
-                   {"mean", "mean\nms", "latency of answered reads, in milliseconds"},
-                   {"p50", "p50\nms", "half of them took at most this"},
-                   {"p95", "p95\nms", "95 in 100"},
-                   {"p99", "p99\nms", "99 in 100"},
-                   {"near", "near\n%", "share of reads answered faster than any message can go to another place and back (hits)"},
-                   {"answered", "answered\n%", "share of reads answered before the client gave up"},
-                   {"origin_down", "origin down\n%", "the same, of reads asked while the origin was down"},
-                   {"stale", "stale\n%", "share of answered reads that certainly returned an overwritten value"},
-                   {"age", "age\nms", "for how long it had been overwritten, in milliseconds: mean over stale reads"}};
+      "4 sites: one has the origin and 4 writers, the other 3 each have a replica and 4 readers; 10 keys (--skew 1); a reader sends a request about every 150 ms, a writer about every second",
+      "one-way latency is about 0.5 ms within a site and 45 ms more between sites; pulled copies expire after 1 s; polling replicas poll every 500 ms; clients time out after 600 ms"};
+  table.columns = {{"store", "store", "which nodes serve reads, and how replicas learn of writes"},
+                   {"reads", "reads", "number of reads requested"},
+                   {"mean", "mean\nms", "mean latency of successful reads, in milliseconds"},
+                   {"p50", "p50\nms", "median latency of successful reads"},
+                   {"p95", "p95\nms", "95th percentile of that latency"},
+                   {"p99", "p99\nms", "99th percentile of that latency"},
+                   {"near", "near\n%", "percentage of local hits: reads that succeeded in less time than a round trip to another site"},
+                   {"answered", "answered\n%", "percentage of reads that succeeded before the client timed out"},
+                   {"origin_down", "origin down\n%", "percentage of reads that succeeded, among those sent while the origin was down"},
+                   {"stale", "stale\n%", "percentage of successful reads that certainly returned an overwritten value"},
+                   {"age", "age\nms", "for stale reads, the mean time since the returned value was overwritten, in milliseconds"}};
   for (const CdnWay& way : kWays) table.rows.push_back(measured(way, seed, seeds));
   return table;
 }

@@ -235,22 +235,22 @@ std::vector<Cell> measured(const FailuresWay& way, std::uint64_t seed, std::size
 Table compare_failures(std::uint64_t seed, std::size_t seeds) {
   Table table{.id = "failures", .title = "Synchronous, asynchronous and consensus replication under the same faults", .settings = {}, .columns = {}, .rows = {}};
   table.settings = {
-      seeds_text(seed, seeds) + "; 5 replicas, 10 clients that ask about every 30 ms for 4.5 s of virtual time, half reads, half writes; one way takes about 0.5 ms",
-      "faults: a backup is slow; the primary is cut off from the other nodes for 40 ms (half of the clients still reach it), then it "
-      "crashes for 400 ms; whoever is primary then crashes for 400 ms; the next stands still for 150 ms; a backup crashes for 300 ms (quorum, which has no primary: a node in turn)"};
-  table.columns = {{"store", "replication", "how writes are replicated, and who answers reads"},
-                   {"write_p50", "write\np50", "without faults: latency of answered writes in milliseconds, half of them took at most this"},
-                   {"write_p99", "\np99", "99 in 100"},
-                   {"read_p50", "read\np50", "of reads"},
-                   {"read_p99", "\np99", "99 in 100"},
-                   {"faults_write_p50", "faults:\nw p50", "the same under faults"},
-                   {"faults_write_p99", "\nw p99", "writes, 99 in 100"},
-                   {"faults_read_p50", "\nr p50", "reads, half"},
-                   {"faults_read_p99", "\nr p99", "reads, 99 in 100"},
-                   {"gap", "longest\ngap ms", "the longest time without any answered write after a crash of the primary, in milliseconds, all runs"},
-                   {"answered", "answered\n%", "share of operations answered before the client gave up (400 ms), under faults"},
-                   {"lost", "writes\nlost", "answered writes, each the only one of its key, that a read did not find after everything had healed; all runs, of about "
-                                            "a quarter of the operations"},
+      seeds_text(seed, seeds) + "; 5 replicas, 10 clients that each send a request about every 30 ms for 4.5 s of virtual time, half reads, half writes; one-way latency is about 0.5 ms",
+      "faults: a backup is slow; the primary is partitioned from the other nodes for 40 ms (half of the clients still reach it), then it "
+      "crashes for 400 ms; the current primary crashes for 400 ms; the next primary pauses for 150 ms; a backup crashes for 300 ms (the quorum protocol has no primary, so the faults hit its nodes in turn)"};
+  table.columns = {{"store", "replication", "how writes are replicated, and which nodes serve reads"},
+                   {"write_p50", "write\np50", "median latency of successful writes without faults, in milliseconds"},
+                   {"write_p99", "\np99", "99th percentile for writes without faults"},
+                   {"read_p50", "read\np50", "median for reads without faults"},
+                   {"read_p99", "\np99", "99th percentile for reads without faults"},
+                   {"faults_write_p50", "faults:\nw p50", "median for writes under faults"},
+                   {"faults_write_p99", "\nw p99", "99th percentile for writes under faults"},
+                   {"faults_read_p50", "\nr p50", "median for reads under faults"},
+                   {"faults_read_p99", "\nr p99", "99th percentile for reads under faults"},
+                   {"gap", "longest\ngap ms", "the longest time without a successful write after a crash of the primary, in milliseconds, over all runs"},
+                   {"answered", "answered\n%", "percentage of operations that succeeded under faults before the client timed out (400 ms)"},
+                   {"lost", "writes\nlost", "acknowledged writes that a read did not find after all faults had healed, over all runs; only "
+                                            "writes to keys that are written once are counted, which are about a quarter of the operations"},
                    {"keeps", "keeps", "the strongest models that the checker found satisfied in every run with faults"}};
   for (const FailuresWay& way : kFailuresWays) table.rows.push_back(measured(way, seed, seeds));
   return table;

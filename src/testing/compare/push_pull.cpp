@@ -105,22 +105,22 @@ std::vector<Cell> measured(const PushPullWay& way, double reads, std::uint64_t s
 }  // namespace
 
 Table compare_push_pull(std::uint64_t seed, std::size_t seeds) {
-  Table table{.id = "push-pull", .title = "Push against pull, for state, operation and invalidation", .settings = {}, .columns = {}, .rows = {},
+  Table table{.id = "push-pull", .title = "Push versus pull, for state, operation and invalidation", .settings = {}, .columns = {}, .rows = {},
               .group = kPushPullWays.size()};
   table.settings = {seeds_text(seed, seeds) + "; each run lasts 3 s of virtual time, without faults",
-                    "1 origin with 2 writers, 3 replicas with 2 readers each; 10 keys (skew 1); all together ask about every 2.5 ms; one way takes about 0.5 ms",
-                    "pull: when a read finds nothing, or what is older than a time to live of 100 ms; poll: every 50 ms"};
-  table.columns = {{"reads", "workload", "share of reads among all operations"},
-                   {"when", "when", "push: the origin tells of writes; pull: a read asks; poll: replicas ask at intervals"},
-                   {"what", "what", "what travels: the new value, the writes, or only that a value has changed (a read fetches it)"},
-                   {"stale", "stale\n%", "share of the replicas' reads that certainly returned an overwritten value"},
-                   {"versions", "versions\nmissed", "writes of the key that a stale read missed, mean"},
-                   {"age", "age\nms", "for how long a stale read's value had been overwritten, in milliseconds, mean"},
-                   {"p50", "p50\nms", "latency of reads, in milliseconds: half of them took at most this"},
-                   {"p99", "p99\nms", "99 in 100"},
-                   {"messages", "messages\nper op", "between nodes, for each operation, reads and writes"},
-                   {"bytes", "bytes\nper op", "in these messages; values are numbers of one or two bytes"},
-                   {"values", "values\nper op", "values of keys in these messages: values of S bytes more would add so many times S"}};
+                    "1 origin with 2 writers, 3 replicas with 2 readers each; 10 keys (--skew 1); about one request every 2.5 ms in total; one-way latency is about 0.5 ms",
+                    "with pull, a replica fetches a key when a read finds no copy or a copy older than 100 ms; with poll, it fetches every 50 ms"};
+  table.columns = {{"reads", "workload", "percentage of reads among all operations"},
+                   {"when", "when", "push: the origin announces writes; pull: replicas fetch a value when a read needs it; poll: replicas fetch at intervals"},
+                   {"what", "what", "what is sent: the new value, the writes, or only a notice that the value changed (the next read then fetches the value)"},
+                   {"stale", "stale\n%", "percentage of the replicas' reads that certainly returned an overwritten value"},
+                   {"versions", "versions\nmissed", "mean number of writes to the key that a stale read missed"},
+                   {"age", "age\nms", "for stale reads, the mean time since the returned value was overwritten, in milliseconds"},
+                   {"p50", "p50\nms", "median latency of reads, in milliseconds"},
+                   {"p99", "p99\nms", "99th percentile of that latency"},
+                   {"messages", "messages\nper op", "messages between nodes per operation (read or write)"},
+                   {"bytes", "bytes\nper op", "bytes in these messages; values are numbers of one or two bytes"},
+                   {"values", "values\nper op", "values in these messages; for larger values, add this number times the extra size to the bytes column"}};
   for (const double reads : {0.5, 0.9, 0.99}) {
     for (const PushPullWay& way : kPushPullWays) table.rows.push_back(measured(way, reads, seed, seeds));
   }

@@ -77,7 +77,7 @@ std::string why_unusable(const Judgement& judgement) {
   for (std::size_t i = 0; i < history.size(); ++i) {
     if (history.status(id_at<OpId>(i)) == Status::ok) return {};
   }
-  return "no operation was answered";
+  return "no operation succeeded";
 }
 
 Run run_of(const SystemWay& way, const run::Subject& subject, const run::Scenario& scenario) {
@@ -158,7 +158,7 @@ struct SeedsAndReason {
     const std::string named =
         joined(std::span(seeds).first(std::min(seeds.size(), kSeedsNamed)), ", ", [](std::uint64_t seed) { return std::to_string(seed); });
     return counted(seeds.size(), "run") + " (seed " + named + (seeds.size() > kSeedsNamed ? ", ..." : "") +
-           "); the first: " + printable(why);
+           "); in the first run: " + printable(why);
   }
 };
 
@@ -264,33 +264,37 @@ std::vector<Cell> row_of(std::size_t number, const SystemWay& way, const SystemR
 
 /// Programs read these, so new ones go to the end.
 std::vector<Column> system_columns() {
-  return {{"system", "system", "the store, with settings of its own"},
-          {"reads", "reads", "who answers reads"},
-          {"runs", "runs", "that were judged"},
-          {"failed", "failed", "runs that could not be made or judged; the other columns say nothing about them"},
-          {"holds", "holds in all runs", "the strongest models"},
-          {"violation", "first anomaly", "the weakest model that is violated, promised or not, and what went wrong"},
-          {"operations", "opera-\ntions", "of its smallest history"},
-          {"staleness", "staleness", "the least bound with which bounded-staleness holds in all runs; 0 is linearizable"},
-          {"row", "row", "its number for --rows"},
+  return {{"system", "system", "the store and its settings"},
+          {"reads", "reads", "which nodes serve reads"},
+          {"runs", "runs", "number of runs that were checked"},
+          {"failed", "failed", "runs that could not be executed or checked; the other columns exclude them"},
+          {"holds", "holds in all runs", "the strongest models that were satisfied in all runs"},
+          {"violation", "first anomaly", "the weakest violated model, even if the store does not guarantee it, and the anomaly"},
+          {"operations", "opera-\ntions", "number of operations in the smallest counterexample for that anomaly"},
+          {"staleness", "staleness",
+           "the smallest bound with which bounded-staleness holds in all runs; 0 means that the runs are linearizable"},
+          {"row", "row", "the row's number, for --rows"},
           {"promise", "promise",
-           "of the store's own documentation (sources: docs/recipes.md); durable: the final reads show the last acknowledged writes"},
-          {"source", "source", "of the promise"},
-          {"held", "held", "runs that kept the promise"},
-          {"violated", "violated", "runs that broke it"},
-          {"unknown", "unknown", "runs in which it could not be decided, for example because the servers did not recover"},
-          {"promise_violation", "first violation", "the part of the promise that was broken first, and what went wrong"},
-          {"recording", "recording", "of that run"},
-          {"undecided", "undecided", "further models that no run violated, but that stayed unknown in some"}};
+           "the store's documented guarantee (sources: docs/recipes.md); durable: the final reads return the last acknowledged writes"},
+          {"source", "source", "where the guarantee is documented"},
+          {"held", "held", "runs in which the guarantee held"},
+          {"violated", "violated", "runs that violated the guarantee"},
+          {"unknown", "unknown", "runs in which the guarantee could not be checked, for example because the servers did not recover"},
+          {"promise_violation", "first violation", "the part of the guarantee that was violated first, and what went wrong"},
+          {"recording", "recording", "the recording of the first run that violated the guarantee"},
+          {"undecided", "undecided", "other models that no run violated, but that were unknown in some runs"}};
 }
 
 void add_remarks(Table& table, const SystemWay& way, const SystemRuns& runs) {
   const std::string name = std::string(way.system) + " with reads " + way.reads;
   if (!runs.violated.seeds.empty())
-    table.settings.push_back("violated: " + name + " broke its promise in " + runs.violated.text() + ", kept as " + runs.recording);
-  if (!runs.unknown.seeds.empty()) table.settings.push_back("unknown: the promise of " + name + " stayed open in " + runs.unknown.text());
-  if (!runs.false_starts.seeds.empty()) table.settings.push_back("note: " + name + " was started twice in " + runs.false_starts.text());
-  if (!runs.failed.seeds.empty()) table.settings.push_back("warning: " + name + " was not judged in " + runs.failed.text());
+    table.settings.push_back("violated: " + name + " did not keep its guarantee in " + runs.violated.text() + ", saved as " +
+                             runs.recording);
+  if (!runs.unknown.seeds.empty())
+    table.settings.push_back("unknown: the guarantee of " + name + " could not be decided in " + runs.unknown.text());
+  if (!runs.false_starts.seeds.empty())
+    table.settings.push_back("note: " + name + " failed to start and was retried in " + runs.false_starts.text());
+  if (!runs.failed.seeds.empty()) table.settings.push_back("warning: " + name + " was not checked in " + runs.failed.text());
 }
 
 }  // namespace
@@ -320,15 +324,16 @@ Table compare_subjects(std::uint64_t seed, std::size_t seeds, const SubjectOfWay
               .settings = {},
               .columns = system_columns(),
               .rows = {}};
-  table.settings = {
-      seeds_text(seed, seeds) + "; 3 servers, 5 clients, 2,000 operations on 3 keys, 10 s of faults",
-      "repeat a run with: clio record --system SYSTEM --launch --reads READS --faults " + std::string(kSystemFaults) +
-          " --seed SEED -o run.jsonl",
-      "the recording of each first anomaly is kept: " + (std::filesystem::temp_directory_path() / "clio-SYSTEM-READS-SEED.rec").string()};
+  table.settings = {seeds_text(seed, seeds) + "; 3 servers, 5 clients, 2,000 operations on 3 keys, 10 s of faults",
+                    "repeat a run with: clio record --system SYSTEM --launch --reads READS --faults " + std::string(kSystemFaults) +
+                        " --seed SEED -o run.jsonl",
+                    "the recording of each row's first anomaly is saved as " +
+                        (std::filesystem::temp_directory_path() / "clio-SYSTEM-READS-SEED.rec").string()};
   table.parts = {
-      {"Did the store keep its promise?", {"row", "system", "reads", "promise", "runs", "held", "violated", "unknown", "failed"}},
-      {"For information: what held, promised or not", {"system", "reads", "holds", "undecided"}},
-      {"For information: what clients saw, allowed or not", {"system", "reads", "violation", "operations", "staleness"}}};
+      {"Did the store keep its guarantee?", {"row", "system", "reads", "promise", "runs", "held", "violated", "unknown", "failed"}},
+      {"For information: which models held, whether or not the store guarantees them", {"system", "reads", "holds", "undecided"}},
+      {"For information: the anomalies that clients saw, whether or not the guarantee allows them",
+       {"system", "reads", "violation", "operations", "staleness"}}};
   std::vector<SystemRuns> runs(rows.size());
   std::size_t taken = 0;
   std::vector<std::unique_ptr<run::Subject>> owned;

@@ -33,7 +33,7 @@ class Checks {
     if (one_.expect.breaks_invariant) breaks();
     if (one_.expect.names_mechanism()) mechanism();
     if (one_.canary) {  // whatever else its bug does to its runs, it has to be caught
-      of_finding("runs the same under the same seed", Grade::not_the_same, CheckStanding::failed, "the same seed gave another run");
+      of_finding("runs the same under the same seed", Grade::not_the_same, CheckStanding::failed, "the same seed produced a different run");
       complete();
       if (validates) servers_run();
       if (one_.simulated_servers || validates) can_be_run();
@@ -49,13 +49,13 @@ class Checks {
     own_checks();
     if (one_.expect.available || runs(Grade::not_available) > 0)
       of_finding("answers everything once healed", Grade::not_available, CheckStanding::failed,
-                 one_.expect.majority ? "a majority did not serve by itself, or not everything was answered once the faults had healed"
-                                      : "not everything was answered once the faults had healed");
+                 one_.expect.majority ? "the cluster stopped serving requests while a minority of its nodes was disconnected, or some requests got no response after the faults were healed"
+                                      : "not every request got a response after the faults were healed");
     if (one_.repeatable() || runs(Grade::not_the_same) > 0)
-      of_finding("runs the same under the same seed", Grade::not_the_same, CheckStanding::failed, "the same seed gave another run");
+      of_finding("runs the same under the same seed", Grade::not_the_same, CheckStanding::failed, "the same seed produced a different run");
     complete();
     can_be_run();
-    of_finding("ends within its limit", Grade::cut_short, CheckStanding::not_judged, "the limit cut the run short");
+    of_finding("ends within its limit", Grade::cut_short, CheckStanding::not_judged, "the run reached a limit before it finished");
     of_finding("does something", Grade::nothing_done, CheckStanding::not_judged, std::string(one_.is().nothing_done));
     decided();
     leftovers();
@@ -97,7 +97,7 @@ class Checks {
   [[nodiscard]] bool judged() const { return one_.runs > runs(Grade::not_run) + runs(Grade::nothing_done) + runs(Grade::cut_short); }
   void none_judged(Check& check) const {
     check.standing = CheckStanding::not_judged;
-    check.message = runs(Grade::cut_short) == one_.runs ? "no run came to its end" : "no run could be judged";
+    check.message = runs(Grade::cut_short) == one_.runs ? "no run finished" : "no run could be checked";
   }
 
   void keeps(const Model& model) {
@@ -132,7 +132,7 @@ class Checks {
     Check& check = add("is caught at " + std::string(invariant_name(one_)));
     if (one_.runs == 0 || one_.broken > 0) return;
     std::string what(one_.is().never_broken);
-    for (const auto& [rule, lines] : one_.coverage.rules) what += lines == 0 ? ", and no line matched " + rule + "," : "";
+    for (const auto& [rule, lines] : one_.coverage.rules) what += lines == 0 ? ", and no log line matched the rule " + rule + "," : "";
     not_caught(check, what);
   }
 
@@ -142,7 +142,7 @@ class Checks {
     if (!has_failed) return;  // the check of what it is caught at says so
     Check& check = add("is caught " + how);
     if (one_.mechanism_seed) return;
-    not_caught(check, "it failed, but was never caught " + how + ",");
+    not_caught(check, "it failed, but never in the required way (" + how + ")");
     for (const Failure& failure : one_.failures) {
       if (!failure.bug.empty()) check.failures.push_back(&failure);
     }
@@ -153,7 +153,7 @@ class Checks {
     Check& check = add("has no invalid run");
     if (one_.broken > 0) {
       check.standing = CheckStanding::failed, check.grade = Grade::invalid;
-      check.message = "the analysis is invalid" + of_runs(one_.broken) + ", first under seed " + std::to_string(one_.first_broken);
+      check.message = "the verdict is \"invalid\"" + of_runs(one_.broken) + ", first under seed " + std::to_string(one_.first_broken);
       kept(check, Grade::invalid);
       if (check.failures.empty()) kept(check, Grade::violated);
     } else if (one_.runs > 0 && !judged()) {
@@ -165,7 +165,7 @@ class Checks {
     of_finding("keeps its servers running", Grade::server_exited, CheckStanding::failed, std::string(one_.is().exit));
     if (runs(Grade::assertion_failed) > 0)
       of_finding("keeps its assertions", Grade::assertion_failed, CheckStanding::failed,
-                 one_.coverage.finally.empty() ? "a server broke an assertion" : "a check of finally or an assertion failed");
+                 one_.coverage.finally.empty() ? "a server assertion failed" : "a \"finally\" check or an assertion failed");
   }
 
   /// In real time, the run that is made in its place may well pass.
@@ -173,7 +173,7 @@ class Checks {
     if (one_.survey_failure.empty()) return;
     Check& check = add("passes the survey");
     check.standing = CheckStanding::failed;
-    check.message = "a calibration run of the swarm failed, and takes the place of the first seed: " + one_.survey_failure;
+    check.message = "a calibration run of the swarm failed, and is reported in place of the first seed: " + one_.survey_failure;
   }
 
   /// Their failures are among those of assertions. Without a model, a rule that no line has met leaves nothing that was tested.
@@ -186,13 +186,13 @@ class Checks {
     };
     for (const auto& [name, share] : tested.finally) {
       const std::string check = "the check \"" + name + "\"";
-      if (share.asked == 0) untested("passes " + check, check + " never ran, because each run ended before it");
+      if (share.asked == 0) untested("passes " + check, check + " never ran, because no run got that far");
       if (share.asked > 0 && share.answered == share.asked) add("passes " + check);
     }
     const bool has_only_rules = one_.expect.keeps.empty() && one_.expect.caught.empty() && !one_.expect.breaks_invariant &&
                                 tested.finally.empty() && tested.fail_on.empty() && !tested.rules.empty();
     if (has_only_rules && std::ranges::all_of(tested.rules, [](const auto& rule) { return rule.second == 0; }))
-      untested("tests its rules", "no line of a log matched a rule, so nothing was judged");
+      untested("tests its rules", "no log line matched a rule, so nothing was checked");
   }
 
   void sdk() {
@@ -208,7 +208,7 @@ class Checks {
     if (!judged()) return none_judged(check);
     const bool had_all = one_.complete && runs(Grade::cut_short) == 0;
     check.standing = had_all ? CheckStanding::failed : CheckStanding::not_judged;
-    const std::string_view says = !had_all ? "not caught yet: " : one_.canary ? "the canary survives: " : "it was to be caught: ";
+    const std::string_view says = !had_all ? "not caught yet: " : one_.canary ? "the canary survives: " : "a failure was expected, but ";
     check.message = std::string(says) + what + " in " + counted(one_.runs, "run");
   }
 
@@ -221,7 +221,7 @@ class Checks {
   }
 
   void can_be_run() {
-    of_finding("can be run", Grade::not_run, CheckStanding::not_judged, "the run failed or left nothing that can be read");
+    of_finding("can be run", Grade::not_run, CheckStanding::not_judged, "the run could not be executed or left no readable output");
   }
 
   /// Undecided models have spoken for themselves; where none of them is counted, the runs are.
@@ -248,14 +248,14 @@ class Checks {
     for (const auto& [grade, count] : one_.grades) {
       if (exit_status_of(grade) == ExitStatus::holds || count == 0 || spoken(grade)) continue;
       of_finding(std::string("has no run that is ").append(name_of(grade)), grade, CheckStanding::failed,
-                 std::string("a run is ").append(name_of(grade)));
+                 std::string("the result is ").append(name_of(grade)));
     }
     std::uint64_t found = 0;
     for (const auto& [grade, count] : one_.grades) found += count;
     if (found != one_.runs && one_.runs > 0) {
       Check& check = add("has a finding for each run");
       check.standing = CheckStanding::not_judged;
-      check.message = std::to_string(found) + " of " + counted(one_.runs, "run") + (found == 1 ? " has" : " have") + " a finding";
+      check.message = std::to_string(found) + " of " + counted(one_.runs, "run") + (found == 1 ? " has" : " have") + " a recorded result";
     }
   }
 
@@ -342,17 +342,17 @@ std::string_view meaning_of(Grade grade) {
   switch (grade) {
     case Grade::passed: return "nothing is wrong";
     case Grade::known: return "it failed in a known way";
-    case Grade::violated: return "a model that the subject has to keep is violated";
+    case Grade::violated: return "a model that the subject must satisfy is violated";
     case Grade::invariant_broken: return "an invariant of the protocol is broken";
-    case Grade::assertion_failed: return "a server broke an assertion";
-    case Grade::server_exited: return "a server ended by itself";
+    case Grade::assertion_failed: return "a server assertion failed";
+    case Grade::server_exited: return "a server exited unexpectedly";
     case Grade::invalid: return "the run is not valid";
-    case Grade::not_available: return "not everything was answered once the faults had healed";
+    case Grade::not_available: return "not every request got a response after the faults were healed";
     case Grade::undecided: return "a model could not be decided";
-    case Grade::nothing_done: return "too little succeeded to show a violation";
-    case Grade::not_the_same: return "the same seed gave another run";
-    case Grade::cut_short: return "the run was cut short by its limit";
-    case Grade::not_run: return "the run failed or left nothing that can be read";
+    case Grade::nothing_done: return "too few operations succeeded to reveal a violation";
+    case Grade::not_the_same: return "the same seed produced a different run";
+    case Grade::cut_short: return "the run reached a limit before it finished";
+    case Grade::not_run: return "the run could not be executed or left no readable output";
   }
   return {};
 }

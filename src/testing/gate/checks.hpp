@@ -46,7 +46,7 @@ struct Check {
 /// What Expectation::invariants stands for in this case: "an invariant", or "validity".
 [[nodiscard]] std::string_view invariant_name(const CaseResult& one);
 
-/// What a finding means, for people: "not everything was answered once the faults had healed".
+/// What a finding means, for people: "not every request got a response after the faults were healed".
 [[nodiscard]] std::string_view meaning_of(Grade grade);
 
 }  // namespace clio::gate

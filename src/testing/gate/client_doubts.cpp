@@ -28,7 +28,7 @@ std::string remark_on_rules(const std::string& api_text, const History& history,
   std::vector<std::string> claims;
   for (const auto& [meaning, claim] : used) claims.push_back(listed(api.rules_for(meaning), "or", quoted_rule) + claim);
   if (claims.empty()) return "";
-  return "This assumes that the response " + joined(claims, ", and that ") + ". If that is wrong, pass " +
+  return "The verdict assumes that the response " + joined(claims, ", and that ") + ". If that is wrong, pass " +
          (used.contains(missing) ? "--no-missing or " : "") + "--unknown PATTERN to clio try, or edit the rules in the gate.";
 }
 
@@ -52,8 +52,8 @@ std::string remark_on_wrapped_values(const History& history) {
     });
   };
   if (texts.size() < kReadsMin || !std::ranges::all_of(texts, wraps_value)) return "";
-  return "Every read returned the written number inside a text or a list, such as " + shortened(texts.front().second, 60) +
-         ". This is probably not a bug of the store: the client must parse the response, and return only the number.";
+  return "Every read returned the written number inside a string or a list, such as " + shortened(texts.front().second, 60) +
+         ". This is probably not a bug in the store: the client must parse the response, and return only the number.";
 }
 
 }  // namespace clio::gate

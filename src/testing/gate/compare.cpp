@@ -108,18 +108,18 @@ class Comparison {
     result_.changes.clear();
     if (base_.interrupted)
       changed("the base was interrupted" + (base_.interruption.empty() ? "" : " by " + base_.interruption) +
-              ": it may know less than a whole one");
+              ", so its results may be incomplete");
     bool common = false, ran = false;
     for (const CaseResult& before : base_.cases) {
       const CaseResult* now = find(result_, before.name);
-      now == nullptr ? weakened(before.name + ": was judged before, is not there now") : compare(before, *now);
+      now == nullptr ? weakened(before.name + ": is in the base, but is missing now") : compare(before, *now);
       result_.weakened_cases.resize(result_.weakenings.size(), before.name);
       if (now == nullptr) continue;
       ran = ran || (before.runs > 0 && now->runs > 0);
       common = common || common_range(before, *now).size() > 0;
     }
     for (const CaseResult& now : result_.cases) {
-      if (find(base_, now.name) == nullptr) changed(now.name + ": is new, with nothing to compare it with");
+      if (find(base_, now.name) == nullptr) changed(now.name + ": is new, so there is nothing to compare it with");
     }
     if (ran && !common)
       weakened("no seed in common: " + seeds_text(base_.seeds) + " before, " + seeds_text(result_.seeds) +
@@ -149,9 +149,9 @@ class Comparison {
     const bool has_same_load = descriptions(before, now);
     promises(before, now);
     if (before.is().validates && now.is().validates) compare_maelstrom_promises(before, now, result_);
-    if (now.runs == 0 && before.runs > 0) return not_judged(now.name + ": was judged before, was not run now");
-    if (before.runs == 0) return changed(now.name + ": was not run before, with nothing to compare it with");
-    if (now.canary && !before.canary) weakened(now.name + ": is a canary now, of which less is asked than before");
+    if (now.runs == 0 && before.runs > 0) return not_judged(now.name + ": was run in the base, but not this time");
+    if (before.runs == 0) return changed(now.name + ": was not run in the base, so there is nothing to compare it with");
+    if (now.canary && !before.canary) weakened(now.name + ": is now a canary, so it has fewer requirements than before");
     if (now.canary && before.canary) {
       canary(before, now);
       return expectations(before, now, {});
@@ -159,8 +159,8 @@ class Comparison {
     const Range a = range_of(base_, before), b = range_of(result_, now), common = common_range(before, now);
     const bool has_same_seeds = a.from == b.from && a.to == b.to;
     if (!has_same_seeds) {
-      changed(now.name + ": " + text_of(a) + " before, " + text_of(b) + " now; runs are compared under " +
-              (common.size() == 0 ? "none" : counted(common.size(), "common seed")));
+      changed(now.name + ": " + text_of(a) + " before, " + text_of(b) + " now; the comparison uses " +
+              (common.size() == 0 ? "no seeds" : counted(common.size(), "common seed")));
     }
     lost_faults(before, now);
     compare_known(before, now, result_);
@@ -175,16 +175,16 @@ class Comparison {
   bool descriptions(const CaseResult& before, const CaseResult& now) {
     if (before.description.empty() || now.description.empty()) {
       const std::string options_before = Secrets(before.options).command();  // an old result may hold a password
-      if (options_before != now.options) changed(now.name + ": is run otherwise now: " + now.options + "; before: " + options_before);
+      if (options_before != now.options) changed(now.name + ": is now run with different options: " + now.options + "; before: " + options_before);
       return true;
     }
-    const auto quoted = [](const std::string& value) { return value.empty() ? "not given" : "\"" + value + "\""; };
+    const auto quoted = [](const std::string& value) { return value.empty() ? "not set" : "\"" + value + "\""; };
     const std::vector<Difference> all = differences(before.description, now.description);
     for (const Difference& one : all) changed(now.name + ": " + one.name + " was " + quoted(one.before) + " before, is " + quoted(one.now) + " now");
     for (const char* member : {"fail_on", "agree", "never_falls"}) {
       const std::vector<std::string> are = values_below(now.description, member);
       for (const std::string& was : values_below(before.description, member)) {
-        if (std::ranges::count(are, was) == 0) weakened(now.name + ": its server file had " + member + " " + quoted(was) + " before, has not now");
+        if (std::ranges::count(are, was) == 0) weakened(now.name + ": its server file no longer has " + member + " " + quoted(was));
       }
     }
     return std::none_of(all.begin(), all.end(), std::mem_fn(&Difference::changes_the_load));
@@ -196,7 +196,7 @@ class Comparison {
       const run::FaultType* const type = run::fault_type_named(kind);
       const bool can_be_asked = type != nullptr ? !type->about.empty() : !run::is_word_of_swarm(kind);
       if (can_be_asked && effect.came > 0 && now.coverage.runs > 0 && !now.coverage.faults.contains(kind))
-        weakened(now.name + ": had the fault " + kind + " before, has not now");
+        weakened(now.name + ": no longer injects the fault " + kind);
     }
   }
 
@@ -206,19 +206,19 @@ class Comparison {
       return std::any_of(one.expect.keeps.begin(), one.expect.keeps.end(), [&](const Model* other) { return implies(*other, *model); });
     };
     for (const Model* model : before.expect.keeps) {
-      if (!kept(now, model)) weakened(now.name + ": had to keep " + std::string(model->id) + " before, has not to now");
+      if (!kept(now, model)) weakened(now.name + ": no longer has to satisfy " + std::string(model->id));
     }
     for (const Model* model : now.expect.keeps) {
-      if (!kept(before, model)) changed(now.name + ": has to keep " + std::string(model->id) + " now, had not to before");
+      if (!kept(before, model)) changed(now.name + ": now has to satisfy " + std::string(model->id));
     }
     for (const Model* model : before.expect.caught) {
       if (contains(now.expect.caught, model)) continue;
-      const std::string text = now.name + ": had to be caught at " + std::string(model->id) + " before, has not to now";
-      kept(now, model) ? changed(text + ": it has to keep it") : weakened(text);
+      const std::string text = now.name + ": is no longer expected to violate " + std::string(model->id);
+      kept(now, model) ? changed(text + ", and must now satisfy that model") : weakened(text);
     }
     for (const Model* model : now.expect.caught) {
       if (!contains(before.expect.caught, model))
-        changed(now.name + ": has to be caught at " + std::string(model->id) + " now, had not to before");
+        changed(now.name + ": is now expected to violate " + std::string(model->id));
     }
     if (!before.expect.staleness.empty() && !now.expect.staleness.empty()) {
       const std::optional<double> ratio = bound_ratio(before.expect.staleness, now.expect.staleness);
@@ -227,13 +227,13 @@ class Comparison {
       if (ratio != 1.0) looser ? weakened(text) : changed(text);
     }
     const auto flag = [&](bool was, bool is, bool instead, const std::string& what) {
-      if (was && !is && !instead) weakened(now.name + ": had to " + what + " before, has not to now");
-      if (is && !was) changed(now.name + ": has to " + what + " now, had not to before");
+      if (was && !is && !instead) weakened(now.name + ": no longer has to " + what);
+      if (is && !was) changed(now.name + ": now has to " + what);
     };
     flag(before.expect.invariants, now.expect.invariants, now.expect.breaks_invariant, std::string((before.expect.invariants ? before : now).is().kept));
-    flag(before.expect.breaks_invariant, now.expect.breaks_invariant, now.expect.invariants, "be caught at " + std::string(invariant_name(now)));
-    flag(before.expect.available, now.expect.available, false, "answer everything once healed");
-    flag(before.expect.majority, now.expect.majority, false, "serve with a majority alone");
+    flag(before.expect.breaks_invariant, now.expect.breaks_invariant, now.expect.invariants, "violate " + std::string(invariant_name(now)));
+    flag(before.expect.available, now.expect.available, false, "respond to every request after the faults are healed");
+    flag(before.expect.majority, now.expect.majority, false, "serve requests with only a majority");
     const auto flags = [&](const std::vector<std::string>& were, const std::vector<std::string>& are, const std::string& what) {
       std::set<std::string> all(were.begin(), were.end());
       all.insert(are.begin(), are.end());
@@ -241,8 +241,8 @@ class Comparison {
     };
     for (const auto& [check, runs] : before.coverage.finally)
       flag(now.coverage.runs > 0 && !now.coverage.finally.contains(check), false, false, "pass the check \"" + check + "\"");
-    flags(before.expect.fail_on, now.expect.fail_on, "fail on");
-    for (const auto& [name, kind] : kLogRuleKinds) flags(before.expect.rules.*kind, now.expect.rules.*kind, "keep the rule " + std::string(name));
+    flags(before.expect.fail_on, now.expect.fail_on, "avoid log lines that match the fail_on pattern");
+    for (const auto& [name, kind] : kLogRuleKinds) flags(before.expect.rules.*kind, now.expect.rules.*kind, "satisfy the rule " + std::string(name));
   }
 
   void canary(const CaseResult& before, const CaseResult& now) {
@@ -260,9 +260,9 @@ class Comparison {
     const std::uint64_t known_to = std::min(was.known_to, is.known_to);
     if (known_to < common.to) {
       if (before.weaker != now.weaker || before.strongest != now.strongest) {
-        changed(now.name + ": too many weaker runs to list; those under " +
-                (known_to > common.from ? "seeds below " + std::to_string(known_to) : "no seed") + " are compared one by one" +
-                (before.runs == now.runs ? ", all by their number" : ""));
+        changed(now.name + ": too many runs are weaker to list them all; runs are compared individually for " +
+                (known_to > common.from ? "seeds below " + std::to_string(known_to) : "no seed") +
+                (before.runs == now.runs ? ", and the totals are compared for all seeds" : ""));
       }
       if (before.runs == now.runs && common.size() == now.runs) sizes(before, now, down);
       common.to = std::max(known_to, common.from);
@@ -314,7 +314,7 @@ class Comparison {
     for (const std::string& strength : all) {
       const std::uint64_t was = at_most(before, weakness(strength)), is = at_most(now, weakness(strength));
       if (was == is) continue;
-      const std::string text = now.name + ": " + words(strength) + (strength == kNone ? " holds in " : " or weaker in ") +
+      const std::string text = now.name + ": " + words(strength) + (strength == kNone ? " held in " : " or weaker in ") +
                                std::to_string(was) + " of " + counted(before.runs, "run") + " before, in " + std::to_string(is) + " now";
       if (is < was) {
         changed(text);
@@ -326,7 +326,7 @@ class Comparison {
   }
   static std::string words(const std::string& strength) { return strength == kNone ? "no model" : strength == kKnownStrength ? "a known failure" : strength; }
   static std::string words(CheckStanding standing) {
-    return standing == CheckStanding::met ? "met" : standing == CheckStanding::failed ? "not met" : "not judged";
+    return standing == CheckStanding::met ? "met" : standing == CheckStanding::failed ? "not met" : "inconclusive";
   }
 
   /// Whether a class that runs have come down to says already that the model is violated.
@@ -345,12 +345,12 @@ class Comparison {
       const auto was = before.violated.find(id);
       if (count == 0 || was == before.violated.end() || was->second > 0 || model == nullptr || explained(down, *model)) continue;
       const auto first = now.first_violated.find(id);
-      const std::string text = now.name + ": " + id + " never violated before, in " + std::to_string(count) + " of " +
+      const std::string text = now.name + ": " + id + " was never violated before, but is violated in " + std::to_string(count) + " of " +
                                counted(now.runs, "run") + " now" +
                                (first == now.first_violated.end() ? "" : " (first under seed " + std::to_string(first->second) + ")");
       const bool same_seeds = first == now.first_violated.end() || common.contains(first->second);
       const bool counts = model->change == Change::none || contains(now.expect.keeps, model);
-      same_seeds && counts ? class_lost(now, text) : changed(same_seeds ? text : text + ", which the base did not run");
+      same_seeds && counts ? class_lost(now, text) : changed(same_seeds ? text : text + "; the base did not run that seed");
     }
   }
 

@@ -92,11 +92,11 @@ class Reader {
   void read_subject(const Json& json, const std::string& where) {
     Members subject(json, where);
     const std::string name = subject.text("name");
-    if (name.empty()) throw WrongMember{subject.path("name") + " is missing: reports and folders are called by it"};
+    if (name.empty()) throw WrongMember{subject.path("name") + " is missing; every subject needs a name for its reports and directories"};
     if (!names_.insert(name).second) expected(subject.path("name"), name, "a name that no other subject has");
     const std::size_t line = line_of(text_, name);
     for (Case& one : cases_of_subject(subject, where, shared_)) {
-      if (!cases_.insert(one.name()).second) throw WrongMember{where + " makes the case \"" + one.name() + "\", which another subject has made"};
+      if (!cases_.insert(one.name()).second) throw WrongMember{where + " defines the case \"" + one.name() + "\", which another subject already defines"};
       one.line = line;
       config_.cases.push_back(std::move(one));
     }
@@ -131,7 +131,7 @@ void drop_eventual(Config& config) {
 }
 
 const SourceTraits& traits_of(Source source) {
-  constexpr std::string_view kAssertion = "an assertion", kNoAssertion = "no assertion was ever broken";
+  constexpr std::string_view kAssertion = "an assertion", kNoAssertion = "no assertion ever failed";
   static constexpr SourceTraits kSources[] = {
       {.name = "simulated", .has_invariants = true},
       {.name = "processes"},

@@ -35,8 +35,8 @@ struct SourceTraits {
   bool has_remarks = false;       ///< what its runs remark on is collected from all of them
   bool validates = false;         ///< it judges its runs itself, and their validity takes the place of invariants
   std::string_view invariant = "an invariant", never_broken = "no invariant was ever broken";
-  std::string_view kept = "keep its invariants", broken = "an invariant or assertion broke";
-  std::string_view exit = "a server ended by itself", nothing_done = "no write succeeded";
+  std::string_view kept = "satisfy its invariants", broken = "an invariant or assertion failed";
+  std::string_view exit = "a server exited unexpectedly", nothing_done = "no write succeeded";
 };
 [[nodiscard]] const SourceTraits& traits_of(Source source);
 [[nodiscard]] inline std::string_view name_of(Source source) { return traits_of(source).name; }

@@ -34,7 +34,7 @@ namespace fs = std::filesystem;
 void make_folder(const fs::path& path) {
   std::error_code error;
   fs::create_directories(path, error);
-  if (error) throw UnwritableEvidence(path.string() + " cannot be made: " + error.message());
+  if (error) throw UnwritableEvidence(path.string() + " cannot be created: " + error.message());
 }
 
 std::string timestamp() {
@@ -112,7 +112,7 @@ Evidence::Evidence(const fs::path& parent, std::string_view configuration) {
   const fs::path latest = parent / "latest", fresh = parent / (".latest-" + std::to_string(getpid()));
   std::error_code unknown;
   if (const fs::file_type type = fs::symlink_status(latest, unknown).type(); type != fs::file_type::not_found && type != fs::file_type::symlink && type != fs::file_type::none)
-    throw UnwritableEvidence(latest.string() + " is not the link to a gate's newest evidence, and is not replaced; name another folder, or move it away");
+    throw UnwritableEvidence(latest.string() + " exists and is not a link to a gate's latest results, so Clio will not replace it; choose another output directory, or move \"latest\" elsewhere");
   make_folder(parent);
   const std::string now = timestamp();
   for (int i = 1; folder_.empty(); ++i) {

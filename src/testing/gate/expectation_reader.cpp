@@ -31,7 +31,8 @@ std::vector<const Model*> models_in(Members& subject, const std::string& member)
 /// A mutant promises nothing.
 void take_promise(Members& subject, Case& one) {
   const bool is_named = subject.find("keeps") != nullptr;
-  if (is_named && !one.is(kProtocol)) expected(subject.path("keeps"), "promise", "models: only an included protocol has a promise");
+  if (is_named && !one.is(kProtocol))
+    expected(subject.path("keeps"), "promise", "a list of models; the value \"promise\" is allowed only for Clio's included protocols");
   if (!one.is(kProtocol) || !one.of_store().options.mutant.empty()) return;
   const store::Promise said = store::promise_of(run::Worlds(one).of_seed(1).of_store());
   one.expect.keeps = models_called(said.keeps);
@@ -55,7 +56,7 @@ std::string staleness_in(Members& subject, const Case& one) {
 }
 
 void expect_final_reads(const Case& one) {
-  const std::string lacking = "\"" + one.name() + "\" asks about eventual, but its runs have no final reads; set ";
+  const std::string lacking = "\"" + one.name() + "\" checks eventual, but its runs have no final reads; set ";
   if (!one.scenario.workload.final_reads) throw WrongMember{lacking + "\"final-reads\" to true"};
   if (one.is(kProtocol) && !one.scenario.faults.swarm && !store::has_final_reads(one.of_store()))
     throw WrongMember{lacking + "\"settle\" to at least " + std::to_string(store::settling_time(one.of_store())) + " (microseconds)"};
@@ -73,7 +74,7 @@ void read_invariants(Members& subject, Case& one) {
   expect.breaks_invariant = *said == "broken";
   if (expect.breaks_invariant || (source.has_invariants && said->is_boolean())) return;
   expected(subject.path("invariants"), *said,
-           source.has_invariants ? "true, false or \"broken\"" : "\"broken\": assertions of servers are always watched");
+           source.has_invariants ? "true, false or \"broken\"" : "\"broken\", because server assertions are always checked");
 }
 
 void read_availability(Members& subject, Case& one) {
@@ -111,12 +112,12 @@ void read_expectation(Members& subject, Case& one) {
   for (const Model* model : expect.keeps) {
     for (const Model* other : expect.caught) {
       if (implies(*model, *other))
-        throw WrongMember{subject.path("caught") + " has \"" + std::string(other->id) + "\", which whatever keeps \"" +
-                          std::string(model->id) + "\" keeps too"};
+        throw WrongMember{subject.path("caught") + " has \"" + std::string(other->id) + "\", which cannot be violated if \"" +
+                          std::string(model->id) + "\" from \"keeps\" is satisfied"};
     }
   }
   if (expect.keeps.empty() && expect.caught.empty() && !expect.breaks_invariant && !one.is(kMaelstrom) && !has_own_checks(one))
-    throw WrongMember{subject.path("keeps") + " and " + subject.path("caught") + " name no model: nothing would be judged"};
+    throw WrongMember{subject.path("keeps") + " and " + subject.path("caught") + " list no model, so nothing would be checked"};
 }
 
 }  // namespace clio::gate

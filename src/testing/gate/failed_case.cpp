@@ -43,7 +43,7 @@ std::string title_text(const CaseResult& one, const Failure& failure) {
   const std::uint64_t runs = bug != one.bugs.end() ? bug->runs : failure.bug.empty() ? one.grades.at(failure.grade) : 1;
   const bool is_first = bug == one.bugs.end() || bug->first_seed == failure.seed;
   return title +
-         (runs == 1 ? ", under seed " : ", in " + counted(runs, "run") + (is_first ? ", first under seed " : ", such as that of seed ")) +
+         (runs == 1 ? ", under seed " : ", in " + counted(runs, "run") + (is_first ? ", first under seed " : ", for example under seed ")) +
          std::to_string(failure.seed);
 }
 
@@ -142,7 +142,8 @@ std::string bug_text(const GateResult& result, const CaseResult& one, Failure fa
   text += paragraph(faults);
   const std::string folder = folder_of(result, failure), page = folder + "/report.html";
   std::error_code missing;
-  text += (std::filesystem::exists(page, missing) ? line("report: ", page) : line("folder: ", folder)) + line("replay: ", failure.command);
+  text +=
+      (std::filesystem::exists(page, missing) ? line("report: ", page) : line("directory: ", folder)) + line("replay: ", failure.command);
   return text + line("shrink further: ", further_shrinking(result, one, failure, rerun)) + entry_lines(failure, width, kIndent);
 }
 

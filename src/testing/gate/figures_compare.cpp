@@ -106,7 +106,7 @@ void list_figure(const std::string& text, const PairedFigure& figure, double by,
   if (by <= margin)
     result.changes.push_back(text);
   else if (by <= kStandardErrors * figure.standard_error())
-    result.changes.push_back(text + "; this may be luck, and more seeds would tell");
+    result.changes.push_back(text + "; this may be random variation, so run more seeds to find out");
   else
     result.weakenings.push_back(text);
 }
@@ -130,7 +130,8 @@ void compare_figures(const FigureComparison& cases, const Tolerances& tolerances
   const CaseResult& now = cases.now;
   const PairedFigures paired = paired_figures(cases);
   if (paired.messages.empty()) {
-    if (!cases.has_same_seeds) result.changes.push_back(now.name + ": figures are not compared, because none are kept of a common seed");
+    if (!cases.has_same_seeds)
+      result.changes.push_back(now.name + ": performance figures are not compared, because none were recorded for a common seed");
     return;
   }
   // Such a base is of an earlier version, in which each seed had another world.
@@ -157,8 +158,8 @@ void compare_figures(const FigureComparison& cases, const Tolerances& tolerances
   };
   compare_cost(now.name, paired.median_ms, stable("median"), result);
   compare_cost(now.name, paired.greatest_ms, stable("greatest"), result);
-  const FigureRule messages{"messages an operation", text_of_messages, of_nodes ? kMessagesMargin : 0,
-                            tolerances.messages,     relative,         has_same_load};
+  const FigureRule messages{"messages per operation", text_of_messages, of_nodes ? kMessagesMargin : 0,
+                            tolerances.messages,      relative,         has_same_load};
   compare_cost(now.name, paired.messages, messages, result);
 }
 

@@ -231,11 +231,11 @@ class Gate {
       const run::SecondRun second = made.twice ? run_again(subject, scenario, site) : run::SecondRun();
       differs = !second.difference.empty();
       if (const run::Finding* const limit = second.record.find(Grade::cut_short)) {
-        record.findings.push_back({.grade = Grade::cut_short, .what = "when it was run again, " + limit->what, .ending = limit->ending});
+        record.findings.push_back({.grade = Grade::cut_short, .what = "when the run was repeated, " + limit->what, .ending = limit->ending});
         made.twice = false;
       }
     } catch (const std::runtime_error& error) {
-      record = run::RunRecord::unfinished(Grade::not_run, std::string("its files cannot be written: ") + error.what());
+      record = run::RunRecord::unfinished(Grade::not_run, std::string("the run's files cannot be written: ") + error.what());
     }
     const Origin origin{scenario, site_for(one, seed, made.folder), std::bind_front(&Gate::tell_shrinking, this)};
     Run& run = made.run = judge_run(record, seed, one, config_, &origin);
@@ -243,7 +243,7 @@ class Gate {
     if (is_candidate) find_needed_faults(made, record);
     made.skipped = signal() != 0 && (is_candidate ? !run.has_mechanism : !has_answer(run) || !one.expect.known.empty());
     if (differs) mark_not_the_same(run);
-    if (run.grade == Grade::not_run && run.ending) run.what += "; " + made.folder + "/" + run::kOutputFile + " has what it said";
+    if (run.grade == Grade::not_run && run.ending) run.what += "; its output is in " + made.folder + "/" + run::kOutputFile;
     // What failed outside of the store is told by the command itself.
     if (!made.folder.empty() && (run.grade == Grade::not_run || run.grade == Grade::cut_short || run.grade == Grade::nothing_done))
       run.output = run::output_end(site.folder / run::kOutputFile);
@@ -364,7 +364,7 @@ class Gate {
     }
     if (!ends_its_case(config_.cases[made.which], made) || made.run.grade != Grade::not_run || shard_ != nullptr || made.run.output.empty()) return;
     const auto [first, is_new] = refusals_.emplace(made.run.output, known.name);
-    if (!is_new) made.run.what = "it cannot be run, for the same reason as \"" + first->second + "\"", made.run.output.clear();
+    if (!is_new) made.run.what = "this case cannot be run, for the same reason as \"" + first->second + "\"", made.run.output.clear();
   }
 
   static bool everything_caught(const CaseResult& known) {

@@ -184,19 +184,19 @@ class Investigation {
       if (time_left().count() <= 0 || kept_.site.stopped()) left = 0;
       if (!site.stopped() && limit == nullptr) continue;
       std::filesystem::remove_all(again);  // the signal may have ended it
-      failure_.shrinking = site.stopped() ? run::kShrinkInterrupted : "when it was run again, " + limit_text(*limit);
+      failure_.shrinking = site.stopped() ? run::kShrinkInterrupted : "when the run was repeated, " + limit_text(*limit);
       return std::nullopt;
     }
     if (second.difference.empty()) return std::move(second.record);
     failure_.difference = second.difference + " The run is not shrunk.";
-    if (subject_.shares_starts()) failure_.difference += " If only runs that share a cluster start differ, set \"seeds_per_start\" to 1.";
+    if (subject_.shares_starts()) failure_.difference += " If this happens only to runs that share a cluster start, set \"seeds_per_start\" to 1.";
     return std::nullopt;
   }
 
   void repeat_and_shrink(bool of_model) {
     if (kept_.shrunk_under) {
       const std::string other = "seed " + std::to_string(*kept_.shrunk_under);
-      failure_.shrinking = (case_.canary ? "the canary is caught under " : "it fails like ") + other + ", which is shrunk instead";
+      failure_.shrinking = (case_.canary ? "the canary is caught under " : "it fails in the same way as ") + other + ", which is shrunk instead";
     }
     if (!kept_.may_run_again) return;
     const run::Scenario scenario = subject_.draw(run_.seed);
@@ -208,7 +208,7 @@ class Investigation {
     if (record) take_course(*record, as_run(scenario, *record));
     if (!record || kept_.shrunk_under || (!of_model && (own == nullptr || own->grade == Grade::undecided))) return;
     if (!of_model && !own->repeats.empty() && own->what != run_.what) {
-      failure_.shrinking = "a known failure of this run differs from it only in numbers, so a smaller run might show that instead";
+      failure_.shrinking = "its message differs only in numbers from a known failure in the same run, so a smaller run might reproduce the known failure instead";
       return;
     }
     if (!run_.shrunk && (time_left().count() <= 0 || site.stopped())) {
@@ -233,11 +233,11 @@ class Investigation {
     if (!shrunk.why_slow.empty()) failure_.remarks.push_back("Shrinking: " + shrunk.why_slow + ".");
     const std::optional<run::RunRecord> smallest = shrunk.repeats ? keep_smallest(subject_, shrunk.smallest, wanted, options) : std::nullopt;
     failure_.shrinking = shrunk.unfinished;
-    if (shrunk.repeats && !smallest) failure_.shrinking = site.stopped() ? run::kShrinkInterrupted : "the shrunk run did not fail again";
+    if (shrunk.repeats && !smallest) failure_.shrinking = site.stopped() ? run::kShrinkInterrupted : "the shrunk run did not reproduce the failure when it was replayed";
     if (smallest && !subject_.traits().validates) quote_smallest(findings, *smallest);
     if (smallest) take_smallest(shrunk, *smallest);
     if (const std::string& file = subject_.traits().smallest.scenario; !smallest && std::filesystem::exists(site.folder / file)) {
-      failure_.shrinking += "; " + file + " has the smallest run so far, with " + counted(shrunk.smallest.plan->size(), "operation") + " and " +
+      failure_.shrinking += "; " + file + " contains the smallest run so far, with " + counted(shrunk.smallest.plan->size(), "operation") + " and " +
                             counted(shrunk.smallest.schedule->size(), "fault");
     }
   }

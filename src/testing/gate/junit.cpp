@@ -13,7 +13,7 @@ namespace {
 std::string failure_message(const GateResult& result, const Failure& failure) {
   std::string text = "seed " + std::to_string(failure.seed) + ": " +
                      (failure.what.empty() ? std::string(meaning_of(failure.grade)) : headline_text(failure)) + "\n";
-  if (!failure.output.empty()) text += "it said:\n" + indented(failure.output, "  ") + "\n";
+  if (!failure.output.empty()) text += "output:\n" + indented(failure.output, "  ") + "\n";
   if (!failure.explanation.empty()) text += failure.explanation + "\n";
   for (const std::string& cause : cause_paragraphs(failure)) text += cause + "\n";
   if (!picture_text(failure).empty()) text += "\n" + indented(picture_text(failure), "  ") + "\n\n";
@@ -43,10 +43,10 @@ std::string test_of(const GateResult& result, const CaseResult& one, const Check
 /// What is known of a case beside its tests.
 std::string output(const CaseResult& one) {
   std::string text = counted(one.runs, "run") + ": " + findings_text(one) + "\n";
-  if (const std::string caught = caught_text(one); !caught.empty()) text += "caught at " + caught + "\n";
+  if (const std::string caught = caught_text(one); !caught.empty()) text += "expected violation of " + caught + "\n";
   if (one.operations > 0) {
     text += "available " + percent(one.availability()) + ", latency p50 " + latency_text(one.latency, 0.50) + ", p99 " +
-            latency_text(one.latency, 0.99) + (messages_text(one) == "-" ? "" : ", " + messages_text(one) + " messages an operation") + "\n";
+            latency_text(one.latency, 0.99) + (messages_text(one) == "-" ? "" : ", " + messages_text(one) + " messages per operation") + "\n";
   }
   if (one.staleness) text += "least staleness bound: " + bound_and_read_text(*one.staleness) + "\n";
   return text;
@@ -68,7 +68,7 @@ std::string whole(const GateResult& result) {
     ++counts.failures;
     std::string text;
     for (const std::string& weakening : result.weakenings) text += weakening + "\n";
-    body = junit_element("failure", "weakened", counted(result.weakenings.size(), "weakening") + " against the base", text);
+    body = junit_element("failure", "weakened", counted(result.weakenings.size(), "regression") + " against the base", text);
   }
   tests += junit_case(suite, "is no weaker than its base", {}, body);
   std::string said = conclusion(result) + "\n";

@@ -23,7 +23,7 @@ fs::path folder_with_configuration(const fs::path& run) {
   for (fs::path folder = run; folder.has_relative_path(); folder = folder.parent_path()) {
     if (fs::exists(folder / "configuration.json")) return folder;
   }
-  throw UsageError(run.string() + " needs the configuration.json of its gate; copy that into it, or move the gate's whole folder");
+  throw UsageError(run.string() + " needs the configuration.json of its gate; copy that file into it, or move the gate's whole directory");
 }
 
 /// A result names its folder as the gate saw it. So the gate ran in what stands before that.
@@ -33,7 +33,7 @@ void enter_project_of(const fs::path& gate_folder) {
   const std::string whole = gate_folder.string(), end = "/" + (result ? fs::path(result->folder).lexically_normal().string() : "/");
   if (const char* const project = std::getenv("CLIO_PROJECT")) {
     if (!fs::is_directory(project))
-      throw UsageError(std::string("CLIO_PROJECT is ") + project + "; expected the folder in which the gate ran");
+      throw UsageError(std::string("CLIO_PROJECT is ") + project + "; expected the directory in which the gate ran");
     return fs::current_path(project);
   }
   if (std::error_code unknown; result && fs::is_directory(result->project, unknown)) return fs::current_path(result->project);
@@ -64,7 +64,7 @@ std::string run_near(const fs::path& path) {
 
 KeptFailure::KeptFailure(const fs::path& folder, bool whole, run::Site site) try : site_(std::move(site)) {
   if (!fs::exists(folder / "meta.json"))
-    throw UsageError(folder.string() + " is not the folder of a kept run; expected one such as " + run_near(folder));
+    throw UsageError(folder.string() + " is not the directory of a kept run; expected one such as " + run_near(folder));
   folder_ = fs::canonical(folder);
   const fs::path gate_folder = folder_with_configuration(folder_);
   enter_project_of(gate_folder);
@@ -94,7 +94,7 @@ void KeptFailure::read_case(const fs::path& gate_folder) try {
   if (!members.truth("simulated_servers", false)) {
     throw UsageError(source == name_of(Source::simulated)
                          ? "this is a run of the included store; its report.html shows every event"
-                         : "this run was made in real time and cannot be repeated; give its subject \"runtime\": \"sim\"");
+                         : "this run was recorded in real time and cannot be replayed; set \"runtime\": \"sim\" in its subject");
   }
   config_ = usable(read_config(usable(configuration_text(configuration))), configuration + ": ");
   const auto found = std::find_if(config_.cases.begin(), config_.cases.end(), [&](const Case& one) { return one.name() == name; });
@@ -118,8 +118,9 @@ KeptFailure::Replayed KeptFailure::replay() const {
   site.folder = folder.path(), site.keep = run::Site::Keep::everything;
   run::RunRecord record = subject().run(scenario_, site);
   if (const run::Finding* const why = record.why_unfinished()) {
-    throw UsageError(name() + " cannot be made again: " + why->what + "\n" + run::output_end(folder.path() / run::kOutputFile) +
-                     "Its commands need the folder in which the gate ran; go there, or name it in CLIO_PROJECT.");
+    throw UsageError(
+        name() + " cannot be replayed: " + why->what + "\n" + run::output_end(folder.path() / run::kOutputFile) +
+        "Its commands must run in the directory in which the gate ran; change to that directory, or set CLIO_PROJECT to its path.");
   }
   const run::Subject::Traits& traits = subject().traits();
   Replayed replayed{.scenario = scenario_.plan ? scenario_ : as_run(scenario_, record), .record = record};

@@ -28,18 +28,18 @@ namespace {
 constexpr std::size_t kIdentitiesMax = 250, kSamplesMax = 200;
 constexpr std::size_t kRunsAlwaysTried = 4;  // of a violation, whatever limits.shrink is
 constexpr const char* kPinned =
-    "that entry names lines or offsets, because nothing else tells this failure from others; an edit of the server may move them";
+    "this entry uses line numbers or offsets, because nothing else distinguishes this failure; editing the server may change them";
 
 bool has_place(const run::Finding& finding) { return !finding.frames.empty() || !with_places("", finding.fatal_line).empty(); }
 
 /// What an entry without lines and offsets cannot tell from this finding.
 std::string note_on_breadth(const run::Finding& finding) {
   if (finding.grade == Grade::not_available)
-    return "that entry also matches every other hang that shows in this way; to narrow it, set log to a line that the server writes only "
-           "in this one";
-  if (!has_place(finding)) return "that entry has no stack or source location, so it also matches other bugs that show in the same way";
+    return "this entry also matches every other hang with this symptom; to narrow it, set \"log\" to a line that the server writes only in "
+           "this hang";
+  if (!has_place(finding)) return "this entry has no stack or source location, so it also matches other bugs with the same symptom";
   const bool has_function = !finding.frames.empty() && !finding.frames.front().function.empty();
-  return has_function ? "" : "that entry also matches the same words from any other place in that file";
+  return has_function ? "" : "this entry also matches the same message from any other place in that file";
 }
 
 /// Entries that match the symptom, the best first. Those that survive an edit of the server come before the others.
@@ -49,7 +49,7 @@ std::vector<ProposedEntry> candidates_for(const Symptom& symptom) {
   const std::string line = logged_line(finding), masked = masked_line(finding.fatal_line);
   if (finding.code.starts_with(run::kFailedCheck)) {
     return {{.entry = {.log = "/^" + plain_pattern(finding.code) + ": /", .as = {symptom.kind}},
-             .note = "that entry matches every failure of this check; to narrow it, add the last line of the output to log"}};
+             .note = "this entry matches every failure of this check; to narrow it, add the last line of the check's output to \"log\""}};
   }
   std::vector<std::string> logs, names, places;
   if (finding.ending || !masked.empty()) logs = {whole(plain_pattern(masked)), whole(plain_pattern(masked_quotes(masked)))};
@@ -179,16 +179,16 @@ std::vector<ProposedEntry> KnownAdvice::by_faults(const KeptRun& kept, const Sam
   const Sample& first = samples.kept.front();
   if (all.empty() && options.site.stopped()) {
     const std::string note =
-        "that entry matches every " + anomaly_in_words(first.symptom.kind) + "; without an interruption, it is narrower";
+        "this entry matches every " + anomaly_in_words(first.symptom.kind) + "; let the gate finish to get a narrower entry";
     return {{{.as = {first.symptom.kind}}, first.seed, note}};
   }
   if (all.empty()) return {{{.as = {first.symptom.kind}}, first.seed, note_on_breadth(first.symptom.finding)}};
   const std::uint64_t runs = samples.kept.size() + samples.dropped;
   for (std::size_t i = 0; i < all.size(); ++i) {
-    all[i].note = "that entry matches " + std::to_string(matched[i]) + " of " + counted(tried, "run") +
+    all[i].note = "this entry matches " + std::to_string(matched[i]) + " of " + counted(tried, "run") +
                   (tried < runs ? " that were tried" : "") +
                   (i == 0 ? ", and any " + anomaly_in_words(first.symptom.kind) + " that needs the same faults"
-                          : "; other faults may mean another bug");
+                          : "; it needs different faults, so this may be a different bug");
   }
   return all;
 }
@@ -208,7 +208,7 @@ std::vector<ProposedEntry> KnownAdvice::entries_for(const KeptRun& kept, const s
   for (ProposedEntry& proposed : all) {
     const std::vector<std::string> others = others_like(proposed.entry, one, identity);
     if (others.empty()) continue;
-    proposed.note += std::string(proposed.note.empty() ? "that entry" : ". It") +
+    proposed.note += std::string(proposed.note.empty() ? "this entry" : ". It") +
                      (proposed.entry.only ? " may also match" : " also matches") +
                      " these other failures of this gate: " + joined(others, "; ");
   }

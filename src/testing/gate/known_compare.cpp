@@ -51,10 +51,10 @@ void compare_entry(const KnownFailure& entry, std::vector<KnownFailure> were, co
   if (were.empty() || std::ranges::any_of(were, [&](const KnownFailure& was) { return covers(was, entry); })) return;
   const auto narrower = std::ranges::find_if(were, [&](const KnownFailure& was) { return covers(entry, was); });
   if (narrower != were.end())
-    result.weakenings.push_back(name + ": a known failure was widened from " + entry_text(*narrower) + " to " + entry_text(entry));
+    result.weakenings.push_back(name + ": a \"known\" entry was widened from " + entry_text(*narrower) + " to " + entry_text(entry));
   else
-    result.changes.push_back(name + ": a known failure has changed, and may excuse more: it was " + joined(were, " and ", entry_text) +
-                             ", and has " + entry_text(entry) + " now");
+    result.changes.push_back(name + ": a \"known\" entry has changed, and may now suppress more failures; before: " +
+                             joined(were, " and ", entry_text) + "; now: " + entry_text(entry));
 }
 
 }  // namespace
@@ -77,7 +77,7 @@ void compare_known(const CaseResult& before, const CaseResult& now, GateResult& 
     if (!is_clearly_more(static_cast<double>(is), static_cast<double>(now.runs), static_cast<double>(was),
                          static_cast<double>(before.runs)))
       continue;
-    result.weakenings.push_back(about(name) + "came in " + (is_new && was > 0 ? "at most " : "") + std::to_string(was) + " of " +
+    result.weakenings.push_back(about(name) + "occurred in " + (is_new && was > 0 ? "at most " : "") + std::to_string(was) + " of " +
                                 counted(before.runs, "run") + " before, in " + std::to_string(is) + " of " + std::to_string(now.runs) +
                                 " now");
   }

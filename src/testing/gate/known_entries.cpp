@@ -42,16 +42,16 @@ std::vector<KnownFailure> read_known(Members& subject, const Case& one) {
                        members.truth("only", false),
                        members.texts("stack")};
     members.nothing_else();
-    if (entry.name.empty()) throw WrongMember{members.path("name") + R"( is missing; expected what reports call it, such as "#412")"};
+    if (entry.name.empty()) throw WrongMember{members.path("name") + R"( is missing; expected a name for reports, such as "#412")"};
     if (const std::optional<std::string> wrong = wrong_pattern(entry.log)) throw WrongMember{members.path("log") + ": " + *wrong};
     if (entry.log.empty() && entry.as.empty() && entry.by.empty() && entry.stack.empty())
-      throw WrongMember{where + " would match every failure; expected log, stack, as or by"};
+      throw WrongMember{where + R"( would match every failure; expected at least one of "log", "stack", "as" and "by")"};
     if (entry.only && !one.simulated())
       throw WrongMember{members.path("only") + " needs a simulated subject, because only a replay shows which faults a run needs"};
     if (std::ranges::count(entry.stack, "") > 0) expected(members.path("stack"), entry.stack, "the names of frames, the innermost first");
     const auto is_other_kind = [](const std::string& kind) { return std::ranges::count(kOtherKinds, kind) > 0; };
     if (!entry.log.empty() && !entry.as.empty() && std::ranges::none_of(entry.as, is_other_kind) && !one.is(kMaelstrom))
-      throw WrongMember{where + " can match nothing, because no line of a log names a violation; expected log or as, but not both"};
+      throw WrongMember{where + R"( can never match: "as" lists only anomalies, and these have no log line; remove "log" or "as")"};
     all.push_back(std::move(entry));
   }
   return all;

@@ -8,6 +8,7 @@
 #include "src/support/text/masked_line.hpp"
 #include "src/testing/gate/investigate.hpp"
 #include "src/testing/gate/mechanism.hpp"
+#include "src/testing/gate/released_wording.hpp"
 #include "src/testing/search/kind_trials.hpp"
 
 namespace clio::gate {
@@ -73,7 +74,8 @@ std::string logged_line(const run::Finding& finding) {
 
 bool looks_like(const KnownFailure& entry, const Symptom& symptom, const std::filesystem::path& logs) {
   return (entry.as.empty() || std::ranges::count(entry.as, symptom.kind) > 0) && meets_stack(entry.stack, symptom.finding.frames) &&
-         (entry.log.empty() || meets_log(entry.log, symptom.finding, logs));
+         (entry.log.empty() || meets_log(entry.log, symptom.finding, logs) ||
+          meets_log(entry.log, with_released_wording(symptom.finding), {}));
 }
 
 run::Finding wanted_for(const Symptom& symptom) {

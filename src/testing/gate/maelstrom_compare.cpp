@@ -52,7 +52,7 @@ std::optional<double> asked_availability(const std::optional<std::string>& word)
 void compare_maelstrom_promises(const CaseResult& before, const CaseResult& now, GateResult& result) {
   const MaelstromOptions was{before.options, ""}, is{now.options, ""};
   const auto weakened = [&](const std::string& option, const std::string& from, const std::string& to) {
-    result.weakenings.push_back(now.name + ": " + option + " asks less: " + from + " before, " + to + " now");
+    result.weakenings.push_back(now.name + ": " + option + " is weaker: " + from + " before, " + to + " now");
   };
   const std::string usual = joined(maelstrom::Test().consistency_models, ",");
   const std::string were = was.value("--consistency-models").value_or(usual), are = is.value("--consistency-models").value_or(usual);

@@ -53,7 +53,7 @@ void refuse_what_the_gate_sets(const MaelstromOptions& options) {
     throw WrongMember{options.where + " begins with a command; expected only the options that follow \"maelstrom test\""};
   for (const auto& [option, instead] : kOptionsOfTheGate) {
     if (options.has(option))
-      throw WrongMember{options.where + " has " + std::string(option) + ", which is the gate's to set; leave it out and " +
+      throw WrongMember{options.where + " has " + std::string(option) + ", which the gate sets itself; remove it and " +
                         std::string(instead)};
   }
 }
@@ -82,7 +82,7 @@ std::string nemesis_option(std::string_view faults, RuntimeKind runtime, const s
   if (faults == "none") return {};
   if (run::names_swarm(faults)) {
     const Result<run::Swarm, std::string> swarm = maelstrom::swarm_of_nodes(faults);
-    if (!swarm) throw WrongMember{where + ", which a maelstrom subject gets: " + swarm.error()};
+    if (!swarm) throw WrongMember{where + " is not valid for a maelstrom subject: " + swarm.error()};
     return "--nemesis " + swarm->text();
   }
   const std::vector<std::string_view> known = maelstrom::nemesis_names();
@@ -90,7 +90,8 @@ std::string nemesis_option(std::string_view faults, RuntimeKind runtime, const s
   if (faults == "all" && runtime != RuntimeKind::sim) std::erase(names, "clock");
   for (std::string& name : names) {
     const std::optional<run::Fault::Kind> kind = maelstrom::nemesis_named(name);
-    if (!kind) expected(where, faults, "none, all, swarm, or some of " + joined(known, ", ") + ", because a maelstrom subject gets it");
+    if (!kind)
+      expected(where, faults, "none, all, swarm, or some of " + joined(known, ", ") + ", because a maelstrom subject uses this fault set");
     name = maelstrom::nemesis_name(*kind);
   }
   return "--nemesis " + joined(names, ",");
@@ -104,7 +105,7 @@ std::string options_of_case(const MaelstromOptions& subject, const MaelstromOpti
   refuse_what_the_gate_sets(workload);
   for (const std::string& name : option_names(subject.text)) {
     if (workload.has(name))
-      throw WrongMember{subject.where + " and " + workload.where + " both set " + name + "; expected it in one of them"};
+      throw WrongMember{subject.where + " and " + workload.where + " both set " + name + "; set it in only one place"};
   }
   if (!subject.has("--bin") && !workload.has("--bin"))
     throw WrongMember{subject.where + " has no --bin; expected the options of maelstrom test, such as \"-w echo --bin ./echo\""};

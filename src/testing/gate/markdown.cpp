@@ -91,7 +91,7 @@ std::string cases_markdown(const GateResult& result) {
                  latency_text(one.latency, 0.99), messages_text(one), one.staleness ? bound_text(*one.staleness) : "-"});
   }
   return rows.empty() ? ""
-                      : "\n| | case | runs | findings | caught at | succeeded | p50 | p99 | msgs/op | staleness "
+                      : "\n| | case | runs | findings | expected violation | succeeded | p50 | p99 | msgs/op | staleness "
                         "|\n|---|---|---:|---|---|---:|---:|---:|---:|---:|\n" +
                             rows;
 }
@@ -103,7 +103,7 @@ std::string canaries_markdown(const GateResult& result) {
     rows += row({std::string(emoji(exit_status_of(one))), escaped(one.name), promise_text(one), seeds_until_caught_text(one, result.seeds),
                  core_size_text(one), escaped(findings_text(one))});
   }
-  return rows.empty() ? "" : "\n| | canary | breaks | seeds until caught | minimal core | findings |\n|---|---|---|---:|---|---|\n" + rows;
+  return rows.empty() ? "" : "\n| | canary | must violate | seeds until caught | counterexample | findings |\n|---|---|---|---:|---|---|\n" + rows;
 }
 
 std::string failure_section(const GateResult& result, const CaseResult& one, const Failure& failure) {
@@ -112,7 +112,7 @@ std::string failure_section(const GateResult& result, const CaseResult& one, con
                      std::to_string(failure.seed) + ": " + std::string(name_of(failure.grade)) + "\n";
   // A word of ours stands before each sentence: none begins a line, where it could be a heading or a list.
   if (!failure.what.empty()) text += paragraph("What: " + escaped(headline_text(failure)));
-  if (!failure.output.empty()) text += "\nIt said:\n\n" + fenced(failure.output, "text");
+  if (!failure.output.empty()) text += "\nOutput:\n\n" + fenced(failure.output, "text");
   if (!failure.explanation.empty()) text += paragraph("Why: " + escaped(failure.explanation));
   for (std::string cause : cause_paragraphs(failure)) {
     cause.front() = static_cast<char>(cause.front() - 'a' + 'A');
@@ -131,7 +131,7 @@ std::string failure_section(const GateResult& result, const CaseResult& one, con
     text += "\n" + fenced(entry_text(failure.entries[i]), "json");
     if (i < failure.entry_notes.size() && !failure.entry_notes[i].empty()) text += paragraph("Note: " + escaped(failure.entry_notes[i]));
   }
-  if (can_be_debugged(one, failure)) text += "\nTo look inside:\n\n" + fenced(joined(debug_commands(folder_of(result, failure)), "\n"), "sh");
+  if (can_be_debugged(one, failure)) text += "\nTo debug the run:\n\n" + fenced(joined(debug_commands(folder_of(result, failure)), "\n"), "sh");
   return text;
 }
 
@@ -155,8 +155,8 @@ std::string markdown_report(const GateResult& result) {
     for (const Warning& warning : one.warnings) warnings.push_back("in " + one.name + ": " + warning.text);
     for (const std::string& complaint : complaints_of(one)) complaints.push_back("in " + one.name + ": " + complaint);
   }
-  text += markdown_list("Calibration", calibration_lines(result)) + markdown_list("Tested", tested_lines(result)) + markdown_list("Not tested", untried_lines(result)) + markdown_list("Warnings", warnings_of(result)) + markdown_list("Weaker than the base", result.weakenings) + markdown_list("Why the gate fails", complaints) + markdown_list("Bugs", bug_lines(result)) + markdown_list("Known failures", known_lines(result)) + markdown_list("Known failures that excused different things", excused_lines(result)) + markdown_list("When histories were read", warnings) + cases_markdown(result) +
-          canaries_markdown(result) + markdown_list("Stable latencies, as means over the runs", stable_latencies(result)) + markdown_list("Least staleness bound, and the read that needs it", stalest_reads(result));
+  text += markdown_list("Calibration", calibration_lines(result)) + markdown_list("Tested", tested_lines(result)) + markdown_list("Not tested", untried_lines(result)) + markdown_list("Warnings", warnings_of(result)) + markdown_list("Weaker than the base", result.weakenings) + markdown_list("Why the gate fails", complaints) + markdown_list("Bugs", bug_lines(result)) + markdown_list("Known failures", known_lines(result)) + markdown_list("Known entries that suppressed several different failures", excused_lines(result)) + markdown_list("Warnings from reading the histories", warnings) + cases_markdown(result) +
+          canaries_markdown(result) + markdown_list("Stable latencies, averaged over the runs", stable_latencies(result)) + markdown_list("Least staleness bound, and the stalest read", stalest_reads(result));
   for (const CaseResult& one : result.cases) {
     for (const Failure* failure : distinct_failures_of(one)) text += failure_section(result, one, *failure);
   }

@@ -78,7 +78,8 @@ void read_mechanism(Members& subject, Case& one) {
   if (!one.canary) throw WrongMember{member + " is only for a canary; set \"canary\" to true"};
   const bool has_one_model = expect.caught.size() == 1 && !expect.breaks_invariant;
   const bool has_only_invariant = expect.caught.empty() && expect.caught_as.empty();
-  if (!has_one_model && !has_only_invariant) throw WrongMember{member + " needs exactly one model in " + subject.path("caught")};
+  if (!has_one_model && !has_only_invariant)
+    throw WrongMember{member + " requires " + subject.path("caught") + " to list exactly one model"};
 }
 
 std::string mechanism_text(const Expectation& expect) {
@@ -110,7 +111,7 @@ void match_faults(Run& run, const run::RunRecord& record, const Case& one, const
   const auto [needs_all, not_needed] = faults.includes(*wanted, one.expect.caught_by);
   run.shrunk = faults.shrunk();
   run.has_mechanism = needs_all;
-  if (!needs_all) report_as_other_bug(run, *wanted, not_needed.empty() ? bug : bug + ", without " + not_needed);
+  if (!needs_all) report_as_other_bug(run, *wanted, not_needed.empty() ? bug : bug + ", even without " + not_needed);
 }
 
 }  // namespace clio::gate

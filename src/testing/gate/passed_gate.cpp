@@ -45,8 +45,7 @@ std::string next_text(const GateResult& result, const Rerun& rerun) {
   for (const CaseResult& one : result.cases) seeds = std::max(seeds, one.canary ? 0 : one.runs);
   if (rerun.command.empty() || seeds == 0) return "";
   return "next: " + rerun.command + " --seeds " + std::to_string(kFactor * seeds) + "   # about " +
-         rough_time(rerun.calibration_seconds + kFactor * rerun.runs_seconds) +
-         (seeds < kFewRuns ? "; few runs find only frequent bugs" : "");
+         rough_time(rerun.calibration_seconds + kFactor * rerun.runs_seconds) + (seeds < kFewRuns ? "; rare bugs need more runs" : "");
 }
 
 }  // namespace
@@ -59,7 +58,7 @@ std::string passed_gate_text(const GateResult& result, const Rerun& rerun, std::
   std::vector<std::string> untested = run::untested_in_brief(coverage);
   const auto lacks_lists = [](const CaseResult& one) { return std::ranges::count(one.remarks, run::kNoLists, &Warning::code) > 0; };
   if (std::ranges::any_of(result.cases, lacks_lists) && !coverage.operations.contains("append"))
-    untested.insert(untested.begin(), "lists (calibration shows no append)");
+    untested.insert(untested.begin(), "lists (no append support detected)");
 
   if (coverage.all_operations().asked > 0) text += paragraph("tested: " + run::tested_in_brief(coverage));
   if (!untested.empty()) text += paragraph("not tested: " + joined(untested, ", "));

@@ -40,15 +40,15 @@ std::vector<draw::Chart> charts_of(const GateResult& result) {
       if (one.subject == subject) answered += one.latency.count(), runs += one.runs, most = std::max(most, one.latency.count());
     }
     if (most > 0) {
-      draw::Chart latency{.id = "latency-" + folder_name(subject), .title = printable(subject) + ": latency while faults could happen", .x = "percentile", .y = "latency (ms)",
-                          .count = counted(answered, "answered operation") + " of " + counted(runs, "run"), .x_ticks = draw::percentile_ticks(most), .y_seconds = 1e-3};
+      draw::Chart latency{.id = "latency-" + folder_name(subject), .title = printable(subject) + ": latency during the fault phase", .x = "percentile", .y = "latency (ms)",
+                          .count = counted(answered, "successful operation") + " of " + counted(runs, "run"), .x_ticks = draw::percentile_ticks(most), .y_seconds = 1e-3};
       for (const CaseResult& one : result.cases) {
         if (one.subject == subject && one.latency.count() > 0) latency.series.push_back(latencies(one, latency.x_ticks.back().first));
       }
       draw::choose_axis(latency);
       charts.push_back(std::move(latency));
     }
-    draw::Chart availability{.id = "availability-" + folder_name(subject), .title = printable(subject) + ": availability", .x = "", .y = "answered of those called (%)", .count = counted(runs, "run"),
+    draw::Chart availability{.id = "availability-" + folder_name(subject), .title = printable(subject) + ": availability", .x = "", .y = "successful operations (%)", .count = counted(runs, "run"),
                              .x_ticks = {{0, "all runs"}, {1, "the worst run"}}, .bars = true, .percent = true};
     for (const CaseResult& one : result.cases) {
       if (one.subject == subject && one.operations > 0) availability.series.push_back({.name = setting(one), .points = {{0, 100 * one.availability()}, {1, 100 * one.availability_least}}});
@@ -59,8 +59,8 @@ std::vector<draw::Chart> charts_of(const GateResult& result) {
 }
 
 std::string plots_page(const GateResult& result) {
-  return draw::page_of((result.name.empty() ? std::string("Gate") : result.name) + ": what was measured",
-                       counted(result.runs, "run") + ". Latencies are of operations answered while faults could happen; simulated ones are in virtual time.", charts_of(result));
+  return draw::page_of((result.name.empty() ? std::string("Gate") : result.name) + ": measurements",
+                       counted(result.runs, "run") + ". Latencies are those of operations that succeeded while faults could occur. Simulated latencies are in virtual time.", charts_of(result));
 }
 
 }  // namespace clio::gate

@@ -94,7 +94,7 @@ Run judged_again(const Kept& kept, const Case& one, const Config& config) {
   Run run;
   run.seed = kept.seed;
   if (kept.history.empty()) {
-    run.grade = Grade::not_run, run.what = "the run has left no history";
+    run.grade = Grade::not_run, run.what = "the run did not write a history";
   } else {
     run::Reading reading = one.runs->reading();
     if (!as_the_subject_wrote(kept)) {  // the native form has the final marks, and the bound of a real run
@@ -105,7 +105,7 @@ Run judged_again(const Kept& kept, const Case& one, const Config& config) {
     if (kept.grade == Grade::cut_short) record.findings.push_back({.grade = Grade::cut_short, .what = kept.what});
     run = judge_run(record, kept.seed, one, config);
     if (run.grade == Grade::cut_short) run.what = kept.what;
-    if (run.hash != 0 && !kept.hash.empty() && hex_text(run.hash) != kept.hash) run.grade = Grade::not_run, run.what = "its history is not the one that was judged when it was run";
+    if (run.hash != 0 && !kept.hash.empty() && hex_text(run.hash) != kept.hash) run.grade = Grade::not_run, run.what = "the run's history has changed since the gate checked it";
   }
   const bool live = kept.grade && only_seen_live(*kept.grade) && *kept.grade != run.grade;
   if (live && (exit_status_of(run.grade) == ExitStatus::holds || run.grade > *kept.grade || run.hash == 0)) run.grade = *kept.grade, run.what = kept.what;
@@ -200,7 +200,7 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
 
   // What the gate itself came to: what cannot be seen in kept runs is taken from there.
   if (!then) {
-    result.interrupted = true, result.interruption = "whatever ended the gate before its result was written (" + then.error() + ")";
+    result.interrupted = true, result.interruption = "something that stopped the gate before its result was written (" + then.error() + ")";
   } else {
     result.interrupted = then->interrupted, result.interruption = then->interruption;
     for (const CaseResult& before : then->cases) {
@@ -210,7 +210,7 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
       known.complete = before.complete, known.remarks = before.remarks, known.survey_failure = before.survey_failure;
       if (before.coverage.runs > 0) known.coverage = before.coverage;  // the kept runs are only a sample
       for (const Failure& failure : before.failures) {
-        if (!failure.folder.empty() && !there.contains(failure.folder)) not_judged(known, result, failure.folder, failure.seed, "the kept run " + failure.folder + " is gone, or its meta.json is");
+        if (!failure.folder.empty() && !there.contains(failure.folder)) not_judged(known, result, failure.folder, failure.seed, "the kept run " + failure.folder + " or its meta.json is missing");
       }
       if (known.runs == 0 && !before.complaints.empty()) known.runs = before.runs, known.grades = before.grades;
       if (known.canary && !known.is().validates) known.broken = before.broken, known.first_broken = before.first_broken;

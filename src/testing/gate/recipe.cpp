@@ -18,7 +18,7 @@ namespace {
 constexpr const char* kDebiansPrograms = "/usr/bin";
 
 std::string required_text(Members& members, const std::string& name) {
-  if (const auto& value = members.required(name); members.text(name).empty()) expected(members.path(name), value, "some text");
+  if (const auto& value = members.required(name); members.text(name).empty()) expected(members.path(name), value, "a non-empty string");
   return members.text(name);
 }
 

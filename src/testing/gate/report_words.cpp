@@ -37,12 +37,12 @@ std::string numbered(const std::string& noun, const std::vector<std::uint64_t>& 
 std::vector<std::string> warnings_about_known(const GateResult& result, const CaseResult& one) {
   std::vector<std::string> all;
   if (2 * one.ended_early > one.runs)
-    all.push_back(one.name + ": known failures ended " + std::to_string(one.ended_early) + " of " + counted(one.runs, "run") + " early, so these tested little");
+    all.push_back(one.name + ": known failures ended " + std::to_string(one.ended_early) + " of " + counted(one.runs, "run") + " early, so those runs tested little");
   if (&*std::ranges::find(result.cases, one.subject, &CaseResult::subject) != &one || result.interrupted) return all;
   for (const std::string& name : names_of_known(one.expect)) {
     const auto has_it = [&](const CaseResult& other) { return other.subject == one.subject && std::ranges::count(other.known, name, &KnownRuns::name) > 0; };
     if (std::ranges::none_of(result.cases, has_it))
-      all.push_back(one.subject + ": the known failure \"" + name + "\" matched no run; it may be fixed, or too rare, or its entry too narrow");
+      all.push_back(one.subject + ": the known failure \"" + name + "\" matched no run; it may be fixed or too rare, or its entry may be too narrow");
   }
   return all;
 }
@@ -85,7 +85,7 @@ std::vector<std::string> stalest_reads(const GateResult& result, Detail detail) 
     if (is_zero) ++linearizable;
     else all.push_back(one.name + ": " + bound_and_read_text(*one.staleness));
   }
-  if (linearizable > 0) all.push_back("0 in " + counted(linearizable, all.empty() ? "case" : "other case") + ", whose runs had no stale read");
+  if (linearizable > 0) all.push_back("zero for " + counted(linearizable, all.empty() ? "case" : "other case") + " (no stale reads)");
   return all;
 }
 
@@ -107,8 +107,8 @@ std::vector<std::string> warnings_of(const GateResult& result) {
     for (const std::string& warning : warnings_about_known(result, one)) all.push_back(warning);
     if (one.losing == 0) continue;
     all.push_back(one.name + ": " + std::to_string(one.losing) + " of " + counted(one.runs, "run") +
-                  " lost acknowledged writes against older ones (first: seed " + std::to_string(one.first_losing) +
-                  "), which eventual allows; to fail on that, keep bounded-staleness or regular");
+                  " lost acknowledged writes, which older writes overwrote (first under seed " + std::to_string(one.first_losing) +
+                  "). The model eventual allows this; to treat it as a failure, add bounded-staleness or regular to \"keeps\"");
   }
   return all;
 }
@@ -138,7 +138,7 @@ std::vector<std::string> calibration_advice(const GateResult& result) {
   for (const CaseResult& one : result.cases) {
     const auto given = one.description.find("calibration");
     if (given != one.description.end() && !given->second.empty() && told.insert(one.subject).second)
-      lines.push_back("the calibration of " + one.subject + " was given, not measured; remove it after changing timeouts or the client");
+      lines.push_back(one.subject + " uses the configured \"calibration\"; remove that field if you change timeouts or the client");
   }
   return lines;
 }
@@ -190,10 +190,10 @@ std::string conclusion(const GateResult& result) {
   if (result.interrupted && result.interruption != kFirstFailure && exit_status_of(result) == ExitStatus::undecided && std::ranges::none_of(result.cases, has_failed))
     return "interrupted" + (result.interruption.empty() ? "" : " by " + result.interruption) + " after " + counted(result.runs, "run") + "; nothing has failed so far";
   std::vector<std::string> why;
-  if (result.cases.empty()) why.emplace_back("there was nothing to judge");
+  if (result.cases.empty()) why.emplace_back("there was nothing to check");
   if (violated > 0) why.push_back(std::to_string(violated) + " of " + counted(result.cases.size(), "case") + " failed");
-  if (open > 0) why.push_back(counted(open, "case") + " not judged");
-  if (!result.weakenings.empty()) why.push_back(counted(result.weakenings.size(), "weakening") + " against the base");
+  if (open > 0) why.push_back(counted(open, "case") + " inconclusive");
+  if (!result.weakenings.empty()) why.push_back(counted(result.weakenings.size(), "regression") + " against the base");
   const std::string interruption = "interrupted" + (result.interruption.empty() ? "" : " by " + result.interruption);
   const std::string end = why.empty() ? "" : result.interruption == kFirstFailure ? "; stopped at the first failure" : result.interrupted ? "; " + interruption : "";
   if (result.interrupted && why.empty()) why.push_back(interruption);
@@ -201,7 +201,7 @@ std::string conclusion(const GateResult& result) {
 }
 
 std::string seeds_text(const Seeds& seeds) {
-  if (seeds.budget) return "seeds from " + std::to_string(seeds.from) + " on for " + duration_text(*seeds.budget);
+  if (seeds.budget) return "seeds starting at " + std::to_string(seeds.from) + " for " + duration_text(*seeds.budget);
   if (seeds.count == 1) return "seed " + std::to_string(seeds.from);
   return "seeds " + std::to_string(seeds.from) + " to " + std::to_string(seeds.from + std::max<std::uint64_t>(seeds.count, 1) - 1);
 }
@@ -283,10 +283,10 @@ std::vector<std::string> bug_lines(const GateResult& result) {
       const auto shrunk = std::find_if(one.failures.begin(), one.failures.end(), [&](const Failure& failure) { return failure.bug == bug.reason; });
       const bool renamed = shrunk != one.failures.end() && shrunk->grade == Grade::violated && !shrunk->anomaly_title.empty() && shrunk->title != bug.reason;
       const std::string of_starts = one.seeds_per_start == 1 ? "" : " and " + std::to_string(bug.starts) + " of " + counted(one.starts, "cluster start");
-      lines.push_back(one.name + ": " + bug.reason + (renamed ? " (once shrunk, " + shrunk->anomaly_title + ")" : "") + "; in " + std::to_string(bug.runs) + " of " + counted(one.runs, "run") + of_starts + ", first under seed " + std::to_string(bug.first_seed) +
-                      "; " + counted(one.clean_runs(bug), "clean run") + " would make a fix 99 % credible");
+      lines.push_back(one.name + ": " + bug.reason + (renamed ? " (after shrinking: " + shrunk->anomaly_title + ")" : "") + "; in " + std::to_string(bug.runs) + " of " + counted(one.runs, "run") + of_starts + ", first under seed " + std::to_string(bug.first_seed) +
+                      "; " + counted(one.clean_runs(bug), "clean run") + " would confirm a fix with 99 % confidence");
     }
-    if (one.bugs.size() == kBugsMax) lines.push_back(one.name + ": there may be more; only the first " + std::to_string(kBugsMax) + " are told apart");
+    if (one.bugs.size() == kBugsMax) lines.push_back(one.name + ": there may be more bugs; only the first " + std::to_string(kBugsMax) + " are listed");
   }
   return lines;
 }
@@ -352,7 +352,7 @@ std::string shrinking_text(const Failure& failure) {
            std::to_string(failure.operations_after) + " and " + std::to_string(failure.faults_after);
   }
   if (!failure.shrinking.empty())
-    text += (text.empty() ? "it may not be the smallest: " : "; it may not be the smallest: ") + failure.shrinking;
+    text += (text.empty() ? "a smaller run may exist: " : "; a smaller run may exist: ") + failure.shrinking;
   return text;
 }
 

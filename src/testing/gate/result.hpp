@@ -83,7 +83,7 @@ struct Failure {
   std::optional<run::Ending> ending = {};   ///< as in Run
   std::string bug = {};                     ///< as in Run
   std::string advice = {};                  ///< as in Case
-  std::vector<std::string> needed_holds = {};  ///< "a thread of n1 held for 84 ms at kv.go:212", the last one first
+  std::vector<std::string> needed_holds = {};  ///< "a thread of n1 paused for 84 ms at kv.go:212", the last one first
   std::vector<std::string> needed_kinds = {};  ///< as in Shrunk
   std::vector<KnownFailure> entries = {};   ///< the narrowest known failures that would match its findings
   std::vector<std::string> entry_notes = {};  ///< for each of these: what else it would excuse, or miss; may be empty

@@ -238,7 +238,7 @@ class Required : public Members {
   }
   static const Model* model(const std::string& id, const std::string& where) {
     const Model* found = model_named(id);
-    if (found == nullptr) expected(where, id, "a model of this version of the program");
+    if (found == nullptr) expected(where, id, "a model that this version of Clio knows");
     return found;
   }
   /// An array of two: a number and something.
@@ -256,7 +256,7 @@ Failure read_failure(const Json& json, const std::string& where) {
   failure.seed = members.count("seed");
   const std::string grade = members.words("finding");
   const std::optional<Grade> named = grade_named(grade);
-  if (!named) expected(members.path("finding"), grade, "a finding of this version of the program");
+  if (!named) expected(members.path("finding"), grade, "a finding that this version of Clio knows");
   failure.grade = *named;
   failure.what = members.words("what");
   if (members.find("output") != nullptr) failure.output = members.words("output");
@@ -365,7 +365,7 @@ CaseResult read_case(const Json& json, const std::string& where) {
   one.runs = members.count("runs");
   for (const auto& [name, count] : members.counts("findings")) {
     const std::optional<Grade> grade = grade_named(name);
-    if (!grade) expected(members.path("findings"), name, "findings of this version of the program");
+    if (!grade) expected(members.path("findings"), name, "findings that this version of Clio knows");
     one.grades[*grade] = count;
   }
   one.violated = members.counts("violated");
@@ -442,7 +442,7 @@ CaseResult read_case(const Json& json, const std::string& where) {
     try {
       one.coverage = nlohmann::json(*tested);
     } catch (const nlohmann::json::exception&) {
-      expected(members.path("tested"), *tested, "what the runs have tested");
+      expected(members.path("tested"), *tested, "the coverage data of the runs");
     }
   }
   return one;

@@ -72,15 +72,15 @@ void conclude(Run& run, const run::RunRecord& record, const Case& one, const std
   run.broken = asserts || first_of(run.findings, Grade::invariant_broken) != nullptr || first_of(run.findings, Grade::invalid) != nullptr;
   if (!broken.empty()) return find(Grade::violated, violated_text(broken));
   if (one.expect.invariants && (takes_own(Grade::invariant_broken) || takes_own(Grade::invalid))) return;
-  if (!run.cut_short.empty()) return find(Grade::cut_short, run.cut_short + "; its " + counted(run.operations, "operation") + " until then showed no violation of a kept model");
+  if (!run.cut_short.empty()) return find(Grade::cut_short, run.cut_short + "; its " + counted(run.operations, "operation") + " up to that point violated none of the models in \"keeps\"");
   if (validates && (run.broken || takes_own(Grade::undecided) || takes_own(Grade::nothing_done) || (one.expect.keeps.empty() && one.expect.caught.empty()))) return;
-  if (!run.history) return find(Grade::not_run, "the models that the subject names cannot be judged: " + record.why_no_history.substr(0, record.why_no_history.find('\n')));
+  if (!run.history) return find(Grade::not_run, "the subject's models cannot be checked: " + record.why_no_history.substr(0, record.why_no_history.find('\n')));
   // A store may only seem to be unavailable, because its responses have changed.
   const bool seems_unavailable = one.expect.available && first_of(run.findings, Grade::not_available) != nullptr;
   if (!run.coverage.changed_fields.empty() || (seems_unavailable && !run.coverage.unmatched.empty()))
     return find(Grade::undecided, unmatched_text(run.coverage));
-  if (run.ok > 0 && only_failed_updates(*run.history)) return find(Grade::nothing_done, "no write succeeded, so nothing is proved");
-  if (run.ok == 0) return find(Grade::nothing_done, run.operations == 0 ? "the run has no operations" : "none of " + counted(run.operations, "operation") + " was answered");
+  if (run.ok > 0 && only_failed_updates(*run.history)) return find(Grade::nothing_done, "no write succeeded, so the run tested nothing");
+  if (run.ok == 0) return find(Grade::nothing_done, run.operations == 0 ? "the run has no operations" : "none of " + counted(run.operations, "operation") + " succeeded");
   if (one.expect.available && takes_own(Grade::not_available)) return;
   if (!open.empty()) return find(Grade::undecided, listed_ids(open) + why_open);
 }
@@ -157,7 +157,7 @@ std::string decide_models(Run& run, const Case& one, const Config& config) {
   }
   run.warnings = warnings_on_leniency(kept, true);
   if (std::none_of(run.undecided.begin(), run.undecided.end(), [&](const Model* model) { return one.expect.asks_about(model); })) return "";
-  return (inapplicable.empty() ? " could not be decided within the limits" : " could not be judged: " + inapplicable) + gate_advice(history, one, std::move(verdicts));
+  return (inapplicable.empty() ? " could not be decided within the limits" : " could not be checked: " + inapplicable) + gate_advice(history, one, std::move(verdicts));
 }
 
 /// The beginning of a run shows no strength. But a violation in it stands, because calls under way count as unknown, and only reads that
@@ -171,7 +171,7 @@ void keep_only_violations(Run& run) {
 
 }  // namespace
 
-std::string limit_text(const run::Finding& cut_short) { return cut_short.what + (cut_short.ending ? " (limits.run); raise that, or make the run shorter" : ""); }
+std::string limit_text(const run::Finding& cut_short) { return cut_short.what + (cut_short.ending ? " (limits.run); raise that limit, or make the run shorter" : ""); }
 
 std::string hex_text(std::uint64_t hash) {
   char text[17];
@@ -225,12 +225,12 @@ Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one,
     if (run.history) run.coverage.gaps = gaps_of(*run.history, one.expect.keeps);
     if (run.ended_early) run.coverage.unchecked["the final reads and the recovery, because a known failure had ended the run"] = 1;
     if (is_known_not_to_recover && run.coverage.write_after_faults.asked == 0)
-      run.coverage.unchecked["some final reads or the last update, because a known failure kept the servers from recovering"] = 1;
+      run.coverage.unchecked["some final reads or the last update, because a known failure prevented the servers from recovering"] = 1;
     const bool stays_broken = one.expect.available && first_of(run.findings, Grade::not_available) != nullptr;
     run.coverage.quiet_runs = run.grade == Grade::nothing_done && run.operations > 0 && !stays_broken ? 1 : 0;
   } catch (const std::exception& failure) {  // such as that of an object's script
     if (one.runs->traits().in_memory) throw;
-    return judge_run(run::RunRecord::unfinished(Grade::not_run, std::string("it cannot be judged: ") + failure.what()), seed, one, config);
+    return judge_run(run::RunRecord::unfinished(Grade::not_run, std::string("the run cannot be checked: ") + failure.what()), seed, one, config);
   }
   return run;
 }
@@ -244,7 +244,7 @@ std::string failure_in_survey(const run::RunRecord& record, Case one, const Conf
 
 void mark_not_the_same(Run& run) {
   if (exit_status_of(run.grade) == ExitStatus::holds || run.grade > Grade::not_the_same) run.grade = Grade::not_the_same, run.what.clear();
-  for (std::string* text : {&run.what, &run.further}) *text += (text->empty() ? "" : "; ") + std::string("the same seed gave another run");
+  for (std::string* text : {&run.what, &run.further}) *text += (text->empty() ? "" : "; ") + std::string("the same seed produced a different run");
 }
 
 }  // namespace clio::gate

@@ -56,7 +56,7 @@ void write_page(const KeptRun& of, const Failure* failure, const History* smalle
   std::ostringstream page;
   HtmlReport report(page);
   if (smallest != nullptr) {
-    PageExtras extras{.title = one.name() + ": the smallest run that fails like seed " + std::to_string(run.seed),
+    PageExtras extras{.title = one.name() + ": the smallest run that fails in the same way as seed " + std::to_string(run.seed),
                       .promise = failure->model,
                       .account = failure->chain};
     extras.failed = failure->model != nullptr ? run::violation_of(*failure->model).what : failure->what;

@@ -36,12 +36,12 @@ std::vector<RunStep> steps_of_trace(const std::filesystem::path& trace, const st
     const auto add = [&](RunStep::Kind kind, const std::string& words, const std::string& said = "") {
       steps.push_back({event.value("at", run::Time{0}), kind, printable(shortened(words, kTextMax)), node, said});
     };
-    const std::string process = "process " + std::to_string(session);
+    const std::string process = "client " + std::to_string(session);
     std::string& fault = faults[event.contains("id") ? event["id"].dump() : about];
     if (what == "fault") add(RunStep::Kind::fault, (fault = name_of_fault(event, nodes)) + " begins", fault);
     if (what == "healed") add(RunStep::Kind::healing, fault + " ends", fault);
-    if (what == "invoked") add(RunStep::Kind::call, process + " asks: " + (calls[session] = event.value("command", "")));
-    if (what == "completed") add(RunStep::Kind::answer, process + "'s " + calls[session] + " is " + event.value("status", ""));
+    if (what == "invoked") add(RunStep::Kind::call, process + " requests: " + (calls[session] = event.value("command", "")));
+    if (what == "completed") add(RunStep::Kind::answer, process + "'s " + calls[session] + " completes: " + event.value("status", ""));
     if (node >= nodes.size()) continue;
     if (what == "logged") add(RunStep::Kind::log, nodes[node] + " logs: " + text, text);
     if (what == "stopped" && !text.empty()) add(RunStep::Kind::exit, nodes[node] + " " + text);

@@ -40,8 +40,8 @@ const std::vector<Rule>& rules() {
     for (const Model* model : catalogue()) {
       const std::string id(model->id);
       const std::string means = std::string(model->meaning) + " Source: " + std::string(model->cite) + ".";
-      all.push_back({"violated/" + id, "A run violates " + id, means + " A subject that has to keep this model does not.",
-                     means + " The message has the smallest history that violates it and the command that replays the run."});
+      all.push_back({"violated/" + id, "A run violates " + id, means + " A subject is required to satisfy this model, but violates it.",
+                     means + " The message contains the smallest history that violates the model, and the command that replays the run."});
     }
     const auto add = [&](std::string id, std::string title, std::string help) {
       all.push_back({std::move(id), std::move(title), help, help});
@@ -51,17 +51,17 @@ const std::vector<Rule>& rules() {
       const std::string title(meaning_of(grade));
       add(std::string(name_of(grade)), static_cast<char>(std::toupper(static_cast<unsigned char>(title[0]))) + title.substr(1),
           exit_status_of(grade) == ExitStatus::violated
-              ? "The run's seed and configuration reproduce it."
-              : "Nothing is known of this run: that is no pass. Give it more time or memory, or see why it failed.");
+              ? "To reproduce the failure, use the run's seed and configuration."
+              : "This run has no verdict, which does not count as a pass. Give it more time or memory, or find out why it failed.");
     }
-    add("not-caught", "What had to be caught was not",
-        "A subject with a deliberate bug, or a weaker one, went through all its seeds unnoticed: the gate would not notice such a bug in a "
-        "change either. Give it more seeds, or faults under which it shows.");
-    add("not-judged", "A case was not judged", "The gate ended before the case had its runs. That is no pass.");
-    add("weakened", "Weaker than the base", "Against the result of another commit over the same seeds, the subject promises or does less.");
-    add(std::string(name_of(Grade::server_exited)), "A server ended by itself", "The run's folder has the logs of all servers.");
-    add(std::string(name_of(Grade::assertion_failed)), "A server broke an assertion", "The run's folder has the logs of all servers.");
-    add(std::string(name_of(Grade::invalid)), "A run is not valid", "clio maelstrom test rejects the run. Its folder has report.html.");
+    add("not-caught", "An expected failure was not caught",
+        "A subject with a deliberate bug or a weaker guarantee passed with every seed. The gate would therefore also miss a real "
+        "bug of this kind. Run more seeds, or add faults that expose the bug.");
+    add("not-judged", "A case is inconclusive", "The gate ended before all runs of the case were done. This does not count as a pass.");
+    add("weakened", "Weaker than the base", "Compared with the result of another commit on the same seeds, the subject guarantees less or performs worse.");
+    add(std::string(name_of(Grade::server_exited)), "A server exited unexpectedly", "The run's directory contains the logs of all servers.");
+    add(std::string(name_of(Grade::assertion_failed)), "A server assertion failed", "The run's directory contains the logs of all servers.");
+    add(std::string(name_of(Grade::invalid)), "A run is not valid", "clio maelstrom test rejects the run. The run's directory contains report.html.");
     return all;
   }();
   return kRules;
@@ -167,7 +167,7 @@ class Report {
   [[nodiscard]] std::string in_repository(const std::string& path) const { return root_.empty() ? path : path_in_repository(root_, path); }
 
   [[nodiscard]] Json bases() const {
-    Json gate{{"description", {{"text", "The gate's folder: kept runs are below it"}}}};
+    Json gate{{"description", {{"text", "The gate's directory, which contains the kept runs"}}}};
     if (!gate_.folder.empty()) {
       const std::string path = in_repository(gate_.folder);
       Json folder = artifact(path + (path.ends_with('/') ? "" : "/"), kRoot);

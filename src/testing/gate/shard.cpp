@@ -95,7 +95,7 @@ class DueRuns {
 
   [[nodiscard]] bool none() const { return next_ == seeds_.count * config_.cases.size(); }
   [[nodiscard]] std::string text() const {
-    return none() ? "the end" : "\"" + config_.cases[which()].name() + "\" under seed " + std::to_string(seed());
+    return none() ? "the end marker" : "\"" + config_.cases[which()].name() + "\" under seed " + std::to_string(seed());
   }
   /// False if another run is due.
   [[nodiscard]] bool take(const Made& made) {
@@ -200,7 +200,7 @@ Result<ShardFile, std::string> ShardFile::open(const fs::path& folder) {
     Members members(json, "", path);
     if (const std::int64_t version = members.number("clio_gate_shard", 1, std::numeric_limits<std::int64_t>::max());
         version != kShardVersion)
-      return Unexpected(path + " is of version " + std::to_string(version) + ", which this program does not read");
+      return Unexpected(path + " has format version " + std::to_string(version) + ", which this version of Clio cannot read");
     const Result<Shard, std::string> shard = shard_named(members.text("shard"));
     if (!shard) return Unexpected(path + ": " + shard.error());
     file.shard_ = *shard;
@@ -214,7 +214,7 @@ Result<ShardFile, std::string> ShardFile::open(const fs::path& folder) {
     file.memory_mib_ = static_cast<std::size_t>(members.number("memory_mib", 1, std::numeric_limits<std::int64_t>::max()));
     while (std::getline(lines, line)) last.swap(line);
     const Json end = last.starts_with("{\"ends\":") ? parsed(last) : Json::object();
-    const std::string how = end.value("ends", std::string("its process was ended"));
+    const std::string how = end.value("ends", std::string("its process was killed"));
     if (how != "complete")
       return Unexpected("shard " + text_of(*shard) + " in " + folder.string() + " is not complete (" + how + "): run it again");
     file.elapsed_ms_ = end.value("elapsed_ms", std::uint64_t{0});
@@ -232,9 +232,9 @@ Result<ShardFile, std::string> ShardFile::open(const fs::path& folder) {
 
 std::string ShardFile::difference(const ShardFile& other) const {
   if (program_ != other.program_ || asynchronous_models_ != other.asynchronous_models_)
-    return "versions of the program (" + program_ + " and " + other.program_ + ")";
+    return "versions of Clio (" + program_ + " and " + other.program_ + ")";
   if (configuration_ != other.configuration_ || path_ != other.path_) return "configurations";
-  if (objects_ != other.objects_) return "scripts of objects";
+  if (objects_ != other.objects_) return "object scripts";
   if (!(seeds_ == other.seeds_)) return "seeds";
   if (timeout_ms_ != other.timeout_ms_ || memory_mib_ != other.memory_mib_) return "limits";
   for (std::size_t i = 0; i < std::min(descriptions_.size(), other.descriptions_.size()); ++i) {
@@ -278,13 +278,13 @@ void ShardFile::each_run(const Config& config, const std::function<void(Made)>& 
     }
     if (!due.take(made)) {
       throw wrong("is the run of \"" + config.cases[made.which].name() + "\" under seed " + std::to_string(made.run.seed) + "; expected " +
-                  due.text() + " (a line is missing or doubled)");
+                  due.text() + " (a line is missing or duplicated)");
     }
     if (!made.elsewhere.empty()) made.elsewhere = folder_ / made.elsewhere;
     take(std::move(made));
   }
-  if (!due.none()) throw wrong("is the end; expected " + due.text() + " (a line is missing)");
-  if (std::getline(lines, line)) throw wrong("is the end, but more lines follow");
+  if (!due.none()) throw wrong("is the end marker; expected " + due.text() + " (a line is missing)");
+  if (std::getline(lines, line)) throw wrong("is the end marker, but more lines follow");
 }
 
 Result<std::vector<ShardFile>, std::string> shards_below(const std::vector<std::string>& folders) {
@@ -298,7 +298,7 @@ Result<std::vector<ShardFile>, std::string> shards_below(const std::vector<std::
          !error && entry != fs::recursive_directory_iterator(); entry.increment(error)) {
       if (entry->path().filename() == ShardFile::kName) found.insert(entry->path().parent_path());
     }
-    if (found.size() == before) return Unexpected("no shard is in " + folder + "; expected a folder that clio gate --shard has made");
+    if (found.size() == before) return Unexpected("found no shard in " + folder + "; expected a directory created by clio gate --shard");
   }
   std::vector<ShardFile> shards;
   for (const fs::path& folder : found) {
@@ -310,7 +310,7 @@ Result<std::vector<ShardFile>, std::string> shards_below(const std::vector<std::
     const std::string difference = shards.front().difference(shard);
     if (!difference.empty())
       return Unexpected("shard " + text_of(shards.front().shard()) + " in " + shards.front().folder().string() + " and shard " +
-                        text_of(shard.shard()) + " in " + shard.folder().string() + " were made with different " + difference);
+                        text_of(shard.shard()) + " in " + shard.folder().string() + " were run with different " + difference);
   }
   std::sort(shards.begin(), shards.end(), [](const ShardFile& a, const ShardFile& b) { return a.shard().number < b.shard().number; });
   std::vector<std::pair<Shard, std::string>> places;

@@ -65,14 +65,15 @@ class SubjectReader {
     const std::vector<std::string> named{
         protocol, command, maelstrom, servers.system, servers.server, servers.server_file, servers.are_own() ? "" : servers.client};
     if (std::ranges::count(named, "") + 1 != std::ssize(named))
-      throw WrongMember{where_ + " must have exactly one of protocol, command, client, system, server, server_file and maelstrom"};
+      throw WrongMember{where_ +
+                        " must have exactly one of the fields protocol, command, client, system, server, server_file and maelstrom"};
     if (const std::optional<std::string> objection = objection_to(servers, spelling_of_members()))
       throw WrongMember{where_ + ": " + *objection};
     if (!maelstrom.empty())
       return {.what = MaelstromProgram{maelstrom}, .runtime = runtime().value_or(RuntimeKind::sim), .reading = {.format = "maelstrom"}};
     if (!command.empty()) {
       if (command.find("{out}") == std::string::npos)
-        expected(subject_.path("command"), Secrets(command).command(), "a command that says where the history goes: {out}");
+        expected(subject_.path("command"), Secrets(command).command(), "a command that writes its history to {out}");
       return {.what = HistoryCommand{command}, .runtime = RuntimeKind::tcp};
     }
     if (protocol.empty()) return without_password(description_of(std::move(servers), runtime()));
@@ -111,7 +112,7 @@ class SubjectReader {
   [[nodiscard]] TestDescription without_password(TestDescription test) const {
     const ServersToRun& servers = test.servers();
     if (servers.at.empty() || Secrets(servers.system + " --at " + shell_quoted(servers.at) + servers.login_options()).empty()) return test;
-    throw WrongMember{subject_.path("at") + ", user or system holds a password; set CLIO_PASSWORD, or name a file in password_file"};
+    throw WrongMember{where_ + R"( has a password in "at", "user" or "system"; set CLIO_PASSWORD or "password_file" instead)"};
   }
 
   [[nodiscard]] std::optional<RuntimeKind> runtime() {
@@ -131,7 +132,7 @@ class SubjectReader {
         throw WrongMember{subject_.path(name) + " " + why_not_taken(test, name, spelling_of_members())};
     }
     if (!shared_.path.empty() && !takes(test, "path"))
-      throw WrongMember{"path has no effect on " + where_ + "; expected only subjects whose servers Clio starts"};
+      throw WrongMember{"\"path\" has no effect on " + where_ + "; it is allowed only if Clio starts the servers of every subject"};
   }
 
   void read_own_members(Case& one) {
@@ -194,7 +195,9 @@ class SubjectReader {
     for (const std::string& name : names) {
       const auto found = std::ranges::find(all, name, name_of_entry);
       if (found == all.end())
-        expected(subject_.path(member), name, all.empty() ? "none is defined" : "one of " + joined(all, ", ", name_of_entry));
+        expected(subject_.path(member), name,
+                 all.empty() ? "a name that is defined at the top level of the configuration, but none is defined"
+                             : "one of " + joined(all, ", ", name_of_entry));
       some.push_back(*found);
     }
     return some;
@@ -225,7 +228,7 @@ class SubjectReader {
       set_value(setting, each, where, test);
       texts.push_back(setting_text(each, where));
       if (name == "object" && !object_named(texts.back()) && !shipped_object(texts.back()))
-        expected("an entry of " + where, each, "a name from 'clio models'; a script needs a subject of its own");
+        expected("an entry of " + where, each, "a name from 'clio models'; to use a script, put it in a separate subject");
     }
     set_value(setting, value.front(), where, test);
     test.given.lists.emplace_back(name, std::move(texts));
@@ -259,7 +262,8 @@ class SubjectReader {
     const Json* const value = subject_.find(name);
     if (value == nullptr || *value == "" || !takes(one, "settings")) return;
     if (const Json* const own = subject_.find("settings"); own != nullptr && Members(*own, "").find(name) != nullptr)
-      throw WrongMember{subject_.path(name) + " and " + subject_.path("settings") + "." + name + " say the same; expected one of them"};
+      throw WrongMember{subject_.path(name) + " and " + subject_.path("settings") + "." + name +
+                        " set the same thing; expected only one of them"};
     set_one(*setting_named(name), *value, subject_.path(name), one);
   }
 
@@ -277,7 +281,7 @@ class SubjectReader {
       one.scenario.majority_serves = one.scenario.majority_serves || takes(one, "majority-serves");
     if (faults) {
       one.faults = faults->first;
-      if (!faults->second.is_string()) expected("faults." + one.faults, faults->second, "a list as --faults takes it, in one string");
+      if (!faults->second.is_string()) expected("faults." + one.faults, faults->second, "a string in the format of --faults");
       set_value(*setting_named("faults"), faults->second, "faults." + one.faults, one);
     }
     // In released configurations, "primary" leaves the choice to the system.
@@ -297,14 +301,15 @@ class SubjectReader {
     for (const std::string& pattern : base.expect.fail_on) patterns += "--fail-on=" + shell_quoted(pattern) + " ";
     for (const Named& named : or_none(workloads(base))) {
       const auto [workload, text] = named.value_or(NamedValues::value_type("", ""));
-      if (!text.is_string()) expected("workloads." + workload, text, "a string of Maelstrom's options, because " + where_ + " names it");
+      if (!text.is_string())
+        expected("workloads." + workload, text, "a string of Maelstrom's options, because " + where_ + " uses this workload");
       const MaelstromOptions shared{text.get<std::string>(), "workloads." + workload};
       const bool has_nemesis = own.has("--nemesis") || shared.has("--nemesis");
       if (has_nemesis && subject_.find("faults") != nullptr)
-        throw WrongMember{subject_.path("faults") + " names fault sets, but the options have --nemesis; expected one of them"};
+        throw WrongMember{subject_.path("faults") + " lists fault sets, but the options include --nemesis; expected only one of them"};
       for (const Named& set : or_none(has_nemesis ? NamedValues() : chosen("faults", shared_.faults))) {
         const auto [faults, list] = set.value_or(NamedValues::value_type("", "none"));
-        if (!list.is_string()) expected("faults." + faults, list, "a list as --nemesis takes it");
+        if (!list.is_string()) expected("faults." + faults, list, "a string in the format of --nemesis");
         Case one = base;
         one.workload = workload;
         one.faults = faults;
@@ -329,7 +334,7 @@ class SubjectReader {
       one.given.fixed.insert({"cas-ratio", "object"});
     one.runs = run::subject_of(one);
     if (one.canary && one.expect.caught.empty() && !one.expect.breaks_invariant)
-      throw WrongMember{where_ + " is a canary; expected what it is caught at: caught, or invariants \"broken\""};
+      throw WrongMember{where_ + R"( is a canary, but does not say how it must fail; set "caught", or set "invariants" to "broken")"};
     read_mechanism(subject_, one);
     cases_.push_back(std::move(one));
   }
@@ -345,7 +350,7 @@ class SubjectReader {
 NamedValues named_values(const nlohmann::ordered_json* json, const std::string& where) {
   NamedValues all;
   if (json == nullptr) return all;
-  if (!json->is_object()) expected(where, *json, "an object: a name and what stands for it");
+  if (!json->is_object()) expected(where, *json, "an object that maps names to values");
   for (const auto& [name, value] : json->items()) all.emplace_back(name, value);
   return all;
 }

@@ -63,7 +63,7 @@ std::string cases_table(const GateResult& result, std::size_t width, const Palet
   for (const CaseResult& one : result.cases) {
     if (one.canary || !has_row(one, detail)) continue;
     std::string last = findings_text(one, false);
-    if (const std::string caught = caught_text(one); !caught.empty()) last += (last.empty() ? "" : "; ") + ("caught at " + caught);
+    if (const std::string caught = caught_text(one); !caught.empty()) last += (last.empty() ? "" : "; ") + ("expected violation of " + caught);
     const auto passed = one.grades.find(Grade::passed);
     rows.push_back(
         {.outcome = exit_status_of(one),
@@ -90,7 +90,7 @@ std::string canaries_table(const GateResult& result, std::size_t width, const Pa
                     .last = findings_text(one, false)});
   }
   if (rows.empty()) return {};
-  return "\n" + table({.cells = {"canary", "breaks", "seeds until caught", "minimal core"}}, rows, width, palette);
+  return "\n" + table({.cells = {"canary", "must violate", "seeds until caught", "counterexample"}}, rows, width, palette);
 }
 
 std::string failure_text(const GateResult& result, const CaseResult& one, const Failure& failure, std::size_t width,
@@ -104,11 +104,11 @@ std::string failure_text(const GateResult& result, const CaseResult& one, const 
                          : "\n" + mark(exit_status_of(failure.grade), palette) + palette.bad(" " + run + std::string(name_of(failure.grade))) + "\n";
   const std::string above = paragraph(only_violation ? failure.title : headline_text(failure));
   text += palette.strong(above);
-  if (!failure.output.empty() && !only_violation) text += indent + "it said:\n" + indented(printable_text(failure.output), "      ") + "\n";
+  if (!failure.output.empty() && !only_violation) text += indent + "output:\n" + indented(printable_text(failure.output), "      ") + "\n";
   std::string story = paragraph(failure.explanation);
   for (const std::string& cause : cause_paragraphs(failure)) story += paragraph(cause);
   std::string more = shrinking_text(failure);
-  if (!failure.chain.empty()) more += (more.empty() ? "" : "; ") + std::string("report.html there shows each event");
+  if (!failure.chain.empty()) more += (more.empty() ? "" : "; ") + std::string("the run's report.html shows each event");
   const std::string below = paragraph(place_text(result, failure)) + paragraph(more);
   const std::string picture = picture_text(failure).empty() ? "" : indented(printable_lines(picture_text(failure)), "      ") + "\n";
   const std::string block = above + story + picture + below;
@@ -117,7 +117,7 @@ std::string failure_text(const GateResult& result, const CaseResult& one, const 
   if (!only_violation) text += timeline_text(failure, "      ");
   const bool has_all = failure.near_rounds.size() == failure.rounds.size();
   const std::string of_run = failure.operations_after > 0 ? " of the smallest run" : "";
-  if (!failure.rounds.empty()) text += paragraph(has_all ? "the rounds" + of_run + ":" : "the nearest of the " + counted(failure.rounds.size(), "round") + of_run + " (report.html has all):");
+  if (!failure.rounds.empty()) text += paragraph(has_all ? "the rounds" + of_run + ":" : "the rounds" + of_run + " nearest to the failure (report.html lists all " + counted(failure.rounds.size(), "round") + "):");
   for (const std::uint64_t place : failure.near_rounds) {
     if (place < failure.rounds.size()) text += wrapped(printable(failure.rounds[place]), width, indent + "  ").substr(2) + "\n";
   }
@@ -125,7 +125,7 @@ std::string failure_text(const GateResult& result, const CaseResult& one, const 
   text += entry_lines(failure, width, indent);
   if (!can_be_debugged(one, failure)) return text;
   text += indent + "debug: " + printable(debug_commands(folder_of(result, failure)).front()) + "\n";
-  text += indent + "       or --at violation with --node NODE and --run COMMAND or --gdb, or with --files DIR\n";
+  text += indent + "       or use --at violation with --node NODE --run COMMAND, --node NODE --gdb, or --files DIR\n";
   return text;
 }
 
@@ -169,16 +169,16 @@ std::string full_report(const GateResult& result, std::size_t width, const Palet
                      duration_text(std::chrono::milliseconds(result.elapsed_ms));
   if (!result.program.empty()) text += ", " + printable(result.program);
   text += "\n" + cases_table(result, width, palette, Detail::all) + canaries_table(result, width, palette, Detail::all) +
-          list("stable latencies, as means over the runs:", stable_latencies(result), width) +
-          list("least staleness bound, and the read that needs it:", stalest_reads(result), width);
+          list("stable latencies, averaged over the runs:", stable_latencies(result), width) +
+          list("least staleness bound, and the stalest read:", stalest_reads(result), width);
   std::vector<std::string> complaints;
   for (const CaseResult& one : result.cases) {
     for (const Failure* failure : distinct_failures_of(one)) text += failure_text(result, one, *failure, width, palette);
     for (const std::string& complaint : complaints_of(one)) complaints.push_back(one.name + ": " + complaint);
   }
   if (caught == Caught::shown) text += caught_runs(result, width, palette);
-  return text + list("warnings:", warnings_of(result), width) + list("when histories were read:", reading_warnings(result), width) +
-         list("known failures:", known_lines(result), width) + list("known failures that excused different things:", excused_lines(result), width) +
+  return text + list("warnings:", warnings_of(result), width) + list("warnings from reading the histories:", reading_warnings(result), width) +
+         list("known failures:", known_lines(result), width) + list("known entries that suppressed several different failures:", excused_lines(result), width) +
          list("bugs:", bug_lines(result), width) + list("why the gate fails:", complaints, width) + against_base(result, width) +
          list("calibration:", calibration_lines(result), width) + list("tested:", tested_lines(result), width) +
          list("not tested:", untried_lines(result), width) + last_line(result, conclusion(result), width, palette);
@@ -195,7 +195,7 @@ std::string brief_report(const GateResult& result, std::size_t width, const Pale
   }
   if (!has_one_case) text += cases_table(result, width, palette, Detail::brief) + canaries_table(result, width, palette, Detail::brief);
   if (caught == Caught::shown) text += caught_runs(result, width, palette);
-  text += list("known failures that excused different things:", excused_lines(result), width) + against_base(result, width);
+  text += list("known entries that suppressed several different failures:", excused_lines(result), width) + against_base(result, width);
   for (const std::vector<std::string>& all : {warnings_of(result), reading_warnings(result)}) {
     for (const std::string& warning : all) warnings += hanging("warning: " + printable(warning), width, 2) + "\n";
   }

@@ -53,18 +53,18 @@ const RunStep* decisive_step(const WhenReport& report) {
 
 std::string need_of_faults(const run::When& when) {
   if (when.needs_no_fault) return "So did a run without faults: the failure needs no fault.";
-  if (when.needed_faults.empty()) return "But a run without any fault did not show the failure.";
-  return "But branches keep what lasts all run, and the run passes without " + listed(when.needed_faults, "or") + ".";
+  if (when.needed_faults.empty()) return "However, a run without any fault did not reproduce the failure.";
+  return "However, every branch keeps the faults and choices that last for the whole run. The run passes without " +
+         listed(when.needed_faults, "or") + ".";
 }
 
 std::string conclusion_of(const WhenReport& report) {
   const run::When& when = report.when;
-  if (!when.certain)
-    return "Some branches passed even from the last moment that was tried, so the failure was never certain before it showed.";
+  if (!when.certain) return "Even at the latest time that was tried, some branches passed. The failure was not certain until it appeared.";
   if (!when.uncertain) return "Every branch failed, even from the start. " + need_of_faults(when);
   const RunStep* const step = decisive_step(report);
   return "The failure became certain between " + moment_text(*when.uncertain) + " and " + moment_text(*when.certain) +
-         (step == nullptr ? "." : ". The step there, or the next one: " + step->text);
+         (step == nullptr ? "." : ". The first step at or after that time: " + step->text);
 }
 
 /// What happened around that moment, one step a line. The decisive one is marked.
@@ -87,7 +87,7 @@ std::string surroundings(const WhenReport& report) {
 std::string plot_of(const WhenReport& report) {
   constexpr std::size_t kRow = 22, kBar = 200;
   const std::string height = std::to_string(kRow * report.when.chances.size());
-  std::string svg = R"(<svg role="img" aria-label="How often the failure still comes" width="100%" height=")" + height +
+  std::string svg = R"(<svg role="img" aria-label="How often the failure still occurs" width="100%" height=")" + height +
                     R"(" font-size="13" fill="currentColor">)";
   std::size_t top = 0;
   for (const run::Chance& chance : report.when.chances) {
@@ -121,7 +121,9 @@ std::vector<run::Time> moments_to_branch(const std::vector<RunStep>& steps, run:
 }
 
 std::string WhenReport::text() const {
-  std::string text = "Each row goes on from a moment of " + run + ", at random.\n\n       from  still fails          after\n";
+  std::string text = "Each row replays " + run +
+                     " up to the time shown,\nand then tries several random continuations (branches).\n\n"
+                     "       from  still fails          after\n";
   for (const run::Chance& chance : when.chances) {
     const std::size_t filled = kBarColumns * chance.failed / std::max<std::size_t>(1, chance.branches);
     text += right_aligned(moment_text(chance.at), 11) + "  " + std::string(filled, '#') + std::string(kBarColumns - filled, '.') +
@@ -150,10 +152,11 @@ bool WhenReport::add_to_page(const std::filesystem::path& page) const {
   const std::size_t end = html.find(app), first = std::min(html.find(begin), end);
   if (end == std::string::npos) return false;
   html.replace(first, end - first,
-               begin + "<h2>When did it go wrong?</h2><p>Each row goes on from a moment of " + xml_escaped(run) +
-                   ", at random. Its bar shows how often the failure still comes.</p>" + plot_of(*this) + "<p>" +
-                   xml_escaped(conclusion_of(*this)) + "</p><pre>" + xml_escaped(surroundings(*this), XmlPlace::element) +
-                   "</pre></section>\n");
+               begin + "<h2>When did it go wrong?</h2><p>Each row replays " + xml_escaped(run) +
+                   " up to the time shown, and then tries several random continuations (branches). The bar shows how often the failure "
+                   "still occurs.</p>" +
+                   plot_of(*this) + "<p>" + xml_escaped(conclusion_of(*this)) + "</p><pre>" +
+                   xml_escaped(surroundings(*this), XmlPlace::element) + "</pre></section>\n");
   const std::filesystem::path partial = page.string() + ".partial";
   run::write_file(partial, html);
   std::filesystem::rename(partial, page);

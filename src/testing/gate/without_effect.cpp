@@ -44,20 +44,20 @@ std::vector<std::string> parts_without_effect(const nlohmann::ordered_json& conf
   for (const auto& faults : object_in(configuration, "faults").items()) {
     if (no_case([&](const Case& one) { return one.faults == faults.key(); }))
       report("faults." + faults.key(),
-             "no subject gets it, so the gate says nothing about these faults (a command or a client never gets faults)");
+             "no subject uses it, so these faults are not tested (command and client subjects never use fault sets)");
   }
   for (const auto& workload : object_in(configuration, "workloads").items()) {
     const auto runs_it = [&](const Case& one) { return one.workload == workload.key(); };
     if (no_case(runs_it)) {
       report("workloads." + workload.key(),
-             workload.value().is_string() ? "no maelstrom subject gets it" : "no subject gets it (a command never gets a workload)");
+             workload.value().is_string() ? "no maelstrom subject uses it" : "no subject uses it (command subjects never use workloads)");
       continue;
     }
     if (workload.value().is_string()) continue;
     for (const auto& setting : workload.value().items()) {
       const std::string& name = setting.key();
       if (no_case([&](const Case& one) { return runs_it(one) && takes_setting(one, name) && !member_in(*own.at(one.subject), name); }))
-        report("workloads." + workload.key() + "." + name, "every subject with this workload ignores the setting or has its own");
+        report("workloads." + workload.key() + "." + name, "every subject with this workload ignores or overrides the setting");
     }
   }
   for (const auto& subject : own) {

@@ -93,9 +93,10 @@ void find_float_answer(const Evidence& evidence, WorkloadResults& results) {
     if (operation.outcome != Outcome::ok || operation.repeats || operation.answered.absent()) continue;
     const std::string_view number = first_float_in(operation.answered.of(evidence.events().text));
     if (number.empty()) continue;
-    const std::string text = evidence.node_name(operation) + " answered " + evidence.function(operation) + " with the number " +
-                             jepsen::shown(number) + in_line(operation.line_completed) +
-                             ". Clients send integers, and to Maelstrom 1.0 is not 1. Write integers without a fraction or an exponent.";
+    const std::string text =
+        evidence.node_name(operation) + " answered " + evidence.function(operation) + " with the number " + jepsen::shown(number) +
+        in_line(operation.line_completed) +
+        ". Clients send integers, and Maelstrom does not treat 1.0 as equal to 1. Write integers without a fraction or an exponent.";
     results.claim_nothing_of_maelstrom();
     results.findings.push_back(evidence.finding("float-for-integer", text, {&operation}));
     return;
@@ -133,13 +134,13 @@ void doubt_untested_reads(const Evidence& evidence, WorkloadResults& results) {
   const HistoryOrErrors history = evidence.read();
   const Need* const need = history ? gaps_of(*history, std::array{&kSerializable}).first(&kSerializable) : nullptr;
   if (need == nullptr) return;
-  results.findings.push_back(Evidence::doubt("nothing-tested", "The run shows nothing, because " + std::string(need->lack) + ".",
-                                             "Maelstrom does not ask whether a run could have shown a violation."));
+  results.findings.push_back(Evidence::doubt("nothing-tested", "The run tested nothing, because " + std::string(need->lack) + ".",
+                                             "Maelstrom does not check whether a run could have revealed a violation."));
 }
 
 WorkloadResults judge_workload(const Evidence& evidence) {
   if (evidence.operations().empty())
-    return {.findings = {Evidence::doubt("nothing-tested", "The history has no operations, so the run shows nothing.")}};
+    return {.findings = {Evidence::doubt("nothing-tested", "The history has no operations, so the run tested nothing.")}};
   if (const Recorded* const foreign = first_foreign_operation(evidence)) {
     const std::string message =
         "the workload " + std::string(name_of(evidence.test().workload)) + " has no operation " + evidence.shown(foreign->name);
@@ -149,8 +150,8 @@ WorkloadResults judge_workload(const Evidence& evidence) {
     WorkloadResults results = judge_by_checker(evidence);
     if (!results.invalid()) find_float_answer(evidence, results);
     if (results.findings.empty() && only_reads(evidence)) {
-      results.findings.push_back(Evidence::doubt("nothing-tested", "No client wrote anything, so the run shows nothing.",
-                                                 "Maelstrom passes a run without writes."));
+      results.findings.push_back(Evidence::doubt("nothing-tested", "No client wrote anything, so the run tested nothing.",
+                                                 "Maelstrom accepts a run that has no writes."));
     }
     if (results.findings.empty()) doubt_untested_reads(evidence, results);
     return results;

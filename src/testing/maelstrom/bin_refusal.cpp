@@ -15,13 +15,13 @@ namespace {
 constexpr std::size_t kScriptBeginning = 256;  // the kernel reads no more of a #! line
 
 std::optional<std::string> script_refusal(const std::string& bin, const std::string& beginning) {
-  if (beginning.starts_with("\xEF\xBB\xBF#!")) return "has a byte order mark before #!; save it as UTF-8 without one";
+  if (beginning.starts_with("\xEF\xBB\xBF#!")) return "has a byte order mark before #!; save the file as UTF-8 without a BOM";
   if (!beginning.starts_with("#!")) {
     if (bin.ends_with(".sh")) return std::nullopt;  // a file without #! goes to /bin/sh
-    return "is text without #!; its first line must name its interpreter, such as #!/usr/bin/env python3";
+    return "is a text file without #!; its first line must name its interpreter, such as #!/usr/bin/env python3";
   }
   const std::string line = beginning.substr(0, beginning.find('\n'));
-  if (line.ends_with('\r')) return "has Windows line ends, which break its #! line; convert it: sed -i 's/\\r$//' " + shell_quoted(bin);
+  if (line.ends_with('\r')) return "has Windows line endings, which break its #! line; convert it: sed -i 's/\\r$//' " + shell_quoted(bin);
   const std::size_t begin = line.find_first_not_of(" \t", 2);
   if (begin == std::string::npos) return "names no interpreter after #!; expected a line such as #!/usr/bin/env python3";
   const std::string interpreter = line.substr(begin, line.find_first_of(" \t", begin) - begin);
@@ -34,12 +34,12 @@ std::optional<std::string> file_refusal(const std::string& bin) {
   std::error_code error;
   const fs::file_status status = fs::status(bin, error);
   if (status.type() == fs::file_type::not_found) {
-    if (bin.find(' ') != std::string::npos) return "does not exist; name only the program, and put its arguments after --";
-    return bin.find('/') == std::string::npos ? "does not exist in this folder; PATH is not searched" : "does not exist";
+    if (bin.find(' ') != std::string::npos) return "does not exist; pass only the program, and put its arguments after --";
+    return bin.find('/') == std::string::npos ? "does not exist in the current directory; PATH is not searched" : "does not exist";
   }
   if (error) return "cannot be opened: " + error.message();
-  if (fs::is_directory(status)) return "is a folder; expected the node's program";
-  if (!fs::is_regular_file(status)) return "is no regular file; expected the node's program";
+  if (fs::is_directory(status)) return "is a directory; expected the node's program";
+  if (!fs::is_regular_file(status)) return "is not a regular file; expected the node's program";
   if (fs::file_size(bin, error) == 0) return "is empty";
   if (access(bin.c_str(), X_OK) != 0) return "is not executable; try: chmod +x " + shell_quoted(bin);
 

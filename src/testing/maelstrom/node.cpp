@@ -163,13 +163,12 @@ void Node::take_line(std::string_view line) {
   if (probing_) {
     if (unflushed_ || !read || !around_.network.is_client(read.value().to) || read.value().type == "error") return;
     unflushed_ = true;
-    return note(
-        {.kind = "unflushed",
-         .weight = init_ == Init::answered ? Mistake::Weight::warning : Mistake::Weight::crash,
-         .line = lines_,
-         .text = "wrote a reply that came out only when its input was closed; expected it at once. Flush standard output after each "
-                 "message, and read the input line by line.\n  " +
-                 excerpt(line)});
+    return note({.kind = "unflushed",
+                 .weight = init_ == Init::answered ? Mistake::Weight::warning : Mistake::Weight::crash,
+                 .line = lines_,
+                 .text = "wrote a reply that appeared only after its input was closed; expected the reply immediately. Flush standard "
+                         "output after each message, and read the input line by line.\n  " +
+                         excerpt(line)});
   }
   if (!read) {
     Mistake mistake = read.error();
@@ -222,7 +221,8 @@ void Node::ended(const run::Ending& ending) {
   note({.kind = "exited",
         .weight = Mistake::Weight::crash,
         .text = how + (lines_ == 0 ? " before it wrote a line" : " after line " + std::to_string(lines_) + " of its output") +
-                "; expected it to run until the test ends." + (ending.has_status(0) ? " A node reads its input in a loop." : "") +
+                "; expected it to run until the test ends." +
+                (ending.has_status(0) ? " A node must keep reading its input in a loop." : "") +
                 (errors.empty() ? " It wrote nothing to standard error." : errors),
         .ending = ending,
         .reason = reason ? reason->code() : "",
@@ -286,9 +286,10 @@ void Node::finish() {
     note_unanswered_init();
   } else if (stuck && !unflushed_) {
     note({.kind = "not-back",
-          .text = std::string("had not answered ") + (init_ == Init::asked ? "init" : "topology") +
-                  " when the run ended, 10 s or more after its restart. So it got no requests." +
-                  (init_ == Init::asked ? " It had written to a peer, and may have waited for it." : "") + last_errors()});
+          .text = std::string("had still not replied to ") + (init_ == Init::asked ? "init" : "topology") +
+                  " when the run ended, at least 10 s after its restart, so it received no requests." +
+                  (init_ == Init::asked ? " It had sent a message to a peer, and may have been waiting for that peer." : "") +
+                  last_errors()});
   }
   for (const auto& [type, requests] : requests_) {
     if (requests.misdirected && !requests.answered && !requests.from_others) note(*requests.misdirected);

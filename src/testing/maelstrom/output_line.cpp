@@ -23,8 +23,9 @@ Mistake no_json(std::string_view line, const std::string& fault) {
   if (line[first] != '{') return bad_line("not-json", "wrote text that is not JSON" + expected + "Write logs to standard error.", line);
   std::string advice;
   if (line.substr(first).starts_with("{'")) advice = "Encode the message as JSON, as json.dumps does in Python.";
-  if (line.find_first_not_of(" \t\r", first + 1) == std::string_view::npos) advice = "Do not indent it.";
-  if (line.find("}{") != std::string_view::npos) advice = "Write a message and its newline at once, under a lock if there are threads.";
+  if (line.find_first_not_of(" \t\r", first + 1) == std::string_view::npos) advice = "Do not spread a message over several lines.";
+  if (line.find("}{") != std::string_view::npos)
+    advice = "Write each message and its newline in a single call, and hold a lock if there are several threads.";
   return bad_line("not-json",
                   "wrote a line that is not JSON (" + fault + ")" + expected.substr(0, expected.size() - (advice.empty() ? 1 : 0)) + advice,
                   line);
@@ -39,8 +40,9 @@ Result<Address, Mistake> address_in(const Fields& fields, const std::string& fie
   }
   if (const std::optional<Address> address = network.find(*name)) return *address;
   if (field == "src") {
-    return Unexpected(
-        bad_line("unknown-src", "wrote a message from " + in_quotes(*name) + "; expected the node_id that init gave it.", line));
+    return Unexpected(bad_line(
+        "unknown-src",
+        "wrote a message from the unknown source " + in_quotes(*name) + "; expected the node_id that the node received in init.", line));
   }
   return Unexpected(bad_line("unknown-dest",
                              "wrote to the unknown destination " + in_quotes(*name) +
@@ -59,7 +61,7 @@ Result<Message, Mistake> message_in(std::string_view line, Address node, const N
     if (field.name != "id") {
       const std::string found = "wrote a message with the field " + in_quotes(field.name);
       return Unexpected(
-          bad_line("bad-envelope", found + R"(; expected only "src", "dest" and "body". All else belongs in the body.)", line));
+          bad_line("bad-envelope", found + R"(; expected only "src", "dest" and "body". All other fields belong in the body.)", line));
     }
     if (!fields.value().integer("id"))
       return Unexpected(
@@ -74,7 +76,8 @@ Result<Message, Mistake> message_in(std::string_view line, Address node, const N
   std::string_view text = fields.value().text("body").value_or("null");
   if (text == "null") text = "{}";
   const Result<Fields, std::string> body = Fields::of(text);
-  if (!body) return Unexpected(bad_line("bad-envelope", "wrote a message whose \"body\" is no object; expected {\"type\": ...}.", line));
+  if (!body)
+    return Unexpected(bad_line("bad-envelope", "wrote a message whose \"body\" is not an object; expected {\"type\": ...}.", line));
   Message message{.from = from.value(), .to = to.value(), .type = body.value().string("type").value_or(""), .body = std::string(text)};
   std::replace(message.body.begin(), message.body.end(), '\r', ' ');  // some readers of lines end one there
   if (message.from != node) message.forwarder = node;

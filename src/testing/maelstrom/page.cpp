@@ -121,7 +121,7 @@ std::vector<NumberText> graded_numbers(const std::string& results_json) {
   }
   if (const std::string ok = figure("/availability/ok-fraction", 100); !ok.empty()) numbers.push_back({"availability", {ok + " %"}});
   if (const std::string servers = figure("/net/servers/msgs-per-op"); !servers.empty()) {
-    numbers.push_back({"msgs-per-op", {servers + " between servers, " + figure("/net/all/msgs-per-op") + " in all"}});
+    numbers.push_back({"msgs-per-op", {servers + " between servers, " + figure("/net/all/msgs-per-op") + " in total"}});
   }
   if (const std::string median = figure("/workload/stable-latencies/0.5"); !median.empty()) {
     numbers.push_back({"stable latency", {"median " + median + " ms, maximum " + figure("/workload/stable-latencies/1") + " ms"}});

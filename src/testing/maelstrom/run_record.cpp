@@ -100,8 +100,8 @@ run::RunRecord record_of(const Test& test, const Run& run, const std::vector<Fin
   for (const std::string& remark : run.remarks) record.remarks.push_back({"simulator", remark});
   for (const Mistake& mistake : run.mistakes) {
     if (mistake.weight == Mistake::Weight::warning) {
-      record.remarks.push_back(
-          {mistake.kind, "a node made the mistake " + mistake.kind + ", which leaves a run valid; clio maelstrom test shows where"});
+      record.remarks.push_back({mistake.kind, "a node made a protocol mistake (" + mistake.kind +
+                                                  ") that does not invalidate the run; run clio maelstrom test for details"});
     } else if (mistake.weight == Mistake::Weight::crash) {
       const std::string sentence = mistake.sentence();
       const std::size_t end = sentence.find('\n');

@@ -106,14 +106,15 @@ class ScenarioFileReader {
   void check_head(Members& members) const {
     const std::string format = '"' + std::string(kScenarioFormat) + '"';
     const ScenarioJson* const found = members.find("format");
-    if (found == nullptr) throw WrongMember{"format is missing; expected " + format + " (scenarios of `clio record` are another format)"};
+    if (found == nullptr)
+      throw WrongMember{"format is missing; expected " + format + " (scenarios of `clio record` have a different format)"};
     if (*found != std::string(kScenarioFormat)) expected("format", *found, format);
     if (const ScenarioJson& version = members.required("version"); version != 1) {
-      expected("version", version, "1, which is the newest that this Clio reads");
+      expected("version", version, "1, the newest version that this Clio can read");
     }
     const std::string workload(name_of(test_.workload));
     if (const ScenarioJson* const named = members.find("workload"); named != nullptr && *named != workload) {
-      expected("workload", *named, '"' + workload + "\", as --workload says");
+      expected("workload", *named, '"' + workload + "\", to match --workload");
     }
     (void)members.text("about");
   }
@@ -129,17 +130,18 @@ class ScenarioFileReader {
     const ScenarioJson& value = members.required(name);
     const double time = value.is_number() ? std::round(value.get<double>() * kSecond) : 0;
     if (!value.is_number() || time < static_cast<double>(least) || time > static_cast<double>(most)) {
-      expected(members.path(name), value, "seconds from " + scenario_seconds(least) + " to " + scenario_seconds(most) + why);
+      expected(members.path(name), value, "a number of seconds from " + scenario_seconds(least) + " to " + scenario_seconds(most) + why);
     }
     return static_cast<Micros>(time);
   }
-  Micros beginning(Members& members) const { return seconds(members, "at", 0, duration_, ", the duration"); }
+  Micros beginning(Members& members) const { return seconds(members, "at", 0, duration_, " (the scenario's duration)"); }
 
   [[nodiscard]] Call operation(Members members) const {
     const Micros at = beginning(members);
     const ScenarioJson& worker = members.required("worker");
     if (!worker.is_number_unsigned() || worker.get<std::uint64_t>() >= test_.concurrency) {
-      expected(members.path("worker"), worker, "a whole number below " + std::to_string(test_.concurrency) + ", the --concurrency");
+      expected(members.path("worker"), worker,
+               "a whole number below " + std::to_string(test_.concurrency) + " (the value of --concurrency)");
     }
     (void)members.required("f");
     Invocation invocation{.worker = worker.get<std::size_t>(), .f = members.text("f")};
@@ -178,13 +180,13 @@ class ScenarioFileReader {
     std::vector<bool> placed(test_.nodes.size());
     each(groups, members.path("groups"), [&](const ScenarioJson& group, const std::string& where) {
       for (const run::Node node : sides.emplace_back(nodes(group, where))) {
-        if (placed[index(node)]) throw WrongMember{where + " has " + test_.nodes[index(node)] + ", which is in another group too"};
+        if (placed[index(node)]) throw WrongMember{where + " has " + test_.nodes[index(node)] + ", which is also in another group"};
         placed[index(node)] = true;
       }
     });
     if (const auto left = std::find(placed.begin(), placed.end(), false); groups != nullptr && left != placed.end()) {
       const std::string& name = test_.nodes[static_cast<std::size_t>(left - placed.begin())];
-      throw WrongMember{members.path("groups") + " leaves out " + name + "; expected every node in one group"};
+      throw WrongMember{members.path("groups") + " is missing " + name + "; expected every node in one group"};
     }
     Fault::Links links = links_between_groups(sides);
     each(blocked, members.path("blocked"), [&](const ScenarioJson& link, const std::string& where) {

@@ -106,10 +106,10 @@ class SeqKvService {
 
   [[nodiscard]] std::vector<std::string> hints(const Network& network) const {
     if (old_answers_ == 0) return {};
-    return {"seq-kv answered " + std::to_string(old_answers_) + " of " + counted(answers_, "request") +
-            " from an old state. The last was " + network.name(last_old_sender_) + "'s " + last_old_ +
-            ". Sequential consistency allows this, however long ago the write was. To get a fresh value, first write a value that was never"
-            " written before to any key, or use lin-kv. A cas that changes nothing does not help."};
+    return {"seq-kv served " + std::to_string(old_answers_) + " of " + counted(answers_, "request") + " from a stale state. The last was " +
+            network.name(last_old_sender_) + "'s " + last_old_ +
+            ". Sequential consistency allows this, however long ago the write was. To get a fresh value, first write a new, unique value "
+            "to any key, or use lin-kv. A cas that changes nothing does not help."};
   }
 
  private:
@@ -139,7 +139,7 @@ class SeqKvService {
     last_old_sender_ = request.sender;
     last_old_ = std::string(request.type) + " of key " + excerpt(request.key_text) + " at " +
                 decimals(static_cast<double>(now) / kSecond, 3) + " s: it found " + (then == nullptr ? "no such key" : excerpt(*then)) +
-                ", and the newest value was " + excerpt(current);
+                ", but the newest value was " + excerpt(current);
   }
 
   LinKvService values_;
@@ -214,7 +214,7 @@ class AllServices final : public Services {
     if (!fields || (is_store ? type != "read" && type != "write" && type != "cas" : type != "ts")) {
       warn(message, "unknown-service-request",
            (type.empty() ? "a message without a type" : "a message of type " + string_literal(excerpt(type))) +
-               ", which gets no answer. That service takes " + (is_store ? R"("read", "write" and "cas".)" : R"(only "ts".)"));
+               ", which gets no reply. That service accepts " + (is_store ? R"("read", "write" and "cas".)" : R"(only "ts".)"));
       return;
     }
     if (is_store) warn_of_missing_fields(message, *fields);
@@ -250,11 +250,11 @@ class AllServices final : public Services {
       if (fields.text(name)) return;
       warn(message, "service-request-without-" + name, "a " + message.type + " without \"" + name + "\". " + std::string(consequence));
     };
-    require("key", "The service uses the key null.");
+    require("key", "The service treats the missing key as null.");
     if (message.type == "read") {
-      require("msg_id", R"(The answer has "in_reply_to": null, so the node cannot tell which read it belongs to.)");
+      require("msg_id", R"(The reply has "in_reply_to": null, so the node cannot tell which read it belongs to.)");
     } else {
-      require(message.type == "cas" ? "to" : "value", "The service takes that for null.");
+      require(message.type == "cas" ? "to" : "value", "The service treats the missing field as null.");
     }
   }
 

@@ -48,7 +48,8 @@ void make_store_folders(const fs::path& folder) {
 void replace_store_link(const fs::path& link, const fs::path& target, const fs::path& folder) {
   std::error_code error;
   const fs::file_status status = fs::symlink_status(link, error);
-  if (fs::exists(status) && !fs::is_symlink(status)) throw UnwritableStore(link, "it is not a link; move it away, or name another --store");
+  if (fs::exists(status) && !fs::is_symlink(status))
+    throw UnwritableStore(link, "it is not a link; move it away, or pass a different --store");
   fs::create_symlink(target, folder / ".link", error);
   if (!error) fs::rename(folder / ".link", link, error);
   if (error) throw UnwritableStore(link, error.message());
@@ -196,7 +197,7 @@ Result<StoredRun, std::string> read_stored_run(const fs::path& folder) {
   std::error_code unknown;
   if (!fs::is_regular_file(folder / "history.edn", unknown)) {
     return Unexpected(folder.string() + (fs::exists(folder, unknown) ? " has no history.edn" : " does not exist") +
-                      "; expected the folder of a run, such as store/latest");
+                      "; expected the directory of a run, such as store/latest");
   }
   StoredRun stored;
   std::ifstream history(folder / "history.edn", std::ios::binary);

@@ -114,7 +114,8 @@ run::Coverage coverage_of(const Test& test, const Run& run) {
 
 run::RunRecord stored_record(const std::filesystem::path& folder, const std::string& staleness) {
   const auto damaged = [] {
-    return run::RunRecord::unfinished(run::Grade::not_run, "its history.edn, run.json, results.json or tested.json is missing or damaged");
+    return run::RunRecord::unfinished(run::Grade::not_run,
+                                      "the run's history.edn, run.json, results.json or tested.json is missing or damaged");
   };
   const Result<StoredRun, std::string> stored = read_stored_run(folder);
   if (!stored || stored->by_maelstrom) return damaged();

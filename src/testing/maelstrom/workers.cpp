@@ -122,9 +122,9 @@ class WorkerPool final : public Workers {
                             .weight = Mistake::Weight::invalid,
                             .node = test_.nodes[node],
                             .at = runtime_.now(),
-                            .text = "went silent: its last request timed out, and it did not reply to " + std::string(type) + " for " +
-                                    std::to_string(kSilenceMax / kSecond) +
-                                    " s after the run, without any fault; expected a reply or an error for each request."});
+                            .text = "went silent: the last request to it timed out, and it did not reply to " + std::string(type) +
+                                    " for " + std::to_string(kSilenceMax / kSecond) +
+                                    " s after the run, although no fault was active; expected a reply or an error for each request."});
       done();
     });
   }
@@ -318,11 +318,11 @@ std::optional<std::string> scenario_refusal(const Test& test, const Scenario& sc
     const Micros at = (*scenario.plan)[i].at;
     const Invocation planned = invocation_of((*scenario.plan)[i]);
     const auto refused = [&](const std::string& why) { return "operation " + std::to_string(i + 1) + " of the scenario " + why; };
-    if (at < earliest) return refused("is too early; expected operations in the order of their times, from 0 on");
+    if (at < earliest) return refused("is too early; expected operations sorted by time, starting at 0 or later");
     earliest = at;
     if (planned.worker >= test.concurrency) {
       return refused("is for worker " + std::to_string(planned.worker) + ", but the last worker is " +
-                     std::to_string(test.concurrency - 1) + "; give the --concurrency of the run that it came from");
+                     std::to_string(test.concurrency - 1) + "; pass the --concurrency of the run that the scenario came from");
     }
     if (const std::optional<std::string> expected = operations->objection(planned)) {
       return refused("is " + excerpt(string_literal(planned.f)) + " with " + excerpt(planned.value.to_json()) + "; -w " +
@@ -340,15 +340,15 @@ std::unique_ptr<Workers> Workers::make(Runtime& runtime, const Test& test, Netwo
 }
 
 std::optional<std::string> Workers::refusal(const Test& test) {
-  if (test.nodes.empty()) return "there are no nodes; give --node-count 1 or more";
+  if (test.nodes.empty()) return "there are no nodes; pass --node-count 1 or more";
   for (const auto& [option, value] :
        {std::pair{"--concurrency", test.concurrency}, std::pair{"--key-count", test.key_count},
         std::pair{"--max-txn-length", test.max_txn_length}, std::pair{"--max-writes-per-key", test.max_writes_per_key}}) {
-    if (value == 0) return std::string(option) + " is 0; give 1 or more";
+    if (value == 0) return std::string(option) + " is 0; expected 1 or more";
   }
   if (const std::size_t group = 2 * test.nodes.size(); test.workload == Workload::lin_kv && test.concurrency % group != 0) {
     return "lin-kv needs a reader and a writer at each node for each key, so the number of workers must be a multiple of " +
-           std::to_string(group) + ", but it is " + std::to_string(test.concurrency) + "; give --concurrency 2n (or 4n, 6n, ...)";
+           std::to_string(group) + ", but it is " + std::to_string(test.concurrency) + "; pass --concurrency 2n (or 4n, 6n, ...)";
   }
   return test.scenario ? clients::scenario_refusal(test, *test.scenario) : std::nullopt;
 }

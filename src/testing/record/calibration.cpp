@@ -52,14 +52,14 @@ Result<Calibration, std::string> calibration_named(std::string_view list) {
     const auto field = std::ranges::find(fields(), item.substr(0, equals), &Field::name);
     const std::string found = "found \"" + item + "\"; expected ";
     if (field == fields().end() || equals == std::string::npos)
-      return Unexpected(found + "NAME=VALUE, with one of " + joined(fields(), ", ", &Field::name));
+      return Unexpected(found + "NAME=VALUE, where NAME is one of " + joined(fields(), ", ", &Field::name));
     const std::string value = field->is_time ? in_microseconds(item.substr(equals + 1)) : item.substr(equals + 1);
     if (!accepts(*field, value)) return Unexpected(found + (field->words.empty() ? std::string(field->range) : listed(field->words, "or")));
-    if (!calibration.emplace(field->name, value).second) return Unexpected(found + "only one value for it");
+    if (!calibration.emplace(field->name, value).second) return Unexpected(found + "only one value for each name");
   }
   if (calibration.contains("scale") != calibration.contains("design") ||
       (calibration.contains("interrupts") && !calibration.contains("scale")))
-    return Unexpected<std::string>("scale, design and interrupts are measured together; give both scale and design, or none of the three");
+    return Unexpected<std::string>("\"scale\" and \"design\" must be set together, and \"interrupts\" requires both");
   return calibration;
 }
 

@@ -29,13 +29,13 @@ Result<Child, std::string> Child::start(const std::string& program, const std::v
   for (std::string& word : copies) words.push_back(word.data());
   words.push_back(nullptr);
   int ends[2];
-  if (platform::open_pipe(ends) != 0) return Unexpected(std::string("no pipe: ") + std::strerror(errno));
+  if (platform::open_pipe(ends) != 0) return Unexpected(std::string("cannot create a pipe: ") + std::strerror(errno));
   const pid_t parent = getpid();
   const pid_t pid = fork();
   if (pid < 0) {
     const std::string why = std::strerror(errno);
     close(ends[0]), close(ends[1]);
-    return Unexpected("no process: " + why);
+    return Unexpected("cannot create a process: " + why);
   }
   if (pid == 0) {  // only what is safe between fork and exec
     platform::signal_when_parent_dies(SIGKILL);

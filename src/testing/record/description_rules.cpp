@@ -29,12 +29,12 @@ constexpr TestMember kTestMembers[] = {
     {"agree", kStartedServers, kStartedServers},
     {"never_falls", kStartedServers, kStartedServers},
     {"leader", kStartedServers, kStartedServers},
-    {"available", kRunByClio, kProtocol | kOwnServers, "Maelstrom's option is --availability"},
+    {"available", kRunByClio, kProtocol | kOwnServers, "for Maelstrom, use its --availability option"},
     {"invariants", kRunByClio, kStartedServers},
     {"format", kWithClients | kCommand, kWithClients | kCommand},
     {"version_order", kWithClients | kCommand | kProtocol, kWithClients | kCommand | kProtocol},
-    {"columns", kCommand, kCommand, "a client writes Clio's own format"},
-    {"settled_after", kCommand, kCommand, "Clio makes the final reads itself, after the setting \"settle\""},
+    {"columns", kCommand, kCommand, "runs with a client are always recorded in Clio's own format"},
+    {"settled_after", kCommand, kCommand, "Clio does the final reads itself, after the pause set by \"settle\""},
     {.name = "path", .simulated = kStartedServers, .in_real_time = kStartedServers, .of_subject = false},
     {.name = "scenario", .simulated = kRunByClio, .in_real_time = kRunByClio, .of_subject = false},
     {.name = "folder", .simulated = kRunByClio, .in_real_time = kRunByClio, .of_subject = false},
@@ -64,10 +64,11 @@ TestMember member_called(std::string_view name) {
 std::optional<std::string> objection_to_login(const ServersToRun& servers, const Spelling& spelling) {
   for (const auto& [name, value] : servers.login) {
     std::string text = spelling.name(name);
-    if (servers.at.empty()) return text.append(" goes with ").append(spelling.name("at")).append(": it is for servers that run already");
+    if (servers.at.empty())
+      return text.append(" requires ").append(spelling.name("at")).append(", because it applies only to servers that are already running");
     if (value.empty()) return text.append(" is empty");
     if (std::error_code unknown; name != "user" && std::filesystem::is_other(value, unknown)) {
-      text.append(": ").append(value).append(" is no regular file, but every client reads it");
+      text.append(": ").append(value).append(" must be a regular file, because each client process reads it separately");
       return text.append(name == "password-file" ? "; set CLIO_PASSWORD instead" : "");
     }
   }
@@ -92,15 +93,15 @@ std::string why_not_taken(const TestDescription& test, std::string_view name, co
   const TestMember member = member_called(name);
   const std::string own(spelling.kinds.at(static_cast<std::size_t>(std::countr_zero(test.kind()))));
   if (name == "nodes" && !test.scenario.roles.empty())
-    return "does not go with a server file that has roles; to fix a count, give " + spelling.name("choose") + " a value for " +
+    return "cannot be used with a server file that has roles; to set a node count, use " + spelling.name("choose") + " with a value for " +
            test.scenario.roles.front().name + ".nodes";
-  if (member.simulated == kProtocol) return "is about the included store, and means nothing with " + own;
+  if (member.simulated == kProtocol) return "applies only to the included store, and cannot be used with " + own;
   if (test.is(member.simulated)) return "needs " + std::string(spelling.simulator) + " with " + own;
   std::vector<std::string_view> kinds;
   for (std::size_t bit = 0; bit < spelling.kinds.size(); ++bit) {
     if ((member.simulated >> bit & 1) != 0 && !spelling.kinds.at(bit).empty()) kinds.push_back(spelling.kinds.at(bit));
   }
-  return "goes with " + listed(kinds, "or") + "; it means nothing with " + own +
+  return "requires " + listed(kinds, "or") + "; it cannot be used with " + own +
          (member.hint.empty() ? "" : " (" + std::string(member.hint) + ")");
 }
 
@@ -108,26 +109,26 @@ std::optional<std::string> objection_to(const ServersToRun& servers, const Spell
   const auto& name = spelling.name;
   const std::string own = name(servers.server.empty() ? "server_file" : "server");
   if (!servers.server.empty() && !servers.server_file.empty())
-    return own + " and " + name("server_file") + " exclude each other; put the command into the file";
+    return own + " and " + name("server_file") + " cannot be used together; move the command into the file";
   if (servers.are_own() && !servers.system.empty())
-    return own + " and " + name("system") + " exclude each other: a system has its own servers";
+    return own + " and " + name("system") + " cannot be used together, because Clio already knows how to start that system's servers";
   if (!servers.client.empty() && !servers.system.empty())
-    return name("client") + " and " + name("system") + " exclude each other: a system has its own client";
-  if (!servers.at.empty() && servers.system.empty()) return name("at") + " goes with " + name("system") + ", such as redis";
+    return name("client") + " and " + name("system") + " cannot be used together, because Clio already has a client for that system";
+  if (!servers.at.empty() && servers.system.empty()) return name("at") + " requires " + name("system") + ", such as redis";
   if (!servers.server.empty() && servers.client.empty() && servers.api.empty())
     return own + " needs " + name("client") + ", a program that sends the operations to the servers (docs/own-server.md)";
-  if (!servers.api.empty() && !servers.client.empty()) return name("api") + " and " + name("client") + " exclude each other";
-  if (!servers.first_server.empty() && servers.server.empty()) return name("first_server") + " goes with " + name("server");
+  if (!servers.api.empty() && !servers.client.empty()) return name("api") + " and " + name("client") + " cannot be used together";
+  if (!servers.first_server.empty() && servers.server.empty()) return name("first_server") + " requires " + name("server");
   for (const auto& [member, is_given] : {std::pair("api", !servers.api.empty()),
                                          {"first_id", servers.start.first_id != 0},
                                          {"start_in_order", servers.start.in_order},
                                          {"own_directory", servers.start.own_directory}}) {
-    if (is_given && !servers.are_own()) return name(member) + " goes with " + name("server") + " or " + name("server_file");
+    if (is_given && !servers.are_own()) return name(member) + " requires " + name("server") + " or " + name("server_file");
   }
   if (!servers.choose.empty() && servers.server_file.empty())
-    return name("choose") + " goes with " + name("server_file") + ", which has the choices";
+    return name("choose") + " requires " + name("server_file") + ", which defines the choices";
   if (const auto wrong = wrong_pattern(servers.leader)) return name("leader") + ": " + *wrong;
-  if (servers.key_prefix && first_invalid_utf8(*servers.key_prefix)) return name("key_prefix") + " is not UTF-8";
+  if (servers.key_prefix && first_invalid_utf8(*servers.key_prefix)) return name("key_prefix") + " is not valid UTF-8";
   return objection_to_login(servers, spelling);
 }
 
@@ -140,19 +141,20 @@ std::optional<std::string> objection_to(const TestDescription& test, const Spell
   if (const auto patterns = LinePatterns::of(test.expect.fail_on); !patterns) return name("fail_on") + ": " + patterns.error();
   if (const auto wrong = wrong_rule_in(test.expect.rules)) return name(wrong->first) + ": " + wrong->second;
   if (scenario.workload.transaction_max > 1 && scenario.workload.object.empty())
-    return name("transactions") + " needs " + name("object") + ": transactions of what? (list, register, ...)";
+    return name("transactions") + " requires " + name("object") + ", such as list or register";
   if (scenario.workload.scans && scenario.workload.object != name_of(Object::register_))
-    return name("scans") + " needs " + name("object") + " to be given as register";
+    return name("scans") + " requires " + name("object") + " to be set to \"register\"";
   if (scenario.workload.scans && scenario.workload.cas > 0)
-    return name("cas-ratio") + " does not go with " + name("scans") + ", whose writes only insert";
+    return name("cas-ratio") + " cannot be used with " + name("scans") + ", because that workload only inserts new keys";
   if (const std::optional<std::string> need = scenario.plan ? std::nullopt : need_of_majority(scenario))
-    return "the promise that a majority serves needs " + *need;
+    return "the check that a majority stays available needs " + *need;
   if (scenario.faults.swarm && scenario.faults.swarm->only_rounds && scenario.nodes < 2)
-    return "rounds need at least 2 nodes; a single one takes swarm";
+    return "rounds need at least 2 nodes; for a single node, use \"swarm\" instead";
   if (!test.simulated() && scenario.date != run::kUsualDate) return name("date") + " needs " + std::string(spelling.simulator);
   if (!test.simulated() && scenario.cores && !scenario.plan) return name("cores") + " needs " + std::string(spelling.simulator);
   if (!test.simulated() && test.given.seeds_per_start > 1)
-    return name("seeds_per_start") + " needs " + std::string(spelling.simulator) + ": only a simulated cluster start can be shared";
+    return name("seeds_per_start") + " needs " + std::string(spelling.simulator) +
+           ", because runs can share a cluster start only in the simulator";
   return std::nullopt;
 }
 

@@ -79,7 +79,7 @@ Order Order::read(const std::filesystem::path& file) try {
           .goes_on = json.at("goes_on"),
           .moments = json.at("moments")};
 } catch (const nlohmann::json::exception&) {
-  throw UsageError(file.string() + " is no order of this Clio");
+  throw UsageError(file.string() + " is not an order file of this version of Clio");
 }
 
 }  // namespace clio

@@ -23,7 +23,7 @@ using OrderedJson = nlohmann::ordered_json;
 constexpr std::int64_t kLongest = 3600 * store::kSecond;
 
 void refuse_swarm(const Setting& setting, const OrderedJson& value, const std::string& where) {
-  if (setting.name == "faults" && run::names_swarm(setting_text(value, where))) expected(where, value, "faults without swarm, because a scenario is one run");
+  if (setting.name == "faults" && run::names_swarm(setting_text(value, where))) expected(where, value, "a fault list without \"swarm\", because a scenario describes a single run");
 }
 
 void read_settings(const OrderedJson& json, store::RunConfig& config) {
@@ -32,7 +32,7 @@ void read_settings(const OrderedJson& json, store::RunConfig& config) {
   for (const Setting& setting : settings()) {
     const OrderedJson* value = members.find(std::string(setting.name));
     const std::string where = members.path(std::string(setting.name));
-    if (value == nullptr && setting.name == "protocol") throw WrongMember{where + " is missing; a scenario of other servers needs --server, --server-file or --launch"};
+    if (value == nullptr && setting.name == "protocol") throw WrongMember{where + " is missing; if the scenario is not for the included store, pass --server, --server-file or --launch"};
     if (value == nullptr) continue;
     refuse_swarm(setting, *value, where);
     if (const auto wrong = setting.set(config, setting_text(*value, where))) expected(where, *value, *wrong);
@@ -51,8 +51,8 @@ void read_settings_of_servers(const OrderedJson& json, ServersScenario& scenario
     const OrderedJson* value = members.find(std::string(setting.name));
     const std::string where = members.path(std::string(setting.name));
     if (value == nullptr) continue;
-    if (setting.name == "nodes" && !config.roles.empty()) throw WrongMember{where + " does not go with a server file that has roles; give their counts in roles"};
-    if ((setting.kinds & kStartedServers) == 0) throw WrongMember{where + " is about the included store, and means nothing with --server or --system"};
+    if (setting.name == "nodes" && !config.roles.empty()) throw WrongMember{where + " cannot be used with a server file that has roles; set the node counts in the scenario's \"roles\""};
+    if ((setting.kinds & kStartedServers) == 0) throw WrongMember{where + " applies only to the included store, and cannot be used with --server or --system"};
     refuse_swarm(setting, *value, where);
     if (setting.name == "faults") {
       const Result<run::Faults, std::string> faults = faults_of_servers(setting_text(*value, where), runtime, own);
@@ -100,7 +100,7 @@ void read_plan(const OrderedJson& json, run::Scenario& config, const store::Entr
     run::Call& call = plan.emplace_back();
     call.session = static_cast<std::size_t>(members.number("session", 0, static_cast<std::int64_t>(config.workload.sessions) - 1));
     const OrderedJson* const request = protocol == nullptr ? members.find("request") : nullptr;
-    if (request != nullptr && members.find("op") != nullptr) throw WrongMember{members.path("op") + " and " + members.path("request") + " exclude each other"};
+    if (request != nullptr && members.find("op") != nullptr) throw WrongMember{members.path("op") + " and " + members.path("request") + " cannot be used together"};
     if (request == nullptr && !config.workload.object.empty() && members.find("op") == nullptr) throw WrongMember{members.path("request") + " is missing"};
     call.operation = request != nullptr ? run::Operation::write : members.choice("op", std::array{run::Operation::read, run::Operation::write, run::Operation::cas});
     call.key = static_cast<run::Key>(members.number("key", 0, static_cast<std::int64_t>(config.workload.keys) - 1, 0));
@@ -135,13 +135,13 @@ run::NodeSet node_set(const OrderedJson& json, const std::string& where, std::si
 
 /// A role that the file does not name keeps its first count.
 void read_roles(const OrderedJson* json, run::Roles roles, run::Scenario& config) {
-  if (json != nullptr && roles.empty()) throw WrongMember{"roles needs a server file with roles"};
+  if (json != nullptr && roles.empty()) throw WrongMember{"the scenario has \"roles\", which requires a server file that defines roles"};
   if (json != nullptr) {
     Members members(*json, "roles");
     for (run::Role& role : roles) role.nodes = static_cast<std::size_t>(members.number(role.name, 1, run::kNodesMax - 1, static_cast<std::int64_t>(role.nodes)));
     members.nothing_else();
   }
-  if (nodes_in(roles) >= run::kNodesMax) throw WrongMember{"roles has " + std::to_string(nodes_in(roles)) + " nodes; expected at most " + std::to_string(run::kNodesMax - 1)};
+  if (nodes_in(roles) >= run::kNodesMax) throw WrongMember{"the roles have " + std::to_string(nodes_in(roles)) + " nodes in total; expected at most " + std::to_string(run::kNodesMax - 1)};
   if (!roles.empty()) config.nodes = nodes_in(roles);
   config.roles = std::move(roles);
 }
@@ -185,7 +185,7 @@ void read_schedule(const OrderedJson& json, run::Scenario& config, const store::
     if (fault.kind == Kind::reset || fault.is_change_by_command()) fault.until = members.number("until", fault.at, kLongest + 1, fault.at + 1);
     else fault.until = fault.kind == Kind::join ? fault.at + 1 : members.number("until", fault.at + 1, kLongest);
     if ((fault.kind == Kind::leave || fault.kind == Kind::join) && !protocol->managed) {
-      throw WrongMember{where + ".fault is \"" + std::string(name_of(fault.kind)) + "\", but " + std::string(protocol->id) + " has no manager to ask"};
+      throw WrongMember{where + ".fault is \"" + std::string(name_of(fault.kind)) + "\", but " + std::string(protocol->id) + " has no membership manager"};
     }
     const bool of_some_links = fault.kind == Kind::reset && members.find("side") != nullptr;
     const bool several = fault.kind == Kind::partition || fault.kind == Kind::hold || fault.kind == Kind::round || of_some_links;
@@ -198,10 +198,10 @@ void read_schedule(const OrderedJson& json, run::Scenario& config, const store::
       const OrderedJson* side = members.find("side");
       if (side == nullptr) throw WrongMember{where + ".side is missing"};
       fault.side = node_set(*side, where + ".side", reachable, config.roles);
-      if (of_some_links && (fault.side.empty() || fault.side.contains(fault.node()))) expected(where + ".side", *side, "some other nodes than node");
+      if (of_some_links && (fault.side.empty() || fault.side.contains(fault.node()))) expected(where + ".side", *side, "at least one node, not including the fault's own node");
       const OrderedJson* const other = servers && fault.kind == Kind::partition ? members.find("against") : nullptr;
       if (other != nullptr) fault.other_side = node_set(*other, where + ".against", reachable, config.roles);
-      if (other != nullptr && (fault.other_side.empty() || !fault.other_side.intersected(fault.side).empty())) expected(where + ".against", *other, "some nodes that are not in side");
+      if (other != nullptr && (fault.other_side.empty() || !fault.other_side.intersected(fault.side).empty())) expected(where + ".against", *other, "at least one node, and no node that is also in \"side\"");
     }
     const bool delays = fault.kind == Kind::hold && (!servers || members.find("amount") != nullptr);
     if (type_of(fault.kind).pace.amount != nullptr || delays || fault.cut == Cut::flapping) fault.amount = members.number("amount", 1, kLongest);
@@ -211,10 +211,10 @@ void read_schedule(const OrderedJson& json, run::Scenario& config, const store::
     if (fault.kind == Kind::crash) fault.torn = members.truth("torn", false);
     if (fault.kind == Kind::crash && servers) fault.kill = members.truth("kill", false), fault.in_sync = members.truth("in_sync", false);
     if (fault.in_sync) fault.amount = members.number("amount", 1, kLongest, 0);
-    if (fault.kill && fault.torn) throw WrongMember{where + " has both kill and torn; only a power failure tears writes"};
+    if (fault.kill && fault.torn) throw WrongMember{where + " has both \"kill\" and \"torn\"; only a power failure causes torn writes"};
     if (fault.kind == Kind::partition && servers) fault.with_clients = members.truth("with_clients", false);
     if (fault.kind == Kind::command) fault.name = members.text("name");
-    if (fault.kind == Kind::command && fault.name.empty()) throw WrongMember{where + ".name is missing; expected that of a fault in the server file"};
+    if (fault.kind == Kind::command && fault.name.empty()) throw WrongMember{where + ".name is missing; expected the name of a fault in the server file"};
     if (fault.holds_thread()) read_site(members, fault), config.faults.preempts = 1;
     if (fault.kind == Kind::corrupt) fault.sector = members.truth("sector", false);
     members.nothing_else();
@@ -242,7 +242,7 @@ std::string place_of_step(std::size_t i) { return "steps[" + std::to_string(i) +
 
 std::vector<store::Step> steps_in(const OrderedJson& json) {
   if (!json.is_array()) expected("steps", json, "an array of steps, such as \"read c0 n0\"");
-  if (json.size() > store::kHandStepsMax) throw WrongMember{"steps has " + std::to_string(json.size()) + " steps; expected at most " + std::to_string(store::kHandStepsMax)};
+  if (json.size() > store::kHandStepsMax) throw WrongMember{"the scenario has " + std::to_string(json.size()) + " steps; expected at most " + std::to_string(store::kHandStepsMax)};
   std::vector<store::Step> steps;
   for (std::size_t i = 0; i < json.size(); ++i) {
     const std::optional<store::Step> step = json[i].is_string() ? store::step_in(json[i].get<std::string>()) : std::nullopt;
@@ -256,13 +256,13 @@ std::vector<store::Step> steps_in(const OrderedJson& json) {
 void read_steps(const OrderedJson& json, Members& members, ScenarioFile& scenario) {
   store::RunConfig& config = scenario.config;
   for (const std::string timed : {"plan", "schedule"}) {
-    if (members.find(timed) != nullptr) throw WrongMember{"steps and " + timed + " exclude each other: the steps say all that happens"};
+    if (members.find(timed) != nullptr) throw WrongMember{"\"steps\" and \"" + timed + "\" cannot be used together, because the steps define the whole run"};
   }
   Members given(members.required("settings"), "settings");
   for (const Setting& setting : settings()) {
     const std::string name(setting.name);
     if (given.find(name) != nullptr && !means_something_by_hand(name))
-      throw WrongMember{given.path(name) + " means nothing with steps; a run by hand takes " + joined(kHandSettings, ", ")};
+      throw WrongMember{given.path(name) + " cannot be used with \"steps\"; a scenario with steps accepts only the settings " + joined(kHandSettings, ", ")};
   }
   std::vector<store::Step> steps = steps_in(json);
   if (given.find("clients") == nullptr) {
@@ -283,7 +283,7 @@ void read_expectations(const OrderedJson& json, ScenarioStory& scenario) {
   Members members(json, "expect");
   for (const auto& [name, value] : json.items()) {
     if (name == "available" || name == "invariants") continue;
-    if (model_named(name) == nullptr) throw WrongMember{"expect." + name + " is no model"};
+    if (model_named(name) == nullptr) throw WrongMember{"expect." + name + " is not a model"};
     scenario.expect.emplace_back(name, members.truth(name, true));
   }
   scenario.available = members.truth("available", true);
@@ -420,7 +420,7 @@ Result<ServersScenario, std::string> read_scenario_of_servers(std::string_view t
   if (const OrderedJson* wanted = members.find("settings")) read_settings_of_servers(*wanted, scenario, runtime, own);
   if (const OrderedJson* choices = members.find("choices")) scenario.config.choices = choices_in(*choices);
   if (const OrderedJson* reseed = members.find("reseed")) scenario.config.reseed = reseed_in(*reseed);
-  if (members.find("steps") != nullptr) throw WrongMember{"steps is about the included store, and means nothing with --server or --system"};
+  if (members.find("steps") != nullptr) throw WrongMember{"\"steps\" applies only to the included store, and cannot be used with --server or --system"};
   read_run(members, scenario, scenario.config, nullptr);
   if (const auto wrong = beyond_runtime(scenario.config, runtime)) throw WrongMember{"schedule: " + *wrong};
   return scenario;

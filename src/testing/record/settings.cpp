@@ -83,7 +83,7 @@ constexpr std::string_view kSource = "Other stores", kRunning = "Running servers
 constexpr SubjectKinds kWithWorkload = kProtocol | kWithClients, kWithFaults = kProtocol | kStartedServers;
 
 const Setting kSettings[] = {
-    {"protocol", "PROTOCOL", kSource, kProtocol, "The included store, with this protocol", CLIO_READ { return std::string(p.protocol == nullptr ? "" : p.protocol->id); },
+    {"protocol", "PROTOCOL", kSource, kProtocol, "Run the included store with this protocol", CLIO_READ { return std::string(p.protocol == nullptr ? "" : p.protocol->id); },
      CLIO_WRITE {
        const store::Entry* entry = store::protocol_named(text);
        if (entry == nullptr) return "one of " + joined(store::protocols(), ", ", &store::Entry::id);
@@ -96,26 +96,26 @@ const Setting kSettings[] = {
        return std::nullopt;
      }},
     {"transactions", "N", kAsked, kWithClients, "With --object, send transactions of up to N operations, at most 100", CLIO_NUMBER(c.workload.transaction_max, 1, 100)},
-    {"scans", "yes|no", kAsked, kWithClients, "With --object register, reads scan ranges, and writes insert new keys", CLIO_CHOICE(c.workload.scans, kYesNo)},
+    {"scans", "yes|no", kAsked, kWithClients, "With --object register, make each read a range scan, and each write an insert of a new key", CLIO_CHOICE(c.workload.scans, kYesNo)},
     {"nodes", "N", kRunning, kWithFaults, "Number of replicas", CLIO_NUMBER(c.nodes, 1, store::kNodesMax - 1)},
     {"clients", "N", kAsked, kWithWorkload, "Number of concurrent clients", CLIO_NUMBER(c.workload.sessions, 1, 10'000)},
-    {"ops", "N", kAsked, kWithWorkload, "Number of operations of all clients together, not counting final reads", CLIO_NUMBER(c.workload.operations, 0, kMany)},
+    {"ops", "N", kAsked, kWithWorkload, "Total number of operations across all clients, not counting final reads", CLIO_NUMBER(c.workload.operations, 0, kMany)},
     {"keys", "N", kAsked, kWithWorkload, "Number of keys, named k0, k1, ...", CLIO_NUMBER(c.workload.keys, 1, 1'000'000)},
-    {"reads", "primary|sticky|any|quorum|lease", kAsked, kProtocol | kKnownSystem | kDeployment, "Which replicas answer reads", CLIO_CHOICE(p.reads, kReads)},
+    {"reads", "primary|sticky|any|quorum|lease", kAsked, kProtocol | kKnownSystem | kDeployment, "Which replicas serve reads", CLIO_CHOICE(p.reads, kReads)},
     {"read-ratio", "RATIO", kAsked, kWithWorkload, "Fraction of operations that are reads", CLIO_NUMBER(c.workload.reads, 0.0, 1.0)},
-    {"cas-ratio", "RATIO", kAsked, kWithWorkload, "Fraction of the other operations that are compare-and-set", CLIO_NUMBER(c.workload.cas, 0.0, 1.0)},
+    {"cas-ratio", "RATIO", kAsked, kWithWorkload, "Fraction of updates that are compare-and-set", CLIO_NUMBER(c.workload.cas, 0.0, 1.0)},
     {"skew", "S", kAsked, kWithWorkload, "Choose the i-th key with weight 1 / i^S; 0 is uniform", CLIO_NUMBER(c.workload.skew, 0.0, 10.0)},
-    {"rotate-keys", "yes|no", kAsked, kWithWorkload, "Instead, updates take the keys in turn, and reads prefer recent ones. Lost writes then show more often", CLIO_CHOICE(c.workload.rotates, kYesNo)},
-    {"one-writer", "yes|no", kAsked, kWithWorkload, "Each client updates only its own keys, so that no other value hides a missed write. It needs as many keys as clients", CLIO_CHOICE(c.workload.one_writer, kYesNo)},
-    {"version-order", "yes|no", kAsked, kWithWorkload, "Declare in a history of registers that the recorded versions order the updates of each key", CLIO_CHOICE(c.workload.version_order, kYesNo)},
+    {"rotate-keys", "yes|no", kAsked, kWithWorkload, "Update the keys round-robin instead of at random, and prefer recently updated keys for reads. This exposes more lost writes", CLIO_CHOICE(c.workload.rotates, kYesNo)},
+    {"one-writer", "yes|no", kAsked, kWithWorkload, "Each client updates only its own keys, so that other clients' values cannot hide a stale read. Requires at least as many keys as clients", CLIO_CHOICE(c.workload.one_writer, kYesNo)},
+    {"version-order", "yes|no", kAsked, kWithWorkload, "For registers, declare in the history that the recorded version numbers give the order of each key's updates", CLIO_CHOICE(c.workload.version_order, kYesNo)},
     {"think", "US", kAsked, kWithWorkload, "Mean pause before a client's next operation", CLIO_MICROSECONDS(c.workload.think, 0)},
     {"bursts", "RATIO", kAsked, kWithWorkload, "Fraction of operations sent without a pause", CLIO_NUMBER(c.workload.bursts, 0.0, 1.0)},
     {"final-reads", "yes|no", kAsked, kWithWorkload, "Read every key at the end, after all faults have healed", CLIO_CHOICE(c.workload.final_reads, kYesNo)},
-    {"opening-reads", "yes|no", kAsked, kStartedServers, "With --server or --launch, read every key before the run. Without them faults meet the servers at boot, and all keys must be empty", CLIO_CHOICE(c.workload.opening_reads, kYesNo)},
-    {"on-demand", "yes|no", kAsked, kStartedServers, "In a run of rounds, clients ask when a round needs it. Then --ops is only a limit, and --think has no effect", CLIO_CHOICE(c.workload.on_demand, kYesNo)},
-    {"majority-serves", "yes|no", kChecks, kStartedServers, "With --server or --launch, a majority must take an update while the other nodes stay cut off", CLIO_CHOICE(c.majority_serves, kYesNo)},
-    {"rejoin", "yes|no", kChecks, kStartedServers, "With --server or --launch, every node must come back: at the end minorities are paused in turn, and the others must take an update. A swarm sets it if the calm cluster can", CLIO_CHOICE(c.rejoin, kYesNo)},
-    {"faults", "none|all|swarm|LIST", kFaults, kWithFaults | kMaelstrom, "Faults to inject, separated by commas, such as crash,loss=0.05. With swarm or rounds, the seed draws the faults and the workload",
+    {"opening-reads", "yes|no", kAsked, kStartedServers, "With --server or --launch, read every key before the run. With 'no', faults can also hit the servers during start-up, but all keys must be empty initially", CLIO_CHOICE(c.workload.opening_reads, kYesNo)},
+    {"on-demand", "yes|no", kAsked, kStartedServers, "In a run with rounds, clients send requests only when a round needs them. Then --ops is only a limit, and --think has no effect", CLIO_CHOICE(c.workload.on_demand, kYesNo)},
+    {"majority-serves", "yes|no", kChecks, kStartedServers, "With --server or --launch, check that a majority accepts an update while the other nodes stay partitioned", CLIO_CHOICE(c.majority_serves, kYesNo)},
+    {"rejoin", "yes|no", kChecks, kStartedServers, "With --server or --launch, check that every node rejoins the cluster: at the end, different minorities are paused in turn, and the other nodes must accept an update. A swarm enables this check if the cluster passes it without faults", CLIO_CHOICE(c.rejoin, kYesNo)},
+    {"faults", "none|all|swarm|LIST", kFaults, kWithFaults | kMaelstrom, "Faults to inject, separated by commas, such as crash,loss=0.05. With 'swarm' or 'rounds', the faults and the workload are generated from the seed",
      CLIO_READ { return run::text_of(c.faults); },
      CLIO_WRITE {
        std::string unknown;
@@ -128,13 +128,13 @@ const Setting kSettings[] = {
        c.faults = *faults;
        return std::nullopt;
      }},
-    {"mutant", "NAME", kHow, kProtocol, "Switch on this deliberate bug of the protocol (docs/store.md)", CLIO_READ { return p.options.mutant; },
+    {"mutant", "NAME", kHow, kProtocol, "Enable this deliberate bug in the protocol (docs/store.md)", CLIO_READ { return p.options.mutant; },
      CLIO_WRITE {
        p.options.mutant = text;
        return std::nullopt;
      }},
     {"seed", "S", kFaults, kWithWorkload, "Seed for all random choices", CLIO_NUMBER(c.seed, 0, std::numeric_limits<std::uint64_t>::max())},
-    {"start-seed", "S", kFaults, kStartedServers, "With --server or --launch, start the servers and clients as this seed does. A gate's runs use it to share a cluster start",
+    {"start-seed", "S", kFaults, kStartedServers, "With --server or --launch, use this seed to start the servers and clients. Runs with the same start seed can share a cluster start",
      CLIO_READ { return c.start_seed ? number_as_text(*c.start_seed) : std::string(); },
      CLIO_WRITE { return read_number<std::uint64_t>(text, c.start_seed.emplace(), 0, std::numeric_limits<std::uint64_t>::max()); }},
     {"date", "DATE", kRunning, kStartedServers, "In the simulator, the date on which servers start: 2030-01-31, 2030-01-31T12:00:00Z or tomorrow",
@@ -145,34 +145,34 @@ const Setting kSettings[] = {
        c.date = *date;
        return std::nullopt;
      }},
-    {"cores", "N", kRunning, kStartedServers, "In the simulator, the number of cores that each host reports. With auto, runs with the fault threads or the start seeds 1, 4, 7, ... have 3, and the others 1",
+    {"cores", "N", kRunning, kStartedServers, "In the simulator, the number of cores that each host reports. With 'auto', a host has 3 cores if the threads fault is enabled or the start seed is 1, 4, 7, ..., and 1 core otherwise",
      CLIO_READ { return c.cores ? number_as_text(*c.cores) : "auto"; },
      CLIO_WRITE {
        c.cores.reset();
        return text == "auto" ? std::nullopt : read_number<std::size_t>(text, c.cores.emplace(), 0, 64, ", or auto");
      }},
-    {"members-min", "N", kHow, kProtocol, "For primary-backup, the fewest members of a view; 0 means half of the nodes, rounded up", CLIO_NUMBER(p.options.members_min, 0, store::kNodesMax)},
-    {"wait-for", "K", kHow, kProtocol, "For async-primary-backup, how many backups must have a write before it is acknowledged", CLIO_NUMBER(p.options.wait_for, 0, store::kNodesMax)},
-    {"read-quorum", "N", kHow, kProtocol, "For quorum, how many replicas a read asks; 0 means a majority", CLIO_NUMBER(p.options.read_quorum, 0, store::kNodesMax)},
-    {"write-quorum", "N", kHow, kProtocol, "For quorum, how many replicas must have a write; 0 means a majority", CLIO_NUMBER(p.options.write_quorum, 0, store::kNodesMax)},
+    {"members-min", "N", kHow, kProtocol, "For primary-backup, the minimum number of members in a view; 0 means half of the nodes, rounded up", CLIO_NUMBER(p.options.members_min, 0, store::kNodesMax)},
+    {"wait-for", "K", kHow, kProtocol, "For async-primary-backup, how many backups must store a write before it is acknowledged", CLIO_NUMBER(p.options.wait_for, 0, store::kNodesMax)},
+    {"read-quorum", "N", kHow, kProtocol, "For the quorum protocol, how many replicas a read queries; 0 means a majority", CLIO_NUMBER(p.options.read_quorum, 0, store::kNodesMax)},
+    {"write-quorum", "N", kHow, kProtocol, "For the quorum protocol, how many replicas must store a write; 0 means a majority", CLIO_NUMBER(p.options.write_quorum, 0, store::kNodesMax)},
     {"when", "push|pull|poll", kHow, kProtocol, "For read-only-replicas, how replicas learn of a write", CLIO_CHOICE(p.options.when, kWhen)},
     {"what", "state|operation|invalidation", kHow, kProtocol, "For read-only-replicas, what is sent to the replicas", CLIO_CHOICE(p.options.what, kWhat)},
-    {"concurrent", "last-writer|arrival", kHow, kProtocol, "For causal, which of two concurrent writes wins", CLIO_CHOICE(p.options.last_writer_wins, kConcurrent)},
-    {"approach", "paxos|single-acceptor|accept-first|accept-every", kHow, kProtocol, "For paxos, how a value is chosen; all but paxos are broken on purpose", CLIO_CHOICE(p.options.approach, kApproach)},
-    {"back-off", "yes|no", kHow, kProtocol, "For paxos, whether a proposer waits a random time after losing", CLIO_CHOICE(p.options.back_off, kYesNo)},
+    {"concurrent", "last-writer|arrival", kHow, kProtocol, "For the causal protocol, which of two concurrent writes wins", CLIO_CHOICE(p.options.last_writer_wins, kConcurrent)},
+    {"approach", "paxos|single-acceptor|accept-first|accept-every", kHow, kProtocol, "For paxos, how a value is chosen; all approaches except 'paxos' are deliberately incorrect", CLIO_CHOICE(p.options.approach, kApproach)},
+    {"back-off", "yes|no", kHow, kProtocol, "For paxos, whether a proposer waits a random time after its proposal fails", CLIO_CHOICE(p.options.back_off, kYesNo)},
     {"snapshot-every", "N", kHow, kProtocol, "The number of log entries between snapshots", CLIO_NUMBER(p.options.snapshot_every, 1, kMany)},
     {"time-to-live", "US", kTimers, kProtocol, "For read-only-replicas, how long a pulled value is cached", CLIO_MICROSECONDS(p.options.timing.time_to_live, 0)},
     {"poll", "US", kTimers, kProtocol, "For read-only-replicas, the time between polls", CLIO_MICROSECONDS(p.options.timing.poll, 1)},
     {"heartbeat", "US", kTimers, kProtocol, "Time between heartbeats", CLIO_MICROSECONDS(p.options.timing.heartbeat, 1)},
     {"suspect-after", "US", kTimers, kProtocol, "Treat a node as failed after it has been silent this long", CLIO_MICROSECONDS(p.options.timing.suspect_after, 1)},
-    {"lease", "US", kTimers, kProtocol, "Length of a primary's or leader's lease", CLIO_MICROSECONDS(p.options.timing.lease, 1)},
+    {"lease", "US", kTimers, kProtocol, "Duration of a primary's or leader's lease", CLIO_MICROSECONDS(p.options.timing.lease, 1)},
     {"election", "US", kTimers, kProtocol, "Start an election after the leader has been silent this long", CLIO_MICROSECONDS(p.options.timing.election, 1)},
     {"retry", "US", kTimers, kProtocol, "Resend an unanswered message after this time", CLIO_MICROSECONDS(p.options.timing.retry, 1)},
     {"attempt", "US", kTimers, kProtocol, "A client retries a request after this time", CLIO_MICROSECONDS(p.policy.attempt, 1)},
     {"deadline", "US", kLength, kWithWorkload, "A client gives up on an operation after this time", CLIO_MICROSECONDS(c.deadline, 1)},
     {"duration", "US", kLength, kWithFaults, "Stop injecting faults after this time, or when all operations are done", CLIO_MICROSECONDS(c.duration, 0)},
     {"settle", "US", kLength, kWithWorkload, "Pause between the last operation and the final reads", CLIO_MICROSECONDS(c.settle, 0)},
-    {"liveness", "US", kLength, kWithWorkload, "Time allowed for all answers and late updates after faults have healed, and for a client's first answer", CLIO_MICROSECONDS(c.liveness, 1)},
+    {"liveness", "US", kLength, kWithWorkload, "Time limit for the store to respond and catch up after the faults have healed; also limits a client's first response", CLIO_MICROSECONDS(c.liveness, 1)},
 };
 
 #undef CLIO_READ
@@ -222,25 +222,25 @@ std::optional<std::string> contradiction_in(const RunConfig& config) {
   const store::Entry& protocol = *config.protocol;
   const std::string name(protocol.id);
   if (std::find(protocol.reads.begin(), protocol.reads.end(), config.reads) == protocol.reads.end()) {
-    return name + " has no reads \"" + std::string(name_of(config.reads)) + "\"; it has " + joined(protocol.reads, ", ", [](Reads reads) { return name_of(reads); });
+    return name + " does not support the read mode \"" + std::string(name_of(config.reads)) + "\"; it supports " + joined(protocol.reads, ", ", [](Reads reads) { return name_of(reads); });
   }
   if (!config.options.mutant.empty()) {
     std::vector<std::string_view> names;
     for (const store::Mutant& mutant : protocol.mutants) names.push_back(mutant.name);
     const std::string hint = did_you_mean(config.options.mutant, names);
     const bool known = std::find(names.begin(), names.end(), config.options.mutant) != names.end();
-    if (!known) return name + " has no mutant \"" + config.options.mutant + "\"; " + (hint.empty() ? "it has " + joined(names, ", ") : hint);
+    if (!known) return name + " has no mutant \"" + config.options.mutant + "\"; " + (hint.empty() ? "its mutants are " + joined(names, ", ") : hint);
   }
-  if (config.workload.cas > 0 && !protocol.cas) return name + " takes no compare-and-set";
-  if (!config.workload.object.empty() || !config.workload.is_plain()) return "the included store holds registers, and takes no other object, no transactions and no scans";
+  if (config.workload.cas > 0 && !protocol.cas) return name + " does not support compare-and-set";
+  if (!config.workload.object.empty() || !config.workload.is_plain()) return "the included store supports only registers, not other objects, transactions or scans";
   if (const std::string_view member = run::member_only_for_servers(config.faults); !member.empty())
-    return "the included store has no " + std::string(member) + "; that is for --server and --system";
+    return "the included store does not support " + std::string(member) + "; it applies only to --server and --system";
   for (const Setting& setting : settings()) {
     if ((setting.kinds & kProtocol) == 0 && setting.get(config) != setting.get(run::Scenario()))
-      return "the included store has no " + std::string(setting.name) + "; that is for --server and --system";
+      return "the included store does not support " + std::string(setting.name) + "; it applies only to --server and --system";
   }
   const std::size_t most = std::max({config.options.read_quorum, config.options.write_quorum, config.options.wait_for, config.options.members_min});
-  if (most > config.nodes) return "a quorum of " + std::to_string(most) + " is more than the " + std::to_string(config.nodes) + " nodes";
+  if (most > config.nodes) return "a quorum of " + std::to_string(most) + " is larger than the number of nodes (" + std::to_string(config.nodes) + ")";
   return std::nullopt;
 }
 

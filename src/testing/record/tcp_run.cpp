@@ -138,7 +138,7 @@ class TcpRun final : private Driver::World, private FaultRunner::Nodes {
     trace({.at = now(), .what = TraceEvent::What::sent, .node = node_at(from), .peer = node_at(to), .message = fate.number, .text = describe(bytes)});
     if (lost) {
       trace({.at = now(), .what = TraceEvent::What::dropped, .node = node_at(from), .peer = node_at(to), .message = fate.number,
-             .text = fate.loss == Network::Loss::cut ? "the network is cut" : "lost"});
+             .text = fate.loss == Network::Loss::cut ? "the network is partitioned" : "lost"});
     }
   }
 
@@ -175,7 +175,7 @@ class TcpRun final : private Driver::World, private FaultRunner::Nodes {
       std::string word;
       unsigned port = 0;
       if (error || !(line >> word >> port) || word != "listening" || port > 65535) {
-        if (error != asio::error::operation_aborted) wrong_ = "n" + std::to_string(node) + " ended before it was listening";
+        if (error != asio::error::operation_aborted) wrong_ = "n" + std::to_string(node) + " exited before it started listening";
         return;
       }
       replicas_[node].port = static_cast<std::uint16_t>(port);

@@ -45,11 +45,11 @@ std::string untried_faults(const Coverage& coverage) {
   const std::vector<std::string> kinds = untried_disk_faults(coverage);
   std::vector<std::string> parts;
   if (!kinds.empty())
-    parts.push_back(listed(kinds) + "; a store that is made for " + (kinds.size() == 1 ? "it" : "them") + " can ask, as in swarm," +
-                    kinds.back());
+    parts.push_back(listed(kinds) + "; if your store tolerates " + (kinds.size() == 1 ? "it" : "them") +
+                    ", use a fault list such as swarm," + kinds.back());
   if (coverage.sites.empty())
-    parts.push_back(std::string(kinds.empty() ? "threads. " : "") + "Races in memory were not looked for" +
-                    (coverage.faults.contains("threads") ? "" : "; swarm,threads does that"));
+    parts.push_back(std::string(kinds.empty() ? "threads. " : "") + "Race conditions were not tested" +
+                    (coverage.faults.contains("threads") ? "" : "; use the fault list swarm,threads to test them"));
   return joined(parts, ". ");
 }
 
@@ -57,37 +57,40 @@ std::string untried_faults(const Coverage& coverage) {
 
 std::string followed_lines(const Coverage& coverage) {
   const auto quoted = [](const auto& entry) { return "\"" + entry.first + "\" (" + many(entry.second, "time") + ")"; };
-  return coverage.leader_lines.empty() ? "" : "rounds saw a new leader in " + joined(coverage.leader_lines, " and ", quoted);
+  return coverage.leader_lines.empty()
+             ? ""
+             : "during rounds, Clio recognised a new leader by the log text " + joined(coverage.leader_lines, " and ", quoted);
 }
 
 std::string catching_up_text(const Coverage& coverage) {
   if (coverage.late.runs == 0) return "";
   return "updates arrived late" +
          (coverage.runs == 1 ? "; the run"
-                             : " in " + with_commas(coverage.late.runs) + " of " + many(coverage.runs, "run") + "; the slowest") +
-         " needed " + milliseconds_text(coverage.late.needed_us) + " to show everything";
+                             : " in " + with_commas(coverage.late.runs) + " of " + many(coverage.runs, "run") + "; the slowest run") +
+         " needed " + milliseconds_text(coverage.late.needed_us) + " until all updates were visible";
 }
 
 std::string still_missing_text(const Coverage& coverage) {
   const Lateness& late = coverage.late;
   if (late.missing_us == 0) return "";
   std::string text = "a value stayed missing for " + milliseconds_text(late.missing_us) + " after the faults and updates had ended";
-  if (4 * late.changed_us > 3 * late.missing_us) return text + ", but others were still arriving; it may only be late, so raise liveness";
+  if (4 * late.changed_us > 3 * late.missing_us)
+    return text + ", but other values were still arriving; the value may only be late, so raise the liveness setting";
   text += ", and nothing else arrived " + (late.changed_us == 0 ? "meanwhile" : "after the first " + milliseconds_text(late.changed_us));
   const auto power = coverage.faults.find(kPowerFailures);
   if (power != coverage.faults.end() && power->second.had_effect > 0)
-    return text + "; " + many(power->second.had_effect, "power failure") + " had lost unsynced data";
-  return text + "; if your system retries later than that, raise liveness";
+    return text + "; " + many(power->second.had_effect, "power failure") + " had discarded unsynced data";
+  return text + "; if your system retries later than that, raise the liveness setting";
 }
 
 std::string calibration_text(const Coverage& coverage) {
   constexpr std::pair<const char*, const char*> kWords[] = {
       {kWithLeader, "detected as a cluster with a leader"},
-      {kWithoutLeader, "treated as an application"},
-      {kPeersTalk, "treated as a store without a leader, because none was detected"},
+      {kWithoutLeader, "treated as an application, not as a replicated store"},
+      {kPeersTalk, "treated as a store without a leader, because no leader was detected"},
       {kNodesApart, "treated as an application, because nodes of one role never talk to each other"},
       {kOneServer, "a single server"},
-      {kUninterrupted, "no stop of a node interrupted the updates, so the time scale could not be measured"}};
+      {kUninterrupted, "stopping a node never interrupted the updates, so the time scale could not be measured"}};
   std::vector<std::string> parts;
   for (const auto& [code, words] : kWords) {
     const bool is_refined = std::string_view(code) == kWithoutLeader && coverage.calibration.contains(kPeersTalk);
@@ -108,17 +111,17 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
   if (all.asked == 0) return {};
   const std::string faults = joined(fault_counts(coverage), ", ");
   std::vector<std::string> lines{!faults.empty()                        ? faults
-                                 : coverage.member_changes.answered > 0 ? "no fault but changes of members"
-                                 : coverage.faults.empty()              ? "no fault that Clio made"
+                                 : coverage.member_changes.answered > 0 ? "no faults except membership changes"
+                                 : coverage.faults.empty()              ? "no faults injected by Clio"
                                                                         : "no fault had an effect",
                                  percentage(all) + " of " + many(all.asked, "operation") + " succeeded"};
   const bool has_roles = !coverage.nodes.empty() && coverage.nodes.begin()->first.find('-') != std::string::npos;
   if (const std::size_t serving = names_where(coverage.nodes, serves).size(); coverage.nodes.size() > 1)
     lines.back() += ", at " + (serving == coverage.nodes.size() ? "all " : with_commas(serving) + " of ") +
-                    many(coverage.nodes.size(), "node") + (has_roles ? " that clients ask" : "");
+                    many(coverage.nodes.size(), "node") + (has_roles ? " that clients contact" : "");
   if (const auto kinds = names_where(coverage.left_out, [](std::uint64_t runs) { return runs > 0; }); !kinds.empty())
     lines.push_back("no " + listed(kinds, "or") +
-                    ", which needs a client that answers it, and no kept model but linearizable or sequential");
+                    " operations; they are tested only if the client supports them and \"keeps\" has only linearizable or sequential");
   std::vector<std::string> at_end;
   if (const Coverage::Share& keys = coverage.written_keys; keys.answered > 0)
     at_end.push_back("a final read of " + with_commas(keys.answered) + " of " + many(keys.asked, "written key"));
@@ -127,23 +130,24 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
   if (!at_end.empty()) lines.push_back("at the end, " + listed(at_end));
   if (coverage.late.runs > 0) lines.push_back(catching_up_text(coverage));
   if (coverage.late.watched_us > 0)
-    lines.push_back("a duplicate more than " + milliseconds_text(coverage.late.watched_us) +
-                    " after the last update may be missed; raise settle to look for one");
+    lines.push_back("a duplicate that arrives more than " + milliseconds_text(coverage.late.watched_us) +
+                    " after the last update may be missed; raise the settle setting to wait longer");
   if (const Coverage::Share& served = coverage.majority_served; served.asked > 0)
-    lines.push_back("with a minority cut off, a successful update in " + with_commas(served.answered) + " of " + many(served.asked, "run"));
+    lines.push_back("with a minority partitioned away, an update succeeded in " + with_commas(served.answered) + " of " +
+                    many(served.asked, "run"));
   if (const Coverage::Share& back = coverage.rejoined; back.asked > 0)
     lines.push_back("every node rejoined the cluster in " + with_commas(back.answered) + " of " + many(back.asked, "run"));
   if (const Coverage::Share& changes = coverage.member_changes; changes.asked > 0)
-    lines.push_back("changes of members: " + with_commas(changes.answered) + " done, " + with_commas(changes.asked - changes.answered) +
-                    " in doubt");
+    lines.push_back("membership changes: " + with_commas(changes.answered) + " done, " + with_commas(changes.asked - changes.answered) +
+                    " with an unknown outcome");
   if (const Coverage::Share& mixed = coverage.mixed_versions; mixed.asked > 0)
     lines.push_back("mixed versions in " + with_commas(mixed.answered) + " of " + many(mixed.asked, "run"));
   if (const Coverage::Share& whole = coverage.whole_upgrades; whole.asked > 0)
     lines.push_back("all nodes on the newest version in " + with_commas(whole.answered) + " of " + many(whole.asked, "run"));
   for (const auto& [check, runs] : coverage.finally)
-    lines.push_back("\"" + check + "\" held in " + with_commas(runs.answered) + " of " + many(coverage.runs, "run"));
+    lines.push_back("\"" + check + "\" passed in " + with_commas(runs.answered) + " of " + many(coverage.runs, "run"));
   for (const auto& [pattern, runs] : coverage.fail_on)
-    lines.push_back("the logs of " + many(runs, "run") + " searched for \"" + pattern + "\"");
+    lines.push_back("the logs of " + many(runs, "run") + " were searched for \"" + pattern + "\"");
   for (std::string& line : unchecked_lines(coverage)) lines.push_back(std::move(line));
   for (const auto& [role, sites] : coverage.sites) {
     if (sites.locks + sites.others == 0) continue;
@@ -151,14 +155,14 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
     for (const auto* held : {&sites.held_locks, &sites.held_others}) {
       for (const std::string& site : *held) files.insert(site.substr(0, site.rfind('+')));
     }
-    lines.push_back("threads of the " + role + " held at " + with_commas(sites.held_locks.size()) + " of " + many(sites.locks, "site") +
-                    " with a lock, and at " + with_commas(sites.held_others.size()) + " of " + many(sites.others, "other") +
-                    (files.empty() ? "" : ", in " + joined(files, ", ")));
+    lines.push_back("threads of the " + role + " were paused at " + with_commas(sites.held_locks.size()) + " of " +
+                    many(sites.locks, "site") + " with a lock, and at " + with_commas(sites.held_others.size()) + " of " +
+                    many(sites.others, "other site") + (files.empty() ? "" : ", in " + joined(files, ", ")));
   }
   if (const std::string untried = untried_faults(coverage); !untried.empty()) lines.push_back("not tried: " + untried);
   if (!coverage.goals.empty()) {
     const std::size_t met = names_where(coverage.goals, [](std::uint64_t runs) { return runs > 0; }).size();
-    lines.push_back(with_commas(met) + " of " + many(coverage.goals.size(), "assertion") + " of the servers met");
+    lines.push_back(with_commas(met) + " of " + many(coverage.goals.size(), "server assertion") + " met in at least one run");
   }
   for (const auto& [rule, count] : coverage.rules) {
     if (count > 0) lines.push_back(many(count, "log line") + " checked by " + rule);
@@ -206,7 +210,7 @@ std::vector<std::string> untested_in_brief(const Coverage& coverage) {
   if (const std::vector<std::string> kinds = untried_disk_faults(coverage); !kinds.empty())
     all.push_back("disk errors (" + joined(kinds, ", ") + ")");
   if (coverage.late.watched_us > 0)
-    all.push_back("duplicated updates over " + milliseconds_text(coverage.late.watched_us) + " late (see settle)");
+    all.push_back("duplicates that arrive over " + milliseconds_text(coverage.late.watched_us) + " late (raise settle)");
   return all;
 }
 

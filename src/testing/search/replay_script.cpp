@@ -28,9 +28,9 @@ verdict() { case $status in 0) echo passes ;; 1) echo fails ;; 3) echo 'is undec
 
 constexpr const char* kAfterComparing = R"sh(if [ -n "$differences" ]; then
   printf "\n$differences"
-  sed -n 's/^ *note: \(.* the kept run\), so this one may differ$/A likely cause: \1./p' "$again"/said | sort -u
+  sed -n 's/^ *note: \(.* the original run\), so this run may differ$/A likely cause: \1./p' "$again"/said | sort -u
   if grep -q 'note: the processor is ' "$again"/said; then
-    echo 'A seed gives another run on another processor. Replay it on the first kind, or run the gate here.'
+    echo 'The same seed produces a different run on a different processor. Replay it on the original processor model, or run the gate here.'
   else
     echo 'That is expected if you have changed what is tested. Run the gate again to test it with all seeds.'
   fi
@@ -47,10 +47,10 @@ class ReplayScriptWriter {
 
   [[nodiscard]] std::string text() const {
     const std::string error = "exit " + std::to_string(script_.error_status);
-    std::string text =
-        "#!/bin/sh\n# " + printable(script_.title) + ".\n# CLIO names another clio, and CLIO_PROJECT another working folder.\n";
+    std::string text = "#!/bin/sh\n# " + printable(script_.title) +
+                       ".\n# Set CLIO to use a different clio, and CLIO_PROJECT to use a different working directory.\n";
     if (whole("").hides_password)
-      text += "echo 'This script holds no password: put it in place of *** and remove this line.' >&2; " + error + "\n";
+      text += "echo 'The password was removed from this script: replace *** with the password and delete this line.' >&2; " + error + "\n";
     text += "set -e\nCDPATH='' cd -- \"$(dirname -- \"$0\")\" || " + error + "\nclio=${CLIO:-" + shell_quoted(script_.program) + "}\n";
     text += subject_.traits().in_memory ? "here=$(pwd -P)\nproject=$here\n" : finding_the_project(script_.folder);
     if (fs::exists(script_.folder / kInputsFile)) text += "export CLIO_INPUTS=\"$here\"/" + std::string(kInputsFile) + "\n";
@@ -70,7 +70,7 @@ class ReplayScriptWriter {
   [[nodiscard]] std::string handing_over() const {
     std::string of_whole = "exec " + whole("").command + "\n";
     if (!has_smallest_) return of_whole;
-    return "# \"repro.sh smallest\" replays the smallest run that fails like it.\nif [ \"$1\" = smallest ]; then\n  exec " +
+    return "# \"repro.sh smallest\" replays the smallest run that fails in the same way.\nif [ \"$1\" = smallest ]; then\n  exec " +
            smallest("").command + "\nfi\n" + of_whole;
   }
 
@@ -100,11 +100,10 @@ class ReplayScriptWriter {
 
   [[nodiscard]] std::string replaying() const {
     const Subject::Traits& traits = subject_.traits();
-    std::string text = kComparing +
-                       std::string("# The run as it was found, byte for byte. The exit status is 2 if it comes out otherwise.\n") +
+    std::string text = kComparing + std::string("# Replay the original run. The exit status is 2 unless it matches byte for byte.\n") +
                        compared("the whole run", whole("\"$again\"/whole"), "\"$again\"/whole", traits.files);
     if (has_smallest_)
-      text += "# The smallest run that fails like it.\n" +
+      text += "# Replay the smallest run that fails in the same way.\n" +
               compared("the smallest run", smallest("\"$again\"/smallest"), "\"$again\"/smallest", traits.smallest);
     text += kAfterComparing + checking((has_smallest_ ? traits.smallest : traits.files).history, false);
     const auto& own = script_.judging->own;
@@ -115,8 +114,8 @@ class ReplayScriptWriter {
   [[nodiscard]] std::string another_run() const {
     const Replay replay = whole("\"$again\"");
     const std::string kept = script_.judging->has_history ? script_.judging->check(subject_.traits().judged, false) : "";
-    return (kept.empty() ? "" : "# To judge the kept run instead: clio " + printable(kept) + "\n") +
-           "# The run cannot be had again: this makes another one, beside the kept one.\necho \"the new run is in $again\"\n" +
+    return (kept.empty() ? "" : "# To check the kept run instead: clio " + printable(kept) + "\n") +
+           "# The kept run cannot be reproduced exactly, so this script starts a new run.\necho \"the new run is in $again\"\n" +
            "export CLIO_SEED=" + std::to_string(script_.scenario.seed) + " CLIO_RUN=\"again-${again##*.}\"\n" + running(replay) +
            "[ $status -eq 0 ] || exit $status\n" + checking("\"$again\"/" + replay.files.history, true) + "\n";
   }

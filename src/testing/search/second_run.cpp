@@ -150,8 +150,8 @@ std::string first_difference(const fs::path& first, const fs::path& second, cons
   }
   if (!earliest) return {};
   return "Two runs of this seed first differ in line " + std::to_string(earliest->line) + " of " + earliest->file +
-         (earliest->at ? ", at " + duration_text(*earliest->at) + " of virtual time" : "") + ". The first has " +
-         excerpt(earliest->first, earliest->second) + ", the second has " + excerpt(earliest->second, earliest->first) +
+         (earliest->at ? ", at " + duration_text(*earliest->at) + " of virtual time" : "") + ". The first run has " +
+         excerpt(earliest->first, earliest->second) + ", the second run has " + excerpt(earliest->second, earliest->first) +
          ". The second run is kept in " + second.filename().string() + "/.";
 }
 

@@ -20,7 +20,7 @@ std::string unusable_text(const Coverage& coverage) {
   std::uint64_t count = 0;
   for (const auto& [reason, times] : all) count += times;
   const auto commonest = std::max_element(all.begin(), all.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
-  return many(count, "answer") + " of clients could not be used" + (all.empty() ? "" : " (" + commonest->first + ")");
+  return many(count, "client response") + " could not be used" + (all.empty() ? "" : " (" + commonest->first + ")");
 }
 
 /// Names only what the runs have had.
@@ -32,10 +32,10 @@ std::string advice_on_starving(const Coverage& coverage) {
   std::string advice;
   const std::size_t serving = names_where(coverage.nodes, serves).size();
   if (serving > 0 && serving < coverage.nodes.size())
-    advice = "; some nodes served none, so let a client try the next node after a refusal";
+    advice = "; some nodes served no requests, so make the client try another node when a request is rejected";
   if (coverage.slowest_us >= kMillisecond) {
     advice += "; syncs took up to " + milliseconds_text(coverage.slowest_us) +
-              ", and if that is too slow, lower slow_sync among the faults, or slowest in a swarm";
+              "; if that is too slow, lower the parameter slow_sync in the fault list (for a swarm, the parameter slowest)";
   }
   const bool had_faults = std::any_of(coverage.faults.begin(), coverage.faults.end(), comes_and_goes);
   return advice + (had_faults || advice.empty() ? "; if faults are the cause, try fewer or shorter ones" : "");
@@ -60,7 +60,9 @@ void add_shortfalls_of_operations(const Coverage& coverage, std::vector<Warning>
                      "only " + percentage(earlier) + " of the operations before the final reads succeeded" + advice_on_starving(coverage)});
   }
   if (!never.empty() && all.answered > 0)
-    found.push_back({"kind-unanswered", "no " + listed(never, "or") + " ever succeeded; read the clients' why, or give more ops or seeds"});
+    found.push_back(
+        {"kind-unanswered",
+         "no " + listed(never, "or") + " ever succeeded; see the clients' \"why\" messages, or run more operations (ops) or more seeds"});
   if (!coverage.unmatched.empty() && !rules_are_in_doubt(coverage)) found.push_back({"unmatched-responses", unmatched_text(coverage)});
   if (!coverage.unusable_answers.empty() && coverage.unusable_ok == 0) found.push_back({"unusable-answers", unusable_text(coverage)});
 }
@@ -70,34 +72,36 @@ void add_shortfalls_of_nodes(const Coverage& coverage, bool compares_replicas, b
   const auto silent =
       names_where(coverage.nodes, [](const Coverage::OfNode& node) { return node.at_end.asked > 0 && node.at_end.answered == 0; });
   if (!all_took_part && !silent.empty() && coverage.all_operations().answered > 0) {
-    found.push_back({"silent-node", listed(silent) + " did not serve at the end of " + (coverage.runs == 1 ? "the run" : "any run") +
-                                        ": the last requests there failed or got no answer"});
+    found.push_back({"silent-node", listed(silent) + " did not serve requests at the end of " +
+                                        (coverage.runs == 1 ? "the run" : "any run") + ": the last requests failed or got no response"});
   }
   const auto idle = names_where(coverage.nodes, [](const Coverage::OfNode& node) { return !serves(node); });
   if (!all_took_part && silent.empty() && !idle.empty() && idle.size() < coverage.nodes.size()) {
     const bool were_asked =
         std::all_of(idle.begin(), idle.end(), [&](const std::string& node) { return coverage.nodes.at(node).at_end.asked > 0; });
-    found.push_back({"idle-node", were_asked ? listed(idle) + " only refused; read the clients' why"
-                                             : "no answer came from " + listed(idle, "or") +
-                                                   "; let clients ask every node, or make the others fail once all are ready"});
+    found.push_back(
+        {"idle-node", were_asked ? listed(idle) + " only rejected requests; see the clients' \"why\" messages"
+                                 : "no response came from " + listed(idle, "or") +
+                                       "; let clients contact every node, or inject faults into the other nodes once all nodes are ready"});
   }
   const auto asked = names_where(coverage.nodes, [](const Coverage::OfNode& node) { return !node.operations.empty(); });
   if (asked.empty() && !coverage.nodes.empty() && coverage.all_operations().answered > 0)
-    found.push_back({"no-node-asked", "no client sent anything to a node's port, so the answers may not come from the servers"});
+    found.push_back({"no-node-asked", "no client sent anything to a node's port, so the responses may not come from the servers"});
   const auto unread = names_where(coverage.nodes, [](const Coverage::OfNode& node) { return node.final_reads == 0; });
   if (compares_replicas && unread != idle && !unread.empty() && unread.size() < coverage.nodes.size()) {
-    found.push_back({"few-final-readers",
-                     "no final read came from " + listed(unread, "or") + ", so eventual says nothing of that; let clients ask every node"});
+    found.push_back({"few-final-readers", "no final read came from " + listed(unread, "or") +
+                                              ", so the model eventual was not checked for every node; let clients contact every node"});
   }
   if (const std::vector<std::string> left(coverage.late.unconfirmed.begin(), coverage.late.unconfirmed.end()); !left.empty()) {
     found.push_back({"replica-unconfirmed", "no final read reached " + listed(left, "or") +
-                                                " once the late updates had arrived, so a replica may never have caught up; let clients "
-                                                "read from every replica, or raise settle"});
+                                                " after the late updates had arrived, so a replica may never have caught up; let clients "
+                                                "read from every replica, or raise the settle setting"});
   }
   const Coverage::Share& writes = coverage.write_after_faults;
   if (writes.asked > 0 && writes.answered == 0)
-    found.push_back({"recovery-untested",
-                     "no key of the run took an update at the end, when no fault was left, so nothing shows that the servers recover"});
+    found.push_back(
+        {"recovery-untested",
+         "no update of the run's keys succeeded at the end, after all faults were healed, so nothing shows that the servers recover"});
 }
 
 void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& found) {
@@ -105,15 +109,16 @@ void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& fo
     std::replace(absent.begin(), absent.end(), std::string(kPowerFailures), std::string("power failure"));
     const Time exposed = coverage.exposed_us / static_cast<Time>(coverage.runs);
     found.push_back(
-        {"no-fault-met", "no " + listed(absent, "or") + " came in the " + milliseconds_text(exposed) +
-                             (coverage.runs == 1 ? " that the run" : " that an average run") +
-                             " was open to faults; give a swarm more seeds, or let faults come more often, or raise ops or think; duration "
-                             "only cuts a run short" +
+        {"no-fault-met", "no " + listed(absent, "or") + " occurred in the " + milliseconds_text(exposed) +
+                             (coverage.runs == 1 ? " in which the run" : " in which an average run") +
+                             " was exposed to faults; run a swarm with more seeds, inject faults more often, or make the runs longer with "
+                             "the setting ops or think (the setting duration can only shorten a run)" +
                              (exposed < run::kMillisecond ? ". A duration is in microseconds unless it has a unit, as in 10s" : "")});
   }
   auto idle = names_where(coverage.faults, [](const FaultEffect& effect) { return effect.came > 0 && effect.had_effect == 0; });
   std::erase(idle, kPowerFailures);  // a server that syncs everything rightly loses nothing
-  if (std::erase(idle, "stall") > 0) found.push_back({"no-data", "no sync began during a stall; the node must sync its files then"});
+  if (std::erase(idle, "stall") > 0)
+    found.push_back({"no-data", "the stall fault had no effect: it only delays file syncs, and no sync began during a stall"});
   std::vector<std::string> own, of_files, of_links;
   for (const std::string& name : idle) {
     const FaultType* const type = fault_type_named(name);
@@ -124,38 +129,39 @@ void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& fo
   }
   if (!own.empty())
     found.push_back(
-        {"command-failed", "the command of " + listed(own) + " never succeeded in its time; its output is beside the servers' logs"});
+        {"command-failed", "the command for the fault " + listed(own) + " never succeeded in time; its output is next to the server logs"});
   // The changes that restore the cluster after the faults count as effects above, but test little.
   if (coverage.member_changes.asked > 0 && coverage.member_changes.answered == 0) {
     found.push_back({"members-unchanged",
-                     "no change of members succeeded while there were faults; read the logs of the commands add and "
-                     "remove, or give more seeds"});
+                     "no membership change succeeded during the faults; read the logs of the add and remove commands, or run more seeds"});
   }
   if (!of_files.empty()) {
-    found.push_back(
-        {"no-data", "no file was hit by " + listed(of_files, "or") + "; servers must write to {folder}, and runs must be long enough"});
+    found.push_back({"no-data", "no file was affected by " + listed(of_files, "or") +
+                                    "; check that the servers write to {folder} and that the runs are long enough"});
   }
   if (!of_links.empty()) {
     const bool misses_clients = coverage.simulated_runs > 0 && std::count(of_links.begin(), of_links.end(), "partition") > 0;
     found.push_back(
         {"no-traffic",
-         "no message was hit by " + listed(of_links, "or") +
-             "; nodes must reach each other at {ports} or {peer_ports}, and runs must be long enough" +
-             (misses_clients ? ". Clients are not cut off by default; if only they talk to the nodes, add with_clients=1 to the faults"
-                             : "")});
+         "no message was affected by " + listed(of_links, "or") +
+             "; check that the nodes connect to each other at {ports} or {peer_ports} and that the runs are long enough" +
+             (misses_clients
+                  ? ". Partitions do not affect clients by default; if only clients talk to the nodes, add with_clients=1 to the faults"
+                  : "")});
   }
   for (const auto& [role, sites] : coverage.sites) {
     if (!sites.held_locks.empty() || !sites.held_others.empty()) continue;
     const char* const why =
         sites.locks + sites.others > 0
-            ? "no thread reached a site; give more seeds, or build it with -g"
-            : "it has no sites. It has a single thread or GOMAXPROCS=1, or runs in a runtime such as the JVM (docs/races.md)";
-    found.push_back({"no-thread-held", "races in the " + role + " are not tested, because " + why});
+            ? "no thread reached a site (code location) where it can be paused; run more seeds, or build the program with -g"
+            : "it has no sites (code locations) where threads can be paused. The program has a single thread or GOMAXPROCS=1, or runs in a "
+              "runtime such as the JVM (docs/races.md)";
+    found.push_back({"no-thread-held", "race conditions in the " + role + " are not tested, because " + why});
   }
   if (coverage.mixed_versions.answered > 0 && coverage.whole_upgrades.asked > 0 && coverage.whole_upgrades.answered == 0) {
     found.push_back({"upgrade-unfinished",
-                     "not all nodes reached the newest version, so an old one may have hidden what the upgrade loses; give more seeds, or "
-                     "make the runs longer"});
+                     "not all nodes reached the newest version, so an old node may have hidden data loss from the upgrade; run more seeds, "
+                     "or make the runs longer"});
   }
 }
 
@@ -165,20 +171,22 @@ void add_shortfalls_of_values(const Coverage& coverage, std::vector<Warning>& fo
     if (untried.empty()) continue;
     const bool is_size = setting == "nodes" || setting.ends_with(".nodes");
     found.push_back({is_size ? "size-not-tried" : "value-not-tried",
-                     "no run had " + setting + " = " + listed(untried, "or") + "; give more seeds, or lower seeds_per_start"});
+                     "no run had " + setting + " = " + listed(untried, "or") + "; run more seeds, or lower seeds_per_start"});
   }
 }
 
 void add_shortfalls_of_hearing(const Coverage& coverage, std::vector<Warning>& found) {
   if (coverage.logs_heard.asked > 0 && coverage.logs_heard.answered == 0) {
-    found.push_back({"logs-unheard",
-                     "no server printed a line, so fail_on and rules had nothing to judge. Output to a pipe may wait in a buffer until the "
-                     "server is killed; flush each line or use standard error, and print one at the start"});
+    found.push_back(
+        {"logs-unheard",
+         "no server printed a line, so fail_on and the log rules had nothing to check. Output to a pipe may wait in a buffer until the "
+         "server is killed; flush each line or use standard error, and print a line at startup"});
   }
   if ((coverage.sdk_heard.asked > 0 && coverage.sdk_heard.answered == 0) || coverage.sdk_cut_off > 0) {
-    found.push_back({"sdk-unheard", std::string("the file of the Antithesis SDK ") +
-                                        (coverage.sdk_cut_off > 0 ? "ended in the middle of a line" : "was opened, but stayed empty") +
-                                        ", so broken assertions may have died in a buffer; use an SDK that flushes (docs/assertions.md)"});
+    found.push_back(
+        {"sdk-unheard", std::string("the Antithesis SDK's output file ") +
+                            (coverage.sdk_cut_off > 0 ? "ended in the middle of a line" : "was opened, but stayed empty") +
+                            ", so failed assertions may have been lost in a buffer; use an SDK that flushes (docs/assertions.md)"});
   }
 }
 
@@ -188,9 +196,9 @@ void add_shortfalls_of_assertions(const Coverage& coverage, std::vector<Warning>
   const std::size_t count = unmet.size();
   unmet.resize(std::min(count, kNamedMax));
   if (count == 0) return;
-  found.push_back({"not-reached", "not tested: no run met " + many(count, "assertion") + " of the servers: " +
+  found.push_back({"not-reached", "not tested: " + many(count, "server assertion") + " never came true in any run: " +
                                       joined(unmet, ", ", [](const std::string& goal) { return "\"" + goal + "\""; }) +
-                                      (count > kNamedMax ? ", and more (result.json and --tested have all)" : "")});
+                                      (count > kNamedMax ? ", and more (result.json and --tested list them all)" : "")});
 }
 
 }  // namespace
@@ -202,7 +210,7 @@ bool is_mostly_unanswered(const Coverage::Share& operations, bool had_rounds) {
 std::optional<Warning> why_untested(const Coverage& coverage, const Model& model) {
   if (coverage.runs == 0) return std::nullopt;
   if (coverage.unusable_ok > 0)
-    return Warning{"unusable-answers", unusable_text(coverage) + ", and a violation may hide in them; fix the server or its client"};
+    return Warning{"unusable-answers", unusable_text(coverage) + ", which may hide a violation; fix the server or its client"};
   if (rules_are_in_doubt(coverage)) return Warning{"unmatched-responses", unmatched_text(coverage)};
   const Need* const need = coverage.gaps.first(&model);
   if (need == nullptr) {
@@ -210,12 +218,12 @@ std::optional<Warning> why_untested(const Coverage& coverage, const Model& model
     if (model.unit == Unit::transaction && (transactions == coverage.operations.end() || transactions->second.asked == 0)) {
       return Warning{std::string(needs::kTransaction.code),
                      std::string(model.id) +
-                         " is not tested: no run had a transaction of several operations; set transactions, or keep a "
-                         "model of single operations, such as linearizable"};
+                         " is not tested: no run had a transaction of several operations; use the transactions setting, or choose a model "
+                         "for single operations, such as linearizable"};
     }
     const auto reads = coverage.operations.find("read");
     if (reads == coverage.operations.end() || reads->second.answered > 0 || &model == &kEventual) return std::nullopt;
-    return Warning{std::string(needs::kAnswer.code), "no read was answered while the runs went on; find out why they get no answer"};
+    return Warning{std::string(needs::kAnswer.code), "no read succeeded during the runs; find out why reads get no response"};
   }
   Warning warning = warning_of(*need);
   warning.text.insert(0, need->concerns == nullptr ? "no model is tested: " : std::string(model.id) + " is not tested: ");
@@ -227,7 +235,7 @@ std::string unreadable_assertions(const Coverage& coverage) {
   for (const auto& [line, times] : coverage.sdk_unreadable) count += times;
   if (count == 0) return "";
   return many(count, "line") +
-         " of the Antithesis SDK could not be read, and a broken assertion may hide there: " + coverage.sdk_unreadable.begin()->first;
+         " from the Antithesis SDK could not be parsed, which may hide a failed assertion: " + coverage.sdk_unreadable.begin()->first;
 }
 
 std::vector<Warning> shortfalls(const Coverage& coverage, std::span<const Model* const> keeps) {
@@ -241,27 +249,27 @@ std::vector<Warning> shortfalls(const Coverage& coverage, std::span<const Model*
   add_shortfalls_of_nodes(coverage, is_kept(kEventual) && !is_kept(kLinearizable), all_took_part, found);
   if (const Coverage::Share& keys = coverage.written_keys; is_kept(kEventual) && keys.answered > 0 && keys.answered < keys.asked) {
     found.push_back({"few-final-reads", with_commas(keys.asked - keys.answered) + " of " + many(keys.asked, "written key") +
-                                            " had no final read, so eventual says nothing of them"});
+                                            " had no final read, so the model eventual was not checked for these keys"});
   }
   const auto is_isolation = [](const Model* model) { return model->unit == Unit::transaction; };
   if (coverage.overlaps.asked > 0 && coverage.overlaps.answered == 0 && std::any_of(keeps.begin(), keeps.end(), is_isolation))
-    found.push_back({"no-overlap", "no two transactions ever overlapped, so nothing shows that they are isolated; give more clients"});
+    found.push_back({"no-overlap", "no two transactions ever overlapped, so nothing shows that they are isolated; use more clients"});
   add_shortfalls_of_faults(coverage, found);
   add_shortfalls_of_values(coverage, found);
   add_shortfalls_of_hearing(coverage, found);
   add_shortfalls_of_assertions(coverage, found);
   for (const std::string& rule : names_where(coverage.rules, [](std::uint64_t lines) { return lines == 0; })) {
-    found.push_back({"rule-untested",
-                     "not tested: no whole line of a log matched the rule " + rule + "; servers must print such lines, and flush them"});
+    found.push_back(
+        {"rule-untested", "not tested: no complete log line matched the rule " + rule + "; servers must print such lines, and flush them"});
   }
   if (coverage.leader_named.asked > 0 && coverage.leader_named.answered == 0 && coverage.all_operations().answered > 0 &&
       !coverage.calibration.contains(kPeersTalk)) {
     found.push_back({"leader-unseen",
-                     "no line of a log named a new leader, so rounds guessed from the traffic, which finds less; set leader to a part of "
-                     "that line, or to none"});
+                     "no log line announced a new leader, so Clio guessed the leader from the network traffic during rounds, which finds "
+                     "fewer bugs; set \"leader\" to text that a new leader logs, or to \"none\""});
   }
   if (coverage.majority_served.asked > 0 && coverage.majority_served.answered == 0)
-    found.push_back({"majority-untested", "no update succeeded while a minority was cut off"});
+    found.push_back({"majority-untested", "no update succeeded while a minority was partitioned away"});
   return found;
 }
 

@@ -93,7 +93,7 @@ bool name_faults(Shrinker& shrinker, Shrunk& shrunk) {
 std::string counted_faults(std::vector<std::string> names, std::size_t scheduled) {
   if (scheduled == 0) return joined(names, "; ");
   names.erase(names.begin() + 1, names.begin() + static_cast<std::ptrdiff_t>(scheduled));
-  names.front() = std::to_string(scheduled) + " of its scheduled faults";
+  names.front() = std::to_string(scheduled) + " of the scheduled faults";
   return joined(names, "; ");
 }
 
@@ -101,25 +101,25 @@ std::string counted_faults(std::vector<std::string> names, std::size_t scheduled
 
 std::string Shrunk::needed_text() const {
   if (needed.empty() && untested.empty())
-    return smallest.majority_serves ? "It needs no fault but the minority that is cut off." : "It fails without any fault.";
+    return smallest.majority_serves ? "The failure needs no fault except the partition that isolates a minority."
+                                    : "The run fails without any fault.";
   std::vector<std::string> sentences;
   for (const std::string family : {kMembersName, kVersionsName}) {
     const auto has_it = [&](const Scenario& scenario) {
       return scenario.schedule && std::ranges::any_of(*scenario.schedule, [&](const Fault& fault) { return family_of(fault) == family; });
     };
-    if (has_it(whole) && !has_it(smallest)) sentences.push_back("It needs no change of " + family + ".");
+    if (has_it(whole) && !has_it(smallest)) sentences.push_back("The failure needs no change of " + family + ".");
   }
   if (needed.size() == 1) sentences.push_back("The smallest run does not fail without this fault: " + needed.front() + ".");
   const bool has_rounds = smallest.schedule && std::ranges::count(*smallest.schedule, Fault::Kind::round, &Fault::kind) > 0;
   if (needed.size() > kUntestedNamedMax && has_rounds)
-    sentences.push_back("The smallest run does not fail if any one of these is left out: " + counted_faults(needed, scheduled_needed) +
-                        ".");
+    sentences.push_back("The smallest run does not fail if any one of these is removed: " + counted_faults(needed, scheduled_needed) + ".");
   else if (needed.size() > 1)
-    sentences.push_back("The smallest run does not fail if any one of these faults is left out: " + joined(needed, "; ") + ".");
+    sentences.push_back("The smallest run does not fail if any one of these faults is removed: " + joined(needed, "; ") + ".");
   if (untested.size() > kUntestedNamedMax) {
-    sentences.push_back("No replay has shown whether it needs " + counted_faults(untested, scheduled_untested) + ".");
+    sentences.push_back("No replay has shown whether the failure needs " + counted_faults(untested, scheduled_untested) + ".");
   } else if (!untested.empty()) {
-    sentences.push_back("No replay has shown whether it needs: " + joined(untested, "; ") + ".");
+    sentences.push_back("No replay has shown whether the failure needs: " + joined(untested, "; ") + ".");
   }
   return joined(sentences, " ");
 }
@@ -157,10 +157,10 @@ Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, S
     name_faults(shrinker, shrunk);
   }
 
-  if (keeps_calls) shrunk.unfinished = "the finding is about all operations of the run, so only faults were left out";
+  if (keeps_calls) shrunk.unfinished = "the finding depends on all operations of the run, so only faults were removed";
   if (late) shrunk.unfinished = kShrinkLimitReached;
   if (options.site.stopped()) shrunk.unfinished = kShrinkInterrupted;
-  if (!shrunk.repeats) shrunk.unfinished = "the run does not fail again";
+  if (!shrunk.repeats) shrunk.unfinished = "the failure did not reproduce";
   shrunk.smallest = shrinker.best();
   shrunk.tried = budget.tried();
   shrunk.why_slow = shrinker.why_slow();

@@ -10,8 +10,8 @@
 
 namespace clio::run {
 
-/// The values of Shrunk::unfinished with which more time may find a smaller run.
-inline constexpr const char *kShrinkLimitReached = "the limit for shrinking was reached", *kShrinkInterrupted = "it was interrupted";
+/// If Shrunk::unfinished has one of these values, more time might produce a smaller run.
+inline constexpr const char *kShrinkLimitReached = "the limit for shrinking was reached", *kShrinkInterrupted = "shrinking was interrupted";
 
 /// The result of shrinking a failing run.
 struct Shrunk {

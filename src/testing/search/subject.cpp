@@ -11,8 +11,9 @@ namespace clio::run {
 RunRecord Subject::stored(const std::filesystem::path& history, const Reading& reading) const {
   const auto unreadable = [](std::string why) { return RunRecord::unfinished(Grade::not_run, std::move(why)); };
   std::error_code unknown;
-  if (!std::filesystem::exists(history, unknown)) return unreadable("it has left no history");
-  if (!std::filesystem::is_regular_file(history, unknown)) return unreadable("its history is no file");  // a pipe might never end
+  if (!std::filesystem::exists(history, unknown)) return unreadable("the run did not write a history");
+  if (!std::filesystem::is_regular_file(history, unknown))
+    return unreadable("the run's history is not a regular file");  // a pipe might never end
   ReadOptions options;
   options.columns = reading.columns;
   options.object = reading.object;
@@ -32,10 +33,10 @@ RunRecord Subject::stored(const std::filesystem::path& history, const Reading& r
     std::size_t end = error.message.find('\n');  // the options stay, but not the samples of formats
     while (end != std::string::npos && error.message.compare(end, kChoiceBegin.size(), kChoiceBegin) == 0)
       end = error.message.find('\n', end + 1);
-    return unreadable("its history cannot be read: " + (error.line > 0 ? "line " + std::to_string(error.line) + ": " : "") +
+    return unreadable("the run's history cannot be read: " + (error.line > 0 ? "line " + std::to_string(error.line) + ": " : "") +
                       error.message.substr(0, end));
   } catch (const std::exception& failure) {
-    return unreadable(std::string("it cannot be judged: ") + failure.what());
+    return unreadable(std::string("the run cannot be checked: ") + failure.what());
   }
 }
 

@@ -29,16 +29,16 @@ std::string unmatched_text(const Coverage& coverage) {
              ". The store may have corrupted a value. If the response has another meaning, pass it as --missing or --unknown to clio try, "
              "or add it to the gate's rules";
     }
-    return "the response " + shell_quoted(response) + " differs from a rule only in what follows " + field +
-           ". If that may change, pass --varies " + shell_quoted(field) +
-           " to clio try, or write {word} for it in the gate's rules. If the response promises less, pass it as --unknown, or add it to "
-           "\"unknown\"";
+    return "the response " + shell_quoted(response) + " differs from a rule only in the value after " + field +
+           ". If that value may vary, pass --varies " + shell_quoted(field) +
+           " to clio try, or replace the value with {word} in the gate's rules. If the response gives a weaker guarantee than the rule "
+           "assumes, pass the response as --unknown, or add it to \"unknown\" in the gate";
   }
   if (coverage.unmatched.empty()) return "";
   const auto commonest = std::ranges::max_element(coverage.unmatched, {}, [](const auto& entry) { return entry.second; });
   return many(unmatched_count(coverage), "response") + " matched no rule, such as " + shell_quoted(commonest->first) +
-         ". If that is a rejection, pass it to clio try as --unknown, or add it to \"unknown\" in the gate. If it reports a result, "
-         "extend the rules (docs/try.md)";
+         ". If this response rejects the request, pass it to clio try as --unknown, or add it to \"unknown\" in the gate. If it reports a "
+         "result, extend the rules (docs/try.md)";
 }
 
 }  // namespace clio::run

@@ -79,7 +79,7 @@ RunRecord IncludedStore::run(const Scenario& scenario, const Site& site) const {
   RunRecord record = stored(site.folder / traits().files.history, reading());
   worlds_.account_for(scenario, record.coverage);
   if (end->has_status(1))
-    record.findings.push_back({.grade = Grade::not_available, .what = "not everything was answered once faults had healed"});
+    record.findings.push_back({.grade = Grade::not_available, .what = "some requests got no response after the faults had healed"});
   return record;
 }
 
@@ -94,7 +94,7 @@ RunRecord IncludedStore::simulated(const Scenario& scenario, const Site& site) c
                        .invariants = made.broken.empty(),
                        .staleness = reading().staleness},
                       config};
-    if (site.wanted != nullptr) header.about = file.about = "The smallest run that fails like it: " + site.wanted->what + ".";
+    if (site.wanted != nullptr) header.about = file.about = "The smallest run that reproduces this failure: " + site.wanted->what + ".";
     if (site.wanted != nullptr && site.wanted->grade == Grade::violated) file.expect.emplace_back(site.wanted->model, false);
     add_expectations(header, file);
     write_file(site.folder / file_of(scenario), scenario_json(file));
@@ -117,7 +117,7 @@ RunRecord IncludedStore::simulated(const Scenario& scenario, const Site& site) c
         {.grade = Grade::invariant_broken, .what = "an invariant broke " + made.broken, .fatal_line = made.invariant});
   if (!made.unavailable.empty())
     record.findings.push_back(
-        {.grade = Grade::not_available, .code = "a client gets no answer", .what = "not available again: " + made.unavailable});
+        {.grade = Grade::not_available, .code = "a client gets no answer", .what = "the store did not recover: " + made.unavailable});
   return record;
 }
 

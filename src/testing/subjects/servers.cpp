@@ -55,7 +55,7 @@ ScenarioStory ServersSubject::story_of(const Site& site) const {
 void ServersSubject::confirm_rejoining(const Scenario& scenario, const Site& site, RunRecord& record) const {
   if (record.coverage.rejoined.asked == 0 && record.why_unfinished() == nullptr && worlds_.test().judges_servers() &&
       (scenario.nodes > 1 || scenario.rejoin))
-    record.coverage.unchecked["that every node comes back, because " + worlds_.why_no_rejoining(scenario, record)] = 1;
+    record.coverage.unchecked["that every node rejoins the cluster, because " + worlds_.why_no_rejoining(scenario, record)] = 1;
   const auto lack = std::ranges::find(record.findings, kNotBack, &Finding::code);
   if (lack == record.findings.end()) return;
   if (is_of_survey(scenario)) record.findings.erase(lack);  // it is run again for another finding
@@ -67,15 +67,15 @@ void ServersSubject::confirm_rejoining(const Scenario& scenario, const Site& sit
   const RunRecord calm = run(with_only_pauses(as_run(scenario, record)), calm_site);
   if (calm.coverage.rejoined.answered > 0) return;
   if (calm.coverage.rejoined.asked == 0 && !site.stopped()) {
-    lack->remark.insert(
-        0, "A run without faults could not confirm this" + (calm.findings.empty() ? "" : ": " + calm.findings.back().what) + ". ");
+    lack->remark.insert(0, "Clio could not check whether this also happens without faults" +
+                               (calm.findings.empty() ? "" : ": " + calm.findings.back().what) + ". ");
     return;
   }
   record.findings.erase(lack);
   record.coverage.rejoined = {};
   record.remarks.push_back({"rejoin-untested",
-                            "in some runs, updates stop while a minority is paused even without faults, so these do not show that every "
-                            "node comes back"});
+                            "in some runs, updates stop while a minority is paused even without faults, so these runs cannot check that "
+                            "every node rejoins the cluster"});
 }
 
 Order ServersSubject::order_of(const Scenario& scenario, const Site& site, const fs::path& folder, const fs::path& data) const {
@@ -152,7 +152,7 @@ RunRecord ServersSubject::record_after(const Result<Ending, RunRecord>& end, con
   if (!told || gave_up != nullptr || !recorded) {
     RunRecord failed = failed_command(*end);
     if (gave_up != nullptr) failed.findings.front().code = gave_up->code;
-    if (told) failed.findings.front().remark = gave_up != nullptr ? gave_up->what : "no operation was answered";
+    if (told) failed.findings.front().remark = gave_up != nullptr ? gave_up->what : "no operation succeeded";
     return failed;
   }
   RunRecord record = stored(site.folder / traits().files.history, reading());
@@ -169,7 +169,7 @@ RunRecord ServersSubject::record_after(const Result<Ending, RunRecord>& end, con
 void ServersSubject::keep_output_and_logs(const fs::path& data, const fs::path& folder) const {
   // Reports quote the output, and must not depend on where a run was made.
   std::string output = file_text(folder / kOutputFile);
-  replace_all(output, (data / "logs").string(), "logs/ in the run's folder");
+  replace_all(output, (data / "logs").string(), "logs/ in the run's directory");
   for (const fs::path& place : {data / StartedCluster::kOutputs, data, folder}) replace_all(output, place.string() + "/", "");
   write_file(folder / kOutputFile, output);
 

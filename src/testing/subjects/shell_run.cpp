@@ -37,7 +37,7 @@ std::optional<std::string> wait_for_end(ClientProcess& process, const Site& site
     if (site.stopped()) return "it was interrupted";
     const auto real = std::chrono::duration_cast<milliseconds>(std::chrono::steady_clock::now() - began);
     if (real >= next_look) {
-      if (runs != Runs::simulated) return "it was not over after " + duration_text(site.limit);
+      if (runs != Runs::simulated) return "it did not finish within " + duration_text(site.limit);
       if (std::optional<std::string> why = cpu_limit.look(real, process.cpu_time() - cpu_before)) return why;
       next_look = real + kBetweenLooks;
     }
@@ -59,10 +59,10 @@ std::string with_program(std::string command, const Site& site) {
 std::optional<std::string> CpuLimit::look(Duration real, Duration cpu) {
   constexpr Duration kShortestStall = std::chrono::seconds(10);
   constexpr int kStuckShare = 50;  // even then the simulator's watchdog uses a little
-  if (cpu >= limit_) return "it was not over after " + duration_text(limit_) + " of CPU time";
+  if (cpu >= limit_) return "it did not finish within " + duration_text(limit_) + " of CPU time";
   const Duration stall = std::max(limit_, kShortestStall);
   if (real - real_before_ < stall) return std::nullopt;
-  if ((cpu - cpu_before_) * kStuckShare < stall) return "it was stuck for " + duration_text(stall) + ", with next to no CPU time";
+  if ((cpu - cpu_before_) * kStuckShare < stall) return "it was stuck for " + duration_text(stall) + ", using almost no CPU time";
   real_before_ = real;
   cpu_before_ = cpu;
   return std::nullopt;

@@ -124,15 +124,15 @@ class CauseSearch {
     const TraceEvent& answered = *reader_->answered;
     const Node from = acknowledged.node, there = answered.node;
     const TraceEvent* arrived = applied(*late_write_, there);
-    chain(late_write_->invoked->at, "session " + std::to_string(store::index(late_write_->token.session)) + " asks: " + late_write_->what + " (op " + std::to_string(late_write_->id) + ")");
+    chain(late_write_->invoked->at, "session " + std::to_string(store::index(late_write_->token.session)) + " requests: " + late_write_->what + " (op " + std::to_string(late_write_->id) + ")");
     chain(acknowledged.at, store::node_name(from) + " acknowledges op " + std::to_string(late_write_->id) + " to its client");
-    chain(reader_->invoked->at, "session " + std::to_string(store::index(reader_->token.session)) + " asks: " + reader_->what + " (op " + std::to_string(reader_->id) + ")");
-    chain(answered.at, store::node_name(there) + " answers op " + std::to_string(reader_->id) + ": " + answered.text);
+    chain(reader_->invoked->at, "session " + std::to_string(store::index(reader_->token.session)) + " requests: " + reader_->what + " (op " + std::to_string(reader_->id) + ")");
+    chain(answered.at, store::node_name(there) + " responds to op " + std::to_string(reader_->id) + ": " + answered.text);
     if (from != there) follow_message(from, there, arrived, answered.at);
     const std::string replica = store::node_name(there), write = "the write of " + describe(history_.value_at(history_.value(id_at<OpId>(late_write_->id))));
     if (arrived != nullptr) chain(arrived->at, replica + " applies op " + std::to_string(late_write_->id));
     if (arrived == nullptr) cause_.sentence = replica + " never applied " + write + ".";
-    else if (arrived->at > answered.at) cause_.sentence = replica + " applied " + write + " only " + rounded_duration(answered.at, arrived->at, -6) + " after it had answered.";
+    else if (arrived->at > answered.at) cause_.sentence = replica + " applied " + write + " too late, " + rounded_duration(answered.at, arrived->at, -6) + " after it had responded.";
     else cause_.sentence = replica + " had applied " + write + ", but lost it in a crash.";
     meanwhile(late_write_->invoked->at, std::max(answered.at, arrived == nullptr ? 0 : arrived->at));
   }
@@ -151,7 +151,7 @@ class CauseSearch {
         if (event.what != What::sent || event.node != carrier->peer || event.peer != there || event.message != carrier->message) continue;
         suspects_.push_back({carrier->peer, there, carrier->message});
         chain(event.at, store::node_name(carrier->peer) + " sends message " + std::to_string(carrier->message) + " to " + store::node_name(there) + ": " + event.text);
-        chain(carrier->at, "it arrives");
+        chain(carrier->at, "the message arrives");
         return;
       }
       return;
@@ -178,7 +178,7 @@ class CauseSearch {
       const bool view = event.note.what == Note::What::leads || event.note.what == Note::What::steps_down || event.note.what == Note::What::view;
       if (view && ++told <= kToldMax) chain(event.at, store::node_name(event.node) + " " + std::string(name_of(event.note.what)) + " (" + std::to_string(event.note.version) + ")");
     }
-    if (told > kToldMax) chain(until, std::to_string(told - kToldMax) + " more changes of views and leaders, see the trace");
+    if (told > kToldMax) chain(until, std::to_string(told - kToldMax) + " more view and leader changes; see the trace");
   }
 
   /// Runs again with one thing changed. True: it no longer fails.
@@ -227,14 +227,14 @@ class CauseSearch {
     if (!suspects_.empty()) {
       changed.replay.prompt = suspects_;
       const std::string messages = suspects_.size() == 1 ? "message " + std::to_string(suspects_[0].number) : counted(suspects_.size(), "message");
-      (void)confirmed("with " + messages + " from " + store::node_name(suspects_[0].from) + " to " + store::node_name(suspects_[0].to) + " delivered at once", changed);
+      (void)confirmed("with " + messages + " from " + store::node_name(suspects_[0].from) + " to " + store::node_name(suspects_[0].to) + " delivered immediately", changed);
       changed.replay.prompt.clear();
     }
     const auto& offered = config_.protocol->reads;
     const bool other = config_.reads != store::Reads::primary && std::find(offered.begin(), offered.end(), store::Reads::primary) != offered.end();
     if (reader_ != nullptr && other && run_.operations[reader_->id].command.operation == store::Operation::read) {
       changed.replay.at_primary = {reader_->id};
-      (void)confirmed("with the read asked at the primary", changed);
+      (void)confirmed("with the read sent to the primary", changed);
     }
   }
 
@@ -244,10 +244,10 @@ class CauseSearch {
     for (const Counterfactual& one : cause_.tried) {
       if (!one.still_fails) needed.push_back(one.what);
     }
-    if (cause_.asynchronous) cause_.sentence = "Asynchronous replication: " + (cause_.sentence.empty() ? "writes are acknowledged before other replicas hold them." : cause_.sentence);
+    if (cause_.asynchronous) cause_.sentence = "Asynchronous replication: " + (cause_.sentence.empty() ? "writes are acknowledged before other replicas have them." : cause_.sentence);
     if (!needed.empty()) {
       if (!cause_.sentence.empty()) cause_.sentence += ' ';
-      cause_.sentence += "The same seed passes " + listed(needed, "or") + ".";
+      cause_.sentence += "The same seed passes if it is run " + listed(needed, "or") + ".";
     }
   }
 

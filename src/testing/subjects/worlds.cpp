@@ -162,7 +162,7 @@ std::optional<std::string> Worlds::objection(const Spelling& spelling) const {
     const TestDescription test = of_seed(seed);
     found = objection_to(test, spelling);
     if (!found && test.is(kProtocol) && promise(test) != promise(first))
-      found = "the protocol's promise depends on a value of a list; give each a subject of its own";
+      found = "the listed values of a setting give the protocol different guarantees; use a separate subject for each value";
   }
   return found;
 }
@@ -193,8 +193,8 @@ void Worlds::survey(const Subject& subject, const Site& site, bool real_time) co
     if (!test_.is(kProtocol) && (has_scale || !survey.is_unanswered())) survey_servers(survey, calm, real_time);
     if (!has_stopped_nodes && survey.is_unanswered()) (void)survey.failover(calm, real_time);  // only its runs are long enough to tell
     if (survey.is_unanswered() && !test_.is(kProtocol))
-      remarks_ = {{kSurveyUnanswered,
-                   "no operation of the calibration runs succeeded. Does the client reach the servers, and do they form a cluster?"}};
+      remarks_ = {
+          {kSurveyUnanswered, "no operation succeeded during calibration. Does the client reach the servers, and do they form a cluster?"}};
     else if (test_.judges_servers() && !fixed_.contains("rejoin"))
       survey_rejoining(survey, calm);
     survey_failure_ = survey.failure();
@@ -271,16 +271,16 @@ std::string Worlds::why_no_rejoining(const Scenario& scenario, const RunRecord& 
   const std::optional<Swarm>& swarm = test_.scenario.faults.swarm;
   const Cluster cluster = scenario.cluster();
   if (std::ranges::none_of(cluster.groups(), [](const Cluster::Group& group) { return group.takes_faults() && group.minority() > 0; }))
-    return "that needs three nodes of one role";
-  if (!scenario.workload.final_reads) return "final reads are off";
-  if (!scenario.rejoin && (fixed_.contains("rejoin") || !swarm)) return "rejoin is not set to yes";
-  if (!scenario.rejoin && swarm->find("pause") == nullptr) return "the swarm has no pauses";
-  if (!scenario.rejoin && test_.given.calibration.contains("rejoin")) return "the given calibration rules it out";
+    return "the check needs at least three nodes (of one role) that faults can target";
+  if (!scenario.workload.final_reads) return "final reads are disabled";
+  if (!scenario.rejoin && (fixed_.contains("rejoin") || !swarm)) return "the rejoin setting is not enabled";
+  if (!scenario.rejoin && swarm->find("pause") == nullptr) return "the swarm does not include the pause fault";
+  if (!scenario.rejoin && test_.given.calibration.contains("rejoin")) return "the configured calibration disables this check";
   if (!scenario.rejoin && is_rejoining_untested_) return "calibration could not test whether the store tolerates a paused minority";
   if (!scenario.rejoin) return "updates stop while a minority is paused, even without faults";
   if (record.coverage.write_after_faults.answered > 0 && std::ranges::none_of(record.findings, &Finding::ends_run))
-    return "the object need not always take an update";
-  return record.findings.empty() ? "the run did not end with a successful update" : "the servers had failed before";
+    return "this type of object may correctly reject updates";
+  return record.findings.empty() ? "the run did not end with a successful update" : "the servers had already failed";
 }
 
 void Worlds::survey_servers(Survey& survey, Scenario calm, bool real_time) const {
@@ -298,13 +298,14 @@ void Worlds::survey_servers(Survey& survey, Scenario calm, bool real_time) const
     Survey::Ability appends;
     draws_lists_ = is_given_or("lists", [&] { return (appends = survey.appends(calm, scale_)).has_it; });
     if (!draws_lists_ && test_.given.calibration.contains("lists")) {
-      remarks_.push_back({kNoLists, "the given calibration has lists=no, so the swarm uses only registers, which hide most lost writes"});
+      remarks_.push_back(
+          {kNoLists, "the configured calibration has lists=no, so the swarm uses only registers, where most lost writes go undetected"});
     } else if (!draws_lists_ && survey.has_run()) {
       remarks_.push_back({kNoLists,
-                          "the client did not append to a list and read it back, so the swarm uses only registers, which hide most lost "
-                          "writes. Add the operation append (docs/clients.md), or set the object to register"});
+                          "calibration could not append to a list and read it back, so the swarm uses only registers, where most lost "
+                          "writes go undetected. Implement append in the client (docs/clients.md), or set the object to register"});
     }
-    if (!appends.trouble.empty()) remarks_.push_back({"append-failed", "when the client was asked to append, " + appends.trouble});
+    if (!appends.trouble.empty()) remarks_.push_back({"append-failed", "when calibration tried an append, " + appends.trouble});
   }
   const bool registers = calm.workload.has_registers() || lists("object", "register");
   calm.workload.object.clear();
@@ -313,7 +314,8 @@ void Worlds::survey_servers(Survey& survey, Scenario calm, bool real_time) const
     lacks_cas_ = !is_given_or("cas", [&] { return (cas = survey.cas(calm)).has_it; });
     if (!cas.trouble.empty())
       remarks_.push_back(
-          {"no-cas", "the swarm draws no cas. Fix it, or set cas-ratio to 0: when the client was asked for one, " + cas.trouble});
+          {"no-cas", "the swarm does not use cas, because a test of cas failed (fix this, or set cas-ratio to 0). During calibration, " +
+                         cas.trouble});
   }
   if (lacks_cas_ || !registers) fixed_.insert("cas-ratio");
 

@@ -356,7 +356,7 @@ TEST(AsBuiltIn, IsValidatedOnTheScriptOrSaysThatItIsNot) {
   EXPECT_TRUE(brief.counterexample->validated) << brief.counterexample->degraded;
   EXPECT_EQ(lengthy.counterexample->operations.size(), 3u);
   EXPECT_FALSE(lengthy.counterexample->validated);
-  EXPECT_EQ(lengthy.counterexample->degraded, "not validated on the script itself, only on the built-in queue that it was recognised as");
+  EXPECT_EQ(lengthy.counterexample->degraded, "not validated against the script itself, only against the equivalent built-in queue");
 }
 
 struct Written {

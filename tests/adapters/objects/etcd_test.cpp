@@ -110,9 +110,9 @@ TEST(EtcdReports, NameTheFilesThatAreLeftOut) {
   folder.write("server-a/member/wal/0.wal", "");
   folder.write("traffic.json", "{}");
   EXPECT_EQ(load(folder.path().string() + "/").value().history.header().notes,
-            (std::vector<std::string>{"watches are not judged; left out: \"client-2/watch.json\"",
-                                      "clients' files with unknown names are left out: \"client-3/operations.json.old\"",
-                                      "the servers' data is left out; Clio judges only what the clients saw"}));
+            (std::vector<std::string>{"watches are not checked; skipped: \"client-2/watch.json\"",
+                                      "skipped client files with unrecognised names: \"client-3/operations.json.old\"",
+                                      "the servers' data is ignored; Clio checks only what the clients saw"}));
 }
 
 TEST(EtcdReports, WithWhatClioDoesNotKnowAreRefused) {

@@ -74,7 +74,7 @@ TEST(EventAnswers, NilIsAnAnswer) {
 TEST(EventAnswers, NilIsNoneWhereTheFileHasNoneAndTheScriptAnswersSomething) {
   EXPECT_EQ(from_both("semaphore", {{"acquire", "", ""}}), R"({"op":"acquire"})");
   const HistoryOrErrors history = read_events("jepsen-edn", as_edn({{"acquire", "", ""}}), shipped_object("semaphore"));
-  EXPECT_TRUE(history->header().notes.back().starts_with("no completion of acquire has an answer"));
+  EXPECT_TRUE(history->header().notes.back().starts_with("no completion of acquire has a result"));
 }
 
 std::shared_ptr<const UserObject> waiting_cell() {
@@ -96,7 +96,7 @@ TEST(EventAnswers, NilThatMayBeNullOrNotRecordedIsAskedBack) {
   const auto events = [](ColumnMapping columns) {
     return calls_text(read_events("jepsen-edn", as_edn({{"write", "1", "1"}, {"take", "", ""}}), waiting_cell(), std::move(columns)));
   };
-  EXPECT_TRUE(events({}).starts_with("found that take is always completed with nil"));
+  EXPECT_TRUE(events({}).starts_with("found that take always completes with nil"));
   EXPECT_EQ(events({{"result", "value"}}), R"({"op":"write","value":1} {"op":"take"}->null)");
   EXPECT_EQ(events({{"ignore", "result"}}), R"({"op":"write","value":1} {"op":"take"})");
   EXPECT_EQ(
@@ -106,7 +106,7 @@ TEST(EventAnswers, NilThatMayBeNullOrNotRecordedIsAskedBack) {
   const auto rows = [](ColumnMapping columns) {
     return calls_text(read_events("csv", "process,op,result\n0,acquire,1\n1,acquire,\n", shipped_object("lease"), std::move(columns)));
   };
-  EXPECT_TRUE(rows({}).starts_with("found an empty result of acquire"));
+  EXPECT_TRUE(rows({}).starts_with("found an empty result for acquire"));
   EXPECT_EQ(rows({{"answer", "result"}}), R"({"op":"acquire"}->1 {"op":"acquire"}->null)");
   EXPECT_EQ(rows({{"result", "result"}}), R"({"op":"acquire"}->1 {"op":"acquire"})");
 }
@@ -151,7 +151,7 @@ TEST(EventAnswers, AnAnswerMayEqualWhatWasGiven) {
 
 TEST(EventAnswers, RepeatedValuesThatMayBeAnswersAreAskedBack) {
   const std::vector<Exchange> adds{{"add", "1", "1"}};
-  EXPECT_TRUE(from_both("tally", adds).starts_with("found that add is always completed with the value of its invocation"));
+  EXPECT_TRUE(from_both("tally", adds).starts_with("found that add always completes with the value of its invocation"));
   EXPECT_EQ(from_both("tally", adds, {{"result", "value"}}), R"({"op":"add","value":1}->1)");
   EXPECT_EQ(from_both("tally", adds, {{"ignore", "result"}}), R"({"op":"add","value":1})");
 }
@@ -174,7 +174,7 @@ TEST(EventAnswers, JepsensCompletionMayAddAKeyButNotChangeIt) {
     return calls_text(read_events("jepsen-edn", events, shipped_object("tally")));
   };
   EXPECT_EQ(with_keys(""), R"({"key":2,"op":"read"}->5)");
-  EXPECT_EQ(with_keys(", :key 1"), "found the key 2; expected 1, which process 0 invoked in line 1");
+  EXPECT_EQ(with_keys(", :key 1"), "found the key 2; expected 1, the key that process 0 used in the invocation in line 1");
 }
 
 TEST(EventAnswers, ARecordingLosesNoneToAMemberOfTheInvocation) {
@@ -259,7 +259,7 @@ std::string missing_answers_in(const char* object, const std::string& lines) {
 
 TEST(EventAnswers, ThatAreMissingAreReported) {
   const std::string answered = "{\"process\":0,\"op\":\"acquire\",\"result\":1}\n";
-  EXPECT_TRUE(missing_answers_in("lease", answered + R"({"process":0,"op":"acquire"})").starts_with("1 ok operation has no answer"));
+  EXPECT_TRUE(missing_answers_in("lease", answered + R"({"process":0,"op":"acquire"})").starts_with("1 ok operation has no result"));
   EXPECT_NE(missing_answers_in("lease", R"({"process":0,"op":"acquire","reslt":1})").find("\"reslt\""), std::string::npos);
   EXPECT_NE(missing_answers_in("sorted-map", R"({"process":0,"op":"get","key":"x","value":1})"), "");
   EXPECT_EQ(missing_answers_in("lease", answered + R"({"process":0,"op":"expire","token":1})"), "");

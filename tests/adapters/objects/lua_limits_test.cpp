@@ -34,7 +34,7 @@ TEST(LuaLimits, ALibraryCallThatWouldNotEndIsRefused) {
 TEST(LuaLimits, ALoopOfSlowCallsIsRefusedAlsoAtTheTopLevel) {
   const auto object = lua_object("thing.lua", "local list = {} while true do table.insert(list, 1, 0) end");
   ASSERT_FALSE(object.has_value());
-  EXPECT_EQ(object.error().message, "thing.lua:1: runs for too long: does a loop never end?");
+  EXPECT_EQ(object.error().message, "thing.lua:1: runs for too long: is there an infinite loop?");
 }
 
 TEST(LuaLimits, OrdinaryCallsOnLongStringsWork) {

@@ -168,16 +168,17 @@ TEST(LuaObject, SaysWhereAndWhyItIsWrong) {
   EXPECT_EQ(complaint("function f(state)\n  return state.x.y\nend"),
             "thing.lua:2: attempt to index a nil value (field 'x') (operation 0, line 1)");
   EXPECT_EQ(complaint("function f() while true do end end"),
-            "thing.lua:1: runs for too long: does a loop never end? (operation 0, line 1)");
-  EXPECT_EQ(complaint("function f() return ('x'):rep(300 << 20) end"), "thing.lua: f: needs more than 256 MB (operation 0, line 1)");
+            "thing.lua:1: runs for too long: is there an infinite loop? (operation 0, line 1)");
+  EXPECT_EQ(complaint("function f() return ('x'):rep(300 << 20) end"),
+            "thing.lua: f: needs more than 256 MB of memory (operation 0, line 1)");
   EXPECT_EQ(complaint("function f(state) local t = { ('x'):rep(10000) } for i = 1, 25 do t = { t, t } end return t end"),
-            "thing.lua: f: needs more than 256 MB (operation 0, line 1)");
+            "thing.lua: f: needs more than 256 MB of memory (operation 0, line 1)");
   EXPECT_NE(complaint("function f() count = 1 end").find("thing.lua:1: sets the global count"), std::string::npos);
-  EXPECT_NE(complaint("local n = 0 function f() n = n + 1 return n end").find("does two different things in one state"), std::string::npos);
+  EXPECT_NE(complaint("local n = 0 function f() n = n + 1 return n end").find("is not deterministic"), std::string::npos);
   EXPECT_NE(complaint("function f(state) for i = 1, 40 do state.t = { state.t } end end").find("nested more than 32 tables deep"),
             std::string::npos);
-  EXPECT_NE(complaint("function f(state) state.f = f return 1 end").find("the state holds a function"), std::string::npos);
-  EXPECT_NE(complaint("reads = { 'f' } function f(state) state.n = 1 return 1 end").find("changes the state, although `reads` names it"),
+  EXPECT_NE(complaint("function f(state) state.f = f return 1 end").find("the state contains a function"), std::string::npos);
+  EXPECT_NE(complaint("reads = { 'f' } function f(state) state.n = 1 return 1 end").find("changes the state, although `reads` lists it"),
             std::string::npos);
 }
 
@@ -194,7 +195,7 @@ TEST(LuaObject, IsRefusedWhereItsTextIsWrong) {
     return read ? std::string("nothing") : std::to_string(read.error().line) + " " + read.error().message;
   };
   EXPECT_EQ(wrong("x = 1\nfunction f(").substr(0, 14), "2 thing.lua:2:");
-  EXPECT_NE(wrong("local x = 1").find("has no operations"), std::string::npos);
+  EXPECT_NE(wrong("local x = 1").find("defines no operations"), std::string::npos);
   EXPECT_EQ(wrong("function f() end"), "nothing");
 }
 

@@ -44,7 +44,7 @@ TEST(LuaValues, ATableThatIsComparedCannotBeStored) {
   for (const char* const script : {"local FREE = {} initial = { owner = FREE } function f(state) return state.owner == FREE end",
                                    "Phase = { IDLE = {} } function f(state) state.p = Phase.IDLE return Phase.IDLE ~= state.p end",
                                    "A = {} NAMES = { [A] = 'a' } initial = { A } function f(state) return NAMES[state[1]] end"})
-    EXPECT_PRED_FORMAT2(IsSubstring, "holds only copies", script_verdict(object_of(script), {R"("op":"f","result":true)"})) << script;
+    EXPECT_PRED_FORMAT2(IsSubstring, "stores only copies", script_verdict(object_of(script), {R"("op":"f","result":true)"})) << script;
   for (const char* const script : {"local NONE = {} local function g() return NONE end function f(state) return g() == NONE end",
                                    "LIMITS = { n = 1 } function f(state) state.limits = LIMITS return LIMITS.n == #LIMITS + 1 end"})
     EXPECT_EQ(script_verdict(object_of(script), {R"("op":"f","result":true)"}), "satisfied") << script;

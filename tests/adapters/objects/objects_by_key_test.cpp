@@ -42,7 +42,7 @@ TEST(ObjectsByKey, AreWrittenAsTheyWereRead) {
 TEST(ObjectsByKey, CannotBeChosenWhereThereIsOneForAllKeys) {
   const HistoryOrErrors history = read_kinds("{\"clio\":1,\"object\":{\"*\":\"bank\"}}\n");
   ASSERT_FALSE(history);
-  EXPECT_NE(history.error().front().message.find("bank is one object for all keys"), std::string::npos) << history.error().front().message;
+  EXPECT_NE(history.error().front().message.find("bank has one state for all keys"), std::string::npos) << history.error().front().message;
 }
 
 }  // namespace

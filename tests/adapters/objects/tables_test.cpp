@@ -94,7 +94,7 @@ TEST(TablesOfUsersObjects, AreWrittenSoThatTheyReadBack) {
     ASSERT_TRUE(loaded) << loaded.error().front().message;
     std::ostringstream text;
     const std::vector<std::string> lost = format_named("csv")->write(loaded->history, text, {.lossy = true});
-    EXPECT_EQ(lost.front(), "the object, which --object says when the table is read: " + loaded->history.header().user->name());
+    EXPECT_EQ(lost.front(), "the object " + loaded->history.header().user->name() + " (pass --object when you read the table)");
     const HistoryOrErrors again = read("csv", text.str(), loaded->history.header().user);
     ASSERT_TRUE(again) << again.error().front().message << "\n" << text.str();
     ASSERT_EQ(again->size(), loaded->history.size());
@@ -131,7 +131,7 @@ TEST(TablesOfUsersObjects, OfOthersInJsonNeedNoMapping) {
 TEST(TablesOfUsersObjects, NameAnOperationThatTheObjectDoesNotHave) {
   EXPECT_EQ(told(read("csv", "process,op,key,call,return\na,aquire,x,1,2\n", shipped_object("lease")), 0),
             "the object lease has no operation \"aquire\"; did you mean acquire?\n"
-            "  - If it does not touch the data: clio check --columns ignore=aquire --object lease FILE");
+            "  - If it does not read or write data: clio check --columns ignore=aquire --object lease FILE");
 }
 
 TEST(TablesOfUsersObjects, SayWhereSomeAnswersAreMissing) {

@@ -39,10 +39,10 @@ TEST(ObjectWorkload, SaysWhatIsWrongWithIt) {
   };
   EXPECT_EQ(complaint("function workload() end"), "null") << "nothing is asked now";
   EXPECT_EQ(complaint(""),
-            "store.lua: does not say what clients ask for; expected a function workload(client) that answers an operation, such as { op = "
+            "store.lua: does not define a workload; expected a function workload(client) that returns an operation, such as { op = "
             "\"get\" }");
   EXPECT_EQ(complaint("function workload() return { op = 'take' } end"),
-            "store.lua: workload: answers {\"op\":\"take\"}; expected an operation, such as { op = \"get\" }, or nothing");
+            "store.lua: workload: returns {\"op\":\"take\"}; expected an operation, such as { op = \"get\" }, or nil");
 }
 
 /// One client of one correct server is asked for a while, and always answered.

@@ -55,13 +55,13 @@ TEST(DeploymentOf, RefusesWithoutRepeatingAPassword) {
            {"a", "found \"a\""},
            {"a:65536", "found \"a:65536\""},
            {"a:1,", "found \"\""},
-           {"db://me:hunter2", "server 1 cannot be read"},
-           {"me:hunter2@a:1", "a user goes into a URL"},
+           {"db://me:hunter2", "server 1 cannot be parsed"},
+           {"me:hunter2@a:1", "put the user in a URL"},
            {"ftp://me:hunter2@a", "found ftp://"},
            {"db://a,dbs://:hunter2@b", "the same scheme"},
            {"db://:hunter2@a,db://:hunter3@b", "the password is given twice"},
            {"db://a/1,db://b/2", "the database is given twice"},
-           {"a:1/x,b:2/x", "follows the last server"},
+           {"a:1/x,b:2/x", "must follow the last server"},
            {"db://a:1/d?password=hunter2@b", "write @ as %40"},
            {"db://me:hunter2@a:1/my@db", "write @ as %40"},
            {"db://a?password=x&hunter2", "write & as %26"},
@@ -71,8 +71,8 @@ TEST(DeploymentOf, RefusesWithoutRepeatingAPassword) {
     EXPECT_NE(said.find(message), std::string::npos) << at << ": " << said;
     EXPECT_EQ(said.find("hunter"), std::string::npos) << said;
   }
-  EXPECT_EQ(reading_of_at("a:1/x", {}), "--at: this system takes no path after its servers");
-  EXPECT_EQ(reading_of_at("a:1?x=y", {}), "--at: this system takes nothing after a ?");
+  EXPECT_EQ(reading_of_at("a:1/x", {}), "--at: this system does not accept a path after the servers");
+  EXPECT_EQ(reading_of_at("a:1?x=y", {}), "--at: this system does not accept a query string (the part after ?)");
 }
 
 TEST(DeploymentOf, ReadsOrRefusesRandomTextAndClioHidesWhatItTakesForThePassword) {

@@ -99,7 +99,7 @@ TEST_F(GuardedEtcd, LetsInByCertificateButNotWithACommonNameBesideUsers) {
 
 TEST_F(GuardedEtcd, RenewsATokenAndWritesOnce) {
   start("http");
-  expect_denied("--at https://" + address_, "", "answers without TLS; write http://");
+  expect_denied("--at https://" + address_, "", "does not use TLS; use http://");
   enable_authentication();
   // A change of the password ends the user's tokens.
   const std::string change = administrator("change");
@@ -137,7 +137,7 @@ socketserver.TCPServer(("127.0.0.1", int(sys.argv[1])), Proxy).serve_forever()
                              unknown + address_ + ": HTTP 400 Bad Request\",\"id\":2}\n" +  //
                              unknown + R"(etcdserver: no leader","node":"n0","version":0,"id":2})" + "\n" +
                              R"({"status":"fail","why":"etcdserver: request is too large","node":"n0","version":0,"id":2})" + "\n");
-  expect_denied("--clients 1 --key-prefix x --at " + address_, "", "404 page not found (this is no answer of etcd's JSON gateway");
+  expect_denied("--clients 1 --key-prefix x --at " + address_, "", "404 page not found (this response is not from etcd's JSON gateway");
   expect_denied("--clients 1 --user me --at " + address_, "CLIO_PASSWORD='hunter\"2'", "HTTP 400 Bad Request (");
 }
 

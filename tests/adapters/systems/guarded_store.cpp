@@ -42,7 +42,7 @@ void GuardedStore::expect_linearizable(const std::string& arguments, const std::
 void GuardedStore::expect_denied(const std::string& arguments, const std::string& environment, const std::string& words) const {
   const Printed run = record(arguments, environment);
   EXPECT_EQ(run.status, 2) << arguments << '\n' << run.text;
-  EXPECT_TRUE(run.has(words) && !run.has("could not be read before the run")) << arguments << '\n' << run.text;
+  EXPECT_TRUE(run.has(words) && !run.has("could not be read within")) << arguments << '\n' << run.text;
 }
 
 std::string GuardedStore::client(const std::string& arguments) const {

@@ -43,7 +43,7 @@ TEST_F(RecordAt, AProgramOfSomebodyElseGetsItsArgumentsAsBefore) {
   const test::Printed run = record("--system 'other --password hunter2 --name \"$NAME\"' --at a:1,b:2 --read-ratio 1", "NAME='x y'");
   EXPECT_EQ(run.status, 0) << run.text;
   EXPECT_EQ(text_of("arguments.0"), "<client><--password><hunter2><--name><x y><--at><a:1,b:2>");
-  EXPECT_TRUE(run.has("clio-other takes the password only on its command line")) << run.text;
+  EXPECT_TRUE(run.has("clio-other accepts the password only on its command line")) << run.text;
   EXPECT_FALSE(run.has("hunter2")) << run.text;
 }
 
@@ -52,7 +52,8 @@ TEST_F(RecordAt, OneSessionThatIsTurnedAwayEndsTheRun) {
                            answering_script(R"(answer='"status":"ok","value":null'; [ -z "$id" ] || : >answered)"));
   const test::Printed run = record("--system other --at a:1,b:2");
   EXPECT_EQ(run.status, 2);
-  EXPECT_TRUE(run.text.ends_with("and no others\nb:2: go away\nclio: the run cannot begin, for the reason above\n")) << run.text;
+  EXPECT_TRUE(run.text.ends_with("and no others\nb:2: go away\nclio: the run cannot begin because of the client's error shown above\n"))
+      << run.text;
 }
 
 TEST_F(RecordAt, UsageErrorsRepeatNoPassword) {
@@ -74,7 +75,7 @@ esac)"));
   const test::Printed most = record(client + "0.2"), writes = record(client + "0.8"), none = record(client + "1");
   EXPECT_EQ(most.status, 0);
   EXPECT_TRUE(most.has("clio: warning: most operations did not succeed (")) << most.text;
-  EXPECT_TRUE(most.has(" times fail: READONLY for ***\n")) << most.text;
+  EXPECT_TRUE(most.has(" times: fail: READONLY for ***\n")) << most.text;
   EXPECT_TRUE(writes.has("clio: warning: no write succeeded (")) << writes.text;
   EXPECT_FALSE(none.has("warning")) << none.text;
 }
@@ -95,7 +96,7 @@ TEST_F(RecordAt, AKeyThatCannotBeReadIsNotTakenForEmpty) {
   add_program("other", answering_script(R"(answer='"status":"fail","why":"CLUSTERDOWN"')"));
   const test::Printed run = test::clio_record("--system other --at a:1 --clients 1 --keys 1 --liveness 3s -o -", in_folder());
   EXPECT_EQ(run.status, 2);
-  EXPECT_TRUE(run.has("could not be read before the run") && run.has("CLUSTERDOWN")) << run.text;
+  EXPECT_TRUE(run.has("could not be read within") && run.has("CLUSTERDOWN")) << run.text;
 }
 
 TEST_F(RecordAt, SaysIfAServerAnsweredNoFinalRead) {
@@ -103,14 +104,14 @@ TEST_F(RecordAt, SaysIfAServerAnsweredNoFinalRead) {
 case $line in *'"read"'*) answer=$answer',"value":null' ;; esac)sh"));
   // This client forgets every write, so the final reads are repeated for all of --liveness.
   const std::string arguments = "--system other --at a:1,b:2 --reads any --clients 3 --ops 30 --settle 0 --deadline 60s --liveness 6s -o -";
-  EXPECT_TRUE(test::clio_record(arguments, in_folder() + "UP=1").has("warning: only 1 of 2 servers answered the final reads"));
+  EXPECT_TRUE(test::clio_record(arguments, in_folder() + "UP=1").has("warning: only 1 of 2 servers responded to the final reads"));
   EXPECT_FALSE(test::clio_record(arguments, in_folder() + "UP=2").has("warning"));
 }
 
 TEST_F(RecordAt, APasswordFileMustBeReadableMoreThanOnce) {
   const test::Printed run = record("--system other --at a:1 --password-file /dev/null");
   EXPECT_EQ(run.status, 2);
-  EXPECT_TRUE(run.has("is no regular file")) << run.text;
+  EXPECT_TRUE(run.has("must be a regular file")) << run.text;
 }
 
 /// A Redis with a password, a plain port, and a port with TLS that demands a client certificate.
@@ -169,9 +170,9 @@ TEST_F(RecordAtServer, ARefusalEndsTheRunAndIsToldOnce) {
            {"redis://:wrong@" + address, "WRONGPASS"},
            {address + " --password-file missing", "--password-file: missing: No such file"},
            {secure, "the server expects TLS; write --at rediss://" + secure},
-           {"redis://" + secure + " --tls-ca " + tls_->ca, "--tls-ca asks for TLS"},
+           {"redis://" + secure + " --tls-ca " + tls_->ca, "--tls-ca requires TLS"},
            {"rediss://" + secure + " --tls-ca " + tls_->other_ca, "the server's certificate is not accepted"},
-           {trusted, "give --tls-cert FILE"},
+           {trusted, "pass --tls-cert FILE"},
            {trusted + " --tls-cert " + tls_->other_certificate + " --tls-key " + tls_->other_key, "does not accept the certificate"},
            {trusted + " --tls-cert " + tls_->client_certificate + " --tls-key locked.key", "locked.key is encrypted"},
            {trusted + " --tls-cert " + tls_->client_certificate + " --tls-key " + tls_->other_key, "expected the key of --tls-cert"},
@@ -195,7 +196,7 @@ TEST_F(RecordAtServer, ACertificateMustNameTheHost) {
     const test::Printed run =
         record(std::string(kSystem) + " --at rediss://" + host + ":" + std::to_string(port) + " --tls-ca " + certificate);
     EXPECT_EQ(run.status, 2);
-    EXPECT_TRUE(run.has(" mismatch; give --at a host that the certificate names")) << run.text;
+    EXPECT_TRUE(run.has(" mismatch; in --at, use a host name that appears in the certificate")) << run.text;
   }
 }
 
@@ -209,7 +210,7 @@ TEST_F(RecordAtServer, AGateAsksItAndItsScriptFindsRelativeFiles) {
   for (const char* members : {R"("at": "redis://:hunter2@)", R"("user": "me:hunter2", "at": ")"}) {
     const test::Printed refused = gate(members + server_->address() + "\"");
     EXPECT_EQ(refused.status, 2);
-    EXPECT_TRUE(refused.has("holds a password") && !refused.has("hunter2")) << refused.text;
+    EXPECT_TRUE(refused.has("has a password in") && !refused.has("hunter2")) << refused.text;
   }
 
   (void)folder_.write("password", "hun@t/er2\n");

@@ -74,7 +74,7 @@ TEST_F(RunningPostgres, KeepsItsRowsAndItsPassword) {
     EXPECT_EQ(said.find("hunter2"), std::string::npos) << said;
   }
   const std::string refused = record("user=clio password=my hunter2");
-  EXPECT_NE(refused.find("--connection cannot be read"), std::string::npos) << refused;
+  EXPECT_NE(refused.find("--connection cannot be parsed"), std::string::npos) << refused;
   EXPECT_EQ(refused.find("hunter2"), std::string::npos) << refused;
   EXPECT_EQ(printed_by(psql("SELECT value FROM clio_values WHERE key LIKE 'k%' ORDER BY key")), "a\nb\nc\n");
 }

@@ -146,9 +146,9 @@ TEST_F(RunningRedis, ShowsRefusalsInTheServersWords) {
   expect_denied(record("", "--at " + server, ""), server + ": NOAUTH");
   expect_denied(record("", "--at redis://s3cret-but-wrong@" + server, ""), server + ": WRONGPASS");
   expect_denied(record("", "--at redis://" + server + "/99"), "DB index is out of range");
-  expect_denied(record("", "--at redis://" + server + "/first"), "expected the number of a database");
-  expect_denied(record("--group main", "--at " + server), "this is no Sentinel");
-  expect_denied(record("--timeout 300", "--at rediss://" + server), "the server answers without TLS");
+  expect_denied(record("", "--at redis://" + server + "/first"), "expected a database number");
+  expect_denied(record("--group main", "--at " + server), "this is not a Sentinel");
+  expect_denied(record("--timeout 300", "--at rediss://" + server), "the server does not use TLS on this port");
   const std::string without_auth = at(start("--rename-command AUTH ''"));  // its error repeats the password
   expect_denied(record("", "--at " + without_auth), without_auth + ": ");
 }

@@ -15,7 +15,7 @@ class GuardedZookeeper : public test::GuardedStore {
 };
 
 TEST_F(GuardedZookeeper, RefusesTlsAndHalfALogin) {
-  expect_denied("--at " + address_ + " --tls-ca " + tls_->ca, "", "ZooKeeper cannot be reached with TLS");
+  expect_denied("--at " + address_ + " --tls-ca " + tls_->ca, "", "TLS is not supported for ZooKeeper");
   expect_denied("--at " + address_, "CLIO_PASSWORD=hunter2", "a password is given, but no user");
   expect_denied("--at " + address_ + " --user me", "", "a user is given, but no password");
 }

@@ -35,11 +35,11 @@ TEST_P(SampleCertificates, AreMadeAndAcceptedForEveryModelThatIsJudged) {
     Budget budget({});
     const auto certificate = certificate::make(history, verdict, budget);
     if (history.has_scans()) {
-      EXPECT_EQ(certificate ? "made" : certificate.error(), "certificates cannot hold scans");
+      EXPECT_EQ(certificate ? "made" : certificate.error(), "certificates do not support scans");
       continue;
     }
     if (history.object() == Object::counter && model->unit == Unit::either) {
-      EXPECT_EQ(certificate ? "made" : certificate.error(), "a counter has no sources, and the model asks for sources");
+      EXPECT_EQ(certificate ? "made" : certificate.error(), "the results of a counter do not identify their sources, but the model requires sources");
       continue;
     }
     ASSERT_TRUE(certificate) << verdict.model->id << ": " << certificate.error();
@@ -118,7 +118,7 @@ TEST_P(RandomCertificates, ExistForTheTrueVerdictAndForNoOther) {
         const auto certificate = certificate::make(history, verdict, budget);
         const bool expected = claimed == holds;
         // A value that was appended twice to a list, and read: replay_test.cpp has what is certified of it, with the verdict's evidence.
-        const bool twice = !certificate && (certificate.error().find("appended twice") != std::string::npos || certificate.error().find("what the verdict came with") != std::string::npos);
+        const bool twice = !certificate && (certificate.error().find("appended twice") != std::string::npos || certificate.error().find("rejected the verdict's evidence") != std::string::npos);
         if (!twice) {
           ASSERT_EQ(certificate.has_value(), expected) << model->id << (claimed ? " satisfied\n" : " violated\n") << (certificate ? *certificate : certificate.error()) << "\n" << oracle::show(plan);
         }

@@ -205,7 +205,7 @@ TEST_P(Replays, OfPartsProveNothingThatIsNotTrueOfTheWhole) {
         if (times % 2 == 0) part = closed(history, *model, std::move(part));
         const std::string text = certificate_for(history, *model, false, line("only", part));
         const verify::Answer answer = verify::verify(history, text);
-        const bool is_closed = answer.message.find("is not named") == std::string::npos;
+        const bool is_closed = answer.message.find("is not listed") == std::string::npos;
         ++pairs;
         closed_pairs += holds && is_closed && part.size() < all.size();
         ASSERT_TRUE(answer.outcome == Ruling::refused || !holds) << text << show(history);
@@ -287,40 +287,40 @@ TEST(Replay, IsRefusedWithWhatIsWrongAndWhere) {
       {kLost, &kSequential, false, "only 0\nonly 1\n\n# of c\nonly 2\n", Ruling::accepted, 0, "sequential is violated"},
       {kLost, &kSequential, false, "only 0 1 2 3 5 6\n", Ruling::accepted, 0, "sequential is violated"},
       {kLost, &kCache, false, "only 0 1 2 3 5 6\n", Ruling::accepted, 0, "cache is violated"},
-      {kLost, &kSequential, false, "", Ruling::refused, 0, "an order explains the operations that are named"},
-      {kLost, &kSequential, false, "only 0 2\n", Ruling::refused, 0, "operation 1 is not named, and what is named may depend on it"},
-      {kLost, &kSequential, false, "only 0 1\n", Ruling::refused, 0, "an order explains the operations that are named"},
-      {kLost, &kSequential, false, "only 3 5 6\n", Ruling::refused, 0, "an order explains the operations that are named"},
-      {kLost, &kAdyaSerializable, false, "only 0 1 2\n", Ruling::refused, 0, "an order explains the operations that are named"},
-      {kLost, &kSequential, false, "only 0 1 2 1\n", Ruling::refused, 5, "named already"},
-      {kLost, &kSequential, false, "only 0 1 2\nonly 2\n", Ruling::refused, 6, "named already"},
-      {kLost, &kSequential, false, "only 0 1 2 7\n", Ruling::refused, 5, "no operation of this number took part"},
-      {kLost, &kSequential, false, "only 0 1 2 4\n", Ruling::refused, 5, "no operation of this number took part"},
-      {kLost, &kSequential, false, "only 0 1 two\n", Ruling::unreadable, 5, "\"two\" cannot stand there"},
-      {kLost, &kSequential, false, "only 0 1 99999999999\n", Ruling::unreadable, 5, "cannot stand there"},
+      {kLost, &kSequential, false, "", Ruling::refused, 0, "the listed operations are not a violation"},
+      {kLost, &kSequential, false, "only 0 2\n", Ruling::refused, 0, "operation 1 is not listed, but a listed operation may depend on it"},
+      {kLost, &kSequential, false, "only 0 1\n", Ruling::refused, 0, "the listed operations are not a violation"},
+      {kLost, &kSequential, false, "only 3 5 6\n", Ruling::refused, 0, "the listed operations are not a violation"},
+      {kLost, &kAdyaSerializable, false, "only 0 1 2\n", Ruling::refused, 0, "the listed operations are not a violation"},
+      {kLost, &kSequential, false, "only 0 1 2 1\n", Ruling::refused, 5, "already listed"},
+      {kLost, &kSequential, false, "only 0 1 2\nonly 2\n", Ruling::refused, 6, "already listed"},
+      {kLost, &kSequential, false, "only 0 1 2 7\n", Ruling::refused, 5, "the number on this line is not an operation that may have taken effect"},
+      {kLost, &kSequential, false, "only 0 1 2 4\n", Ruling::refused, 5, "the number on this line is not an operation that may have taken effect"},
+      {kLost, &kSequential, false, "only 0 1 two\n", Ruling::unreadable, 5, "\"two\" is not allowed here"},
+      {kLost, &kSequential, false, "only 0 1 99999999999\n", Ruling::unreadable, 5, "is not allowed here"},
       {kLost, &kSequential, false, "only\n", Ruling::unreadable, 5, "ends too early"},
       {kLost, &kSequential, false, "only 0 1  2\n", Ruling::unreadable, 5, "ends too early"},
       {kLost, &kSequential, false, "order 0 0 1 2 3 6\n", Ruling::unreadable, 5, "\"order\""},
-      {kLost, &kSequential, false, "read 2\n", Ruling::refused, 5, "no operation of this number reads something from outside"},
+      {kLost, &kSequential, false, "read 2\n", Ruling::refused, 5, "the number on this line is not an operation that reads from outside its own transaction"},
       {kLost, &kSequential, true, "only 0 1 2\n", Ruling::unreadable, 5, "\"only\""},
-      {kLost, &kSequential, true, "order 0 0 1 2 3 6\n", Ruling::refused, 0, "operation 2 cannot have its answer there"},
+      {kLost, &kSequential, true, "order 0 0 1 2 3 6\n", Ruling::refused, 0, "operation 2 cannot have its recorded result at this position"},
       {kLost, &kAdyaSerializable, true, "order 0 1 2 0 3 6\n", Ruling::accepted, 0, "adya-serializable is satisfied"},
       {kLost, &kAdyaSerializable, true, "order 0 1 2 0 3 6 5\n", Ruling::accepted, 0, "adya-serializable is satisfied"},
-      {kLost, &kAdyaSerializable, true, "order 0 1 2 0 3 5 6\n", Ruling::refused, 0, "operation 6 cannot have its answer there"},
-      {kLost, &kSerializable, true, "order 0 1 2 0 3 6\n", Ruling::refused, 0, "an order does not extend the model's base"},
-      {kLost, &kAdyaSerializable, true, "order 0 1 0 3 6\n", Ruling::refused, 0, "an order does not name everything that took effect"},
-      {kLost, &kAdyaSerializable, true, "order 0 1 2 0 3 6 6\n", Ruling::refused, 0, "an order names what does not belong there"},
-      {kLost, &kAdyaSerializable, true, "order 0 1 2 0 3 6 4\n", Ruling::refused, 5, "no operation of this number begins something"},
-      {kLost, &kAdyaSerializable, true, "source 2 1\norder 0 1 2 0 3 6\n", Ruling::refused, 5, "no operation of this number reads something from outside"},
+      {kLost, &kAdyaSerializable, true, "order 0 1 2 0 3 5 6\n", Ruling::refused, 0, "operation 6 cannot have its recorded result at this position"},
+      {kLost, &kSerializable, true, "order 0 1 2 0 3 6\n", Ruling::refused, 0, "an order contradicts the session order of a process"},
+      {kLost, &kAdyaSerializable, true, "order 0 1 0 3 6\n", Ruling::refused, 0, "an order omits an operation that took effect"},
+      {kLost, &kAdyaSerializable, true, "order 0 1 2 0 3 6 6\n", Ruling::refused, 0, "an order contains a duplicate or an operation that does not belong in it"},
+      {kLost, &kAdyaSerializable, true, "order 0 1 2 0 3 6 4\n", Ruling::refused, 5, "the number on this line is not the first operation of a transaction"},
+      {kLost, &kAdyaSerializable, true, "source 2 1\norder 0 1 2 0 3 6\n", Ruling::refused, 5, "the number on this line is not an operation that reads from outside its own transaction"},
       {kLost, &kAdyaSerializable, true, "", Ruling::refused, 0, "an order is missing"},
       {kLost, &kLinearizable, true, "order 0 6 3 0 1 2\n", Ruling::refused, 0, "real time"},
-      {kLost, &kSnapshotIsolation, false, "only 0 1 2\n", Ruling::refused, 4, "a counter has no sources, and the model asks for sources"},
-      {kTaken, &kSequential, false, "only 0 1 2\n", Ruling::refused, 0, "operation 3 is not named, and what is named may depend on it"},
-      {kTaken, &kSequential, false, "only 0 1 2 3 4\n", Ruling::refused, 0, "an order explains the operations that are named"},
+      {kLost, &kSnapshotIsolation, false, "only 0 1 2\n", Ruling::refused, 4, "the results of a counter do not identify their sources, but the model requires sources"},
+      {kTaken, &kSequential, false, "only 0 1 2\n", Ruling::refused, 0, "operation 3 is not listed, but a listed operation may depend on it"},
+      {kTaken, &kSequential, false, "only 0 1 2 3 4\n", Ruling::refused, 0, "the listed operations are not a violation"},
       {kMissed, &kSequential, false, "only 0 1 2 3\n", Ruling::accepted, 0, "sequential is violated"},
-      {kMissed, &kCache, false, "only 0 1 2 3\n", Ruling::refused, 0, "an order explains the operations that are named"},
+      {kMissed, &kCache, false, "only 0 1 2 3\n", Ruling::refused, 0, "the listed operations are not a violation"},
       {kMissed, &kCache, true, "order 0 1 3 0 2\n", Ruling::accepted, 0, "cache is satisfied"},
-      {kMissed, &kSequential, true, "order 0 1 3 0 2\n", Ruling::refused, 0, "an order does not extend the model's base"},
+      {kMissed, &kSequential, true, "order 0 1 3 0 2\n", Ruling::refused, 0, "an order contradicts the session order of a process"},
       {"P1: W(x)1 R(x)2", &kSequential, false, "only 1\n", Ruling::refused, 5, "the reads of this history have sources"},
   };
   for (const Bad& bad : cases) {
@@ -390,7 +390,7 @@ TEST(Replay, StopsWhenItsStepsAreSpent) {
     const std::string text = certificate_for(history, model, satisfied, satisfied ? "order 0 1 2 0 3 6\n" : "only 0 1 2\n");
     std::uint64_t steps = 0;
     for (; verify::verify(history, text, steps).outcome != Ruling::accepted; ++steps) {
-      ASSERT_EQ(verify::verify(history, text, steps).message, "it takes more steps than allowed");
+      ASSERT_EQ(verify::verify(history, text, steps).message, "verification exceeds the step limit");
       ASSERT_LT(steps, 100'000u);
     }
     EXPECT_GT(steps, satisfied ? 10u : 1000u);
@@ -405,7 +405,7 @@ TEST(Replay, OfManyAdditionsAtOnceNeedsMoreThanIsAllowedAndSaysSo) {
   const History history = std::move(builder).build().value();
   const verify::Answer answer = verify::verify(history, certificate_for(history, kSequential, false, line("only", taking_part(history))), 20'000'000);
   EXPECT_EQ(answer.outcome, Ruling::refused);
-  EXPECT_EQ(answer.message, "it takes more steps than allowed");
+  EXPECT_EQ(answer.message, "verification exceeds the step limit");
   Budget budget({});
   budget.stop();
   const auto certificate = certificate::make(history, {.model = &kSequential, .answer = Answer::violated}, budget);

@@ -34,7 +34,7 @@ TEST(ScriptCertificate, SaysWhenItReliesOnRecognition) {
   EXPECT_EQ(whole.outcome, verify::Ruling::accepted);
   EXPECT_EQ(whole.message, "linearizable is violated");
   EXPECT_EQ(part.outcome, verify::Ruling::accepted);
-  EXPECT_NE(part.message.find("if the script is the queue that it was recognised as"), std::string::npos) << part.message;
+  EXPECT_NE(part.message.find("if the script behaves like the built-in queue"), std::string::npos) << part.message;
 }
 
 const std::string kJoiningScript =

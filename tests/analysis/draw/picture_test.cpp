@@ -94,12 +94,12 @@ TEST(Pictures, AreRefusedWhereThereIsTooMuch) {
   for (std::size_t i = 0; i <= draw::kPiecesMax; ++i) line += " W(x)" + std::to_string(i);
   const Result<draw::Picture, std::string> picture = draw::picture_of(history_of(line));
   ASSERT_FALSE(picture);
-  EXPECT_EQ(picture.error(), "201 operations to draw, and a picture shows 200 at most; draw a part of it with --key, --process, --from or --to, or its counterexample with -m MODEL");
+  EXPECT_EQ(picture.error(), "201 operations to draw, but a picture can show only 200; select fewer with --key, --process, --from or --to, or draw only a counterexample with -m MODEL");
   std::string lanes;
   for (std::size_t p = 0; p <= draw::kLanesMax; ++p) lanes += "P" + std::to_string(p) + ": W(x)1\n";
   const Result<draw::Picture, std::string> many = draw::picture_of(history_of(lanes));
   ASSERT_FALSE(many);
-  EXPECT_EQ(many.error(), "61 processes to draw, and a picture shows 60 at most; draw some of them with --process, or its counterexample with -m MODEL");
+  EXPECT_EQ(many.error(), "61 processes to draw, but a picture can show only 60; select fewer with --process, or draw only a counterexample with -m MODEL");
 }
 
 }  // namespace

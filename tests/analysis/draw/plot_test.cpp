@@ -84,7 +84,7 @@ TEST(Measures, TellLatencyAvailabilityAndThroughputOverTime) {
     for (const auto& point : series.points) EXPECT_EQ(point.second, 4);
   }
   const Chart& throughput = chart_called(charts, "throughput-over-time");
-  EXPECT_EQ(throughput.y, "answered operations a second");
+  EXPECT_EQ(throughput.y, "successful operations per second");
   double done = 0;
   const Points& points = throughput.series.at(0).points;
   for (std::size_t i = 0; i + 1 < points.size(); ++i) done += points[i].second * (points[i + 1].first - points[i].first) / 1e6;
@@ -100,7 +100,7 @@ TEST(Measures, HaveAPointForEachOperationAndUnitsOnTheirAxes) {
   EXPECT_EQ(chart.series.at(0).points, (Points{{0, 10'000}}));
   EXPECT_EQ(chart.series.at(1).points, (Points{{5'000'000, 200}}));
   EXPECT_EQ(chart.series.at(2).points, (Points{{40'000'000, std::numeric_limits<double>::infinity()}}));
-  for (const char* text : {">5 s<", ">10 ms<", ">200 us<", ">no answer<", ">latency<"}) EXPECT_NE(draw::svg_of(chart).find(text), std::string::npos) << text;
+  for (const char* text : {">5 s<", ">10 ms<", ">200 us<", ">no response<", ">latency<"}) EXPECT_NE(draw::svg_of(chart).find(text), std::string::npos) << text;
 }
 
 TEST(Measures, AreThoseThatAHistoryHasTheDataFor) {
@@ -120,11 +120,11 @@ TEST(Measures, CountATransactionOnce) {
   }
   const History history = *std::move(builder).build();
   const std::vector<Chart> charts = charts_of(history);
-  EXPECT_EQ(chart_called(charts, "latency-percentiles").count, "24 answered transactions");
-  EXPECT_EQ(chart_called(charts, "latency-over-time").count, "24 answered transactions");
+  EXPECT_EQ(chart_called(charts, "latency-percentiles").count, "24 successful transactions");
+  EXPECT_EQ(chart_called(charts, "latency-over-time").count, "24 successful transactions");
   EXPECT_EQ(chart_called(charts, "availability-over-time").count, "24 of 48 transactions");
   const Chart& throughput = chart_called(charts, "throughput-over-time");
-  EXPECT_EQ(throughput.y, "answered transactions in 1/4 of the time");
+  EXPECT_EQ(throughput.y, "successful transactions per 1/4 of the run");
   ASSERT_EQ(throughput.series.size(), 1u);
   EXPECT_EQ(throughput.series[0].name, "transactions");
   double done = 0;

@@ -41,7 +41,7 @@ TEST(Asynchrony, ShowsWhatIsKnownOfAnUndecidedBound) {
   const History history = test::history_of("P1: W(x)1 R(x)-");
   const Asynchrony measured{.least = LeastStaleness{.at_least = 3, .at_most = 8, .read = test::op(1), .reason = "out of memory"}};
   EXPECT_EQ(asynchrony_text(history, measured).at(0).lines,
-            (std::vector<std::string>{"undecided: out of memory", "at least 3, needed by P1 R(x)- (line 1)", "at most 8"}));
+            (std::vector<std::string>{"undecided: out of memory", "at least 3, because of P1 R(x)- (line 1)", "at most 8"}));
   const nlohmann::json least = fitting("stats", statistics_json("h", history, {.asynchrony = measured}))["least_staleness"];
   EXPECT_FALSE(least.contains("bound"));
   EXPECT_EQ(least["at_least"]["time"], 3);
@@ -55,9 +55,9 @@ TEST(Asynchrony, ReachesTheJsonOfACheckAndThePage) {
   EXPECT_EQ(json["lost_writes"]["operations"], nlohmann::json::array({1}));
   EXPECT_EQ(json["results"].at(11)["bound"]["time"], 50);
   const nlohmann::json page = nlohmann::json::parse(page_document(judgement));
-  EXPECT_EQ(page["models"].at(11)["reason"], "ask for it with -m regular");
+  EXPECT_EQ(page["models"].at(11)["reason"], "select it with -m regular");
   EXPECT_EQ(page["models"].at(12)["bound"], "bound 50");
-  EXPECT_EQ(page["numbers"].back()["lines"].at(0), "1 of 2 acknowledged");
+  EXPECT_EQ(page["numbers"].back()["lines"].at(0), "1 of 2 acknowledged writes");
   EXPECT_EQ(page["operations"]["final"], nlohmann::json::array({2}));
 }
 

@@ -21,7 +21,7 @@ TEST(EqualTimes, AreNamedIfTheirOrderMakesTheViolation) {
   const std::string rows = "a,write,1,0,0\na,read,2,5,5\na,write,2,5,5\n";
   const std::optional<Warning> warning = warning_on(rows);
   ASSERT_TRUE(warning);
-  EXPECT_NE(warning->text.find("the lines 3 and 4"), std::string::npos) << warning->text;
+  EXPECT_NE(warning->text.find("the order of lines 3 and 4"), std::string::npos) << warning->text;
   EXPECT_EQ(exit_status_of(judged_rows(rows, {.columns = {{"ties", "concurrent"}}})), ExitStatus::holds);
 }
 

@@ -23,7 +23,7 @@ TEST(TypedDiagram, BeginsWithYesOrNo) {
   const std::string answer = answer_to("P1: W(x)1 R(y)-\nP2: W(y)1 R(x)-");
   EXPECT_TRUE(answer.starts_with("h\n  ✗ linearizable  no\n  ✗ sequential    no\n  ✓ causal        yes\n")) << answer;
   EXPECT_TRUE(says(answer, "✓ pram"));
-  EXPECT_TRUE(says(answer_to("# untimed\nP1: W(x)1 R(x)1"), "linearizable  not judged: the history has no times\n"));
+  EXPECT_TRUE(says(answer_to("# untimed\nP1: W(x)1 R(x)1"), "linearizable  not checked: the history has no times\n"));
 }
 
 TEST(TypedDiagram, GetsNoAdviceForRecordings) {
@@ -46,9 +46,9 @@ TEST(TypedDiagram, NamesRowsThatStartAtTheLeftWhereThatMatters) {
 
 TEST(TypedDiagram, NamesSlipsOfCapitals) {
   const std::string of_key = answer_to("P1: W(x)1\nP2:       R(X)1");
-  EXPECT_TRUE(says(of_key, "x and X differ only in capitals"));
+  EXPECT_TRUE(says(of_key, "x and X differ only in letter case"));
   EXPECT_FALSE(says(of_key, "--initial"));
-  EXPECT_TRUE(says(answer_to("P1: W(x)a\nP2:       R(x)A"), "a and A differ only in capitals"));
+  EXPECT_TRUE(says(answer_to("P1: W(x)a\nP2:       R(x)A"), "a and A differ only in letter case"));
 }
 
 TEST(TypedDiagram, IsReadAsCoursesWriteIt) {
@@ -60,9 +60,9 @@ TEST(TypedDiagram, IsReadAsCoursesWriteIt) {
 }
 
 TEST(TypedDiagram, IsRefusedWithTheRightSpelling) {
-  EXPECT_TRUE(says(answer_to("|-Wx4-|\n         |-Wx5-|\n                  |-Rx4-|\n"), "expected a name and a colon"));
+  EXPECT_TRUE(says(answer_to("|-Wx4-|\n         |-Wx5-|\n                  |-Rx4-|\n"), "expected a process name and a colon"));
   EXPECT_TRUE(says(answer_to("| A | reads x = 2 | reads x = 1 |\n| B | W(x)1 | W(x)2 |\n"), "expected an operation"));
-  EXPECT_TRUE(says(answer_to("P1     P2\nW(x)1  R(x)1\n"), "a line for each process"));
+  EXPECT_TRUE(says(answer_to("P1     P2\nW(x)1  R(x)1\n"), "a separate line for each process"));
   for (const char* text : {"T1: R(A)      W(A)\nT2:      W(A)\n", "| T1 | T2 |\n| R(A) | |\n| | W(A) |\n", "l1(A); r1(A); w1(A); u1(A)"})
     EXPECT_TRUE(says(answer_to(text), "one sequence of steps"));
   EXPECT_TRUE(says(answer_to("r1(X) w1(X) r2(X) w2(Y"), "column 23"));
@@ -76,8 +76,8 @@ TEST(TypedSchedule, BeginsWithTheTextbooksModelsAndDrawsItsSteps) {
 }
 
 TEST(TypedSchedule, NamesWhatItHadToAssume) {
-  EXPECT_TRUE(says(answer_to("r1(X) w2(X) c2 w1(X)"), "T1 never ends"));
-  EXPECT_TRUE(says(answer_to("R1(X,0) R2(X,0) W1(X,1) W2(X,2)"), "add --format schedule"));
+  EXPECT_TRUE(says(answer_to("r1(X) w2(X) c2 w1(X)"), "T1 never commits"));
+  EXPECT_TRUE(says(answer_to("R1(X,0) R2(X,0) W1(X,1) W2(X,2)"), "transaction numbers, pass\n    --format schedule"));
   EXPECT_TRUE(says(answer_to("r1(X); r2(X); w1(X, 5); w2(X, 8)"), "conflict-serializable  no"));
 }
 

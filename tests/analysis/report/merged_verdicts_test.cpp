@@ -73,8 +73,8 @@ TEST_P(SharesOfKeys, SayTogetherWhatTheWholeIs) {
       const bool named =
           merged->json.find("\"operations\":[" + std::to_string(2 * stale)) != std::string::npos;  // by its place in the whole file
       EXPECT_EQ(named, stale >= 0) << merged->json;
-      EXPECT_NE(merged->text.find("240 operations, judged in 5 shards\n  " +
-                                  std::string(stale < 0 ? "✓ linearizable  satisfied\n  ✓ cache" : "✗ linearizable  violated, by shard ")),
+      EXPECT_NE(merged->text.find("240 operations, checked in 5 shards\n  " +
+                                  std::string(stale < 0 ? "✓ linearizable  satisfied\n  ✓ cache" : "✗ linearizable  violated in shard ")),
                 std::string::npos)
           << merged->text;
     }
@@ -91,12 +91,12 @@ TEST_P(SharesOfKeys, ThatAreNoWholeAreNamed) {
   };
   EXPECT_EQ(why_not({{"a", first}, {"b", second}}), "");
   EXPECT_EQ(why_not({{"b", second}}), "shard 1/2 is missing");
-  EXPECT_EQ(why_not({{"a", first}, {"b", second}, {"c", first}}), "shard 1/2 is there twice: a and c");
-  EXPECT_EQ(why_not({{"a", first}, {"c", printed(path, {2, 3}, operations)}}), "a and c are of different numbers of shards");
+  EXPECT_EQ(why_not({{"a", first}, {"b", second}, {"c", first}}), "shard 1/2 appears twice: a and c");
+  EXPECT_EQ(why_not({{"a", first}, {"c", printed(path, {2, 3}, operations)}}), "a and c come from runs with different numbers of shards");
   std::string other = second;
   EXPECT_EQ(why_not({{"a", first}, {"b", other.replace(other.find("\"bytes\":5"), 9, "\"bytes\":6")}}),
-            "a and b are of different histories");
-  EXPECT_EQ(why_not({{"a", "{}"}}), "a has no verdict of a shard; expected what clio check --shard K/N prints");
+            "a and b come from runs with different histories");
+  EXPECT_EQ(why_not({{"a", "{}"}}), "a does not contain a shard's verdict; expected the output of clio check --shard K/N");
 }
 
 INSTANTIATE_TEST_SUITE_P(Formats, SharesOfKeys, testing::Values("native", "columnar", "csv"));

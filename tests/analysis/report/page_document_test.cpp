@@ -118,7 +118,7 @@ TEST(PageColumns, CutTextsThatAreLongerThanTheirShareAndSayHowMany) {
   EXPECT_EQ(data["names"]["cut"], 2000);
   const std::string value = data["names"]["values"][1];
   EXPECT_NE(value.find("… ("), std::string::npos) << value;
-  EXPECT_NE(value.find(" bytes more)"), std::string::npos) << value;
+  EXPECT_NE(value.find(" more bytes)"), std::string::npos) << value;
 }
 
 TEST(PageDocument, TakesAtMost150BytesForAnOperation) {

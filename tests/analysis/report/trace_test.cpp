@@ -112,13 +112,13 @@ TEST(Trace, SkipsEventsThatItDoesNotKnowAndSaysWhatIsNoEvent) {
     const auto trace = read_trace(text, write_then_read());
     return trace ? std::string("no error") : std::to_string(trace.error().line) + ": " + trace.error().message;
   };
-  EXPECT_EQ(error("{\"at\":1,\"event\":\"started\",\"node\":0}\nnot json\n"), "2: expected one event of a trace, a JSON object");
-  EXPECT_EQ(error("[1]\n"), "1: expected one event of a trace, a JSON object");
-  EXPECT_EQ(error("{\"event\":\"started\"}\n"), "1: expected \"at\", an integer within 2^61");
-  EXPECT_EQ(error("{\"at\":-9223372036854775808,\"event\":\"started\"}\n"), "1: expected \"at\", an integer within 2^61");
-  EXPECT_EQ(error("{\"at\":18446744073709551615,\"event\":\"started\"}\n"), "1: expected \"at\", an integer within 2^61");
-  EXPECT_EQ(error("{\"at\":1}\n"), "1: expected \"event\", a string");
-  EXPECT_EQ(error("{\"at\":1.5,\"event\":\"started\"}\n"), "1: expected \"at\", an integer within 2^61");
+  EXPECT_EQ(error("{\"at\":1,\"event\":\"started\",\"node\":0}\nnot json\n"), "2: expected a JSON object that describes one trace event");
+  EXPECT_EQ(error("[1]\n"), "1: expected a JSON object that describes one trace event");
+  EXPECT_EQ(error("{\"event\":\"started\"}\n"), "1: expected the field \"at\" with an integer between -2^61 and 2^61");
+  EXPECT_EQ(error("{\"at\":-9223372036854775808,\"event\":\"started\"}\n"), "1: expected the field \"at\" with an integer between -2^61 and 2^61");
+  EXPECT_EQ(error("{\"at\":18446744073709551615,\"event\":\"started\"}\n"), "1: expected the field \"at\" with an integer between -2^61 and 2^61");
+  EXPECT_EQ(error("{\"at\":1}\n"), "1: expected the field \"event\" with a string");
+  EXPECT_EQ(error("{\"at\":1.5,\"event\":\"started\"}\n"), "1: expected the field \"at\" with an integer between -2^61 and 2^61");
 }
 
 TEST(Trace, TakesNoNumbersThatAreNone) {

@@ -75,7 +75,7 @@ TEST(ViolationText, NeverHidesThatTheValidatorDisagrees) {
   expect_in_block(block_of(history, why, {.proof = true}), "degraded: not minimal");
   why.degraded += "; the validator does not see a violation in these operations (a bug of Clio: please report it)";
   why.disputed = true;
-  expect_in_block(block_of(history, why), "The validator disagrees");
+  expect_in_block(block_of(history, why), "The validator disputes this result");
 }
 
 TEST(ViolationText, SpellsOutOperationsWithoutKeysAndEmptyAnswers) {

@@ -21,9 +21,9 @@ TEST(WarningLines, OfLintAreWholeSentencesWithTheirAdvice) {
            Case{"P1: R(x)7 R(y)8", "start with an empty store"},
            Case{"P1: W(b)16 W(c)1 R(c)16", "were keys mixed up?"},
            Case{"P1: W(x)41 R(x)\"41\"", "numbers and strings?"},
-           Case{"P1: W(x)1 W(x)1 R(x)1", "so violations can hide"},
+           Case{"P1: W(x)1 W(x)1 R(x)1", "which can hide violations"},
            Case{"# object: mutex\nP1: L(s)      F(s)\nP2:      L(s)      F(s)", "--object semaphore --initial PERMITS"},
-           Case{"P1: W(x)1\nP1:     R(x)1", "a coarse clock?"},
+           Case{"P1: W(x)1\nP1:     R(x)1", "is the clock too coarse?"},
            Case{"P1:       R(x)1\nP1: W(x)1", "several clocks?"},
            Case{"P1: W(x)1? R(x)-", "of the same process"},
            Case{"P1: W(x)0        W(x)1\nP2:       R(x)1", "do the clocks differ?"},
@@ -57,7 +57,7 @@ TEST(WarningLines, KeepTheOptionsOfACommand) {
   ASSERT_TRUE(table);
   const Warning note = notes_of(table->header()).at(0);
   EXPECT_EQ(note.code, "unknown-columns");
-  EXPECT_EQ(warning_line(note), "  warning: the column 'colour' was left out; to confirm that, add --columns ignore=colour\n");
+  EXPECT_EQ(warning_line(note), "  warning: the column 'colour' was ignored; if that is intended, add --columns ignore=colour\n");
 }
 
 TEST(WarningLines, AreLikelyCausesOnlyOfViolationsThatTheyWouldExplain) {
@@ -71,7 +71,7 @@ TEST(WarningLines, AreLikelyCausesOnlyOfViolationsThatTheyWouldExplain) {
 TEST(WarningLines, AreLikelyCausesByTheirCodeWhateverTheySay) {
   const History history = test::history_of("P1: W(x)1 R(x)-");
   Judgement judgement = judge("h", history, {.models = {&kSequential}});
-  judgement.warnings = {{"cut-off", "only a slice was judged (key x): a slice can hide violations"}, {"slice", "other words"}};
+  judgement.warnings = {{"cut-off", "only a slice was checked (key x): a slice can hide violations"}, {"slice", "other words"}};
   EXPECT_EQ(warning_lines(judgement, Palette()).likely_causes, "  warning: other words\n");
 }
 

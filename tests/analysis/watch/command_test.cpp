@@ -48,13 +48,13 @@ TEST(WatchCommand, GoesOnFromItsCheckpoint) {
   std::ofstream(recording, std::ios::app) << kStaleEnd;
   const Said said = watch({"--checkpoint", checkpoint, recording});
   EXPECT_EQ(said.status, 1);
-  EXPECT_NE(said.text.find("goes on behind line 4"), std::string::npos) << said.text;
+  EXPECT_NE(said.text.find("resuming after line 4"), std::string::npos) << said.text;
   EXPECT_NE(said.text.find("run.rec:5: violates linearizable"), std::string::npos) << said.text;
 
   const Said other =
       watch({"--checkpoint", checkpoint, folder.write("other.rec", "{\"clio_recording\":1,\"name\":\"another\"}\n" + kBeginning)});
   EXPECT_EQ(other.status, 2);
-  EXPECT_NE(other.text.find("begins otherwise; expected the recording that the checkpoint was made of"), std::string::npos) << other.text;
+  EXPECT_NE(other.text.find("starts differently; expected the same recording"), std::string::npos) << other.text;
   EXPECT_EQ(watch({"--checkpoint", checkpoint, "-m", "cache", recording}).status, 2);
 }
 
@@ -68,7 +68,7 @@ TEST(WatchCommand, NeverReplacesAnythingButACheckpoint) {
 TEST(WatchCommand, NamesTheModelsThatNeedTheWholeRecording) {
   const Said said = watch({"-m", "sequential", "missing.rec"});
   EXPECT_EQ(said.status, 2);
-  EXPECT_NE(said.text.find("sequential cannot be judged before the recording has ended"), std::string::npos) << said.text;
+  EXPECT_NE(said.text.find("sequential can be checked only on a complete recording"), std::string::npos) << said.text;
 }
 
 TEST(GrowingFile, FollowsAFileAndSaysWhenItShrinks) {

@@ -47,7 +47,7 @@ class WatchEveryLine : public testing::Test {
 
   /// The exit status. `meanwhile` is done at the first status line, when the beginning of the file has been read.
   int watched(std::vector<std::string> arguments, std::function<void()> meanwhile = nullptr) {
-    TextWithTrigger text("operations held", std::move(meanwhile));
+    TextWithTrigger text("operations in memory", std::move(meanwhile));
     std::ostream stream(&text);
     Console console{.out = stream, .err = stream};
     arguments.insert(arguments.begin(), {"watch", path_, "--status", "0.001"});
@@ -77,7 +77,7 @@ TEST_F(WatchEveryLine, JudgesTheLastLinesWhenItIsInterrupted) {
 
 TEST_F(WatchEveryLine, IsUnknownWhenItIsInterruptedFarBehind) {
   EXPECT_EQ(watched({}, [&] { append_and_interrupt(std::string(std::size_t{6} << 20, ' ') + "\n"); }), 3) << said_;
-  EXPECT_TRUE(said("interrupted before it had read the rest")) << said_;
+  EXPECT_TRUE(said("interrupted before the rest of the recording was read")) << said_;
 }
 
 TEST_F(WatchEveryLine, RefusesAFileThatWasRotatedOrOverwritten) {
@@ -102,7 +102,7 @@ TEST_F(WatchEveryLine, RefusesTheCheckpointOfAnotherRunOfTheSameLength) {
   EXPECT_EQ(watched({"--idle", "0", "--checkpoint", checkpoint_}), 0);
   record(run_that_reads(1));
   EXPECT_EQ(watched({"--idle", "0", "--checkpoint", checkpoint_}), 2);
-  EXPECT_TRUE(said("expected the recording that the checkpoint was made of")) << said_;
+  EXPECT_TRUE(said("the recording does not match the checkpoint")) << said_;
 }
 
 TEST_F(WatchEveryLine, BeginsAgainWithACheckpointThatHasNoDigest) {
@@ -113,7 +113,7 @@ TEST_F(WatchEveryLine, BeginsAgainWithACheckpointThatHasNoDigest) {
                                 "\n1 4294967295 {\"clio_recording\":1}\n";
   record(run_that_reads(1));
   EXPECT_EQ(watched({"--idle", "0", "--checkpoint", checkpoint_}), 1);
-  EXPECT_TRUE(said("is judged from its first line")) << said_;
+  EXPECT_TRUE(said("is checked from its first line")) << said_;
 }
 
 TEST_F(WatchEveryLine, JudgesByAScriptAndKeepsItsCheckpointApart) {
@@ -125,7 +125,7 @@ TEST_F(WatchEveryLine, JudgesByAScriptAndKeepsItsCheckpointApart) {
   record(run_that_reads(1));
   EXPECT_EQ(watched({"--idle", "0", "--object", script, "--checkpoint", checkpoint_}), 0) << said_;
   EXPECT_EQ(watched({"--idle", "0", "--checkpoint", checkpoint_}), 2);
-  EXPECT_TRUE(said("another --object")) << said_;
+  EXPECT_TRUE(said("a different --object")) << said_;
 }
 
 TEST_F(WatchEveryLine, IsUnknownWithoutAnOperation) {
@@ -139,7 +139,7 @@ TEST_F(WatchEveryLine, IsUnknownWithoutAnOperation) {
 TEST_F(WatchEveryLine, WarnsOfATornLastLine) {
   record(run_that_reads(2) + "{\"invoke\":3,\"pro");
   EXPECT_EQ(watched({"--idle", "0"}), 0);
-  EXPECT_TRUE(said("warning: line 8 is cut off")) << said_;
+  EXPECT_TRUE(said("warning: line 8 is truncated")) << said_;
 }
 
 }  // namespace

@@ -318,7 +318,7 @@ TEST(Watch, RefusesWhatItCannotJudge) {
   };
   const std::string header = line_of("\"clio_recording\":1");
   EXPECT_EQ(wrong({&kLinearizable}, header + line_of("\"invoke\":0,\"process\":0,\"txn\":[{\"op\":\"read\",\"key\":1}],\"time\":1")),
-            "found a transaction; expected single operations ('clio check' judges transactions, once the recording has ended)");
+            "found a transaction; expected single operations ('clio check' can check transactions once the recording has ended)");
   EXPECT_NE(wrong({&kCache}, line_of("\"clio_recording\":1,\"object\":\"queue\"") +
                                  line_of("\"invoke\":0,\"process\":0,\"op\":\"dequeue\",\"key\":1,\"time\":1"))
                 .find("expected registers"),

@@ -164,9 +164,9 @@ static void durations_are_given_when_a_history_is_loaded(void) {
   clio_reading reading = {.format = "lecture", .staleness = "3", .settled_after = "5"};
   EXPECT(clio_load_text_with(&reading, text, strlen(text), &history, &said) == CLIO_OK);
   EXPECT(clio_check(history, "bounded-staleness,eventual", NULL, &said) == CLIO_OK);
-  EXPECT(contains(said, "\"bound\":{\"time\":3,") && !contains(said, "changes no verdict"));
+  EXPECT(contains(said, "\"bound\":{\"time\":3,") && !contains(said, "has no effect"));
   clio_free_text(said);
-  EXPECT(clio_check(history, "eventual", NULL, &said) == CLIO_OK && contains(said, "--staleness changes no verdict"));
+  EXPECT(clio_check(history, "eventual", NULL, &said) == CLIO_OK && contains(said, "--staleness has no effect"));
   clio_free_text(said);
   clio_free_history(history);
   reading.staleness = "soon";

@@ -56,11 +56,11 @@ TEST(AdviceLimits, AnInterruptAndAModelThatDoesNotApplyGetNoAdvice) {
 
 TEST(AdviceFacts, CountTheReadsWithSeveralSources) {
   EXPECT_EQ(facts_for(kCausal, "P1: W(x)1 W(x)1 W(x)1 W(x)2\nP2: R(x)1 R(x)2 R(x)-"),
-            "1 of 3 reads could have come from several writes, because only 2 different values are written. With a new value for each "
-            "write, causal is fast.");
+            "1 of 3 reads could have come from several writes, because only 2 different values are written. If every write has a unique "
+            "value, causal is fast to check.");
   EXPECT_EQ(facts_for(kSequential, "P1: W(x)1 W(x)1 W(y)2\nP2: R(x)1"),
-            "1 of 1 read could have come from several writes, because values repeat. With a new value for each write, sequential is "
-            "usually fast.");
+            "1 of 1 read could have come from several writes, because values repeat. If every write has a unique value, sequential is "
+            "usually fast to check.");
 }
 
 TEST(AdviceFacts, SayWhenCompareAndSetsAreCountedWithTheReads) {
@@ -71,10 +71,11 @@ TEST(AdviceFacts, BlameDistinctValuesOnlyForModelsThatSearchAnyway) {
   const std::string lanes = "# untimed\nP1: W(x)1 W(y)2\nP2: R(x)1 R(y)2";
   EXPECT_EQ(facts_for(kCausal, lanes), "");
   EXPECT_EQ(facts_for(kCache, lanes), "");
-  EXPECT_EQ(facts_for(kSequential, lanes),
-            "No fast algorithm decides sequential, even with distinct values. Fewer clients at a time make the search smaller.\n"
-            "The history has no times and lists one process after the other. Record when each operation was called and returned, so that "
-            "likely orders are tried first.");
+  EXPECT_EQ(
+      facts_for(kSequential, lanes),
+      "No fast algorithm decides sequential, even with distinct values. Fewer concurrent clients make the search smaller.\n"
+      "The history has no times and lists its operations process by process. Record when each operation was called and returned, so that "
+      "Clio can try the likely orders first.");
 }
 
 TEST(AdviceFacts, NameManyTimeoutsWhereValuesRepeat) {
@@ -84,13 +85,13 @@ TEST(AdviceFacts, NameManyTimeoutsWhereValuesRepeat) {
     repeated += "P" + std::to_string(i) + ": W(x)1?\n";
     distinct += "P" + std::to_string(i) + ": W(x)" + std::to_string(i) + "?\n";
   }
-  EXPECT_NE(facts_for(kCache, repeated).find("\n10 updates got no answer"), std::string::npos);
+  EXPECT_NE(facts_for(kCache, repeated).find("\n10 updates got no response"), std::string::npos);
   EXPECT_EQ(facts_for(kCache, distinct), "");
 }
 
 TEST(AdviceFacts, FitTheObject) {
-  EXPECT_TRUE(facts_for(kSequential, "# object: counter\nP1: A(x)1 R(x)1").starts_with("A read of a counter does not say"));
-  EXPECT_TRUE(facts_for(kSequential, "# object: queue\nP1: E(x)1 E(x)1 E(y)1").starts_with("In 1 of 3 enqueues a value repeats"));
+  EXPECT_TRUE(facts_for(kSequential, "# object: counter\nP1: A(x)1 R(x)1").starts_with("A read of a counter does not show"));
+  EXPECT_TRUE(facts_for(kSequential, "# object: queue\nP1: E(x)1 E(x)1 E(y)1").starts_with("1 of 3 enqueues reused a value"));
   EXPECT_EQ(facts_for(kLinearizable, "# object: queue\nP1: E(x)1 E(x)2"), "");
 }
 
@@ -123,7 +124,7 @@ TEST(AdviceCommand, ReadsStandardInputInPlaceOfAnInheritedDescriptor) {
   const int descriptor = open(folder.write("a.jsonl", random_registers()).c_str(), O_RDONLY);
   const Said said = run_clio({"check", "--timeout", "1e-9", "-m", "sequential", "/dev/fd/" + std::to_string(descriptor)});
   close(descriptor);
-  EXPECT_NE(said.text.find("give the same input to:\n      clio check -m sequential --timeout 10 -\n"), std::string::npos) << said.text;
+  EXPECT_NE(said.text.find("pipe the same input to:\n      clio check -m sequential --timeout 10 -\n"), std::string::npos) << said.text;
 }
 
 TEST(AdviceCommand, NamesOneHistoryOfAFolderAndHidesPasswords) {

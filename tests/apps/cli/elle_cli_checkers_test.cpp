@@ -45,7 +45,7 @@ const std::vector<std::string> kGroupsOfTwo{"long-fork", "--group-size", "2"};
 
 const std::vector<WorkloadCase> kWorkloadCases{
     {"SetHasWhatWasAdded", {"set"}, "0 done add 1; 0 done add 2; 0 done add 4; 1 done read [4 1 2]", 0, R"("ok":"#{1..2 4}")"},
-    {"SetLosesAnElement", {"set"}, "0 done add 1; 0 done add 2; 1 done read #{1}", 1, "misses 1 acknowledged element: #{2}"},
+    {"SetLosesAnElement", {"set"}, "0 done add 1; 0 done add 2; 1 done read #{1}", 1, "is missing 1 acknowledged element: #{2}"},
     {"SetHasAnElementOfNobody", {"set"}, "0 done add 1; 1 done read #{1 7}", 1, R"("unexpected":"#{7}")"},
     {"SetMayHaveAFailedAdd", {"set"}, "0 invoke add 1; 0 fail add 1; 1 done read #{1}", 0, R"("recovered":"#{1}")"},
     {"SetLooksAtTheLastAnswerOnly", {"set"}, "0 done add 1; 1 invoke read nil; 2 done read #{9}; 1 ok read #{1}", 0, R"("lost-count":0)"},
@@ -61,7 +61,7 @@ const std::vector<WorkloadCase> kWorkloadCases{
      {"set-full"},
      "0 done add 1; 1 done read #{}",
      1,
-     "acknowledged or read (line 2), but the last read (line 4) misses it"},
+     "acknowledged or read (line 2), but the last read (line 4) does not contain it"},
     {"AReadMakesAnElementKnown", {"set-full"}, "0 invoke add 1; 1 done read #{1}; 1 done read #{}", 1, R"("lost":[1])"},
     {"AnUnknownAddMayVanish", {"set-full"}, "0 invoke add 1; 0 info add 1; 1 done add 2; 1 done read #{2}", 0, R"("never-read":[1])"},
     {"StaleReadsAreAllowed",
@@ -81,7 +81,7 @@ const std::vector<WorkloadCase> kWorkloadCases{
     {"AnAddDuringAReadMayCount", {"counter"}, "1 invoke read nil; 0 done add 2; 1 ok read 2; 0 done add 1", 0, "[[0,2,2]]"},
     {"CounterWasReadAsNil", {"counter"}, "0 done read nil", 3, "expected an integer"},
     {"CounterFalls", {"counter"}, "0 done add -1", 3, "negative add"},
-    {"CounterOverflows", {"counter"}, "0 done add 9223372036854775807; 0 done add 1", 3, "64 bits"},
+    {"CounterOverflows", {"counter"}, "0 done add 9223372036854775807; 0 done add 1", 3, "overflows a signed 64-bit integer"},
 
     {"BankKeepsItsTotal", {"bank"}, "0 done read {0 5 1 5}; 0 done read {1 10}", 0, R"("read-count":2)"},
     {"BankLosesMoney", {"bank"}, "0 done read {0 5 1 5}; 0 done read {0 5 1 4}", 1, "has a total of 9; expected 10"},
@@ -95,10 +95,11 @@ const std::vector<WorkloadCase> kWorkloadCases{
     {"ReadsInOneOrder", kGroupsOfTwo,
      "0 done read [[:r 0 1] [:r 1 1]]; 0 done read [[:r 1 nil] [:r 0 nil]]; 0 done read [[:r 1 1] [:r 0 nil]]", 0,
      R"("reads-count":3,"early-read-count":1,"late-read-count":1)"},
-    {"ReadsFork", kGroupsOfTwo, "0 done read [[:r 0 1] [:r 1 nil]]; 0 done read [[:r 1 1] [:r 0 nil]]", 1, "key 0 but not of key 1"},
+    {"ReadsFork", kGroupsOfTwo, "0 done read [[:r 0 1] [:r 1 nil]]; 0 done read [[:r 1 1] [:r 0 nil]]", 1,
+     "key 0 but not the write of key 1"},
     {"GroupsAreApart", kGroupsOfTwo, "0 done read [[:r 0 1] [:r 1 nil]]; 0 done read [[:r 2 nil] [:r 3 1]]", 0, R"("reads-count":2)"},
     {"AKeyIsWrittenTwice", kGroupsOfTwo, "0 done write [[:w 0 1]]; 0 done write [[:w 0 1]]", 3, "written a second time"},
-    {"AKeyHasTwoValues", kGroupsOfTwo, "0 done read [[:r 0 1] [:r 1 1]]; 0 done read [[:r 0 2] [:r 1 1]]", 3, "two values in key 0"},
+    {"AKeyHasTwoValues", kGroupsOfTwo, "0 done read [[:r 0 1] [:r 1 1]]; 0 done read [[:r 0 2] [:r 1 1]]", 3, "different values for key 0"},
     {"TheGroupSizeIsMissing", {"long-fork"}, "0 done read [[:r 0 1] [:r 1 1]]", 3, "has 2 keys, but --group-size is 0"},
 };
 
@@ -123,7 +124,8 @@ TEST(ElleCliSamples, GetTheLinesThatElleClisTestsExpect) {
   for (const auto& [model, name, word] : samples) {
     const std::string file = peer_histories() + "/elle-cli/jepsen/" + name;
     const bool unread = std::string(model) == "counter";  // elle-cli's samples of counters have no read
-    const std::string warning = unread ? file + ": warning: no read was answered, so nothing was checked; Jepsen calls that true\n" : "";
+    const std::string warning =
+        unread ? file + ": warning: no read succeeded, so nothing was checked; Jepsen reports true in this case\n" : "";
     EXPECT_EQ(run_clio({"elle-cli", "--model", model, "--group-size", "3", file}).text,
               std::string(warning).append(file).append(" \t ").append(word) + "\n");
   }

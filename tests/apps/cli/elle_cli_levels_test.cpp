@@ -198,7 +198,7 @@ class LevelComparison {
     const Said said = run_clio({"elle-cli", "--verbose", "-m", history.lists ? "list-append" : "rw-register", "-c", level, file});
     const bool untested = said.status == 3 && said.text.find(R"("verdict":"satisfied")") != std::string::npos;  // no dependencies
     EXPECT_EQ(untested ? 0 : said.status, holds ? 0 : 1) << history.text() << said.text;
-    EXPECT_EQ(said.text.find("a bug of Clio"), std::string::npos) << history.text() << said.text;
+    EXPECT_EQ(said.text.find("a bug in Clio"), std::string::npos) << history.text() << said.text;
     ++(holds ? satisfied_ : violated_);
   }
   [[nodiscard]] int rarer_answer() const { return std::min(satisfied_, violated_); }

@@ -25,7 +25,7 @@ TEST(ExploredSchedules, AreUnknownIfAVerdictIs) {
   EXPECT_EQ(explore_schedules(one_quorum_write(kLinearizable), {}).answer(), Answer::satisfied);
   const Explored explored = explore_schedules(one_quorum_write(kBoundedStaleness), {});  // it has no bound
   EXPECT_EQ(explored.answer(), Answer::unknown);
-  EXPECT_TRUE(explored.reason.starts_with("bounded-staleness is unknown for a history: ")) << explored.reason;
+  EXPECT_TRUE(explored.reason.starts_with("bounded-staleness could not be decided for one of the histories: ")) << explored.reason;
 }
 
 TEST(ExploredSchedules, AreUnknownOnceALimitIsReached) {

@@ -107,7 +107,7 @@ TEST_F(JoinedLogs, NeedAWordOnLocalTimes) {
   const std::string write = table("a.csv", "ann,write,k,7,2024-05-31T12:00:00.5+02:00,2024-05-31T12:00:01+02:00\n"),
                     local = table("b.csv", "bob,read,k,,2024-05-31 09:00:03,2024-05-31 09:00:04\n");
   EXPECT_EQ(join("linearizable", write, local), 2);
-  EXPECT_TRUE(said("dates without a zone")) << said_;
+  EXPECT_TRUE(said("dates without a time zone")) << said_;
   EXPECT_EQ(join("linearizable", write, local, {"--join-times", "shared"}), 0) << said_;
   EXPECT_EQ(join("linearizable", write, table("c.csv", "bob,read,k,,2024-05-31T10:00:03Z,2024-05-31T10:00:04Z\n")), 1) << said_;
   EXPECT_EQ(join("linearizable", table("d.csv", "ann,write,k,7,2024-05-31 09:00:00,2024-05-31 09:00:01\n"), local), 1) << said_;
@@ -122,7 +122,7 @@ TEST_F(JoinedLogs, TakeAClientThatOnlyReadsANamedObject) {
 TEST_F(JoinedLogs, NeedAWordOnClocksThatMayDiffer) {
   const std::string write = table("a.csv", "ann,write,k,7,0,20\n"), read = table("b.csv", "bob,write,j,1,0,1\nbob,read,k,,30,40\n");
   EXPECT_EQ(join("linearizable", write, read), 2);
-  EXPECT_TRUE(said("count from their own start")) << said_;
+  EXPECT_TRUE(said("relative to different starting points")) << said_;
   EXPECT_EQ(join("linearizable", write, read, {"--join-times", "shared"}), 1);
   EXPECT_EQ(join("sequential", write, read, {"--join-times", "none"}), 0);
   EXPECT_EQ(join("linearizable", table("s.csv", "ann,write,k,7,1700000000,1700000002\n"),
@@ -154,13 +154,13 @@ TEST_F(JoinedLogs, AreRefusedWhereTheyDisagree) {
     EXPECT_EQ(join("sequential", first, folder_.write("b.jsonl", second)), 2);
     EXPECT_TRUE(said(why)) << said_;
   };
-  refuses("{\"clio\":1,\"object\":\"queue\"}\n{\"process\":1,\"op\":\"enqueue\",\"key\":1,\"value\":1}", "different objects");
+  refuses("{\"clio\":1,\"object\":\"queue\"}\n{\"process\":1,\"op\":\"enqueue\",\"key\":1,\"value\":1}", "different object types");
   refuses("{\"clio\":1,\"initial\":5}\n{\"process\":1,\"op\":\"read\",\"key\":1,\"value\":1}", "different initial values");
-  refuses(R"({"process":1,"op":"read","value":1})", "names keys");
+  refuses(R"({"process":1,"op":"read","value":1})", "has keys");
   refuses(R"({"process":1,"op":"read","key":"1","value":null})", "the key 1 is a string in");
   refuses("{\"process\":1,\"op\":\"read\",\"key\":1,\"value\":1}\n{broken\n", "b.jsonl\",\"error\":{\"line\":2");
   EXPECT_EQ(join("sequential", first, first), 2);
-  EXPECT_TRUE(said("given twice")) << said_;
+  EXPECT_TRUE(said("listed twice")) << said_;
 }
 
 }  // namespace

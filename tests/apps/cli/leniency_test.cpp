@@ -69,7 +69,7 @@ TEST_F(Leniency, AGateWarnsIfACommandTookTheTimes) {
   const nlohmann::json config{{"clio_gate", 1}, {"seeds", {{"count", 2}}}, {"subjects", {subject}}};
   const test::Said gate = test::run_clio({"gate", folder_.write("gate.json", config.dump()), "--out", (folder_.path() / "out").string()});
   EXPECT_TRUE(has(gate.text, "ours: read-your-writes holds only if a read")) << gate.text;
-  EXPECT_TRUE(has(gate.text, "ours: each session guarantee may order")) << gate.text;
+  EXPECT_TRUE(has(gate.text, "ours: the four session guarantees were checked separately")) << gate.text;
 }
 
 TEST_F(Leniency, TheFourGuaranteesAreNotJudgedTogether) {
@@ -82,15 +82,16 @@ TEST_F(Leniency, TheFourGuaranteesAreNotJudgedTogether) {
 
 TEST_F(Leniency, AStorySaysWhereAModelAsksMoreThanItsSource) {
   const auto story = [&](const char* model, const std::string& text) { return said(model, folder_.write("h.history", text)); };
-  EXPECT_TRUE(has(story("monotonic-writes", "P1: W(x)1 W(y)1\nP2: R(y)1 R(x)-\n"), "a part of monotonic reads"));
-  EXPECT_FALSE(has(story("monotonic-writes", "P1: W(x)1 W(y)1\nP2: [R(y)1 R(x)-]\n"), "a part of monotonic reads"));
+  EXPECT_TRUE(has(story("monotonic-writes", "P1: W(x)1 W(y)1\nP2: R(y)1 R(x)-\n"), "includes part of monotonic reads"));
+  EXPECT_FALSE(has(story("monotonic-writes", "P1: W(x)1 W(y)1\nP2: [R(y)1 R(x)-]\n"), "includes part of monotonic reads"));
   EXPECT_TRUE(has(story("prefix", "P1: [W(x)1] [R(x)-]\n"), "Cosmos DB"));
   EXPECT_TRUE(has(story("read-committed", "P1: W(x)1\nP2: [R(x)1 R(x)-]\n"), "holds-for-elle"));
 }
 
 TEST_F(Leniency, TheDefinitionsSaySoToo) {
   const std::string models = test::run_clio({"models"}).text;
-  for (const char* part : {"a part of monotonic reads", "more than Berenson's", "more than Cosmos DB's", "arb?;(so ∪ wr ∪ rt ∪ ww)"})
+  for (const char* part :
+       {"also constrains the reader's later reads", "stronger than Berenson's", "stronger than Cosmos DB's", "arb?;(so ∪ wr ∪ rt ∪ ww)"})
     EXPECT_TRUE(has(models, part)) << part;
 }
 

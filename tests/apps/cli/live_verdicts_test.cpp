@@ -63,13 +63,13 @@ TEST(Budgets, EndWithAnInterruptionAndAtTheLimitsOfSearches) {
   EXPECT_FALSE(budget.spent_now()) << "nothing is searched yet";
   budget.begin_search();
   EXPECT_TRUE(budget.spent_now());
-  EXPECT_EQ(budget.reason(), "the search took longer than 0 s, its limit if nobody sets one");
+  EXPECT_EQ(budget.reason(), "the search took longer than 0 s, the default limit");
 
   Budget full({.search_memory = std::size_t{1} << 20});
   full.begin_search();
   full.hold(std::size_t{2} << 20);
   EXPECT_TRUE(full.spent());
-  EXPECT_EQ(full.reason(), "the search took more than 1 MiB, its limit if nobody sets one");
+  EXPECT_EQ(full.reason(), "the search used more than 1 MiB, the default limit");
 
   Budget named({.time = std::chrono::hours(1), .search_time = std::chrono::nanoseconds(0)});
   named.begin_search();

@@ -30,7 +30,7 @@ TEST_F(MergeOfShards, RefusesAnotherFileOfTheSameNameAndSize) {
   EXPECT_EQ(merged(shard("1/2", '1'), shard("2/2", '1')).status, 0);
   const test::Said said = merged(shard("1/2", '1'), shard("2/2", '2'));
   EXPECT_EQ(said.status, 2);
-  EXPECT_NE(said.text.find("not the same content"), std::string::npos) << said.text;
+  EXPECT_NE(said.text.find("but different content"), std::string::npos) << said.text;
 }
 
 TEST_F(MergeOfShards, RefusesOtherOptions) {

@@ -128,7 +128,7 @@ TEST_F(OutputFiles, LeaveEverythingElseAlone) {
       const std::string out = folder_.write(name, text);
       std::vector<std::string> arguments = one.before;
       arguments.insert(arguments.end(), {one.option, out, history_});
-      expect_refused(arguments, {out, "holds", ", not "});
+      expect_refused(arguments, {out, "contains", ", not "});
     }
     for (const Derives& other : derives()) {
       if (std::string_view(other.older).substr(0, 9) == std::string_view(one.older).substr(0, 9) || (is_graph(one) && is_graph(other)))
@@ -160,7 +160,7 @@ TEST_F(OutputFiles, AreNeverInputs) {
       arguments.insert(arguments.end(), {one.option, out, history_});
       expect_refused(arguments, {out, "this command reads"});
     }
-    expect_refused({"convert", "--to", "csv", history_, out}, {out, "this command reads; name another file"});
+    expect_refused({"convert", "--to", "csv", history_, out}, {out, "this command reads; choose another file"});
   }
   const std::string empty = folder_.write("runs/empty.jsonl", ""), trace = folder_.write("run.trace", "");
   folder_.write("runs/full.jsonl", kHistory);
@@ -199,7 +199,7 @@ TEST_F(OutputFiles, AreNotWrittenWhereNothingWasRead) {
   }
   expect_refused({"convert", folder_ / "missing.jsonl", history_}, {"missing.jsonl"});
   expect_refused({"record", "--protocol", "quorum", "--nodes", "none", "-o", history_}, {"--nodes"});
-  expect_refused({"check", "--report", "", history_}, {"--report needs the name of a file, and got an empty one"});
+  expect_refused({"check", "--report", "", history_}, {"--report needs a file name, but the value is empty"});
   EXPECT_EQ(run_clio({"check", "--report", "-", "--dot", folder_ / "new.dot", folder_ / "missing.jsonl"}).text.find('<'),
             std::string::npos);
 }
@@ -212,7 +212,8 @@ TEST_F(OutputFiles, TellOfAHistoryThatCannotBeRead) {
 
 TEST_F(OutputFiles, OfOtherKindsAreNoLinksNorTracesOfOurs) {
   const std::string latest = folder_.write("gate/latest", "what I did last");
-  expect_refused({"gate", test::source_dir() + "/tests/apps/cli/inputs/gate.json", "--out", folder_ / "gate"}, {latest, "not replaced"});
+  expect_refused({"gate", test::source_dir() + "/tests/apps/cli/inputs/gate.json", "--out", folder_ / "gate"},
+                 {latest, "will not replace it"});
   expect_refused(
       {"node", "--protocol", "quorum", "--nodes", "1", "--self", "0", "--peers", "0", "--disk", folder_ / "n0.sqlite", "--trace", history_},
       {history_, "not a trace"});

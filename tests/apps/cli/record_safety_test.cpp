@@ -70,7 +70,7 @@ TEST_F(RecordSafety, WarnsBeforeItOverwritesAForeignValue) {
       << said.text;
   const Said again = record("");
   EXPECT_EQ(again.text.find("warning"), std::string::npos) << again.text;
-  EXPECT_NE(again.text.find("probably those of an earlier run: k0"), std::string::npos) << again.text;
+  EXPECT_NE(again.text.find("that an earlier run probably wrote: k0"), std::string::npos) << again.text;
 }
 
 TEST_F(RecordSafety, WarnsOfAKeyThatCannotBeRead) {
@@ -113,7 +113,7 @@ TEST_F(RecordSafety, APasswordIsNowhereInAGatesEvidence) {
   for (const auto& entry : std::filesystem::recursive_directory_iterator(folder_ / "evidence")) {
     if (entry.is_regular_file()) all += content_of(entry.path());
   }
-  EXPECT_NE(all.find("This script holds no password"), std::string::npos) << said.text;
+  EXPECT_NE(all.find("The password was removed from this script"), std::string::npos) << said.text;
   EXPECT_EQ(all.find("hunter2"), std::string::npos) << all.substr(all.find("hunter2") - 100, 200);
 }
 

@@ -77,7 +77,7 @@ TEST_F(Unread, AWatchSaysThatNothingWasAnswered) {
 {"complete":0,"status":"fail","time":2}
 )";
   EXPECT_EQ(run({"watch", "--idle", "0", folder_.write("r.rec", recording)}), 0);
-  EXPECT_TRUE(says("no answer was checked"));
+  EXPECT_TRUE(says("no result was checked"));
 }
 
 TEST_F(Unread, AnAnswerOfAnUpdateIsNamed) {
@@ -86,12 +86,12 @@ TEST_F(Unread, AnAnswerOfAnUpdateIsNamed) {
                   "{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :read :value 2}\n",
                   {"-m", "linearizable"}),
             0);
-  EXPECT_TRUE(says(":output was left out"));
+  EXPECT_TRUE(says(":output were ignored"));
 }
 
 TEST_F(Unread, RowsWithoutBracketsAreNoTransactions) {
   EXPECT_EQ(check("h.history", "T1: R(x)- W(y)1\nT2: R(y)- W(x)1\n", {"-m", "serializable"}), 0);
-  EXPECT_TRUE(says("a transaction of its own"));
+  EXPECT_TRUE(says("as its own transaction"));
 }
 
 TEST_F(Unread, JoinedFilesMustSpellANumberAlike) {
@@ -146,7 +146,7 @@ TEST_F(Unread, ATableAsInitialValueNeedsAnObject) {
             0)
       << text_;
   EXPECT_EQ(check("h.history", "P1: W(x)1 R(x)1\n", options), 2);
-  EXPECT_TRUE(says("only a user's object"));
+  EXPECT_TRUE(says("only for a user-defined object"));
 }
 
 TEST_F(Unread, JepsensLogsMayBeginLateOrHaveNoOperations) {

@@ -20,7 +20,7 @@ TEST(StoredCertificates, OfEtcdReportsAreVerifiedOnTheObjectTheyWereMadeFor) {
       folder.write("old.cert", "clio-certificate 1\nmodel linearizable\nverdict satisfied\nhistory 19da0065dfd3d8ff\norder 0 0\n");
   const test::Said said = test::run_clio({"verify", certificate, report_with("1")});
   EXPECT_EQ(said.status, 0) << said.text;
-  EXPECT_PRED_FORMAT2(testing::IsSubstring, "is for the object etcd,", said.text);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "uses the object type 'etcd',", said.text);
   EXPECT_EQ(test::run_clio({"verify", "--object", "etcd", certificate, report_with("1")}).status, 0);
   EXPECT_EQ(test::run_clio({"verify", certificate, report_with("2")}).status, 1);
 }

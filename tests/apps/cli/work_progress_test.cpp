@@ -6,10 +6,10 @@ namespace clio {
 namespace {
 
 TEST(WorkProgress, TellsWhatIsLeftByTheRunsOrByTheBudget) {
-  EXPECT_EQ(runs_text(48, 120, 400), "120 of 400 runs, 2.5 a second, 112 s left");
-  EXPECT_EQ(runs_text(100, 7, 0, 300), "7 runs, 0.07 a second, 200 s left");
-  EXPECT_EQ(runs_text(60, 1, 31), "1 of 31 runs, 0.02 a second, 30 min left");
-  EXPECT_EQ(runs_text(2, 400, 400), "400 of 400 runs, 200 a second");
+  EXPECT_EQ(runs_text(48, 120, 400), "120 of 400 runs, 2.5 per second, 112 s left");
+  EXPECT_EQ(runs_text(100, 7, 0, 300), "7 runs, 0.07 per second, 200 s left");
+  EXPECT_EQ(runs_text(60, 1, 31), "1 of 31 runs, 0.02 per second, 30 min left");
+  EXPECT_EQ(runs_text(2, 400, 400), "400 of 400 runs, 200 per second");
 }
 
 }  // namespace

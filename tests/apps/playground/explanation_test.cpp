@@ -27,11 +27,11 @@ void expect_told(PageRun& run, const std::vector<std::string>& steps, const std:
 
 TEST(Explanation, PaxosSaysWhenAValueIsChosenAndWhyItIsAdopted) {
   PageRun run{{{"protocol", "paxos"}}};
-  expect_told(run, {"propose c0 n0 1", "deliver prepare n0 n1", "deliver promised n1 n0"}, "So n0 is free to propose its own 1.");
+  expect_told(run, {"propose c0 n0 1", "deliver prepare n0 n1", "deliver promised n1 n0"}, "So n0 is free to propose its own value 1.");
   expect_told(run, {"deliver accept n0 n1"}, "Now a majority (n0, n1) has accepted 1 with ProposalSN 1.0, so 1 is chosen.");
   expect_told(run, {"propose c1 n2 2", "deliver prepare n2 n1", "deliver promised n1 n2"}, "n2 must adopt 1 instead of its own 2.");
-  expect_told(run, {"deliver prepare n0 n2"}, "n2 rejects it, because it has promised the higher ProposalSN 1.2.");
-  expect_told(run, {"deliver prepare n2 n0", "deliver promised n0 n2"}, "n2 ignores it: it has enough promises already.");
+  expect_told(run, {"deliver prepare n0 n2"}, "n2 rejects the proposal, because it has promised the higher ProposalSN 1.2.");
+  expect_told(run, {"deliver prepare n2 n0", "deliver promised n0 n2"}, "n2 ignores the message, because it already has enough promises.");
   expect_told(run, {"deliver accept n2 n1"}, "so 1 stays chosen.");
   expect_told(run, {"deliver accepted n1 n2"}, "n2 decides 1. c1 is told that 1 is decided.");
 }
@@ -42,13 +42,13 @@ TEST(Explanation, ABrokenPaxosIsNotToldAsACorrectOne) {
   expect_told(ignores, {"propose c1 n2 2", "deliver prepare n2 n1", "deliver promised n1 n2"}, "Because of a bug, n2 is free to");
   expect_told(ignores, {"deliver accept n2 n1"}, "so 2 is chosen as well as 1.");
   PageRun few{{{"protocol", "paxos"}, {"mutant", "quorum-of-f"}}};
-  expect_told(few, {"propose c0 n0 1"}, "n0 has promises from a mere minority (n0).");
+  expect_told(few, {"propose c0 n0 1"}, "n0 has promises from only a minority (n0).");
   EXPECT_FALSE(says(few.end()["story"].back(), "is chosen"));
 }
 
 TEST(Explanation, TheBadApproachesSayWhatGoesWrong) {
   PageRun first{{{"protocol", "paxos"}, {"approach", "accept-first"}}, {"propose c0 n0 1", "propose c1 n1 2", "propose c2 n2 3"}};
-  expect_told(first, {"deliver offer n0 n1"}, "n1 refuses this proposal: it keeps the first value that it accepted, 2.");
+  expect_told(first, {"deliver offer n0 n1"}, "n1 rejects this proposal: it keeps the first value that it accepted, 2.");
   expect_told(first, {"deliver offer n0 n2", "deliver holds n1 n0", "deliver holds n2 n0"}, "the votes are split");
   PageRun every{{{"protocol", "paxos"}, {"approach", "accept-every"}}, {"propose c0 n0 1", "deliver offer n0 n1", "propose c1 n2 2"}};
   expect_told(every, {"deliver offer n2 n1"}, "so 2 replaces 1. Now a majority (n1, n2) has accepted 2, so 2 is chosen as well as 1.");
@@ -56,22 +56,23 @@ TEST(Explanation, TheBadApproachesSayWhatGoesWrong) {
 
 TEST(Explanation, APrimarySaysWhomItWaitsFor) {
   PageRun waits{{{"protocol", "primary-backup"}}};
-  expect_told(waits, {"write c0 n1 7"}, "n1 refuses: it is a backup, and only the primary may do that.");
+  expect_told(waits, {"write c0 n1 7"}, "n1 is a backup, so it rejects the request, which only the primary may handle.");
   expect_told(waits, {"write c0 n0 7", "deliver replicate n0 n1", "deliver held n1 n0"}, "it has no confirmation from n2.");
   expect_told(waits, {"deliver replicate n0 n2", "deliver held n2 n0"}, "Every backup has confirmed log entry 1, so n0 commits it.");
   PageRun hurries{{{"protocol", "async-primary-backup"}}};
   expect_told(hurries, {"write c0 n0 7"}, "n0 commits log entry 1 without waiting for n1, n2.");
-  expect_told(hurries, {"crash n0", "wait"}, "The failure detector takes n0 for dead");
-  expect_told(hurries, {"deliver replicate n0 n2"}, "n2 ignores it: it is in view 2, not in view 1.");
+  expect_told(hurries, {"crash n0", "wait"}, "The failure detector considers n0 dead");
+  expect_told(hurries, {"deliver replicate n0 n2"}, "n2 is in view 2, so it ignores this message from view 1.");
 }
 
 TEST(Explanation, AQuorumReadSaysThatItWritesBack) {
   PageRun run{{{"protocol", "quorum"}}, {"write c0 n0 7", "deliver query n0 n1", "deliver found n1 n0", "read c1 n2"}};
   expect_told(run, {"deliver query n2 n0", "deliver found n0 n2"}, "The value with the newest timestamp is 7.");
-  expect_told(run, {"deliver query n0 n2", "deliver found n2 n0"}, "n0 ignores it: it has heard from a read quorum already.");
+  expect_told(run, {"deliver query n0 n2", "deliver found n2 n0"},
+              "n0 ignores the message, because it has already heard from a read quorum.");
   PageRun five{{{"protocol", "quorum"}, {"nodes", 5}, {"read-quorum", 2}, {"write-quorum", 4}}};
   five.take({"write c0 n0 7", "deliver query n0 n1", "deliver found n1 n0", "read c1 n2", "deliver query n2 n0"});
-  expect_told(five, {"deliver found n0 n2"}, "Before it answers, it must write that back to 4 replicas.");
+  expect_told(five, {"deliver found n0 n2"}, "Before it responds, it must write this value back to 4 replicas.");
 }
 
 /// A random step. Most are deliveries, so that operations get far.
@@ -101,7 +102,7 @@ TEST(Explanation, EveryDeliveryIsExplainedAndAnIgnoredMessageChangesNothing) {
         ASSERT_FALSE(says(told, "from none")) << told;
         if (!arrives) continue;
         ASSERT_PRED2(says, told, ". ");
-        if (!says(told, "ignores it")) continue;
+        if (!says(told, " ignores ")) continue;
         ++ignored;
         ASSERT_TRUE(before == run.cluster().fingerprint() && run.in_flight().size() == in_flight - 1) << told;
       }

@@ -91,7 +91,7 @@ TEST(Playground, ListsWhatReadsWithoutAnAnswerMayReturn) {
 TEST(Playground, DoesNotListTooManyOutcomes) {
   std::string text = "A: W(x)1 W(x)2 W(x)3\nB:";
   for (int i = 0; i < 10; ++i) text += " R(x)?";
-  EXPECT_TRUE(typed(text)["outcomes"].get<std::string>().starts_with("This is too much to list here."));
+  EXPECT_TRUE(typed(text)["outcomes"].get<std::string>().starts_with("This program is too large to list its outcomes here."));
 }
 
 TEST(Playground, ReadsATypedScheduleAsOne) {
@@ -102,7 +102,7 @@ TEST(Playground, ReadsATypedScheduleAsOne) {
 
 TEST(Playground, SaysWhereATextIsWrong) {
   EXPECT_EQ(typed("P1: W(x)1\nP2: R(x)1 Z(x)1\n"), Json::parse(R"({"problem": {"line": 2, "column": 11, "message":
-    "found 'Z(x)1'; expected an operation of a register: W (write), R (read), C (cas) or D (delete), then its key in parentheses; a correct line is \"P1: W(x)1 R(x)1\""}})"));
+    "found 'Z(x)1'; expected an operation of a register: W (write), R (read), C (cas) or D (delete), followed by its key in parentheses; a correct line looks like \"P1: W(x)1 R(x)1\""}})"));
   // Two operations of a process that overlap are wrong together, at no column.
   const Json overlap = typed("P1: W(x)1---\nP1:      W(x)2\n");
   EXPECT_EQ(overlap["problem"]["line"], 2);
@@ -116,7 +116,7 @@ TEST(Playground, TakesFilesOfAnyFormat) {
   EXPECT_EQ(verdict(answer, "linearizable"), "violated");
   EXPECT_EQ(answer["page"]["path"], "a.jsonl");
   EXPECT_EQ(answer["text"], "0: W(x)1\n1:       R(x)-\n");
-  EXPECT_EQ(answer["leftOut"], Json::parse(R"(["the nodes that answered"])"));
+  EXPECT_EQ(answer["leftOut"], Json::parse(R"(["the nodes that responded"])"));
   EXPECT_FALSE(answer.contains("operations"));
   EXPECT_EQ(verdict(typed(answer["text"].get<std::string>()), "linearizable"), "violated");
 

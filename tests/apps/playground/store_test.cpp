@@ -103,7 +103,7 @@ TEST(PlaygroundStore, SaysWhatIsWrongWithAQuestion) {
       {"{}", "scenario is missing"},
       {R"({"scenario": 3})", "the scenario"},
       {R"({"scenario": {"settings": {"protocol": "raft"}}})", "settings.protocol"},
-      {R"({"scenario": {"settings": {"protocol": "causal"}, "steps": []}})", "does not run step by step"},
+      {R"({"scenario": {"settings": {"protocol": "causal"}, "steps": []}})", "cannot run step by step"},
       {R"({"scenario": {"settings": {"protocol": "paxos"}, "steps": ["jump"]}})", "steps[0]"},
       {"{" + scenario + R"(, "position": 1})", "position is 1"},
       {"{" + scenario + R"(, "position": -1})", "position is -1"},

@@ -107,7 +107,7 @@ TEST(StoreStory, ShowsAnOperationThatWaitsAsUnknown) {
 }
 
 TEST(StoreStory, TellsOfANewView) {
-  EXPECT_FALSE(moment_with("async_failover", "The manager makes view 2.")["nodes"][3]["changed"].empty());
+  EXPECT_FALSE(moment_with("async_failover", "The manager creates view 2.")["nodes"][3]["changed"].empty());
 }
 
 TEST(StoreStory, SaysWhyAndWhenAValueIsChosen) {
@@ -117,7 +117,7 @@ TEST(StoreStory, SaysWhyAndWhenAValueIsChosen) {
 }
 
 TEST(StoreStory, ShowsTheWriteThatWaitsForItsCause) {
-  EXPECT_EQ(moment_with("causal_checked", "n2 keeps a write back")["nodes"][2]["facts"][2], json::array({"kept back", "1 write"}));
+  EXPECT_EQ(moment_with("causal_checked", "n2 delays a write")["nodes"][2]["facts"][2], json::array({"delayed", "1 write"}));
 }
 
 TEST(StoreStory, SaysWhereItSkipsALongDuel) {

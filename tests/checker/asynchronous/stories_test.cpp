@@ -23,32 +23,32 @@ std::string story(const Model& model, const std::string& text) {
 
 TEST(LostWrite, NamesTheUpdateAndWhoLastSawIt) {
   EXPECT_EQ(story(kEventual, "# object: set\nP1: A(s)1 A(s)2 A(s)3 R(s)[1,2,3] R(s)[1]:final"),
-            "lost-write: P1's acknowledged add of 2 is lost: P1's final read misses it. | It was last seen by P1. | In all, 2 acknowledged "
-            "elements are missing: 2 and 3.");
+            "lost-write: P1's acknowledged add of 2 is lost: P1's final read misses it. | That update was last seen by P1. | In all, 2 "
+            "acknowledged elements are missing: 2 and 3.");
 }
 
 TEST(LostWrite, OfARegisterIsAFinalReadOfTheInitialValue) {
-  EXPECT_EQ(
-      story(kEventual, "P1: W(x)1 R(x)-:final"),
-      "lost-write: P1 found no value in its final read, though it had written 1 and that was acknowledged. | No read ever showed it.");
+  EXPECT_EQ(story(kEventual, "P1: W(x)1 R(x)-:final"),
+            "lost-write: P1 found no value in its final read, though it had written 1 and that update was acknowledged. | No read ever "
+            "showed that update.");
 }
 
 TEST(LostWrite, OfACounterGivesTheRightSum) {
   EXPECT_EQ(story(kEventual, "# object: counter\nP1: A(c)3 A(c)4 A(c)2? R(c)4:final R(c)7:final"),
-            "lost-write: P1 read 4 in its final read, but with the 2 acknowledged additions the counter holds 7. | The 1 addition that "
-            "timed out cannot make up the difference. | P1's final read has that sum.");
+            "lost-write: P1 read 4 in its final read, but after the 2 acknowledged additions the counter should be at 7. | The 1 addition "
+            "that timed out cannot make up the difference. | P1's final read returned that sum.");
 }
 
 TEST(LostWrite, OfAQueueCountsTheDequeuesThatTimedOut) {
   EXPECT_EQ(story(kEventual, "# object: queue\nP1: E(q)1 E(q)2 E(q)3 Q(q)? Q(q)2:final"),
-            "lost-write: The queue was drained, but 2 acknowledged elements never came out: 1 and 3. P1 had enqueued 1. | Only 1 dequeue "
-            "timed out.");
+            "lost-write: The queue was drained, but 2 acknowledged elements were never dequeued: 1 and 3. P1 had enqueued 1. | Only 1 "
+            "dequeue timed out, which is too few to explain the loss.");
 }
 
 TEST(LostWrite, OfAQueueCountsTheCopiesOfAValue) {
   EXPECT_EQ(story(kEventual, "# object: queue\nP1: E(q)2 E(q)2 Q(q)2:final"),
-            "lost-write: The queue was drained, but 1 acknowledged element is missing. P1 had enqueued 2, which went in twice but came out "
-            "only once.");
+            "lost-write: The queue was drained, but 1 acknowledged element is missing. P1 had enqueued 2; that value was enqueued twice "
+            "but dequeued only once.");
 }
 
 TEST(LostWrite, MayHaveBeenSeenByACompareAndSet) {
@@ -58,7 +58,8 @@ TEST(LostWrite, MayHaveBeenSeenByACompareAndSet) {
 
 TEST(LostWrite, IsNotOneThatALaterReadShows) {
   const std::string text = story(kEventual, "# object: set\nP1: A(s)1 R(s)[]:final R(s)[1]:final");
-  EXPECT_TRUE(text.starts_with("stale-read: P1's final read misses 1, though P1's add was acknowledged. | A later read shows it")) << text;
+  EXPECT_TRUE(text.starts_with("stale-read: P1's final read misses 1, though P1's add was acknowledged. | A later read shows that update"))
+      << text;
 }
 
 TEST(Divergence, SaysInWhatTheReadsDiffer) {
@@ -66,7 +67,8 @@ TEST(Divergence, SaysInWhatTheReadsDiffer) {
   EXPECT_EQ(story(kEventual, "# object: list\nP1: A(l)1 A(l)2 A(l)3 R(l)[1,2,3]:final R(l)[1,3,2]:final"),
             "divergence: The final reads differ in 2 and 3: P1 has 2 and 3 in this order, but P1 has 3 and 2 in this order.");
   EXPECT_EQ(story(kEventual, "# object: set\nP1: A(s)1 A(s)2? R(s)[1,2]:final R(s)[1]:final"),
-            "divergence: The final reads differ in 2: P1 has 2, but P1 lacks it. | No update that timed out explains that by coming late.");
+            "divergence: The final reads differ in 2: P1 has 2, but P1 does not have it. | A timed-out update that took effect late cannot "
+            "explain the difference.");
 }
 
 TEST(ReadFromNowhere, SaysWhatBecameOfTheWrite) {
@@ -74,9 +76,9 @@ TEST(ReadFromNowhere, SaysWhatBecameOfTheWrite) {
   EXPECT_EQ(story(kEventual, "P1: R(x)1 W(x)1 R(x)1:final"), "future-read: P1 read 1, but P1 wrote it only later.");
   EXPECT_EQ(story(kEventual, "P1: W(x)1! R(x)1:final"), "aborted-read: P1 read 1 in its final read, but P1's write of it failed.");
   EXPECT_EQ(story(kEventual, "# object: set\nP1: A(s)1 R(s)[1,1]:final"),
-            "duplicate-elements: P1's final read shows 1 twice, but a set holds it once.");
+            "duplicate-elements: P1's final read shows 1 twice, but a set can contain it only once.");
   EXPECT_EQ(story(kEventual, "# object: counter\nP1: A(c)3 R(c)6:final"),
-            "thin-air-read: P1 read 6 in its final read, but the additions before it can give at most 3.");
+            "thin-air-read: P1 read 6 in its final read, but the additions before it can bring the counter to at most 3.");
 }
 
 TEST(LostDelete, IsNotToldAsAWriteOfNull) {
@@ -114,13 +116,13 @@ TEST(TooStale, GivesMoreDigitsCloseToTheBound) {
     return check(load_bytes("stale.jsonl", text).value().history, kBoundedStaleness).counterexample.value().explanation;
   };
   EXPECT_TRUE(explanation("12.2s").ends_with(" The read is at least 12.4 s stale, and the bound is 12.2s.")) << explanation("12.2s");
-  EXPECT_TRUE(explanation("1s").ends_with(" The bound is 1s.")) << explanation("1s");
+  EXPECT_TRUE(explanation("1s").ends_with(" The staleness bound is 1s.")) << explanation("1s");
 }
 
 TEST(Eventual, NeverPassesWithoutAFinalReadOfEveryWrittenKey) {
   EXPECT_TRUE(story(kEventual, "P1: W(x)1 R(x)1").starts_with("the history has no final read"));
-  EXPECT_TRUE(story(kEventual, "P1: R(x)-:final W(x)1").starts_with("no read is final"));
-  EXPECT_EQ(story(kEventual, "P1: W(x)1 R(x):final?"), "none of the final reads was answered");
+  EXPECT_TRUE(story(kEventual, "P1: R(x)-:final W(x)1").starts_with("no read counts as final"));
+  EXPECT_EQ(story(kEventual, "P1: W(x)1 R(x):final?"), "none of the final reads returned a result");
   const History partly = history_of("P1: W(x)1 W(y)1 R(x)1:final");
   EXPECT_EQ(check(partly, kEventual).reason, "key y was written, but has no final read; the other keys show no violation");
   EXPECT_EQ(classify(partly).size(), operation_models().size());

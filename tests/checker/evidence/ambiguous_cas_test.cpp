@@ -30,7 +30,7 @@ TEST(AmbiguousCas, CountsAsAWriteIfWhatItFoundDoesNotMatter) {
     const Counterexample& why = *verdict.counterexample;
     EXPECT_EQ(why.operations, (std::vector{OpId{100}, OpId{101}})) << verdict.model->id;
     EXPECT_TRUE(why.minimal && why.validated) << why.degraded;
-    EXPECT_NE(why.proof.find("(op 100) counts as a plain write"), std::string::npos) << why.proof;
+    EXPECT_NE(why.proof.find("(op 100) is treated as a plain write"), std::string::npos) << why.proof;
   }
 }
 

@@ -44,7 +44,7 @@ TEST(Arbitration, WithoutThemIsProvedBySearchingUpToABoundAndThenUndecided) {
 TEST(Arbitration, OfMoreThanTheClocksCanHoldIsUndecidedAlsoWithSources) {
   const WitnessCheck check = check_arbitration(history_of(kChoiceMatters), ids_at({0, 1, 2}), ids_at({kNoReading, kNoReading, kNoReading, 2, kNoReading}), {.work_max = 100});
   EXPECT_EQ(check.wrong, "");
-  EXPECT_EQ(check.undecided, "too many operations of too many processes to compare what each read saw");
+  EXPECT_EQ(check.undecided, "too many operations and processes to compare what each read saw");
 }
 
 TEST(Arbitration, WithManyUnknownCompareAndSetsLeftBehindNeedsClocksOfTheProcessesOnly) {
@@ -61,7 +61,7 @@ TEST(Arbitration, WithManyUnknownCompareAndSetsLeftBehindNeedsClocksOfTheProcess
   const WitnessBounds bounds{.steps_max = 0, .work_max = 2 * history.size()};
   const WitnessCheck given = check_arbitration(history, ids_at(order), ids_at(sources), bounds);
   EXPECT_EQ(given.undecided, "");
-  EXPECT_EQ(given.wrong, "operation 503 is said to have read from operation 499, but sees operation 500, which overwrote it");
+  EXPECT_EQ(given.wrong, "operation 503 is claimed to have read from operation 499, but sees operation 500, which overwrote that value");
 }
 
 TEST(Arbitration, WhereAFailedCompareAndSetMayHaveMetTooManyWritesIsUndecidedUnlessItsSourceIsGiven) {
@@ -88,9 +88,9 @@ struct WrongChoice {
 };
 
 const WrongChoice kWrong[] = {
-    {"too few", kChoiceMatters, {0, 1, 2}, {kNoReading}, "the sources are not those of all operations"},
+    {"too few", kChoiceMatters, {0, 1, 2}, {kNoReading}, "the list of sources does not have one entry for each operation"},
     {"a source that shows too much", kChoiceMatters, {0, 1, 2}, {kNoReading, kNoReading, kNoReading, 1, kNoReading},
-     "operation 4 is said to have read the initial value, but sees operation 0"},
+     "operation 4 is claimed to have read the initial value, but sees operation 0"},
     {"the initial value, which was not read", kChoiceMatters, {0, 1, 2}, {kNoReading, kNoReading, kNoReading, kNoReading, kNoReading}, "operation 3 cannot have read the initial value"},
     {"a write of another key", kChoiceMatters, {0, 1, 2}, {kNoReading, kNoReading, kNoReading, 0, kNoReading}, "operation 3 cannot have read from operation 0"},
     {"an operation that does not exist", kChoiceMatters, {0, 1, 2}, {kNoReading, kNoReading, kNoReading, 9, kNoReading}, "operation 3 cannot have read from operation 9"},
@@ -98,14 +98,14 @@ const WrongChoice kWrong[] = {
     {"itself", "P1: C(x)1>1", {0}, {0}, "operation 0 cannot have read from operation 0"},
     {"another value", "P1: W(x)1 W(x)2 R(x)2", {0, 1}, {kNoReading, kNoReading, 0}, "operation 2 cannot have read from operation 0"},
     {"an overwritten write", "P1: W(x)1\nP2:       R(x)1 W(x)2 R(x)1\nP3: W(x)1", {0, 2, 4}, {kNoReading, 0, kNoReading, 0, kNoReading},
-     "operation 3 is said to have read from operation 0, but sees operation 2, which overwrote it"},
+     "operation 3 is claimed to have read from operation 0, but sees operation 2, which overwrote that value"},
     {"a write that took no effect", "P1: W(x)1?\nP2: W(x)1 R(x)1", {1}, {kNoReading, kNoReading, 0}, "operation 2 cannot have read from operation 0"},
     {"what precedes the source of an unknown compare-and-set that was left behind", "P1: W(y)1 W(x)1\nP2: C(x)1>2? R(z)-\nP3: R(x)2 R(y)-", {0, 1, 2},
-     {kNoReading, kNoReading, 1, kNoReading, 2, kNoReading}, "operation 5 is said to have read the initial value, but sees operation 0"},
+     {kNoReading, kNoReading, 1, kNoReading, 2, kNoReading}, "operation 5 is claimed to have read the initial value, but sees operation 0"},
     {"an overwritten unknown compare-and-set that was left behind", "P1: W(x)1\nP2: C(x)1>2? R(z)-\nP3: C(x)2>3? R(z)-\nP4: R(x)3 R(x)2", {0, 1, 3},
-     {kNoReading, 0, kNoReading, 1, kNoReading, 3, 1}, "operation 6 is said to have read from operation 1, but sees operation 3, which overwrote it"},
+     {kNoReading, 0, kNoReading, 1, kNoReading, 3, 1}, "operation 6 is claimed to have read from operation 1, but sees operation 3, which overwrote that value"},
     {"a write that comes later", "P1: R(x)1 W(x)2\nP2: W(x)1", {1, 2}, {2, kNoReading, kNoReading},
-     "operation 0 is said to have read from operation 2, which the order has later"},
+     "operation 0 is claimed to have read from operation 2, which comes later in the order"},
 };
 
 TEST(Arbitration, WithSourcesThatAreWrongIsToldWhy) {

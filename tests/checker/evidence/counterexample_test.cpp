@@ -122,25 +122,25 @@ TEST(Cycles, AreBelievedOnlyWhereTheHistoryShowsTheirEdges) {
   EXPECT_EQ(wrong(kLinearizable, {edge(0, 1, Relation::real_time), back}), "");
   EXPECT_EQ(wrong(kSequential, {edge(4, 1, Relation::anti_dependency), edge(1, 3, Relation::reads_from), edge(3, 4, Relation::session_order)}), "");
   EXPECT_EQ(wrong(kSequential, {edge(0, 1, Relation::real_time), back}),
-            "the real-time edge from operation 0 to operation 1 is of a kind that sequential does not know");
+            "the real-time edge from operation 0 to operation 1 is of a kind that sequential does not use");
   EXPECT_EQ(wrong(kLinearizable, {edge(0, 1, Relation::session_order), back}), "");
   EXPECT_EQ(wrong(kAdyaSerializable, {edge(0, 1, Relation::session_order), back}),
-            "the session-order edge from operation 0 to operation 1 is of a kind that adya-serializable does not know");
+            "the session-order edge from operation 0 to operation 1 is of a kind that adya-serializable does not use");
   EXPECT_EQ(wrong(kSequential, {edge(1, 0, Relation::session_order), edge(0, 1, Relation::write_order)}),
-            "the session-order edge from operation 1 to operation 0 is not true of the history");
+            "the session-order edge from operation 1 to operation 0 does not hold in the history");
   EXPECT_EQ(wrong(kSequential, {edge(0, 3, Relation::reads_from), edge(3, 0, Relation::anti_dependency)}),
-            "the reads-from edge from operation 0 to operation 3 is not true of the history");
+            "the reads-from edge from operation 0 to operation 3 does not hold in the history");
   EXPECT_EQ(wrong(kSequential, {edge(3, 4, Relation::write_order), edge(4, 3, Relation::anti_dependency)}),
-            "the write-order edge from operation 3 to operation 4 is not true of the history");
+            "the write-order edge from operation 3 to operation 4 does not hold in the history");
   EXPECT_EQ(wrong(kSequential, {edge(0, 1, Relation::session_order), edge(3, 0, Relation::write_order)}),
             "the cycle is broken: an edge ends at operation 1, and the next starts at operation 3");
   EXPECT_EQ(wrong(kSequential, {edge(0, 1, Relation::session_order), back}, ids_of({0, 3, 4})),
-            "the cycle goes through operation 1, which is not among the operations");
+            "the cycle goes through operation 1, which is not in the counterexample");
   EXPECT_EQ(wrong(kCache, {edge(1, 2, Relation::session_order), edge(2, 1, Relation::write_order)}, ids_of({1, 2})),
-            "the session-order edge from operation 1 to operation 2 connects two keys");
+            "the session-order edge from operation 1 to operation 2 connects operations on different keys");
   Edge keyed = back;
   keyed.key = history.key(OpId{2});
-  EXPECT_EQ(wrong(kSequential, {edge(0, 1, Relation::session_order), keyed}), "the write-order edge from operation 1 to operation 0 is not about its key");
+  EXPECT_EQ(wrong(kSequential, {edge(0, 1, Relation::session_order), keyed}), "the write-order edge from operation 1 to operation 0 is labelled with a key that one of these operations does not use");
 }
 
 }  // namespace

@@ -49,7 +49,7 @@ TEST(ObjectStories, NumberOperationsAsTheirFileDoes) {
       {"list", {R"("append","value":9)", R"("append","value":1)", R"("append","value":2)", R"("read","value":[2,1])"}, "read (line 5) shows 2 (line 4) before 1"},
       {"queue", {R"("enqueue","value":9)", R"("enqueue","value":1)", R"("enqueue","value":2)", R"("dequeue","value":2)"}, "dequeued 2 (line 5)"},
       {"counter", {R"("add","value":9)", R"("add","value":1)", R"("read","value":0)"}, "addition of 1 (line 3)"},
-      {"mutex", {R"("release")", R"("acquire")", R"("acquire")"}, "(line 4) a second time, while it still held it (line 3)"},
+      {"mutex", {R"("release")", R"("acquire")", R"("acquire")"}, "(line 4) a second time, while still holding it (line 3)"},
   };
   for (const auto& [object, operations, words] : cases) {
     std::string picture = R"({"clio":1,"object":")" + std::string(object) + "\"}\n";

@@ -33,7 +33,7 @@ TEST(Differences, NameMissingAndExtraElementsRatherThanAllThatMoved) {
   EXPECT_EQ(differences_text(Elements{1, 1, 2}, Elements{1, 2}), "an extra 1 / ;");
   EXPECT_EQ(differences_text(Elements{2, 3, 4, 5}, Elements{1, 2, 3, 4}), "no 1 / ;an extra 5 / ;");
   EXPECT_EQ(differences_text(Elements{1, 3, 2}, Elements{1, 2, 3}), "3 at [1] / 2;2 at [2] / 3;");
-  EXPECT_EQ(differences_text(Elements{2, 1, 3}, Elements{1, 2}), "an extra 3 / ;another order / ;");
+  EXPECT_EQ(differences_text(Elements{2, 1, 3}, Elements{1, 2}), "an extra 3 / ;a different order / ;");
 }
 
 TEST(Differences, CutLongTextsBetweenCharacters) {

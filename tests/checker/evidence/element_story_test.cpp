@@ -54,7 +54,7 @@ TEST(TextStory, NamesPiecesInTheWrongOrder) {
   EXPECT_EQ(element_story("text", "P1: A(k)a A(k)b\nP2: R(k)ba", kSequential),
             "order-violation of 2: P2's read shows b before a, which P1 had appended first.");
   EXPECT_EQ(element_story("text", "P1: A(k)a R(k)ab\nP2: A(k)b R(k)ba"),
-            "divergence of 3: P1's read shows a first, but P2's read shows b there.");
+            "divergence of 3: P1's read shows a first, but P2's read shows b at that position.");
 }
 
 TEST(TextStory, KnowsThatAWriteResetsTheText) {
@@ -84,7 +84,7 @@ TEST(ListStory, TellsALostAppendFromAStaleRead) {
 
 TEST(ListStory, FindsWhichOfEqualAppendsWasLost) {
   EXPECT_EQ(element_story("list", "P1: A(l)1 A(l)2 A(l)1 A(l)3 A(l)1 R(l)[1,2,3,1]"),
-            "lost-write of 2: P1's acknowledged append of 1 is most likely lost: P1's read has one too few, but shows the later 3.");
+            "lost-write of 2: P1's acknowledged append of 1 is most likely lost: P1's read has one copy too few, but shows the later 3.");
 }
 
 TEST(ListStory, CountsEqualAppends) {

@@ -250,7 +250,7 @@ TEST(FirstWrongAnswer, NamesTheElementThatALongAnswerLacks) {
   const Verdict verdict =
       check(read_lines(numbers, R"({"process":0,"op":"all","result":[1,2,3,4,5,6,8,9,10,11,12]})").value(), kSequential);
   ASSERT_TRUE(verdict.counterexample);
-  EXPECT_EQ(verdict.counterexample->explanation, "Process 0's all() (line 1) got no 7; otherwise its answer would fit.");
+  EXPECT_EQ(verdict.counterexample->explanation, "Process 0's all() (line 1) got no 7; apart from that, its result would be valid.");
 }
 
 TEST(FirstWrongAnswer, GoesByRealTimeAndSaysSoIfSessionOrderIsTooHard) {
@@ -261,7 +261,7 @@ TEST(FirstWrongAnswer, GoesByRealTimeAndSaysSoIfSessionOrderIsTooHard) {
   const Counterexample found = explain(history, kSequential, participants_of(history), only_linearizable, {.explain_time = std::nullopt},
                                        history, kNoOp, std::chrono::hours(1));
   EXPECT_EQ(found.explanation, "Process 0's read() (line 561) got numbers that sum to 105, not 100.");
-  EXPECT_NE(found.proof.find("This goes by real time"), std::string::npos);
+  EXPECT_NE(found.proof.find("This explanation assumes real-time order"), std::string::npos);
 }
 
 TEST(FirstWrongAnswer, IsNotClaimedIfTheEngineGivesUp) {
@@ -269,7 +269,7 @@ TEST(FirstWrongAnswer, IsNotClaimedIfTheEngineGivesUp) {
   const Decide never = [](const History&, const Model&, Budget&) { return Finding::unknown("none", "too hard"); };
   const Counterexample found = explain(history, kSequential, participants_of(history), never, Limits{});
   EXPECT_EQ(found.blamed, OpId{5});
-  EXPECT_NE(found.explanation.find("the first wrong answer may be an earlier one"), std::string::npos) << found.explanation;
+  EXPECT_NE(found.explanation.find("the first wrong result may be an earlier one"), std::string::npos) << found.explanation;
 }
 
 }  // namespace

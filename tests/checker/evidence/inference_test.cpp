@@ -66,7 +66,7 @@ TEST(Classification, LeavesOutWhatAValueAppendedTwiceKeepsUnknown) {
   for (const Verdict& verdict : verdicts) EXPECT_EQ(verdict.answer, Answer::violated) << verdict.model->id;
   EXPECT_EQ(verdicts.size(), 5u) << "up to read-your-writes";
   EXPECT_EQ(told, verdicts.size());
-  EXPECT_NE(check(history, kMonotonicReads).reason.find("appended to it twice"), std::string::npos);
+  EXPECT_NE(check(history, kMonotonicReads).reason.find("appended to a list twice"), std::string::npos);
 }
 
 TEST(Inference, LeavesNothingOpenInAnySampleThatTheLatticeSettles) {

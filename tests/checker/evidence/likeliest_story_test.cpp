@@ -31,7 +31,7 @@ TEST(LikeliestStory, IsAStaleReadIfTheValueWasWrittenBeforeAndAgainLater) {
   EXPECT_EQ(told.anomaly, Anomaly::stale_read);
   EXPECT_EQ(told.blamed, op(5));
   EXPECT_EQ(told.shown, numbered({2, 3, 5}));
-  EXPECT_EQ(told.remarks, std::vector<std::string>{"The 2 other writes of 6 fit no better."});
+  EXPECT_EQ(told.remarks, std::vector<std::string>{"The 2 other writes of 6 do not explain the result any better."});
 }
 
 TEST(LikeliestStory, HasACounterexampleThatShowsTheStaleReadThoughALaterWriteWouldBeShorter) {
@@ -61,7 +61,7 @@ TEST(LikeliestStory, CountsATimedOutWriteThatDoesNotHelpAndBlamesTheReadThatNeed
   EXPECT_EQ(told.blamed, op(2));
   EXPECT_EQ(told.shown, numbered({0, 1, 2}));
   ASSERT_FALSE(told.remarks.empty());
-  EXPECT_EQ(told.remarks.back(), "1 timed-out operation cannot explain it either.");
+  EXPECT_EQ(told.remarks.back(), "1 timed-out operation cannot explain the violation either.");
 }
 
 TEST(LikeliestStory, IsADirtyReadIfTheLatestWriteOfTheValueHasJustFailed) {

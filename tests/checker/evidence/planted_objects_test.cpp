@@ -193,7 +193,7 @@ TEST(StoriesOfObjects, NameTheValuesThatKeptAQueueFromBeingEmpty) {
       "P2:                   Q(q)1       Q(q)2\n"
       "P3:       Q(q)null---------------");
   EXPECT_EQ(explained(history, kLinearizable).explanation,
-            "P3 found the queue empty, but at every moment of that call it held at least one of 1 and 2.");
+            "P3 found the queue empty, but throughout that call the queue contained at least one of 1 and 2.");
 }
 
 TEST(StoriesOfObjects, NameTheValueAtTheBottomOfAStack) {
@@ -205,10 +205,9 @@ TEST(StoriesOfObjects, NameTheValueAtTheBottomOfAStack) {
 {"process":1,"op":"pop","value":2,"call":10,"return":13}
 {"process":2,"op":"pop","value":3,"call":12,"return":15})");
   const std::string told = explained(history, kLinearizable).explanation;
-  EXPECT_EQ(
-      told,
-      "Process 0 popped 1 (line 5) before 3 came out (line 7). But 1 had to come out last: it was pushed first, and the stack was never "
-      "empty in between.");
+  EXPECT_EQ(told,
+            "Process 0 popped 1 (line 5) before 3 was popped (line 7). But 1 had to be popped last: it was pushed first, and the stack was "
+            "never empty in between.");
 }
 
 TEST(StoriesOfObjects, GuessOnlyWhatGivesTheSum) {
@@ -230,7 +229,7 @@ TEST(StoriesOfObjects, CountWhereALockWasReleasedInBetween) {
 {"process":0,"op":"release","call":11,"return":19}
 {"process":0,"op":"acquire","call":20,"return":27})");
   EXPECT_EQ(explained(history, kLinearizable).explanation,
-            "Process 0 acquired the lock (line 5) once too often: it had acquired it twice before, and released it only once.");
+            "Process 0 acquired the lock (line 5) once too often: it had acquired the lock twice before, and released it only once.");
 }
 
 TEST(StoriesOfObjects, AreFoundWhereTheClockUncertaintyReachesTheEndOfTime) {

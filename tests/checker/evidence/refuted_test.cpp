@@ -30,7 +30,8 @@ TEST(SatisfiedWithoutOneOrder, IsValidatedOrMarked) {
   std::string crowd = divergent;
   for (int process = 3; process < 600; ++process) crowd += "P" + std::to_string(process) + ": R(x)1\n";
   const std::vector<Verdict> verdicts = check(history_of(crowd), std::array{&kCausal, &kPram});
-  for (const Verdict& verdict : verdicts) EXPECT_EQ(verdict.unchecked, "too large; --witness tries longer") << verdict.model->id;
+  for (const Verdict& verdict : verdicts)
+    EXPECT_EQ(verdict.unchecked, "history too large; --witness raises the limit") << verdict.model->id;
   EXPECT_EQ(check(history_of(crowd), kCausal, {.witness = true}).unchecked, "");
   EXPECT_NE(check(history_of("P1: [W(x)1 W(y)1] [R(x)1]"), kReadYourWrites).unchecked, "");
 }
@@ -43,7 +44,7 @@ TEST(FailedCas, IsNoSourceIfItsExpectedValueCameOnlyLater) {
 TEST(ADrainThatBrokeOff, ShowsNoLoss) {
   const Verdict verdict = check(history_of("# object: queue\nP1: E(q)1 E(q)2 Q(q)1:final Q(q):final!"), kEventual);
   EXPECT_FALSE(verdict.applies);
-  EXPECT_TRUE(verdict.reason.starts_with("the drain broke off")) << verdict.reason;
+  EXPECT_TRUE(verdict.reason.starts_with("the drain stopped")) << verdict.reason;
 }
 
 }  // namespace

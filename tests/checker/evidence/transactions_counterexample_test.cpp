@@ -108,42 +108,42 @@ std::vector<Rule> rules() {
   };
   const auto chain = [] { return made_of({{0, {{W, "x", 1}, {W, "y", 1}, {R, "x", 1}}}, {1, {{R, "x", 1}, {R, "y", Value()}}}}); };  // 0-2, 3-4
   rule("a write that nobody read may go, out of its transaction", kSerializable, chain(), {0, 3, 4}, "");
-  rule("the source of an external read stays", kSerializable, chain(), {1, 3, 4}, "operation 0 is left out, but operation 3 may depend on it");
-  rule("the source of an internal read stays", kSerializable, chain(), {1, 2}, "operation 0 is left out, but operation 2 may depend on it");
+  rule("the source of an external read stays", kSerializable, chain(), {1, 3, 4}, "operation 0 is missing from the counterexample, although operation 3 may depend on it");
+  rule("the source of an internal read stays", kSerializable, chain(), {1, 2}, "operation 0 is missing from the counterexample, although operation 2 may depend on it");
   const auto own = [] { return made_of({{0, {{W, "x", 1}, {R, "x", 1}}}, {1, {{W, "x", 1}}}}); };
   rule("an internal read needs nobody else", kSerializable, own(), {0, 1}, "");
-  rule("and nobody else will do", kSerializable, own(), {1, 2}, "operation 0 is left out, but operation 1 may depend on it");
+  rule("and nobody else will do", kSerializable, own(), {1, 2}, "operation 0 is missing from the counterexample, although operation 1 may depend on it");
   rule("where its own transaction had written something else, the read may be shown as any other", kSerializable, made_of({{0, {{W, "x", 1}, {R, "x", 2}}}, {1, {{W, "x", 2}}}}), {1, 2}, "");
   const auto overwritten = [] { return made_of({{0, {{W, "x", 1}, {W, "x", 2}}}, {1, {{W, "x", 1}}}, {2, {{R, "x", 1}}}}); };  // 0,1; 2; 3
   rule("a write that was not the last of its transaction may go", kReadCommitted, overwritten(), {2, 3}, "");
-  rule("the other one not", kReadCommitted, overwritten(), {0, 1, 3}, "operation 2 is left out, but operation 3 may depend on it");
+  rule("the other one not", kReadCommitted, overwritten(), {0, 1, 3}, "operation 2 is missing from the counterexample, although operation 3 may depend on it");
   const auto intermediate = [] { return made_of({{0, {{W, "x", 1}, {W, "x", 2}}}, {2, {{R, "x", 1}}}}); };
-  rule("where only intermediate writes have the value, one stays", kReadCommitted, intermediate(), {1, 2}, "operation 0 is left out, but operation 2 may depend on it");
+  rule("where only intermediate writes have the value, one stays", kReadCommitted, intermediate(), {1, 2}, "operation 0 is missing from the counterexample, although operation 2 may depend on it");
   rule("that is enough", kReadCommitted, intermediate(), {0, 2}, "");
-  rule("a write of the future too", kReadCommitted, made_of({{0, {{R, "x", 1}, {W, "x", 1}}}}), {0}, "operation 1 is left out, but operation 0 may depend on it");
+  rule("a write of the future too", kReadCommitted, made_of({{0, {{R, "x", 1}, {W, "x", 1}}}}), {0}, "operation 1 is missing from the counterexample, although operation 0 may depend on it");
   rule("the reads of an unknown transaction need nothing", kReadCommitted, made_of({{0, {{W, "x", 1}}}, {1, {{R, "x", 1}, {W, "y", 1}}, Status::unknown}, {2, {{R, "y", 1}}}}), {2, 3},
        "");
   const auto late = [] { return made_of({{0, {{W, "x", 1}}, Status::ok, 0, 1}, {1, {{R, "x", 1}}, Status::ok, 2, 3}, {0, {{W, "x", 1}}, Status::ok, 4, 5}}, Object::register_, true); };
   rule("in real time a write called after the read had returned may go", kStrictSerializable, late(), {0, 1}, "");
-  rule("elsewhere not", kSerializable, late(), {0, 1}, "operation 2 is left out, but operation 1 may depend on it");
+  rule("elsewhere not", kSerializable, late(), {0, 1}, "operation 2 is missing from the counterexample, although operation 1 may depend on it");
   const auto lists = [] {
     return made_of({{0, {{A, "l", 1}}}, {1, {{A, "l", 2}, {A, "l", 3}}}, {2, {{A, "l", 4}, {R, "l", list_of({1, 2, 3, 4})}}}, {3, {{R, "l", list_of({1})}}}}, Object::list);
   };  // 0; 1,2; 3,4; 5
-  rule("appends that were read stay", kPrefix, lists(), {0, 1, 3, 4}, "operation 2 is left out, but operation 4 may depend on it");
-  rule("those before own ones, and these", kPrefix, lists(), {0, 1, 2, 4}, "operation 3 is left out, but operation 4 may depend on it");
+  rule("appends that were read stay", kPrefix, lists(), {0, 1, 3, 4}, "operation 2 is missing from the counterexample, although operation 4 may depend on it");
+  rule("those before own ones, and these", kPrefix, lists(), {0, 1, 2, 4}, "operation 3 is missing from the counterexample, although operation 4 may depend on it");
   rule("the others may go", kPrefix, lists(), {0, 5}, "");
   const auto sets = [] {
     return made_of({{0, {{Kind::add, "s", 1}}}, {1, {{Kind::add, "s", 2}}}, {1, {{Kind::remove, "s", 2}}}, {2, {{R, "s", list_of({1})}}}}, Object::set);
   };
-  rule("an add stays with who found it", kPrefix, sets(), {1, 2, 3}, "operation 0 is left out, but operation 3 may depend on it");
-  rule("a remove stays with who missed the element", kPrefix, sets(), {0, 1, 3}, "operation 2 is left out, but operation 3 may depend on it");
+  rule("an add stays with who found it", kPrefix, sets(), {1, 2, 3}, "operation 0 is missing from the counterexample, although operation 3 may depend on it");
+  rule("a remove stays with who missed the element", kPrefix, sets(), {0, 1, 3}, "operation 2 is missing from the counterexample, although operation 3 may depend on it");
   rule("unless nothing else of the element stays", kPrefix, sets(), {0, 3}, "");
   rule("a dequeue in an unknown transaction may have taken anything", kSerializable,
        made_of({{0, {{Kind::enqueue, "q", 1}, {Kind::enqueue, "q", 2}, {Kind::dequeue, "q", Value()}}, Status::unknown}, {1, {{Kind::dequeue, "q", 2}}}}, Object::queue), {1, 2, 3},
-       "operation 0 is left out, but operation 3 may depend on it");
+       "operation 0 is missing from the counterexample, although operation 3 may depend on it");
   rule("of a mutex all operations of a process go together", kSerializable,
        made_of({{0, {{Kind::acquire, "m", Value()}, {Kind::release, "m", Value()}}}, {0, {{Kind::acquire, "m", Value()}}}, {1, {{Kind::acquire, "m", Value()}}}}, Object::mutex), {2, 3},
-       "operation 0 is left out, but operation 2 may depend on it");
+       "operation 0 is missing from the counterexample, although operation 2 may depend on it");
   return rules;
 }
 

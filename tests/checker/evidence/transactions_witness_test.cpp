@@ -111,45 +111,45 @@ constexpr std::uint32_t kNone = 0xffffffffu;
 std::vector<WrongWitness> wrong_ones() {
   const auto two = [] { return made_of({{0, {{W, "x", 1}, {W, "y", 1}}}, {1, {{R, "x", 1}, {R, "y", Value()}}}}); };  // 0,1 and 2,3
   std::vector<WrongWitness> wrong;
-  wrong.push_back({"nothing", two(), &kSerializable, {}, {}, "operation 0 took effect, but its transaction is not listed"});
+  wrong.push_back({"nothing", two(), &kSerializable, {}, {}, "operation 0 took effect, but its transaction is missing from the witness"});
   wrong.push_back({"an operation that does not exist", two(), &kSerializable, {0, 9}, {}, "operation 9 does not exist"});
-  wrong.push_back({"within a transaction", two(), &kSerializable, {0, 3}, {}, "operation 3 is listed, but it does not begin a transaction"});
-  wrong.push_back({"twice", two(), &kReadCommitted, {0, 2, 0}, {}, "operation 0 is listed twice"});
-  wrong.push_back({"failed", made_of({{0, {{W, "x", 1}}, Status::fail}}), &kReadCommitted, {0}, {}, "operation 0 is listed, but it had no effect"});
+  wrong.push_back({"within a transaction", two(), &kSerializable, {0, 3}, {}, "operation 3 is in the witness, but is not the first operation of a transaction"});
+  wrong.push_back({"twice", two(), &kReadCommitted, {0, 2, 0}, {}, "operation 0 appears twice in the witness"});
+  wrong.push_back({"failed", made_of({{0, {{W, "x", 1}}, Status::fail}}), &kReadCommitted, {0}, {}, "operation 0 is in the witness, but had no effect"});
   wrong.push_back({"session order ignored", made_of({{0, {{W, "x", 1}}}, {0, {{W, "x", 2}}}}), &kReadCommitted, {1, 0}, {},
-                   "operation 0 stands after an operation that follows it in its process"});
+                   "operation 0 is ordered after a later operation of its process"});
   wrong.push_back({"an unknown one before its predecessor", made_of({{0, {{W, "x", 1}}}, {0, {{W, "x", 2}}, Status::unknown}, {1, {{R, "x", 1}}}}), &kPrefix, {1, 0, 2}, {},
-                   "operation 0 stands after an operation that follows it in its process"});
+                   "operation 0 is ordered after a later operation of its process"});
   wrong.push_back({"real time ignored", made_of({{0, {{W, "x", 1}}, Status::ok, 0, 1}, {1, {{W, "x", 2}}, Status::ok, 2, 3}}, Object::register_, true), &kStrictSerializable,
-                   {1, 0}, {}, "operation 0 stands after an operation that was called only when it had returned"});
-  wrong.push_back({"a skewed read, serially", two(), &kSerializable, {0, 2}, {}, "operation 3 cannot have its result where key \"y\" is 1"});
-  wrong.push_back({"a skewed read, from a snapshot", two(), &kPrefix, {0, 2}, {}, "operation 3 did not return the last write of any snapshot that its transaction may have"});
+                   {1, 0}, {}, "operation 0 returned before another operation was called, but is ordered after that operation"});
+  wrong.push_back({"a skewed read, serially", two(), &kSerializable, {0, 2}, {}, "operation 3 cannot have its recorded result when key \"y\" is 1"});
+  wrong.push_back({"a skewed read, from a snapshot", two(), &kPrefix, {0, 2}, {}, "operation 3 returned a value that matches none of its transaction's possible snapshots"});
   wrong.push_back({"a fractured read", two(), &kReadAtomic, {0, 2}, {}, "operation 3 sees a later write than the one that it read from"});
   wrong.push_back({"going back", two(), &kReadCommitted, {0, 2}, {}, "operation 3 sees a later write than the one that it read from"});
-  wrong.push_back({"an effect without its cause", two(), &kCausalConvergent, {0, 2}, {}, "operation 3 is said to have read the initial value, but sees operation 0"});
+  wrong.push_back({"an effect without its cause", two(), &kCausalConvergent, {0, 2}, {}, "operation 3 is claimed to have read the initial value, but sees operation 0"});
   wrong.push_back({"a lost update", made_of({{0, {{R, "x", Value()}, {W, "x", 1}}}, {1, {{R, "x", Value()}, {W, "x", 2}}}}), &kAdyaSnapshotIsolation, {0, 2}, {},
-                   "operation 2 did not return the last write of any snapshot that its transaction may have"});
+                   "operation 2 returned a value that matches none of its transaction's possible snapshots"});
   wrong.push_back({"a source that comes later", made_of({{0, {{R, "x", 1}}}, {1, {{W, "x", 1}}}}), &kAdyaReadCommitted, {0, 1}, {},
-                   "operation 0 has no source that the order has before its transaction"});
+                   "operation 0 has no source that precedes its transaction in the order"});
   wrong.push_back({"an intermediate value", made_of({{0, {{W, "x", 1}, {W, "x", 2}}}, {1, {{R, "x", 1}}}}), &kAdyaReadCommitted, {0, 2}, {},
-                   "operation 2 has no source that the order has before its transaction"});
+                   "operation 2 has no source that precedes its transaction in the order"});
   wrong.push_back({"an own value ignored", made_of({{0, {{W, "x", 1}, {R, "x", 2}}}, {1, {{W, "x", 2}}}}), &kReadCommitted, {2, 0}, {},
                    "operation 1 does not return what its own transaction had written"});
   wrong.push_back({"an intermediate list", made_of({{0, {{A, "l", 1}, {A, "l", 2}}}, {1, {{R, "l", list_of({1})}}}}, Object::list), &kReadCommitted, {0, 2}, {},
-                   "operation 2 has no source that the order has before its transaction"});
+                   "operation 2 has no source that precedes its transaction in the order"});
   wrong.push_back({"a list that was appended to in another order", made_of({{0, {{A, "l", 1}}}, {1, {{A, "l", 2}}}, {2, {{R, "l", list_of({2, 1})}}}}, Object::list), &kReadCommitted,
-                   {0, 1, 2}, {}, "operation 2 returned a list that the order contradicts"});
+                   {0, 1, 2}, {}, "operation 2 returned a list that is inconsistent with the witness's order"});
   wrong.push_back({"a list without its own append", made_of({{0, {{A, "l", 1}, {R, "l", list_of({})}}}}, Object::list), &kReadCommitted, {0}, {},
                    "operation 1 does not return what its own transaction had written"});
   wrong.push_back({"an element that nobody added", made_of({{0, {{Kind::add, "s", 1}, {R, "s", list_of({1, 2})}}}}, Object::set), &kReadAtomic, {0}, {},
-                   "operation 1 returned 2, which nobody added"});
+                   "operation 1 returned 2, which was never added"});
   wrong.push_back({"an element twice", made_of({{0, {{Kind::add, "s", 1}, {R, "s", list_of({1, 1})}}}}, Object::set), &kReadAtomic, {0}, {}, "operation 1 returned 1 twice"});
-  wrong.push_back({"sources of something else", two(), &kReadCommitted, {0, 2}, {0}, "the sources are not those of all operations"});
+  wrong.push_back({"sources of something else", two(), &kReadCommitted, {0, 2}, {0}, "the list of sources does not have one entry for each operation"});
   wrong.push_back({"a source of another key", two(), &kReadCommitted, {0, 2}, {kNone, kNone, 1, kNone}, "operation 2 cannot have read from operation 1"});
   wrong.push_back({"the initial value, which was not read", two(), &kReadAtomic, {0, 2}, {kNone, kNone, kNone, kNone}, "operation 2 cannot have read the initial value"});
   wrong.push_back({"a given source that comes later", two(), &kAdyaReadCommitted, {2, 0}, {kNone, kNone, 0, kNone},
-                   "operation 2 is said to have read from operation 0, which the order has later"});
-  wrong.push_back({"a row without an order for everyone", two(), &kReadYourWrites, {0, 2}, {}, "the row read-your-writes has no order for everyone"});
+                   "operation 2 is claimed to have read from operation 0, which comes later in the order"});
+  wrong.push_back({"a row without an order for everyone", two(), &kReadYourWrites, {0, 2}, {}, "the model read-your-writes does not have a single order for all processes"});
   return wrong;
 }
 
@@ -197,7 +197,7 @@ TEST(TransactionWitnesses, WhoseSourcesHaveToBeSearchedTooLongAreUndecidedAndDec
   }
   EXPECT_EQ(validate::check_transactions(history, kReadAtomic, ids_in_witness({0, 2, 4}), {}, {.steps_max = 1}).undecided, "too many ways to match reads with writes");
   EXPECT_EQ(validate::check_transactions(history, kCausalConvergent, ids_in_witness({0, 2, 4}), {}, {.work_max = 10}).undecided,
-            "too many operations of too many processes to compare what each read saw");
+            "too many operations and processes to compare what each read saw");
 }
 
 }  // namespace

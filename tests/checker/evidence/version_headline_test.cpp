@@ -53,7 +53,7 @@ TEST(VersionHeadlines, NameBothSidesOfACycle) {
         "P2 replaced 0 with 1 (line 2), and P3 replaced the same 0 with 2 (line 3)."},
        {&kSequential, "P1: W(x)1 R(x)2\nP2: W(x)2 R(x)1", "P1 read 2 after it had written 1, but P2 read 1 after it had written 2."},
        {&kSequential, "P1: W(x)1 R(y)-\nP2: W(y)2 R(z)-\nP3: W(z)3 R(x)-",
-        "P1 missed P2's write of 2 to y, and P3 missed P1's write of 1 to x. No single order allows these and 1 more such read."},
+        "P1 missed P2's write of 2 to y, and P3 missed P1's write of 1 to x. No single order allows these two reads and 1 similar read."},
        {&kLinearizable, "P1: R(x)1\nP2:       W(x)1", "P1 read 1 (line 1) before P2's write of 1 (line 2) began."},
        {&kWeakCausal, "P1: R(x)1 W(y)2\nP2: R(y)2 W(x)1",
         "P2 read 2 from y, and P1 read 1 from x. Each saw the other's write before making its own."}},
@@ -67,8 +67,8 @@ TEST(VersionHeadlines, TellTheAnomaliesOfTransactions) {
        {&kReadAtomic, "P1: [W(x)1 W(y)2]\nP2: [R(x)- R(y)2]",
         "P2's transaction (line 2) read 2 from y but found no value in x. P1 wrote 1 to x and 2 to y in one transaction (line 1)."},
        {&kReadAtomic, "P1: [W(x)1 W(y)1]\nP2: [W(x)2 W(y)2]\nP3: [R(x)1 R(y)2]",
-        "P3's transaction (line 3) read 1 from x and read 2 from y. P1 (line 1) and P2 (line 2) each changed both in one transaction, so "
-        "it saw half of each."},
+        "P3's transaction (line 3) read 1 from x and read 2 from y. P1 (line 1) and P2 (line 2) each changed both keys in one transaction, "
+        "so the reader saw only half of each transaction."},
        {&kReadAtomic, "P1: W(x)1\nP2: W(x)2\nP3: [R(x)1 R(x)2]",
         "P3's transaction (line 3) read x twice: first it read 1, then it read 2."},
        {&kSerializable, "# object: list\nP1: [A(x)1 A(y)3]\nP2: [A(x)2 A(y)4]\nP3: [R(x)[1,2] R(y)[4,3]]",
@@ -78,28 +78,28 @@ TEST(VersionHeadlines, TellTheAnomaliesOfTransactions) {
 }
 
 TEST(VersionHeadlines, NameTheElementOfAnImpossibleRead) {
-  expect_headlines(
-      {{&kSerializable, "P1: [W(x)1]\nP2: [R(x)5]", "P2 read 5 (line 2), but nobody wrote 5."},
-       {&kSerializable, "# object: list\nP1: [A(l)1]\nP2: [R(l)[1,700000000000]]",
-        "P2 found 700000000000 (line 3), but nobody appended 700000000000."},
-       {&kSerializable, "# object: list\nP1: [A(l)1]\nP2: [A(l)2]!\nP3: [R(l)[1,2]]",
-        "P3 found 2 (line 4), but only P2 appended 2 (line 3), and that transaction failed."},
-       {&kSerializable, "# object: list\nP1: [A(l)1]\nP2: [A(l)2]\nP3: [R(l)[1,2,2]]",
-        "P3's read (line 4) shows 2 twice; it was appended once (line 3)."},
-       {&kSerializable, "# object: list\nP1: [A(l)1 A(l)2]\nP2: [A(l)3]\nP3: [R(l)[1,3,2]]",
-        "P3's read (line 4) has 3 between 1 and 2, which P1 appended in one transaction (line 2)."},
-       {&kSerializable, "# object: list\nP1: [A(l)1]\nP2: [A(l)2]\nP3: [A(l)3]\nP4: [R(l)[1,2]]\nP5: [R(l)[1,3]]",
-        "P5's read (line 6) has 3 after 1, but P4's read (line 5) has 2 there."},
-       {&kSerializable, "# object: list\nP1: [A(l)1 A(l)2 R(l)[2,1]]",
-        "P1's read (line 2) has 1 where 2 belongs. The list should end with what the same transaction had appended, in that order."}},
-      decide_transactions);
+  expect_headlines({{&kSerializable, "P1: [W(x)1]\nP2: [R(x)5]", "P2 read 5 (line 2), but nobody wrote 5."},
+                    {&kSerializable, "# object: list\nP1: [A(l)1]\nP2: [R(l)[1,700000000000]]",
+                     "P2 found 700000000000 (line 3), but nobody appended 700000000000."},
+                    {&kSerializable, "# object: list\nP1: [A(l)1]\nP2: [A(l)2]!\nP3: [R(l)[1,2]]",
+                     "P3 found 2 (line 4), but only P2 appended 2 (line 3), and that transaction failed."},
+                    {&kSerializable, "# object: list\nP1: [A(l)1]\nP2: [A(l)2]\nP3: [R(l)[1,2,2]]",
+                     "P3's read (line 4) shows 2 twice; it was appended once (line 3)."},
+                    {&kSerializable, "# object: list\nP1: [A(l)1 A(l)2]\nP2: [A(l)3]\nP3: [R(l)[1,3,2]]",
+                     "P3's read (line 4) has 3 between 1 and 2, which P1 appended in one transaction (line 2)."},
+                    {&kSerializable, "# object: list\nP1: [A(l)1]\nP2: [A(l)2]\nP3: [A(l)3]\nP4: [R(l)[1,2]]\nP5: [R(l)[1,3]]",
+                     "P5's read (line 6) has 3 after 1, but P4's read (line 5) has 2 at that position."},
+                    {&kSerializable, "# object: list\nP1: [A(l)1 A(l)2 R(l)[2,1]]",
+                     "P1's read (line 2) has 1 where 2 was expected. The list should end with the transaction's own appends, in order."}},
+                   decide_transactions);
 }
 
 TEST(VersionHeadlines, NameAPartOfALongCycleAndShowAllOfIt) {
   const Counterexample found =
       explained(history_of("P1: W(a)1 R(b)-\nP2: W(b)2 R(c)-\nP3: W(c)3 R(d)-\nP4: W(d)4 R(e)-\nP5: W(e)5 R(a)-\n"), kSequential);
-  EXPECT_EQ(found.explanation,
-            "P1 missed P2's write of 2 to b, and P5 missed P1's write of 1 to a. No single order allows these and 3 more such reads.");
+  EXPECT_EQ(
+      found.explanation,
+      "P1 missed P2's write of 2 to b, and P5 missed P1's write of 1 to a. No single order allows these two reads and 3 similar reads.");
   EXPECT_EQ(found.blamed, OpId{9});
   EXPECT_EQ(found.shown, found.operations);
 }
@@ -164,7 +164,8 @@ bool expect_words_for_contradiction(const History& history, const Model& model, 
   EXPECT_TRUE(
       std::any_of(operations.begin(), operations.end(), [&](OpId op) { return headline.find(words.process(op)) != std::string::npos; }));
   EXPECT_LE(std::count(headline.begin(), headline.end(), '.'), 1);
-  EXPECT_LT(std::count(headline.begin(), headline.end(), ' '), headline.find("matter") == std::string::npos ? 50 : 75);
+  const bool names_more_reads = headline.find("matter") != std::string::npos || headline.find("also involves") != std::string::npos;
+  EXPECT_LT(std::count(headline.begin(), headline.end(), ' '), names_more_reads ? 75 : 50);
   for (const char* unwanted : {"(op ", "t=", "R(", "W(", "  ", "Suppose"}) EXPECT_EQ(headline.find(unwanted), std::string::npos);
   std::istringstream proof(sentence_of(at, *contradiction, words));
   for (std::string line; std::getline(proof, line);) EXPECT_TRUE(line.ends_with('.') && line.front() >= 'A' && line.front() <= 'Z') << line;

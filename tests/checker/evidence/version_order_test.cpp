@@ -69,7 +69,7 @@ TEST(VersionOrder, ManyTimedOutWritesDoNotEnlargeACounterexample) {
 TEST(VersionOrder, TheHighestVersionWinsUnderEventual) {
   const Counterexample found = violation_of("1 write 1 1  2 write 2 2  9 read 1 1", kEventual);
   EXPECT_EQ(found.anomaly, Anomaly::lost_write);
-  EXPECT_NE(found.explanation.find("the highest version wins"), std::string::npos) << found.explanation;
+  EXPECT_NE(found.explanation.find("the highest version should have won"), std::string::npos) << found.explanation;
 }
 
 TEST(VersionOrder, VersionsThatRestartAfterADeleteAreRejected) {

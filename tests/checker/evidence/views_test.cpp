@@ -128,20 +128,22 @@ TEST(Views, AreRejectedForEachKindOfFault) {
   EXPECT_EQ(with_order(kPram, {3, 4, 0, 1, 5}), "");
   EXPECT_EQ(with_order(kCausal, {3, 4, 0, 1, 5}), "operation 3 comes before a write that its process had read");
   EXPECT_EQ(with_order(kPram, {1, 3, 4, 5}), "operation 1 comes before an earlier operation of its process");
-  EXPECT_EQ(with_order(kPram, {3, 4, 0, 5, 1}), "operation 5 does not return the last write before it");
+  EXPECT_EQ(with_order(kPram, {3, 4, 0, 5, 1}), "operation 5 does not return the last write that precedes it in the view");
   EXPECT_EQ(with_order(kCausal, {0, 1, 4, 3, 5}), "operation 4 comes before its source");
-  EXPECT_EQ(with_order(kCausal, {0, 1, 3, 4}), "operation 5 is missing from its own view");
+  EXPECT_EQ(with_order(kCausal, {0, 1, 3, 4}), "operation 5 is missing from the view of its own process");
   EXPECT_EQ(with_order(kCausal, {0, 1, 2, 3, 4, 5}), "operation 2 does not belong in the order");
   EXPECT_EQ(with_order(kCausal, {0, 1, 1, 3, 4, 5}), "operation 1 does not belong in the order");
-  EXPECT_EQ(wrong(kCausal, [](ViewWitness& w) { w.sources[5] = test::op(0); }), "operation 5 cannot have read from its source");
-  EXPECT_EQ(wrong(kCausal, [](ViewWitness& w) { w.sources[4] = test::op(0); }), "operation 4 cannot have read from its source");
+  EXPECT_EQ(wrong(kCausal, [](ViewWitness& w) { w.sources[5] = test::op(0); }),
+            "operation 5 cannot have read from the source that the witness claims");
+  EXPECT_EQ(wrong(kCausal, [](ViewWitness& w) { w.sources[4] = test::op(0); }),
+            "operation 4 cannot have read from the source that the witness claims");
   EXPECT_EQ(wrong(kCausal, [](ViewWitness& w) { w.views.pop_back(); }), "no view explains operation 4");
-  EXPECT_EQ(wrong(kCausal, [](ViewWitness& w) { w.views[2].serial = false; }), "an order leaves out the reads of its process");
+  EXPECT_EQ(wrong(kCausal, [](ViewWitness& w) { w.views[2].serial = false; }), "an order omits the reads of its process");
   EXPECT_EQ(wrong(kCausalConvergent,
                   [](ViewWitness& w) {
                     w.agreed = view_ids({3, 0, 1});
                   }),
-            "a view differs from the order that everyone agrees on");
+            "a view contradicts the write order that all processes must share");
 }
 
 TEST(Views, MustShowWhatTheWriterOfASourceHadRead) {
@@ -175,7 +177,7 @@ TEST(Views, SayWhyTheyAreMissing) {
   Budget spent(Limits{.interrupted = &interrupted});
   EXPECT_THROW((void)validate::wrong_views(history, kCausal, views_in(history, kCausal).witness, &spent), LimitReached);
   EXPECT_EQ(views_in(test::history_of("P1: [W(x)1 R(x)1]\n"), kReadYourWrites).missing,
-            "Clio gives them only for registers without transactions");
+            "they are available only for registers without transactions");
 }
 
 }  // namespace

@@ -80,23 +80,23 @@ struct Wrong {
 };
 
 const Wrong kWrongWitnesses[] = {
-    {"an empty one", "P1: W(x)1", &kLinearizable, {}, "operation 0 took effect, but is not listed"},
+    {"an empty one", "P1: W(x)1", &kLinearizable, {}, "operation 0 took effect, but is missing from the witness"},
     {"an operation that does not exist", "P1: W(x)1", &kLinearizable, {0, 7}, "operation 7 does not exist"},
-    {"a failed operation", "P1: W(x)1 W(x)2!", &kLinearizable, {0, 1}, "operation 1 is listed, but it had no effect"},
-    {"an operation twice", "P1: W(x)1", &kSequential, {0, 0}, "operation 0 is listed twice"},
+    {"a failed operation", "P1: W(x)1 W(x)2!", &kLinearizable, {0, 1}, "operation 1 is in the witness, but had no effect"},
+    {"an operation twice", "P1: W(x)1", &kSequential, {0, 0}, "operation 0 appears twice in the witness"},
     {"real time", "P1: W(x)1 W(y)1\nP2: W(x)2-----", &kLinearizable, {0, 2, 1}, ""},
     {"real time ignored", "P1: W(x)1\nP2:       W(x)2", &kLinearizable, {1, 0},
-     "operation 0 stands after an operation that was called only when it had returned"},
-    {"keys out of order", "P1: W(x)1 W(y)1", &kLinearizable, {1, 0}, "operation 0 stands after the operations of a later key"},
-    {"session order ignored", "P1: W(x)1 W(y)1", &kSequential, {1, 0}, "operation 0 stands after an operation that follows it in its process"},
-    {"an answer that cannot be", "P1: W(x)1 R(x)2\nP2: W(x)2", &kCache, {2, 0, 1}, "operation 1 cannot have its result where key \"x\" is 1"},
+     "operation 0 returned before another operation was called, but is ordered after that operation"},
+    {"keys out of order", "P1: W(x)1 W(y)1", &kLinearizable, {1, 0}, "operation 0 is ordered after the operations of a later key"},
+    {"session order ignored", "P1: W(x)1 W(y)1", &kSequential, {1, 0}, "operation 0 is ordered after a later operation of its process"},
+    {"an answer that cannot be", "P1: W(x)1 R(x)2\nP2: W(x)2", &kCache, {2, 0, 1}, "operation 1 cannot have its recorded result when key \"x\" is 1"},
     {"an unknown operation before its predecessor", "P1: W(x)1 W(x)2?\nP2:       R(x)2 R(x)1", &kSequential, {1, 2, 0, 3},
-     "operation 0 stands after an operation that follows it in its process"},
-    {"a read among the writes", "P1: W(x)1 R(x)1", &kCausalConvergent, {0, 1}, "operation 1 is listed, but it is not a write that took effect"},
-    {"a write left out", "P1: W(x)1 W(y)1", &kCausalConvergent, {0}, "operation 1 is a write that took effect, but is not listed"},
+     "operation 0 is ordered after a later operation of its process"},
+    {"a read among the writes", "P1: W(x)1 R(x)1", &kCausalConvergent, {0, 1}, "operation 1 is in the witness, but is not a write that took effect"},
+    {"a write left out", "P1: W(x)1 W(y)1", &kCausalConvergent, {0}, "operation 1 is a write that took effect, but is missing from the witness"},
     {"session order of writes ignored", "P1: W(x)1 W(y)1", &kCausalConvergent, {1, 0},
-     "operation 0 stands after an operation that follows it in its process"},
-    {"a row without an order for everyone", "P1: W(x)1", &kCausal, {0}, "the row causal has no order for everyone"},
+     "operation 0 is ordered after a later operation of its process"},
+    {"a row without an order for everyone", "P1: W(x)1", &kCausal, {0}, "the model causal does not have a single order for all processes"},
 };
 
 /// Two processes in turn write a value to each of three keys and read it, until there are more operations than a window holds.

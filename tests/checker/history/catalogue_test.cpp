@@ -54,7 +54,7 @@ TEST(Aliases, AreNoOtherNamesIdsAndEachIsThereOnce) {
 
 TEST(Aliases, QuestionsOfRecoveryAreRefusedByName) {
   for (const char* name : {"recoverable", "Recoverability", "cascadeless", "avoids-cascading-aborts", "ACA", "strict", "rigorous"}) {
-    EXPECT_NE(nearest_models(name).find("does not judge whether a schedule"), std::string::npos) << name;
+    EXPECT_NE(nearest_models(name).find("does not check whether a schedule"), std::string::npos) << name;
     EXPECT_EQ(nearest_models(name).find("linearizable"), std::string::npos) << name;
   }
   EXPECT_NE(nearest_models("strict-consistency").find("linearizable"), std::string::npos);
@@ -62,7 +62,7 @@ TEST(Aliases, QuestionsOfRecoveryAreRefusedByName) {
 
 TEST(Aliases, OfWhatIsNoRowTheNearestAreNamed) {
   EXPECT_EQ(nearest_models("PL-2+"),
-            "Clio has no model \"PL-2+\" (no cycle with a single anti-dependency); the nearest: adya-snapshot-isolation, which is at least as strong, and "
+            "Clio has no model \"PL-2+\" (no cycle with a single anti-dependency); the closest you can check is adya-snapshot-isolation, which is at least as strong, or "
             "adya-read-committed, which is weaker");
   EXPECT_NE(nearest_models("pl-1").find("adya-read-committed, which is at least as strong"), std::string::npos);
   EXPECT_TRUE(nearest_models("eventual").empty());

@@ -59,7 +59,7 @@ TEST(HistoryBuilder, ReportsAResponseBeforeItsCall) {
 TEST(HistoryBuilder, ReportsAMissingResponse) {
   const auto history = history_from({{0, Kind::write, 1, 9, kNever}});
   ASSERT_FALSE(history.has_value());
-  EXPECT_EQ(history.error().front().message, "operation 0 of process 0 is ok but has no return time; expected one, or the status unknown");
+  EXPECT_EQ(history.error().front().message, "operation 0 of process 0 is ok but has no return time; expected a return time, or the status unknown");
 }
 
 TEST(HistoryBuilder, ReportsOverlappingOperationsOfAProcessWhateverTheirOrderInTheFile) {
@@ -67,7 +67,7 @@ TEST(HistoryBuilder, ReportsOverlappingOperationsOfAProcessWhateverTheirOrderInT
   ASSERT_FALSE(history.has_value());
   EXPECT_EQ(history.error().front().message,
             "operation 0 of process 0 is called at 4, before operation 1 of the same process (line 2) returns at 5; "
-            "expected the operations of a process one after the other");
+            "the operations of one process must not overlap");
 }
 
 TEST(HistoryBuilder, LetsAProcessGoOnAfterAnUnknownOperationButNotBeforeAFailedOneEnded) {
@@ -97,7 +97,7 @@ TEST(HistoryBuilder, RefusesOperationsAndValuesThatTheObjectHasNot) {
   const std::array cases{
       Case{Object::register_, Kind::push, 1, "a register has no operation \"push\"; expected read, write, cas or delete"},
       Case{Object::mutex, Kind::read, 1, "a mutex has no operation \"read\"; expected acquire or release"},
-      Case{Object::counter, Kind::add, "1", "\"add\" of a counter has the value \"1\"; expected an integer of 64 bits"},
+      Case{Object::counter, Kind::add, "1", "\"add\" of a counter has the value \"1\"; expected a 64-bit integer"},
       Case{Object::text, Kind::append, 1, "\"append\" of a text has the value 1; expected a string"},
       Case{Object::set, Kind::read, 1, "\"read\" of a set has the value 1; expected an array"},
       Case{Object::queue, Kind::enqueue, Value(), "\"enqueue\" of a queue has the value null; expected anything but null, which stands for an empty queue"},

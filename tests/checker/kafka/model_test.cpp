@@ -62,7 +62,7 @@ TEST(KafkaModel, NamesMessagesThatAreNotWhereTheyWereSent) {
             "Process 1 polled 1 at offset 0 of key a, but process 0 sent it only later (G1c-realtime).");
   EXPECT_EQ(story({polled({{0, 1}})}),
             "Process 1 polled 1 at offset 0 of key a, but nobody sent it to that key (unsent-message). Clio is stricter here: Maelstrom's "
-            "checker crashes on a message that nobody sent, and says unknown.");
+            "checker crashes on a message that nobody sent, and reports unknown.");
 }
 
 TEST(KafkaModel, ASendThatTimedOutMayHaveHappenedOrNotAndAFailedOneMayBeRepeated) {
@@ -96,17 +96,18 @@ TEST(KafkaModel, AnAssignKeepsThePositionsOfTheKeysThatStay) {
 TEST(KafkaModel, AFailedPollMayHaveAdvancedThePosition) {
   EXPECT_EQ(story_of_three({polled({{10, 1}}), polled({}, "fail"), polled({{30, 3}})}), "satisfied");
   EXPECT_TRUE(story_of_three({polled({{10, 1}}), polled({}, "fail"), asking(11, polled({{30, 3}}))}).ends_with("(poll-skip)."));
-  EXPECT_TRUE(story({sent(1, 0), sent(2, 1), rewound(), polled({}, "fail"), polled({{1, 2}}), polled({})}).starts_with("no poll shows 1"));
+  EXPECT_TRUE(
+      story({sent(1, 0), sent(2, 1), rewound(), polled({}, "fail"), polled({{1, 2}}), polled({})}).starts_with("1 acknowledged message ("));
 }
 
 TEST(KafkaModel, SaysWhereItIsStricterThanMaelstrom) {
   EXPECT_EQ(story_of_three({assigned(), polled({{20, 2}})}), "satisfied") << "it may have asked for the committed offset";
-  EXPECT_TRUE(story_of_three({assigned(), asking(0, polled({{20, 2}}))}).ends_with("with the offsets that it asked for."));
+  EXPECT_TRUE(story_of_three({assigned(), asking(0, polled({{20, 2}}))}).ends_with("with the offsets that it requested."));
   EXPECT_TRUE(story_of_three({polled({{10, 1}}), polled({}), polled({{30, 3}})}).ends_with("when a poll returns an empty list."));
   const Step both = polled({{0, 2}, {1, 1}});
   EXPECT_EQ(story({sent(1, 1), assigned("a", 0), sent(2, 0), both}),
             "Process 0 sent 1 at offset 1 of key a, and then 2 at offset 0; expected a higher offset (nonmonotonic-send).");
-  EXPECT_TRUE(story({sent(1, 1), assigned("b", 0), sent(2, 0), both}).ends_with("at an assign of other keys."));
+  EXPECT_TRUE(story({sent(1, 1), assigned("b", 0), sent(2, 0), both}).ends_with("when the client is assigned other keys."));
 }
 
 TEST(KafkaModel, ACommittedOffsetMayBeOldOrZeroButMustNotPassAMessageThatNobodyHad) {
@@ -123,14 +124,17 @@ TEST(KafkaModel, AMessageThatNobodyPolledIsLostUnseenOrInDoubt) {
             "Process 0 sent 1 at offset 0 of key a. No poll returned it, although process 1 polled 2 at offset 1 (lost-write).");
   EXPECT_EQ(story({sent(1, 0), sent(2, 1), rewound(), polled({}), polled({}, "info")}),
             "Process 0 sent 1 at offset 0 of key a. No poll returned it, and the last final poll of process 1 asked for offset 0 and got "
-            "nothing (unseen). In all: 2 unseen.");
-  const std::string doubt = "no poll shows 1 acknowledged message (process 0 sent 2 at offset 1 of key a), and no final poll got that far";
+            "nothing (unseen). Anomalies found: 2 unseen.");
+  const std::string doubt =
+      "1 acknowledged message (process 0 sent 2 at offset 1 of key a) did not appear in any poll, and no final poll reached that part of "
+      "the log";
   EXPECT_EQ(story({sent(1, 0), sent(2, 1), rewound(), polled({}), polled({{0, 1}})}), doubt);
   EXPECT_EQ(story({sent(1, 0), sent(2, 1), assigned(), polled({{0, 1}}), polled({})}), doubt) << "the polls are not final";
   EXPECT_EQ(story({sent(1, 0), rewound(), polled({{0, 1}}), polled({}), sent(2, 1)}), doubt) << "they are too early";
   EXPECT_EQ(story({sent(2, 1), rewound(), polled({}, "info")}), doubt);
   EXPECT_EQ(story({sent(1, 0), assigned(), polled({{0, 1}}), rewound(), polled({})}),
-            "process 0 sent 1 at offset 0 of key a, and a poll returned it. But the final polls asked for it in vain, so it may be gone");
+            "process 0 sent 1 at offset 0 of key a, and a poll returned it. But the final polls requested it and did not receive it, so it "
+            "may be lost");
 }
 
 TEST(KafkaModel, IsTheOnlyModelOfItsObjectAndOfNoOther) {

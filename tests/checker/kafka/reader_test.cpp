@@ -86,9 +86,9 @@ TEST(KafkaReader, RefusesWhatIsMalformedAndSaysWhere) {
   EXPECT_EQ(objection(kFirstSend + ok_operation("send", "5", "5")), "3: found 5; expected [[:send KEY MESSAGE]]");
   EXPECT_EQ(objection(poll("{} {}")), "4: found [[:poll {} {}]]; expected [[:poll MESSAGES]]");
   EXPECT_TRUE(objection(kFirstSend + ok_operation("txn", "[[:poll]]", "[[:poll {}]]")).ends_with("transactions and subscriptions"));
-  EXPECT_EQ(objection(poll("[]")), "found [] in operation 1 (line 3); expected messages by key");
-  EXPECT_EQ(objection(poll(R"({"a" [[0]]})")), "found [0] in operation 1 (line 3); expected [offset, message]");
-  EXPECT_EQ(objection(poll(R"({"a" [[0.5 1]]})")), "found 0.5 in operation 1 (line 3); expected an offset, which is an integer of 64 bits");
+  EXPECT_EQ(objection(poll("[]")), "found [] in operation 1 (line 3); expected a map from keys to lists of messages");
+  EXPECT_EQ(objection(poll(R"({"a" [[0]]})")), "found [0] in operation 1 (line 3); expected an [offset, message] pair");
+  EXPECT_EQ(objection(poll(R"({"a" [[0.5 1]]})")), "found 0.5 in operation 1 (line 3); expected an offset, which is a 64-bit integer");
 }
 
 TEST(KafkaReader, LeavesThePollOfAQueueAlone) {

@@ -141,8 +141,9 @@ class StaleTable {
 
 /// The cases that docs/models.md and docs/semantics.md leave unknown.
 bool may_stay_unknown(const Verdict& verdict) {
-  return verdict.reason.starts_with("a scan has several possible sources") || verdict.reason.starts_with("in the order that was found") ||
-         verdict.reason.starts_with("it is violated if a compare-and-set");
+  return verdict.reason.starts_with("a scan may have read a key from any of several writes") ||
+         verdict.reason.starts_with("the order that Clio found proves nothing") ||
+         verdict.reason.starts_with("the model is violated if a compare-and-set");
 }
 
 /// The search may overlook an order only if it needs an operation that timed out.

@@ -79,16 +79,16 @@ TEST(ScanRequests, TakeDigitsForStringsIfAsked) {
 
 TEST(ScanRequests, AreTheSameInTheCallAndInTheAnswer) {
   const std::string of_events = test::refusal_of("process,type,op,from,value\n1,invoke,scan,,\n1,ok,scan,c,[]\n");
-  EXPECT_NE(of_events.find("another range than its call"), std::string::npos) << of_events;
+  EXPECT_NE(of_events.find("different range than the request"), std::string::npos) << of_events;
   const std::string of_recording = test::refusal_of(R"({"clio_recording":1}
 {"invoke":0,"process":1,"txn":[{"op":"scan","from":"m"}],"time":0}
 {"complete":0,"status":"ok","txn":[{"op":"scan","value":[]}],"time":8})");
-  EXPECT_NE(of_recording.find("other scans than in the invocation"), std::string::npos) << of_recording;
+  EXPECT_NE(of_recording.find("scans that differ from those of the invocation"), std::string::npos) << of_recording;
 }
 
 TEST(ScanRequests, AreNotPartOfOtherOperations) {
   const std::string refusal = test::refusal_of("process,op,key,to,value\n1,delete,a,m,\n1,scan,,m,[]\n");
-  EXPECT_TRUE(refusal.starts_with("found 'to' of a delete")) << refusal;
+  EXPECT_TRUE(refusal.starts_with("found a value in the column 'to' for a delete")) << refusal;
 }
 
 TEST(ScanRequests, GetAWarningOnlyIfNoneCanMatch) {
@@ -164,18 +164,18 @@ TEST(ScanRequests, AreRefusedWhereTheyAreWrongOrAmbiguous) {
       {R"("value":[{"key":"b","version":1}])", "keys with their values"},
       {R"("value":{"error":"timeout"})", "keys with their values"},
       {R"("value":{"b":{"value":1}})", "keys with their values"},
-      {R"("limit":0,"value":[])", "an integer above 0"},
+      {R"("limit":0,"value":[])", "a positive integer"},
       {R"("from":"m","to":"a","value":[])", "the lower key in \"from\""},
-      {R"("to":"","value":[])", "not empty"},
+      {R"("to":"","value":[])", "non-empty string"},
       {R"("from":1,"value":[])", "but all keys are strings"},
-      {R"("where":["mod",2,2],"value":[])", "a test of the value"},
-      {R"("value":[["b",null]])", "a key that holds null is no row"},
-      {R"("limit":2,"value":[[10,1],["b",1]])", "some keys are integers and others strings"},
+      {R"("where":["mod",2,2],"value":[])", "a predicate on the value"},
+      {R"("value":[["b",null]])", "a key whose value is null does not count as a row"},
+      {R"("limit":2,"value":[[10,1],["b",1]])", "some keys are integers and others are strings"},
       {R"("value":["b"])", "keys with their values"},
       {R"("value":null)", "keys with their values"},
       {R"("from":"a")", "\"value\" of a scan is missing"},
       {R"("key":"a","value":[])", "expected from, to, prefix"},
-      {R"("reverse":true,"value":[])", "found the field \"reverse\" of a scan"},
+      {R"("reverse":true,"value":[])", "found the field \"reverse\" in a scan"},
   };
   for (const auto& [members, message] : cases) {
     const std::string refusal = test::refusal_of(kHeader + kWrite + R"({"process":1,"op":"scan",)" + members + "}");
@@ -184,9 +184,9 @@ TEST(ScanRequests, AreRefusedWhereTheyAreWrongOrAmbiguous) {
   EXPECT_NE(test::refusal_of(R"({"initial":0})"
                              "\n"
                              R"({"process":1,"op":"scan","value":[]})")
-                .find("for all keys"),
+                .find("every key has the initial value"),
             std::string::npos);
-  EXPECT_NE(test::refusal_of("process,op,key,lo,value\n1,write,b,,1\n1,scan,,c,[]\n").find("of a scan in the column 'lo'"),
+  EXPECT_NE(test::refusal_of("process,op,key,lo,value\n1,write,b,,1\n1,scan,,c,[]\n").find("for a scan in the column 'lo'"),
             std::string::npos);
 }
 

@@ -108,11 +108,12 @@ TEST(TimedOrder, IsRefusedByTheValidatorIfItIsWrong) {
   Budget budget{Limits{}};
   const auto wrong = [&](const std::vector<OpId>& order) { return validate::ScanReplay(history).wrong_timed_order(order, budget); };
   EXPECT_EQ(wrong({op(0), op(2), op(1), op(3)}), "");
-  EXPECT_EQ(wrong({op(0), op(1), op(2), op(3)}), "operation 2 lacks a row");
-  EXPECT_EQ(wrong({op(0), op(2), op(3), op(1)}), "operation 1 stands after one that was called only when it had returned");
-  EXPECT_EQ(wrong({op(1), op(0), op(2), op(3)}), "operation 0 stands after a later one of its process");
-  EXPECT_EQ(wrong({op(0), op(2), op(1)}), "operation 3 took effect, but is not listed");
-  EXPECT_EQ(wrong({op(0), op(0)}), "operation 0 may not be listed there");
+  EXPECT_EQ(wrong({op(0), op(1), op(2), op(3)}), "operation 2 is a scan that should have returned another row");
+  EXPECT_EQ(wrong({op(0), op(2), op(3), op(1)}),
+            "operation 1 returned before another transaction was called, but is ordered after that transaction");
+  EXPECT_EQ(wrong({op(1), op(0), op(2), op(3)}), "operation 0 is ordered after a later transaction of its process");
+  EXPECT_EQ(wrong({op(0), op(2), op(1)}), "operation 3 took effect, but is missing from the witness");
+  EXPECT_EQ(wrong({op(0), op(0)}), "operation 0 is not allowed at this position in the order");
 }
 
 }  // namespace

@@ -129,7 +129,7 @@ TEST(ModelsOfSchedules, TellTheCycleAndTheFactsThatNoOrderKeeps) {
   EXPECT_EQ(check(history, kConflictSerializable).counterexample->explanation,
             "T1 → T2 → T1 is a cycle: r1(A) comes before w2(A), and w2(A) comes before w1(A).");
   EXPECT_EQ(check(history, kViewSerializable).counterexample->explanation,
-            "In the schedule, r1(A) reads the initial value and w1(A) writes last. No serial order keeps both, because of w2(A).");
+            "In the schedule, r1(A) reads the initial value and w1(A) writes last. No serial order preserves both, because of w2(A).");
 }
 
 TEST(ModelsOfSchedules, FindACycleBehindManyWrites) {

@@ -95,7 +95,7 @@ TEST(Accesses, ReadEachElementOfASet) { EXPECT_EQ(reads_of(small_history("A: [+x
 TEST(Accesses, SayOfListsWithOneElementTwiceThatTheyCannotTell) {
   const History history = small_history("A: [ax1] B: [ax1] C: [lx1]");
   const BaseRelations relations(history);
-  EXPECT_NE(Accesses(relations).undecidable().find("appended to it twice"), std::string::npos);
+  EXPECT_NE(Accesses(relations).undecidable().find("appended to a list twice"), std::string::npos);
 }
 
 struct Wrong {

@@ -85,7 +85,7 @@ class Probe(TryTest):
     def rules_of(self, api, *options):
         """The test ends after the probe, because the gate cannot be saved."""
         said = self.try_api(2, api, "--save", "tricky.py", *options)
-        self.assertIn("tricky.py exists and has other contents", said)
+        self.assertIn("tricky.py already exists with different contents", said)
         self.assertEqual((self.folder / "tricky.py").read_text(), (HERE / "tricky.py").read_text())
         return said
 
@@ -93,9 +93,9 @@ class Probe(TryTest):
         for api, trap in LEARNABLE.items():
             with self.subTest(api):
                 rules = self.rules_of(api)
-                self.assertRegex(rules, r"acknowledged by .+ its value in .*\{value(64)?\}.* looks like")
+                self.assertRegex(rules, r"acknowledged by .+ a read's response looks like .*\{value(64)?\}.* looks like")
                 self.assertNotIn(trap, rules)
-                self.assertNotIn("nothing known", rules)
+                self.assertNotIn("not known", rules)
 
     def test_it_names_the_option_that_settles_a_question(self):
         for api in OVERRIDES.keys() - UNDER_FAULTS:
@@ -106,12 +106,12 @@ class Probe(TryTest):
     def test_it_shows_the_responses_if_nothing_can_be_read_back(self):
         said = self.run_command(2, CLIO, "try", "--server", "exec python3 -S tricky.py not-leader right {id} {folder} {ports}", "--liveness", "2s",
                                 "--write", "POST /set?key={key}&value={value}", "--read", "GET /get?key=x{key}")
-        for part in ("no value that was written could be read back", "n0: 200 saved", "n0: 404 no such key", "n1, n2: 404 not leader"):
+        for part in ("no written value could be read back", "n0: 200 saved", "n0: 404 no such key", "n1, n2: 404 not leader"):
             self.assertIn(part, said)
 
     def test_it_rejects_a_cas_that_ignores_the_expected_value(self):
         said = self.try_api(2, "term", "--cas", "POST /set?key={key}&old={expected}&value={value}")
-        self.assertIn("a compare-and-set wrote its value although", said)
+        self.assertIn("a compare-and-set took effect although", said)
 
     def test_it_rejects_an_override_that_matches_nothing(self):
         self.assertIn("404 no such key", self.try_api(2, "queued", "--missing", "404"))
@@ -119,7 +119,7 @@ class Probe(TryTest):
     def test_it_finds_the_line_ending(self):
         (self.folder / "crlf.py").write_text(CRLF)
         said = self.run_command(2, CLIO, "try", "--nodes", "1", "--server", "python3 -S crlf.py {port}", *LINES, "--save", "crlf.py")
-        self.assertIn("CREATED or UPDATED a read returns its value in VALUE {key} {value} a missing key looks like VALUE {key} None", said)
+        self.assertIn("CREATED or UPDATED a read's response looks like VALUE {key} {value} a missing key looks like VALUE {key} None", said)
 
     def test_mistakes_name_their_option(self):
         for options, message in ((["--nodes", "many"], "--nodes"), (["--keeps", "linearisble"], "linearizable"), (["--faults", "crsh"], "--faults"),

@@ -140,7 +140,7 @@ TEST_F(RecordServers, TheHeaderRepeatsTheRunBesideTheOutputOfTheFirst) {
 
 TEST_F(RecordServers, SaysWhenTheOperationsEndALongRunEarly) {
   ASSERT_EQ(record(kStore, std::string(kShort) + " --ops 3 --duration 60s -o run.jsonl"), 0) << printed_;
-  EXPECT_TRUE(printed("the operations ran out before --duration was over; --ops 600 would last that long")) << printed_;
+  EXPECT_TRUE(printed("all operations finished before --duration elapsed; pass --ops 600 to fill the whole duration")) << printed_;
 }
 
 TEST_F(RecordServers, SaysThatADurationWithoutUnitIsInMicroseconds) {
@@ -173,19 +173,19 @@ TEST_F(RecordServers, NamesTheCallThatWasRefusedBeforeAProgramFailed) {
   const std::string options = " --nodes 1 --clients 1 --keys 1 --think 100ms --ops 30 --liveness 10s -o run.jsonl";
   const std::string refused = "the simulator refused io_uring_setup (ENOSYS) ";
   EXPECT_EQ(record(ring, options), 2);
-  EXPECT_TRUE(printed(refused + "just before the server of n0 ended. That is a limit of the simulator")) << printed_;
+  EXPECT_TRUE(printed(refused + "just before the server of n0 exited. This limitation of the simulator")) << printed_;
   EXPECT_EQ(record(ring + "; sleep 99", options), 2);
-  EXPECT_TRUE(printed(refused + "before the server of n0 failed to answer")) << printed_;
+  EXPECT_TRUE(printed(refused + "before the server of n0 failed to respond")) << printed_;
   EXPECT_EQ(record(std::string(kStore) + " & sleep 2; " + ring, options), 1);
-  EXPECT_TRUE(printed(refused + "just before the server of n0 ended")) << printed_;
+  EXPECT_TRUE(printed(refused + "just before the server of n0 exited")) << printed_;
   EXPECT_EQ(shell("clio record --server " + shell_quoted(kStore) + " --client " + shell_quoted(ring) + options), 2);
-  EXPECT_TRUE(printed(refused + "just before the client of session 0 ended")) << printed_;
+  EXPECT_TRUE(printed(refused + "just before the client of session 0 exited")) << printed_;
 
   const std::string fails_each_request =
       "python3 -c 'import ctypes, socket\nserver = socket.create_server((\"127.0.0.1\", {port}))\n"
       "while True: server.accept()[0].close(), ctypes.CDLL(None).syscall(425, 8, 0)'";
   EXPECT_EQ(record(fails_each_request, options), 2);
-  EXPECT_TRUE(printed(refused + "before the server of n0 failed to answer")) << printed_;
+  EXPECT_TRUE(printed(refused + "before the server of n0 failed to respond")) << printed_;
 
   EXPECT_EQ(record(ring + "; sleep 8; exit 3", options), 2);
   EXPECT_FALSE(printed("refused")) << printed_;
@@ -195,7 +195,7 @@ TEST_F(RecordServers, NamesTheDateWhenACertificateIsNotYetValid) {
   const std::string server = std::string("[ $(date +%Y) -gt 2024 ] || { echo certificate is not yet valid; exit 1; }; ") + kStore;
   const std::string options = std::string(kShort) + " --ops 3 -o run.jsonl";
   EXPECT_EQ(record(server, options), 2);
-  EXPECT_TRUE(printed("The simulated date is 2023-11-14T22:13:20Z; set a later one with --date tomorrow")) << printed_;
+  EXPECT_TRUE(printed("The simulated date is 2023-11-14T22:13:20Z; for a later date, pass --date tomorrow")) << printed_;
   EXPECT_EQ(record(server, options + " --date tomorrow"), 0) << printed_;
   EXPECT_NE(header_of_file("run.jsonl")["about"].get<std::string>().find(" --date 20"), std::string::npos);
   EXPECT_EQ(record(server, options + " --date tomorrow --runtime tcp"), 2);

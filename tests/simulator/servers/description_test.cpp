@@ -67,7 +67,7 @@ TEST(Description, IsNotReadFromAnyOtherFile) {
 
 TEST(Description, SaysWhoTakesAMember) {
   const TestDescription client = description_of({.client = "c"}, std::nullopt), system = description_of({.system = "redis"}, std::nullopt);
-  EXPECT_EQ(why_not_taken(client, "nodes", spelling_for_tests()), "goes with P, S or Y; it means nothing with C");
+  EXPECT_EQ(why_not_taken(client, "nodes", spelling_for_tests()), "requires P, S or Y; it cannot be used with C");
   EXPECT_FALSE(takes(system, "available"));
   EXPECT_EQ(why_not_taken(system, "available", spelling_for_tests()), "needs sim with Y");
 }
@@ -81,8 +81,8 @@ TEST(Description, HasOneValidation) {
   const ServersToRun own{.server = "s", .client = "c"};
   EXPECT_EQ(objection(own), "");
   EXPECT_TRUE(objection({.server = "s"}).starts_with("server needs client"));
-  EXPECT_TRUE(objection({.system = "redis", .login = {{"user", "u"}}}).starts_with("user goes with at"));
-  EXPECT_TRUE(objection(own, {{"transactions", "2"}}).starts_with("transactions needs object"));
+  EXPECT_TRUE(objection({.system = "redis", .login = {{"user", "u"}}}).starts_with("user requires at"));
+  EXPECT_TRUE(objection(own, {{"transactions", "2"}}).starts_with("transactions requires object"));
   EXPECT_EQ(objection(own, {{"date", "2030-01-31"}}), "date needs sim");
   EXPECT_TRUE(objection(own, {{"majority-serves", "yes"}, {"nodes", "2"}}).ends_with("at least 3 nodes"));
 }

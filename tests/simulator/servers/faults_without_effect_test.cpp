@@ -26,9 +26,9 @@ TEST(FaultsWithoutEffect, AreNotClaimedOfAnOrdinaryRun) {
 }
 
 TEST(FaultsWithoutEffect, AreNamedWithWhatToChange) {
-  EXPECT_EQ(remarks_on("crash_for=1000"), "the settings of crash have no effect: add the fault crash");
-  EXPECT_TRUE(remarks_on("disk,pause").ends_with("add the fault crash"));
-  EXPECT_TRUE(remarks_on("crash,disk", false).starts_with("no server keeps a file"));
+  EXPECT_EQ(remarks_on("crash_for=1000"), "the parameters of the crash fault have no effect, because it is disabled; add it to the faults");
+  EXPECT_TRUE(remarks_on("disk,pause").ends_with("add \"crash\" to the faults"));
+  EXPECT_TRUE(remarks_on("crash,disk", false).starts_with("no server stores a file"));
 }
 
 TEST(PartitionsOfServers, AlwaysCutSomething) {

@@ -183,7 +183,7 @@ TEST_F(RealTime, AServerThatDoesNotStartIsReportedWithItsOutputAndAdvice) {
       {"./no-such-server", "not found\nThe shell did not find the command."},
       {"echo one; echo no {folder}/x >&2; exit 3", "server of n0 exited with status 3\n  one\n  no " + run_.folder + "/n0/x\n"},
       {"sleep 60 &", "server of n0 exited with status 0\nA server must stay in the foreground"},
-      {"serve {prot}", "{prot} is no placeholder; expected {id}, "},
+      {"serve {prot}", "{prot} is not a placeholder; expected {id}, "},
   };
   for (const auto& [command, message] : cases) {
     run_.servers.server = command;
@@ -211,7 +211,7 @@ TEST_F(RealTime, AServerThatKeepsEndingIsReportedOnceAndStartedAgain) {
   ASSERT_EQ(record(), "");
   ASSERT_EQ(result_.exits.size(), 1u);
   EXPECT_TRUE(has(result_.exits[0].text(), "server of n0 exited with status 7 at "));
-  EXPECT_TRUE(has(result_.exits[0].text(), "; it is started again (the first of 2 times)\n  corrupt"));
+  EXPECT_TRUE(has(result_.exits[0].text(), "; Clio restarts it (this happened 2 times; the first is shown)\n  corrupt"));
   EXPECT_EQ(traced(What::stopped, "exited with status 7"), 2);
   EXPECT_EQ(result_.unavailable, "");
 }
@@ -244,7 +244,7 @@ TEST_F(RealTime, DatagramsAskForTheSimulator) {
   config_.nodes = 2;
   run_.servers.server =
       python_ + R"( -c 'import socket; socket.socket(type=socket.SOCK_DGRAM).sendto(b"x", ("127.0.0.1", {ports[1]}))'; sleep 60)";
-  EXPECT_TRUE(has(record(), "a UDP datagram was sent to n1, but --runtime tcp carries only TCP; use --runtime sim"));
+  EXPECT_TRUE(has(record(), "a UDP datagram was sent to n1, but --runtime tcp supports only TCP; use --runtime sim"));
 }
 
 TEST_F(RealTime, LogsOfAFailedStartOutliveTheTemporaryFolder) {
@@ -263,7 +263,7 @@ TEST_F(RealTime, OnlyWhatClioHasMadeInAFolderIsDeleted) {
   files_.write("the run's folder/n1/precious", "kept");
   for (int run = 0; run < 2; ++run) EXPECT_TRUE(has(record(), "exited with status 1\n  0\n"));
   config_.nodes = 2;
-  EXPECT_TRUE(has(record(), "it holds n1, which Clio did not make; remove that, or give another folder"));
+  EXPECT_TRUE(has(record(), "the directory contains n1, which Clio did not create; remove it, or pass a different directory"));
   EXPECT_EQ(kept("n1/precious"), "kept");
 }
 

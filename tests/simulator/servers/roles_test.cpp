@@ -81,14 +81,14 @@ TEST_F(RolesOfServers, FillPlaceholdersWithNamesInTheSimulatorAndWithFreePortsIn
   EXPECT_EQ(filled("{id} {volume.address}", client), "6 volume-1:8080");
   EXPECT_EQ(filled("{{master.host}} {self.port} {.Name} {1..3} ${a.b}", client), "{master.host} {self.port} {.Name} {1..3} ${a.b}");
   EXPECT_EQ(filled("{addresses}", client),
-            "{addresses} needs a role here; write {master.addresses}, {volume.addresses} or {gate-way.addresses}. Each reaches only its "
-            "own role, so name every role that serves requests");
+            "{addresses} requires a role here; use {master.addresses}, {volume.addresses} or {gate-way.addresses}. Each placeholder covers "
+            "only one role, so include every role that serves requests");
   EXPECT_EQ(filled("{masters.host}", client),
-            "{masters.host} names no role; expected one of master, volume, gate-way, as in {master.hosts[0]}");
-  EXPECT_EQ(filled("{volume_address}", client), "{volume_address} is no placeholder; did you mean {volume.address}?");
-  EXPECT_TRUE(filled("{hostname}", volume).starts_with("{hostname} is no placeholder"));
-  EXPECT_TRUE(filled("{master.name}", client).starts_with("{master.name} is no placeholder; "));
-  EXPECT_EQ(filled("{master.hosts[3]}", client), "{master.hosts[3]} names no node; expected an index from 0 to 2");
+            "{masters.host} does not name a role; expected one of master, volume, gate-way, as in {master.hosts[0]}");
+  EXPECT_EQ(filled("{volume_address}", client), "{volume_address} is not a placeholder; did you mean {volume.address}?");
+  EXPECT_TRUE(filled("{hostname}", volume).starts_with("{hostname} is not a placeholder"));
+  EXPECT_TRUE(filled("{master.name}", client).starts_with("{master.name} is not a placeholder; "));
+  EXPECT_EQ(filled("{master.hosts[3]}", client), "{master.hosts[3]} does not refer to a node; expected an index from 0 to 2");
 
   const std::unique_ptr<Runtime> real = real_runtime("/data");
   EXPECT_EQ(filled_in("{volume.host} {volume.address}", launch, *real, client),
@@ -110,16 +110,16 @@ TEST_F(RolesOfServers, AreWaitedForOnTheirPortOnlyIfTheFileUsesIt) {
 TEST_F(RolesOfServers, AreRefusedWithWhatToType) {
   const std::string runs = R"("processes": [{"command": "c"}])";
   for (const auto& [roles, message] : std::vector<std::pair<std::string, std::string>>{
-           {"{}", "roles has no role that takes faults"},
+           {"{}", "all roles are exempt from faults; expected at least one role that faults can target"},
            {R"({"my_db": {}})", "expected a host name"},
-           {R"({"client": {}})", "the hosts of clients"},
+           {R"({"client": {}})", "the clients' hosts"},
            {R"({"a": {"nodes": [2, 0]}})", "roles.a.nodes is [2,0]; expected a number from 1 to 63"},
-           {R"({"a": {"nodes": 60}, "b": {"nodes": [1, 4]}})", "roles has up to 64 nodes; expected at most 63"},
+           {R"({"a": {"nodes": 60}, "b": {"nodes": [1, 4]}})", "the roles have up to 64 nodes in total; expected at most 63"},
            {R"({"a": {}})", "roles.a.processes is missing"},
            {R"({"a": {"port": 70000, )" + runs + "}}", R"(roles.a.port is 70000; expected a port from 1 to 65535, or "none")"},
            {R"({"a": {"nodes": 2, "processes": [{"command": "c", "node": 0}]}})", "no process runs on a-1"},
            {R"({"a": {"processes": [{"command": "c", "node": "none"}]}})", R"(a role with "faults": false)"},
-           {R"({"a": {)" + runs + "}}, " + runs, "processes and roles exclude each other"},
+           {R"({"a": {)" + runs + "}}, " + runs, R"(a file with "roles" cannot have "processes" at the top level)"},
            {R"({"a": {)" + runs + R"(}}, "faults": {"f": {"command": "c", "role": "b"}})", "faults.f.role is \"b\"; expected one of a"}}) {
     const Result<Launch, std::string> launch = launch_of(R"({"roles": )" + roles + "}");
     ASSERT_FALSE(launch) << roles;
@@ -192,7 +192,8 @@ TEST_F(RolesOfServers, KeepTheNamesOfTheirNodesInScenariosAndWhenTheyShrink) {
                   .error()
                   .starts_with("schedule[0].node is 1; expected one of master-0, "));
   EXPECT_FALSE(read(R"({"settings": {"nodes": 9}})"));
-  EXPECT_EQ(read_scenario_of_servers(R"({"roles": {"a": 1}})", RuntimeKind::sim).error(), "roles needs a server file with roles");
+  EXPECT_EQ(read_scenario_of_servers(R"({"roles": {"a": 1}})", RuntimeKind::sim).error(),
+            R"(the scenario has "roles", which requires a server file that defines roles)");
 }
 
 }  // namespace

@@ -100,13 +100,13 @@ TEST_F(ServerFiles, AreRefusedByMember) {
       {R"({"proceses": []})", "unknown field proceses"},
       {R"({"processes": [{"command": "a", "cwd": "b"}]})", "unknown field processes[0].cwd"},
       {R"({"processes": [{"name": "a"}]})", "processes[0].command is missing"},
-      {R"({"processes": [{"command": "a", "node": 0}]})", "no process runs on node 1; add one, or give fewer --nodes"},
+      {R"({"processes": [{"command": "a", "node": 0}]})", "no process runs on node 1; add one, or reduce --nodes"},
       {R"({"processes": [{"command": "a", "node": 2}]})", R"(processes[0].node is 2; expected "none" or a node from 0 to 1)"},
       {R"({"processes": [{"command": "a"}, {"command": "b"}]})", R"(processes[1].name is "server"; expected a name that no other)"},
-      {R"({"processes": [{"command": "a", "name": "x/y"}]})", R"(processes[0].name is "x/y"; expected a name of small letters)"},
+      {R"({"processes": [{"command": "a", "name": "x/y"}]})", R"(processes[0].name is "x/y"; expected a name of lowercase letters)"},
       {R"({"processes": [{"command": "a", "files": {"a/../../b": ""}}]})", R"(a name in processes[0].files is "a/../../b"; expected)"},
       {R"({"processes": [{"command": "a", "files": {"b": [1]}}]})", "processes[0].files.b is [1]; expected a string or an array of lines"},
-      {R"({"lists": {"ports": {"each": "a"}}})", R"(a name in lists is "ports"; expected one that no placeholder has)"},
+      {R"({"lists": {"ports": {"each": "a"}}})", R"(a name in lists is "ports"; expected a name that is not already a placeholder)"},
       {R"({"environment": {"A": 1}})", "environment.A is 1; expected a string"},
   };
   for (const auto& [text, message] : cases) EXPECT_TRUE(refusal(text).starts_with(message)) << refusal(text);

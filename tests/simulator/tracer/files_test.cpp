@@ -220,8 +220,8 @@ TEST_F(FilesInSimulator, ANamedPipeIsRefusedByName) {
   EXPECT_EQ(simulated.run("mkfifo new").status, 1);
   EXPECT_EQ(simulated.run("cat old").status, 1);
   EXPECT_EQ(simulated.remarks(),
-            (std::vector<std::string>{"the program 1 creates a named pipe (FIFO) or a device, which the simulator does not have",
-                                      "the program 2 opens a named pipe (FIFO), which the simulator does not have"}));
+            (std::vector<std::string>{"the program 1 creates a named pipe (FIFO) or a device, which the simulator does not support",
+                                      "the program 2 opens a named pipe (FIFO), which the simulator does not support"}));
 }
 
 }  // namespace

@@ -116,8 +116,8 @@ TEST_F(NamedHosts, KeepLoopbackToThemselves) {
 TEST_F(NamedHosts, CannotUseAddressesThatAreNotTheirs) {
   EXPECT_EQ(script_prints(0, "print(attempt(bound, ('volume-0', 80)), attempt(ask, ('10.0.0.99', 80)))"), "EADDRNOTAVAIL ENETUNREACH\n");
   EXPECT_EQ(run->remarks(), (std::vector<std::string>{"the program 1 binds to 10.0.0.2:80, but that is the address of volume-0",
-                                                      "the program 1 tries to reach 10.0.0.99:80, but no host of the simulator has that "
-                                                      "address: use a host's name"}));
+                                                      "the program 1 tries to reach 10.0.0.99:80, but no simulated host has that "
+                                                      "address: use a host name instead"}));
   EXPECT_EQ(links, Links{});
 }
 

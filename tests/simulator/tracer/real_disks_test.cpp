@@ -174,6 +174,7 @@ TEST_F(RealDisks, OnImagesLeaveWhatTheModelAllows) {
   const char* const first = std::getenv("CLIO_FIRST_SEED");
   for (std::uint64_t seed = 0; seed < std::stoull(count); ++seed)
     hold_model_to(tried(draw_disk_sequence(seed + (first == nullptr ? 0 : std::stoull(first)))));
+  // The model misses about one sequence in 150.
   EXPECT_LE(impossible_states_, 1 + std::stoull(count) / 50) << "the model may be milder only in rare corners";
 }
 

@@ -83,7 +83,7 @@ TEST_F(Scheduler, AnUnknownCallFailsAndIsNamedOnce) {
   const std::string line = "ionice true; nice true; unshare true; unshare true";
   EXPECT_NE(simulated.run(line).status, 0);
   EXPECT_EQ(simulated.remarks(),
-            std::vector<std::string>{"the program 1 makes the system call unshare, which the simulator does not have"});
+            std::vector<std::string>{"the program 1 makes the system call unshare, which the simulator does not support"});
 }
 
 TEST_F(Scheduler, SignalsStayWithinAHost) {
@@ -160,7 +160,7 @@ TEST_F(Scheduler, NoProcessOutlivesAKilledTracer) {
 }
 
 TEST_F(Scheduler, SaysWhyTracingIsNotAllowed) {
-  EXPECT_EXIT(simulate_without_ptrace(ENOSYS), testing::ExitedWithCode(0), "runs under an emulator");
+  EXPECT_EXIT(simulate_without_ptrace(ENOSYS), testing::ExitedWithCode(0), "is running under an emulator");
   EXPECT_EXIT(simulate_without_ptrace(EPERM), testing::ExitedWithCode(0), "may not be traced here: a security policy forbids ptrace");
 }
 

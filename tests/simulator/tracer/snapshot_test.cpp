@@ -131,18 +131,18 @@ TEST_F(Branching, IsRefusedWithTheReasonAndTheRunGoesOn) {
   const std::string maps =
       "import mmap, time\nfile = open('f', O_RDWR | O_CREAT)\nwrite(file, b'a')\n"
       "memory = mmap.mmap(file, 1, mmap.MAP_PRIVATE)\nmemory[0] = 7\ntime.sleep(2)";
-  EXPECT_TRUE(told(python_with_os(maps), branches({0})).at(0).ends_with("has changed a private mapping of one"));
+  EXPECT_TRUE(told(python_with_os(maps), branches({0})).at(0).ends_with("has modified a private mapping of such a file"));
   EXPECT_EQ(told("echo >" + notes_ / "outside" + "; sleep 2; echo done", branches({0})),
-            (std::vector<std::string>{"a program writes to " + notes_ / "outside" + ", outside its folder", "done\n"}));
+            (std::vector<std::string>{"a program writes to " + notes_ / "outside" + ", outside the data directory", "done\n"}));
 }
 
 TEST_F(Branching, EndsAfterABranchThatHasChangedWhatCannotBePutBack) {
-  const std::vector<std::string> last{"done\n", "the snapshot is used up"};
+  const std::vector<std::string> last{"done\n", "the snapshot can no longer be restored"};
   EXPECT_EQ(told("mkdir old; sleep 2; rmdir old; echo done", branches({0, 0})), last);
   const std::string with_dup = "import fcntl, time\nfile = open('f', O_RDWR | O_CREAT)\ndup(file)\ntime.sleep(2)\nprint('done')\n";
   EXPECT_EQ(told(python_with_os(with_dup + "fcntl.fcntl(file, fcntl.F_SETFL, O_APPEND)"), branches({0, 0})), last);
   EXPECT_EQ(told(python_with_os(with_dup + "fcntl.flock(file, fcntl.LOCK_EX)"), branches({0})).back(),
-            "the branch has shared a lock with the snapshot");
+            "a program locked a file through a descriptor that it shares with the snapshot");
 }
 
 }  // namespace

@@ -117,7 +117,7 @@ TEST_F(AssertingServers, MustGoOnAssertingWhatTheirBaseDid) {
   ASSERT_EQ(gate("gate.json --out base"), 0) << said();
   subject()["fail_on"] = {"panic"};
   EXPECT_EQ(gate("gate.json --base base"), 1) << said();
-  EXPECT_NE(said().find("had to fail on \"assertion failed\" before"), std::string::npos) << said();
+  EXPECT_TRUE(has_said("no longer has to avoid log lines that match the fail_on pattern \"assertion failed\"")) << said();
 }
 
 TEST_F(AssertingServers, BreakAnAlwaysOfTheSdk) {
@@ -141,7 +141,7 @@ TEST_F(AssertingServers, ListWhatNoRunHasMet) {
   ASSERT_EQ(gate(), 0) << said();
   const run::Coverage::ByName<std::uint64_t> goals{{"a snapshot is sent", 0}, {"a vote is refused", 1}, {"logs differ", 0}};
   EXPECT_EQ(result().cases.at(0).coverage.goals, goals);
-  EXPECT_NE(said().find("not tested: no run met 2 assertions"), std::string::npos) << said();
+  EXPECT_NE(said().find("not tested: 2 server assertions never came true in any run"), std::string::npos) << said();
 }
 
 TEST(Bug, NeedsMoreCleanRunsTheRarerAndTheLessKnownItIs) {

@@ -153,7 +153,7 @@ TEST_F(AsynchronousGate, EventualNeverPassesForWantOfFinalReads) {
   for (const char* marks : {"", R"(, "settled_after": 5)"}) {  // no final read; none of y
     const GateResult result = gate(writing(linearizable) + R"("keeps": ["eventual"])" + marks, 1);
     EXPECT_EQ(exit_status_of(result), ExitStatus::undecided) << text_report(result);
-    EXPECT_TRUE(result.cases[0].failures.at(0).what.starts_with("eventual could not be judged: ")) << text_report(result);
+    EXPECT_TRUE(result.cases[0].failures.at(0).what.starts_with("eventual could not be checked: ")) << text_report(result);
   }
 }
 
@@ -203,7 +203,7 @@ TEST(AsynchronousConfig, NamesWhatIsMissing) {
       {R"("protocol": "causal", "caught": ["bounded-staleness"], "staleness": 5)", "staleness is 5; expected a duration with its unit"},
       {R"("command": "x {out}", "keeps": ["bounded-staleness"], "staleness": -1)", R"(staleness: found "-1"; expected a duration)"},
       {R"("command": "x {out}", "keeps": ["eventual"], "settled_after": "soon")", R"(settled_after: found "soon"; expected a duration)"},
-      {R"("client": "x", "keeps": ["eventual"], "settled_after": "1s")", "Clio makes the final reads itself"},
+      {R"("client": "x", "keeps": ["eventual"], "settled_after": "1s")", "Clio does the final reads itself"},
       {R"("client": "x", "keeps": ["eventual"], "settings": {"final-reads": false})", R"(no final reads; set "final-reads" to true)"},
       {R"("protocol": "read-only-replicas", "settings": {"poll": "2h"})", "to 3600000000 (microseconds), or a time such as 200ms"},
       {R"("protocol": "causal", "keeps": ["eventual"], "settings": {"settle": 1})", R"(no final reads; set "settle" to at least)"},
@@ -285,7 +285,7 @@ TEST(EventualAgainstABase, IsSaidToBeLostAndFailsWhereItIsKept) {
   now.violated["eventual"] = 2, now.first_violated["eventual"] = 7;
   EXPECT_EQ(against_base(before, now), "") << "the base did not judge it";
   before.violated["eventual"] = 0;
-  const std::string lost = "eventual never violated before, in 2 of 100 runs now (first under seed 7)";
+  const std::string lost = "eventual was never violated before, but is violated in 2 of 100 runs now (first under seed 7)";
   EXPECT_EQ(against_base(before, now), lost);
   before.expect.keeps = now.expect.keeps = {&kEventual};
   EXPECT_TRUE(against_base(before, now).starts_with("!" + lost));

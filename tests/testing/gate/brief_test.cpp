@@ -57,7 +57,7 @@ TEST_F(BriefReport, ListsTheFaultsOfARunThatWasNotShrunk) {
   failure.operations_before = failure.operations_after = failure.faults_before = failure.faults_after = 0;
   failure.shrinking = run::kShrinkInterrupted;
   failure.injected = {"3 crashes", "1 power failure"};
-  EXPECT_TRUE(has("the whole run had 3 crashes, 1 power failure; not shrunk: it was interrupted")) << report();
+  EXPECT_TRUE(has("the whole run had 3 crashes, 1 power failure; not shrunk: shrinking was interrupted")) << report();
   EXPECT_TRUE(has("shrink further: clio gate gate.json --from 17 --seeds 1 --shrink 600")) << report();
 }
 
@@ -65,7 +65,7 @@ TEST_F(BriefReport, DoesNotLeaveOutAKindOfFaultThatMayBeNeeded) {
   Failure& failure = fail();
   failure.injected = {"1 held connection", "1 restart"};
   failure.needed_kinds = {"hold"}, failure.untested_kinds = {"restart"};
-  EXPECT_TRUE(has("it needs held connections, and perhaps restarts")) << report();
+  EXPECT_TRUE(has("it needs delayed connections, and perhaps restarts")) << report();
   EXPECT_FALSE(has("shrink further")) << report();
 }
 

@@ -13,11 +13,11 @@ TEST(CalibrationText, IsReadAsItIsPrinted) {
 }
 
 TEST(CalibrationText, SaysWhatWasFoundAndExpected) {
-  for (const auto& [text, expected] : {std::pair{"sacle=1s", R"(found "sacle=1s"; expected NAME=VALUE, with one of scale, )"},
+  for (const auto& [text, expected] : {std::pair{"sacle=1s", R"(found "sacle=1s"; expected NAME=VALUE, where NAME is one of scale, )"},
                                        {"lists=true", R"(found "lists=true"; expected yes or no)"},
                                        {"scale=0,design=leader", R"(found "scale=0"; expected a time from 1ms to 60s)"},
                                        {"rejoin=3,rejoin=5", R"(found "rejoin=5"; expected only one value)"},
-                                       {"scale=1s", "give both scale and design"}}) {
+                                       {"scale=1s", R"("scale" and "design" must be set together)"}}) {
     const auto read = calibration_named(text);
     ASSERT_FALSE(read.has_value()) << text;
     EXPECT_NE(read.error().find(expected), std::string::npos) << read.error();
@@ -45,7 +45,7 @@ TEST_F(CalibratedGate, MakesTheSameRunsWithThePrintedValues) {
   ASSERT_TRUE(has_said("add to tiny: \"calibration\": \"" + values + "\"")) << said();
   subject()["calibration"] = values;
   ASSERT_EQ(gate(), 0) << said();
-  EXPECT_TRUE(has_said("was given, not measured") && !has_said("to skip calibration")) << said();
+  EXPECT_TRUE(has_said("uses the configured \"calibration\"") && !has_said("to skip calibration")) << said();
   run::Coverage given = result().cases.at(0).coverage;
   given.unchecked = measured.coverage.unchecked;  // its reasons say where the values came from
   EXPECT_TRUE(given == measured.coverage);

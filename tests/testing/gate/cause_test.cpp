@@ -92,7 +92,7 @@ TEST(GateCause, DoesNotBlameAsynchronousReplicationForOtherBugs) {
 
 TEST(GateCause, SaysThatAReadAtThePrimaryWouldHaveBeenRight) {
   const Cause found = cause({"read-only-replicas", "", "sticky", {}, "linearizable"});
-  const auto primary = std::find_if(found.tried.begin(), found.tried.end(), [](const Counterfactual& one) { return one.what.ends_with("asked at the primary"); });
+  const auto primary = std::find_if(found.tried.begin(), found.tried.end(), [](const Counterfactual& one) { return one.what.ends_with("sent to the primary"); });
   ASSERT_NE(primary, found.tried.end());
   EXPECT_FALSE(primary->still_fails);
 }
@@ -104,7 +104,7 @@ TEST(GateCause, TellsEventsInOrderOfTime) {
   EXPECT_TRUE(std::is_sorted(times.begin(), times.end()));
   const auto has = [&](const char* part) { return std::any_of(found.chain.begin(), found.chain.end(), [&](const std::string& event) { return event.find(part) != std::string::npos; }); };
   EXPECT_TRUE(has("acknowledges op"));
-  EXPECT_TRUE(has("answers op"));
+  EXPECT_TRUE(has("responds to op"));
 }
 
 }  // namespace

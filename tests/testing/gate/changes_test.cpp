@@ -40,15 +40,16 @@ TEST_F(ChangingServers, RepeatADoubtfulChangeAndBecomeWhole) {
   file_["members"] = {{"add", "printf '+{id}({members}) ' >>asked"}, {"remove", "printf -- '-{id} ' >>asked; grep -q -e '-2 -2 -2' asked"}};
   ASSERT_EQ(record(entry("remove", 2, 100) + "," + entry("remove", 1, 200) + "," + entry("add", 0, 300)), 0) << said();
   EXPECT_EQ(asked(), "-2 -2 -2 +2(0,1) ");
-  expect_said("removal of n2 is in doubt: its command exited with status 1");
-  expect_said("no change of members succeeded while there were faults");
-  expect_said("removal of n1 was left out, because too few members would be certain");
-  expect_said("addition of n0 was left out, because it is a member");
+  expect_said("removal of n2 has an unknown outcome: its command exited with status 1");
+  expect_said("no membership change succeeded during the faults");
+  expect_said("removal of n1 was skipped, because too few confirmed members would remain");
+  expect_said("addition of n0 was skipped, because the node is already a member");
   EXPECT_EQ(said().find("removal of n1 at"), std::string::npos) << said();
 
   file_["members"]["add"] = "exit 7";
   EXPECT_EQ(record(entry("remove", 2, 100)), 1);
-  expect_said("addition of n2 did not succeed for 4000 ms after the faults had healed: its command last exited with status 7");
+  expect_said(
+      "addition of n2 did not succeed for 4000 ms after the faults had healed: on the last attempt, the command exited with status 7");
   file_["members"]["remove"] = "no-such-tool";
   EXPECT_EQ(record(entry("remove", 2, 100)), 2);
   expect_said("no-such-tool: not found");
@@ -57,11 +58,11 @@ TEST_F(ChangingServers, RepeatADoubtfulChangeAndBecomeWhole) {
 TEST_F(ChangingServers, MayRefuseARemovalIfTheirFileSaysHow) {
   file_["members"] = {{"add", "printf +{id} >>asked"}, {"remove", "printf -- -{id} >>asked; [ {id} = 1 ] || exit 75"}};
   EXPECT_EQ(record(entry("remove", 2, 100)), 1);
-  expect_said("add \"refused\": 75 to members");
+  expect_said("add \"refused\": 75 to \"members\"");
   file_["members"]["refused"] = 75;
   ASSERT_EQ(record(entry("remove", 2, 100) + "," + entry("remove", 1, 200)), 0) << said();
   EXPECT_EQ(asked(), "-2-1+1");
-  expect_said("removal of n2 was refused");
+  expect_said("removal of n2 was rejected");
   ASSERT_EQ(shell("\"$clio\" record --server-file servers.json --scenario scenario.json -o run.jsonl --tested tested.json"), 0) << said();
   EXPECT_EQ(nlohmann::json::parse(text_of(project_ / "tested.json"))["member_changes"], (nlohmann::json{{"asked", 1}, {"answered", 1}}));
 }
@@ -71,8 +72,8 @@ TEST_F(ChangingServers, GiveUpARefusedRemovalButNoAddition) {
       {"add", "printf {identity} >>asked"}, {"remove", "mkdir {folder}/once && exit 1; exit 75"}, {"returns", "empty"}, {"refused", 75}};
   ASSERT_EQ(record(entry("remove", 2, 100)), 0) << said();
   EXPECT_EQ(asked(), "2") << "it was not emptied";
-  expect_said("removal of n2 is given up");
-  expect_said("the command of remove never succeeded");
+  expect_said("removal of n2 is abandoned");
+  expect_said("the command for the fault remove never succeeded");
   file_["members"].update({{"add", "printf {identity} >>asked; exit 75"}, {"remove", "true"}});
   EXPECT_EQ(record(entry("remove", 2, 100)), 1);
   EXPECT_TRUE(std::regex_match(asked(), std::regex("55+"))) << asked();
@@ -84,7 +85,7 @@ TEST_F(ChangingServers, MayExitButNotCrashWhileTheyAreOut) {
   const std::string waits = "until rm {folder}/removed 2>/dev/null; do sleep 0.5; done; ";
   add_helper(waits + "exit 3");
   EXPECT_EQ(record(entry("remove", 2, 100)), 0) << said();
-  expect_said("the helper of n2 exited with status 3 as no member");
+  expect_said("the helper of n2 exited with status 3 while it was not a member");
   file_["processes"][1]["command"] = waits + "echo 'panic: nil map'; exit 2";
   EXPECT_EQ(record(entry("remove", 2, 100)), 1) << said();
 }
@@ -114,8 +115,8 @@ TEST_F(ChangingServers, MoveByOneVersionAndNeverBackAfterFinalize) {
             0)
       << said();
   EXPECT_EQ(asked().substr(6), "1b 1a 2b 1b F ");
-  expect_said("finalize was left out, because not all nodes are new");
-  expect_said("rollback of n1 was left out, because finalize was tried");
+  expect_said("finalize was skipped, because not all nodes have been upgraded");
+  expect_said("rollback of n1 was skipped, because Clio has already tried to finalize the version");
 }
 
 TEST_F(ChangingServers, GetTimeToShutDownUnderAShell) {
@@ -170,31 +171,32 @@ TEST_F(ChangingServers, AreCountedByAGreenGateAndNamedByARedOne) {
   subject().erase("client");
   config_["faults"]["f"] = "members,versions,command_every=1s,command_for=200ms";
   ASSERT_EQ(gate("gate.json --verbose"), 0) << said();
-  for (const char* text : {" done, 0 in doubt", "mixed versions in 1 of 1 run", "not tried: corrupt, io-error and full"}) expect_said(text);
+  for (const char* text : {" done, 0 with an unknown outcome", "mixed versions in 1 of 1 run", "not tried: corrupt, io-error and full"})
+    expect_said(text);
   subject()["fail_on"] = {"runs b"};
   ASSERT_EQ(gate(), 1) << said();
   expect_said("it needs a change of versions");
-  EXPECT_NE(failure().cause.find("It needs no change of members."), std::string::npos) << failure().cause;
+  EXPECT_NE(failure().cause.find("The failure needs no change of members."), std::string::npos) << failure().cause;
 }
 
 TEST_F(ChangingServers, AreRefusedWithTheMistakeInTheirFile) {
   const nlohmann::json plain = file_;
-  for (const auto& [more, message] : {std::pair{R"({"versions": {"order": ["a", "b"]}})", "write {version} in the command"},
+  for (const auto& [more, message] : {std::pair{R"({"versions": {"order": ["a", "b"]}})", "use {version} in the command"},
                                       {R"({"versions": {"order": ["a"]}})", "at least two versions"},
                                       {R"({"members": {"add": "true"}})", "members.remove is missing"},
-                                      {R"({"members": {"add": "{members.prts}", "remove": "true"}})", "names no list"},
-                                      {R"({"members": {"add": "a", "remove": "b"}, "faults": {"remove": "c"}})", "another name"}}) {
+                                      {R"({"members": {"add": "{members.prts}", "remove": "true"}})", "does not name a list"},
+                                      {R"({"members": {"add": "a", "remove": "b"}, "faults": {"remove": "c"}})", "a different name"}}) {
     (file_ = plain).update(nlohmann::json::parse(more));
     EXPECT_EQ(record(""), 2) << more;
     expect_said(message);
   }
   file_ = plain;
   EXPECT_EQ(record(entry("remove", 1, 100)), 2);
-  expect_said("the server file has no members");
+  expect_said("the server file does not define \"members\"");
   file_["versions"] = {{"order", {"a", "b"}}};
   file_["processes"][0]["first_start"] = "{version}";
   EXPECT_EQ(record(""), 2);
-  expect_said("lacks {version}");
+  expect_said("does not use {version}");
 }
 
 TEST_F(ChangingServers, LeaveTheNewNamesToFilesThatHaveThem) {

@@ -93,7 +93,7 @@ TEST(Checks, OfACanaryAskOnlyThatItIsCaught) {
 TEST(Checks, AskForABrokenInvariantWhereOneHasToBreak) {
   CaseResult one = test::made_case();
   one.expect = {.keeps = {}, .caught = {}, .invariants = false, .breaks_invariant = true};
-  EXPECT_EQ(complaints_of(one), (std::vector<std::string>{"it was to be caught: no invariant was ever broken in 100 runs"}));
+  EXPECT_EQ(complaints_of(one), (std::vector<std::string>{"a failure was expected, but no invariant was ever broken in 100 runs"}));
   one.broken = 2, one.first_broken = 9;
   EXPECT_TRUE(complaints_of(one).empty());
   EXPECT_EQ(seeds_until_caught(one, {.from = 1}), 9u);
@@ -113,7 +113,7 @@ TEST(Checks, AreNotMetByRunsThatCouldNotBeJudged) {
   one.grades = {{Grade::nothing_done, 1}, {Grade::cut_short, 1}};
   const std::vector<Check> keeps = checks_of(one);
   EXPECT_EQ(named(keeps, "keeps linearizable").standing, CheckStanding::not_judged);
-  EXPECT_EQ(named(keeps, "keeps linearizable").message, "no run could be judged");
+  EXPECT_EQ(named(keeps, "keeps linearizable").message, "no run could be checked");
   one.expect = {.keeps = {}, .caught = {&kLinearizable}, .invariants = false, .available = false};
   const std::vector<Check> caught = checks_of(one);
   EXPECT_EQ(named(caught, "is caught at linearizable").standing, CheckStanding::not_judged);
@@ -122,13 +122,13 @@ TEST(Checks, AreNotMetByRunsThatCouldNotBeJudged) {
 TEST(Checks, FailWhereRunsHaveNoFinding) {
   CaseResult one = test::made_case();
   one.grades = {{Grade::passed, 60}};
-  EXPECT_EQ(complaints_of(one), (std::vector<std::string>{"60 of 100 runs have a finding"}));
+  EXPECT_EQ(complaints_of(one), (std::vector<std::string>{"60 of 100 runs have a recorded result"}));
 }
 
 TEST(Checks, LoseNoFindingThatNoExpectationSpeaksOf) {
   CaseResult one = test::made_case();
   one.grades = {{Grade::passed, 99}, {Grade::violated, 1}};
-  EXPECT_EQ(complaints_of(one), (std::vector<std::string>{"a run is violated in 1 of 100 runs"}));
+  EXPECT_EQ(complaints_of(one), (std::vector<std::string>{"the result is violated in 1 of 100 runs"}));
 }
 
 TEST(Checks, LoseNoComplaint) {

@@ -46,7 +46,7 @@ void canary(CaseResult& one) {
   violates(one, "linearizable", 1, 7);
 }
 
-constexpr const char* kNoFigures = "figures are not compared, because none are kept of a common seed";
+constexpr const char* kNoFigures = "performance figures are not compared, because none were recorded for a common seed";
 const std::string kCase = "quorum / mixed / all: ";
 
 class Compared : public testing::TestWithParam<Row> {};
@@ -86,13 +86,13 @@ INSTANTIATE_TEST_SUITE_P(
         Row{"fewer weaker seeds, of which others are listed",
             [](CaseResult& one) { one.strongest = {{"linearizable", 70}, {"sequential", 30}}, one.weaker = {{17, "sequential"}, {20, "sequential"}}; },
             [](CaseResult& one) { one.strongest = {{"linearizable", 75}, {"sequential", 25}}, one.weaker = {{20, "sequential"}, {44, "sequential"}}; }, {},
-            {"too many weaker runs to list; those under seeds below 21 are compared one by one, all by their number",
+            {"too many runs are weaker to list them all; runs are compared individually for seeds below 21, and the totals are compared for all seeds",
              "sequential or weaker in 30 of 100 runs before, in 25 now", "sequential before, linearizable now (seed 17)"}},
         Row{"more weaker seeds than are listed",
             [](CaseResult& one) { one.strongest = {{"linearizable", 70}, {"sequential", 30}}, one.weaker = {{17, "sequential"}, {20, "sequential"}}; },
             [](CaseResult& one) { one.strongest = {{"linearizable", 60}, {"sequential", 40}}, one.weaker = {{17, "sequential"}, {18, "sequential"}}; },
             {"sequential or weaker in 30 of 100 runs before, in 40 now", "linearizable before, sequential now (seed 18)"},
-            {"too many weaker runs to list; those under seeds below 19 are compared one by one, all by their number"}},
+            {"too many runs are weaker to list them all; runs are compared individually for seeds below 19, and the totals are compared for all seeds"}},
         Row{"every seed stronger", [](CaseResult& one) { one.strongest = {{"causal", 100}}; }, nothing, {}, {"causal before, linearizable now (seeds 1, 2 and 98 more)"}},
         Row{"a seed undecided", nothing, [](CaseResult& one) { weaker(one, {{5, "undecided"}}); }, {}, {"linearizable before, undecided now (seed 5)"}},
         Row{"a kept model violated, which the class explains", nothing,
@@ -103,22 +103,22 @@ INSTANTIATE_TEST_SUITE_P(
             },
             {"linearizable before, sequential now (seed 17)"}, {}},
         Row{"a model beside the chain violated", [](CaseResult& one) { one.violated["causal-convergent"] = 0; },
-            [](CaseResult& one) { violates(one, "causal-convergent", 2, 30); }, {"causal-convergent never violated before, in 2 of 100 runs now (first under seed 30)"}, {}},
+            [](CaseResult& one) { violates(one, "causal-convergent", 2, 30); }, {"causal-convergent was never violated before, but is violated in 2 of 100 runs now (first under seed 30)"}, {}},
         Row{"a model violated that the base did not judge", nothing, [](CaseResult& one) { violates(one, "cache", 2, 30); }, {}, {}},
         Row{"an expectation no longer met", nothing, [](CaseResult& one) { one.grades = {{Grade::passed, 98}, {Grade::not_available, 2}}; },
-            {"\"answers everything once healed\" was met before, is not met now: not everything was answered once the faults had healed in 2 of 100 runs"}, {}},
+            {"\"answers everything once healed\" was met before, is not met now: not every request got a response after the faults were healed in 2 of 100 runs"}, {}},
         Row{"an expectation no longer judged", nothing, [](CaseResult& one) { one.grades = {{Grade::passed, 98}, {Grade::cut_short, 2}}; },
-            {"\"ends within its limit\" was met before, is not judged now: the limit cut the run short in 2 of 100 runs"}, {}},
+            {"\"ends within its limit\" was met before, is inconclusive now: the run reached a limit before it finished in 2 of 100 runs"}, {}},
         Row{"an expectation met at last", [](CaseResult& one) { one.grades = {{Grade::passed, 98}, {Grade::not_available, 2}}; }, nothing, {},
             {"\"answers everything once healed\" was not met before, is met now"}},
         Row{"less asked", nothing, [](CaseResult& one) { one.expect.keeps = {&kSequential}, one.expect.available = false; },
-            {"had to keep linearizable before, has not to now", "had to answer everything once healed before, has not to now"}, {}},
-        Row{"invariants asked no longer", nothing, [](CaseResult& one) { one.expect.invariants = false; }, {"had to keep its invariants before, has not to now"}, {}},
+            {"no longer has to satisfy linearizable", "no longer has to respond to every request after the faults are healed"}, {}},
+        Row{"invariants asked no longer", nothing, [](CaseResult& one) { one.expect.invariants = false; }, {"no longer has to satisfy its invariants"}, {}},
         Row{"an invariant to be broken", nothing, [](CaseResult& one) { one.expect.invariants = false, one.expect.breaks_invariant = true, one.broken = 1, one.first_broken = 3; },
-            {}, {"has to be caught at an invariant now, had not to before"}},
-        Row{"more asked", [](CaseResult& one) { one.expect.keeps = {&kSequential}; }, nothing, {}, {"has to keep linearizable now, had not to before"}},
+            {}, {"now has to violate an invariant"}},
+        Row{"more asked", [](CaseResult& one) { one.expect.keeps = {&kSequential}; }, nothing, {}, {"now has to satisfy linearizable"}},
         Row{"kept where it was to be caught", [](CaseResult& one) { one.expect.keeps = {&kSequential}, one.expect.caught = {&kLinearizable}, violates(one, "linearizable", 3, 9); }, nothing, {},
-            {"has to keep linearizable now, had not to before", "had to be caught at linearizable before, has not to now: it has to keep it"}},
+            {"now has to satisfy linearizable", "is no longer expected to violate linearizable, and must now satisfy that model"}},
         Row{"a canary that survives now", canary,
             [](CaseResult& one) {
               canary(one);
@@ -144,12 +144,12 @@ INSTANTIATE_TEST_SUITE_P(
         Row{"faster", nothing, [](CaseResult& one) { one.latency = {}, one.latency.add(150, 900), one.latency.add(12'000, 100); }, {}, {"latency p50 319 us before, 151 us now (-53%)"}},
         Row{"slower in real time", [](CaseResult& one) { one.source = Source::processes; },
             [](CaseResult& one) { one.source = Source::processes, one.latency = {}, one.latency.add(620, 900), one.latency.add(12'000, 100); }, {}, {"latency p50 319 us before, 639 us now (+100%)"}},
-        Row{"more messages", nothing, [](CaseResult& one) { one.messages = 5000; }, {"messages an operation 4.2 before, 5.0 now (+19%)"}, {}},
-        Row{"fewer messages", nothing, [](CaseResult& one) { one.messages = 2100; }, {}, {"messages an operation 4.2 before, 2.1 now (-50%)"}},
-        Row{"messages where there were none", [](CaseResult& one) { one.messages = 0; }, nothing, {"messages an operation 0.0 before, 4.2 now"}, {}},
-        Row{"other options", nothing, [](CaseResult& one) { one.options = "--protocol quorum --nodes 3"; }, {}, {"is run otherwise now: --protocol quorum --nodes 3; before: --protocol quorum"}},
-        Row{"not run now", nothing, [](CaseResult& one) { one.runs = 0, one.grades.clear(); }, {"was judged before, was not run now"}, {}},
-        Row{"not run before", [](CaseResult& one) { one.runs = 0, one.grades.clear(); }, nothing, {}, {"was not run before, with nothing to compare it with"}},
+        Row{"more messages", nothing, [](CaseResult& one) { one.messages = 5000; }, {"messages per operation 4.2 before, 5.0 now (+19%)"}, {}},
+        Row{"fewer messages", nothing, [](CaseResult& one) { one.messages = 2100; }, {}, {"messages per operation 4.2 before, 2.1 now (-50%)"}},
+        Row{"messages where there were none", [](CaseResult& one) { one.messages = 0; }, nothing, {"messages per operation 0.0 before, 4.2 now"}, {}},
+        Row{"other options", nothing, [](CaseResult& one) { one.options = "--protocol quorum --nodes 3"; }, {}, {"is now run with different options: --protocol quorum --nodes 3; before: --protocol quorum"}},
+        Row{"not run now", nothing, [](CaseResult& one) { one.runs = 0, one.grades.clear(); }, {"was run in the base, but not this time"}, {}},
+        Row{"not run before", [](CaseResult& one) { one.runs = 0, one.grades.clear(); }, nothing, {}, {"was not run in the base, so there is nothing to compare it with"}},
         Row{"more seeds now", nothing,
             [](CaseResult& one) {
               one.runs = 150;
@@ -157,7 +157,7 @@ INSTANTIATE_TEST_SUITE_P(
               one.strongest = {{"linearizable", 149}, {"causal", 1}};
               one.weaker = {{120, "causal"}};
             },
-            {}, {"seeds 1 to 100 before, seeds 1 to 150 now; runs are compared under 100 common seeds", kNoFigures}},
+            {}, {"seeds 1 to 100 before, seeds 1 to 150 now; the comparison uses 100 common seeds", kNoFigures}},
         Row{"a violation under seeds that the base did not run", nothing,
             [](CaseResult& one) {
               one.runs = 150;
@@ -165,14 +165,14 @@ INSTANTIATE_TEST_SUITE_P(
               violates(one, "causal", 1, 120);
             },
             {},
-            {"seeds 1 to 100 before, seeds 1 to 150 now; runs are compared under 100 common seeds",
-             "causal never violated before, in 1 of 150 runs now (first under seed 120), which the base did not run", kNoFigures}}));
+            {"seeds 1 to 100 before, seeds 1 to 150 now; the comparison uses 100 common seeds",
+             "causal was never violated before, but is violated in 1 of 150 runs now (first under seed 120); the base did not run that seed", kNoFigures}}));
 
 TEST(Compare, CallsACaseThatIsGoneAWeakeningAndANewOneAChange) {
   GateResult result = gate_of({test::made_case("new")});
   compare_to_base(result, gate_of({test::made_case("old")}));
-  EXPECT_EQ(result.weakenings, (Sentences{"old / mixed / all: was judged before, is not there now"}));
-  EXPECT_EQ(result.changes, (Sentences{"new / mixed / all: is new, with nothing to compare it with"}));
+  EXPECT_EQ(result.weakenings, (Sentences{"old / mixed / all: is in the base, but is missing now"}));
+  EXPECT_EQ(result.changes, (Sentences{"new / mixed / all: is new, so there is nothing to compare it with"}));
 }
 
 TEST(Compare, IsNeverGreenWithoutACommonSeed) {
@@ -200,7 +200,7 @@ TEST(Compare, SaysThatTheBaseWasInterrupted) {
   base.interrupted = true, base.interruption = "SIGINT";
   GateResult result = gate_of({test::made_case()});
   compare_to_base(result, base);
-  EXPECT_EQ(result.changes, (Sentences{"the base was interrupted by SIGINT: it may know less than a whole one"}));
+  EXPECT_EQ(result.changes, (Sentences{"the base was interrupted by SIGINT, so its results may be incomplete"}));
 }
 
 TEST(Compare, ForgetsWhatWasComparedBefore) {

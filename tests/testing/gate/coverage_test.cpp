@@ -68,7 +68,7 @@ TEST_F(GateOfServers, WarnsThatNothingShowsRecoveryWithoutFinalReads) {
   config_["faults"]["f"] = "crash,crash_every=1000000,crash_for=100000";
   config_["workloads"]["w"]["final-reads"] = "no";
   ASSERT_EQ(gate(), 0) << said();
-  EXPECT_NE(said().find("final reads are off"), std::string::npos) << said();
+  EXPECT_TRUE(has_said("final reads are disabled")) << said();
 }
 
 TEST_F(GateOfServers, MaelstromPrintsTheWarningsOfAGate) {
@@ -76,7 +76,7 @@ TEST_F(GateOfServers, MaelstromPrintsTheWarningsOfAGate) {
   EXPECT_EQ(shell("\"$clio\" maelstrom test -w broadcast --bin /usr/bin/python3 --node-count 1 --time-limit 10 --rate 20 -- "
                   "-S \"$PWD/node.py\" turns-read-only"),
             0);
-  EXPECT_NE(said().find("no key of the run took an update"), std::string::npos) << said();
+  EXPECT_TRUE(has_said("no update of the run's keys succeeded")) << said();
 }
 
 TEST(Coverage, ARefusalOfALockIsAnAnswerButNoService) {

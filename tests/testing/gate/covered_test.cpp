@@ -152,7 +152,7 @@ TEST_F(CoveredGate, NamesNodesThatOnlyRefuse) {
   config_["workloads"]["w"] = {{"ops", 60}, {"clients", 3}, {"keys", 1}, {"object", "mutex"}};
   subject()["nodes"] = 3;
   ASSERT_EQ(gate(), 0) << said();
-  EXPECT_NE(said().find("n1 and n2 only refused"), std::string::npos) << said();
+  EXPECT_TRUE(has_said("n1 and n2 only rejected requests")) << said();
 }
 
 TEST_F(CoveredGate, NeedsATransactionForAModelOfTransactions) {
@@ -182,7 +182,7 @@ TEST_F(CoveredGate, ComparesAndMergesOnlyWhatIsAlike) {
 
   config_["faults"]["f"] = "pause";
   ASSERT_EQ(gate("gate.json --base base"), 1) << said();
-  EXPECT_EQ(std::ranges::count(result().weakenings, "tiny / w / f: had the fault crash before, has not now"), 1) << said();
+  EXPECT_EQ(std::ranges::count(result().weakenings, "tiny / w / f: no longer injects the fault crash"), 1) << said();
   EXPECT_NE(said().find("server_file/processes/0/command was"), std::string::npos) << said();
 }
 

@@ -114,7 +114,7 @@ TEST_F(GateOfServers, ExcusesAnExitOnlyWhileTheDiskIsBroken) {
                  shell_quoted(subject()["client"].get<std::string>()));
   };
   EXPECT_EQ(status_with("true", "exit 1"), 0) << said();
-  EXPECT_NE(said().find("a server exited because its disk was broken"), std::string::npos) << said();
+  EXPECT_NE(said().find("a server exited because of an injected disk fault"), std::string::npos) << said();
   EXPECT_EQ(status_with("true", "kill -SEGV $$"), 1) << said();
   EXPECT_EQ(status_with("false", "exit 1"), 1) << said();
 }

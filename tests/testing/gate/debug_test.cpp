@@ -40,11 +40,11 @@ TEST_F(Debug, GoesToAMomentAndFindsWhenTheRunWentWrong) {
   EXPECT_EQ(debug("--files before"), 2) << "it overwrites nothing";
 
   for (const auto& [options, message] : {std::pair{"--at 5 --files d", "expected a time with its unit"},
-                                         {"--at line:99 --files d", "no operation begins in line 99"},
-                                         {"--at 9000s --files d", "has ended before that moment"},
+                                         {"--at line:99 --files d", "no operation begins on line 99"},
+                                         {"--at 9000s --files d", "ended before the requested time"},
                                          {"--node 4 --run true", "--node is 4; expected one of n0"},
                                          {"--run '{prot}'", "{port}"},
-                                         {"", "expected what to do"}}) {
+                                         {"", "expected an action"}}) {
     EXPECT_EQ(debug(options), 2) << options;
     EXPECT_TRUE(has_said(message)) << said();
   }
@@ -61,7 +61,7 @@ TEST_F(Debug, HandsANodeToGdb) {
   EXPECT_TRUE(has_said("accept")) << said();
   EXPECT_EQ(shell("sed -i 's/sys.exit(.*/pass/' tiny_store.py"), 0);
   EXPECT_EQ(debug("--gdb"), 2) << said();
-  EXPECT_TRUE(has_said("tiny_store.py has changed since the kept run")) << said();
+  EXPECT_TRUE(has_said("tiny_store.py has changed since the original run")) << said();
 }
 
 }  // namespace

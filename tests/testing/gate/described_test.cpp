@@ -72,7 +72,7 @@ TEST(Accounts, NameEachKindOfFaultThatNeverCame) {
   TestDescription test = test_of_servers();
   test.own_faults = std::vector<std::string>{"compact"};
   ASSERT_FALSE(set_setting(test, *setting_named("faults"), "compact"));
-  EXPECT_NE(warnings_after_seed_1(test).find("no compact came"), std::string::npos);
+  EXPECT_NE(warnings_after_seed_1(test).find("no compact occurred"), std::string::npos);
 }
 
 TEST(Accounts, NameEachListedValueThatNoRunHad) {
@@ -107,7 +107,7 @@ TEST(Accounts, NameEachKindOfOperationThatNeverSucceeded) {
 TEST(Accounts, NameEachPromiseThatWasNotPutToTheTest) {
   const auto warnings = [](const run::Coverage& coverage) { return warnings_after_seed_1(test_of_servers(), coverage); };
   EXPECT_NE(warnings({.write_after_faults = {1, 0}}).find("nothing shows that the servers recover"), std::string::npos);
-  EXPECT_NE(warnings({.majority_served = {1, 0}}).find("while a minority was cut off"), std::string::npos);
+  EXPECT_NE(warnings({.majority_served = {1, 0}}).find("while a minority was partitioned away"), std::string::npos);
   EXPECT_NE(warnings({.rules = {{"agree /a/", 0}}}).find("agree /a/"), std::string::npos);
   EXPECT_NE(warnings({.logs_heard = {1, 0}}).find("fail_on"), std::string::npos);
   for (const Model* model : catalogue()) {

@@ -73,7 +73,7 @@ TEST_F(GateOfServers, StopsIfTheSurveyGetsNoAnswer) {
   EXPECT_NE(gate(), 0);
   EXPECT_EQ(result().runs, 1U);
   EXPECT_EQ(failure().operations_before, 0U) << "it is not shrunk";
-  EXPECT_NE(said().find("no operation of the calibration runs succeeded"), std::string::npos) << said();
+  EXPECT_TRUE(has_said("no operation succeeded during calibration")) << said();
 }
 
 }  // namespace

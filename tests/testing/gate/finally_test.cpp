@@ -27,7 +27,7 @@ TEST_F(Finally, IsRepeatedUntilItSucceeds) {
     root_.write("a project/tries", "");
     subject()["runtime"] = runtime;
     EXPECT_EQ(gate("gate.json --verbose"), 0) << said();
-    EXPECT_TRUE(has_said(R"("it serves" held in 1 of 1 run)")) << said();
+    EXPECT_TRUE(has_said(R"("it serves" passed in 1 of 1 run)")) << said();
   }
 }
 
@@ -106,7 +106,7 @@ TEST_F(Finally, MayNotBeDroppedUnnoticed) {
   root_.write("a project/base.json", text_of(latest() / "result.json"));
   subject()["finally"].erase("two");
   EXPECT_EQ(gate("gate.json --base base.json"), 1) << said();
-  EXPECT_TRUE(has_said(R"(had to pass the check "two" before)")) << said();
+  EXPECT_TRUE(has_said(R"(no longer has to pass the check "two")")) << said();
 }
 
 TEST_F(Finally, IsRefusedIfItCannotJudge) {
@@ -119,7 +119,7 @@ TEST_F(Finally, IsRefusedIfItCannotJudge) {
 TEST_F(Finally, IsNotNeededBesideFailOn) {
   use_file({{"processes", processes()}, {"fail_on", {"panic"}}});
   EXPECT_EQ(gate("gate.json --verbose"), 0) << said();
-  EXPECT_TRUE(has_said(R"(the logs of 1 run searched for "panic")")) << said();
+  EXPECT_TRUE(has_said(R"(the logs of 1 run were searched for "panic")")) << said();
 }
 
 TEST_F(Finally, IsNotReplacedByARuleThatMatchesNothing) {

@@ -229,10 +229,10 @@ TEST_F(Gates, FailWhereACommandFailsHangsOrWritesNonsense) {
     EXPECT_NE(exit_status_of(result), ExitStatus::holds) << command;
     return result.cases[0].failures.empty() ? std::string("none") : std::string(name_of(result.cases[0].failures[0].grade)) + ": " + result.cases[0].failures[0].what;
   };
-  EXPECT_EQ(grade("exit 3; {out}"), "not-run: the command exited with status 3; runs/x/seed-1/output.txt has what it said");
-  EXPECT_EQ(grade("tail -f /dev/null; {out}", "1"), "cut-short: it was not over after 1.00 s (limits.run); raise that, or make the run shorter");
-  EXPECT_EQ(grade("true {out}"), "not-run: it has left no history");
-  EXPECT_TRUE(grade("echo nonsense > {out}").starts_with("not-run: its history cannot be read: "));
+  EXPECT_EQ(grade("exit 3; {out}"), "not-run: the command exited with status 3; its output is in runs/x/seed-1/output.txt");
+  EXPECT_EQ(grade("tail -f /dev/null; {out}", "1"), "cut-short: it did not finish within 1.00 s (limits.run); raise that limit, or make the run shorter");
+  EXPECT_EQ(grade("true {out}"), "not-run: the run did not write a history");
+  EXPECT_TRUE(grade("echo nonsense > {out}").starts_with("not-run: the run's history cannot be read: "));
   EXPECT_EQ(grade("echo '{\\\"clio\\\":1}' > {out}"), "nothing-done: the run has no operations");
 }
 
@@ -255,7 +255,7 @@ TEST_F(Gates, ShowTheBrokenPromiseFirstEverywhere) {
   for (const Failure& failure : result.cases[0].failures) {
     EXPECT_EQ(failure.what, "linearizable is violated");
     const fs::path kept = folder_ / "latest" / failure.folder;
-    EXPECT_NE(text_of(kept / "smallest.json").find("The smallest run that fails like it: linearizable is violated."), std::string::npos);
+    EXPECT_NE(text_of(kept / "smallest.json").find("The smallest run that reproduces this failure: linearizable is violated."), std::string::npos);
     const std::string page = text_of(kept / "report.html");
     EXPECT_NE(page.find("\"opens\":1"), std::string::npos);
     const std::size_t begin = page.find('{', page.find("class=\"history\""));
@@ -304,13 +304,13 @@ TEST_F(Gates, SeeThatEvidenceIsNoLongerWhatItWas) {
   const std::string history = text_of(failing / "history.jsonl"), meta = text_of(failing / "meta.json");
   const auto judged = [&] { return text_report(recheck(folder_ / "latest", 2)); };
   std::ofstream(failing / "history.jsonl") << history.substr(0, history.find('\n', history.size() / 2) + 1);
-  EXPECT_NE(judged().find("its history is not the one that was judged"), std::string::npos) << judged();
+  EXPECT_NE(judged().find("the run's history has changed since the gate checked it"), std::string::npos) << judged();
   std::ofstream(failing / "history.jsonl") << history;
   std::ofstream(failing / "meta.json") << meta.substr(0, 10);
-  EXPECT_NE(judged().find("the text is not JSON"), std::string::npos) << judged();
+  EXPECT_NE(judged().find("the text is not valid JSON"), std::string::npos) << judged();
   EXPECT_NE(exit_status_of(recheck(folder_ / "latest", 1)), ExitStatus::holds);
   fs::remove_all(failing);
-  EXPECT_NE(judged().find("is gone"), std::string::npos) << judged();
+  EXPECT_NE(judged().find("or its meta.json is missing"), std::string::npos) << judged();
 }
 
 TEST_F(Gates, KeepCasesApartThatWouldBeCalledAlike) {
@@ -329,8 +329,8 @@ TEST_F(Gates, SayWhatWasLeftOutOfTheHistoryOfACommand) {
   EXPECT_EQ(exit_status_of(result), ExitStatus::holds);
   ASSERT_EQ(result.cases[0].warnings.size(), 2u);
   EXPECT_EQ(result.cases[0].warnings[1].code, "unknown-word");
-  EXPECT_NE(result.cases[0].warnings[0].text.find("the column 'colour' was left out"), std::string::npos);
-  EXPECT_NE(text_report(result).find("when histories were read:\n  - x: the column 'colour'"), std::string::npos);
+  EXPECT_NE(result.cases[0].warnings[0].text.find("the column 'colour' was ignored"), std::string::npos);
+  EXPECT_NE(text_report(result).find("warnings from reading the histories:\n  - x: the column 'colour'"), std::string::npos);
   const auto again = read_result(result_json(result));
   ASSERT_TRUE(again) << again.error();
   EXPECT_EQ(again->cases[0].warnings.at(0).code, "unknown-columns");
@@ -341,7 +341,7 @@ TEST_F(Gates, ReadNoDevicesAndNoPipesAsHistories) {
   for (const char* command : {"mkfifo {out}", "ln -s /dev/zero {out}"}) {
     const GateResult result = gate(R"({"clio_gate": 1, "seeds": {"count": 1}, "limits": {"run": 5}, "subjects": [{"name": "x", "command": ")" + std::string(command) + R"(", "keeps": ["linearizable"]}]})");
     ASSERT_EQ(result.cases[0].failures.size(), 1u) << command;
-    EXPECT_EQ(result.cases[0].failures[0].what, "its history is no file") << command;
+    EXPECT_EQ(result.cases[0].failures[0].what, "the run's history is not a regular file") << command;
   }
 }
 

@@ -39,7 +39,7 @@ class HarshMachine : public GateOfServers, public testing::WithParamInterface<Fr
 TEST_P(HarshMachine, CatchesTheBug) {
   EXPECT_EQ(gate_of("wrong", 100), 1) << said();
   EXPECT_NE(said().find(GetParam().sign), std::string::npos) << said();
-  EXPECT_EQ(said().find("does not fail again"), std::string::npos) << said();
+  EXPECT_FALSE(has_said("did not reproduce")) << said();
   EXPECT_NE(text_of(latest() / failure().folder / "history.jsonl").find(GetParam().loss), std::string::npos);
 }
 

@@ -97,7 +97,7 @@ TEST_F(KnownFailures, AnyLineCountsForARunThatDidNotRecover) {
   config_["faults"]["f"] = "crash,crash_every=1s,crash_for=100ms";
   subject()["known"] = {{{"name", "checksum"}, {"log", "bad checksum in #"}}};
   EXPECT_EQ(gate(), 0) << said();
-  EXPECT_TRUE(has_said("because a known failure kept the servers from recovering")) << said();
+  EXPECT_TRUE(has_said("because a known failure prevented the servers from recovering")) << said();
   subject()["keeps"] = {"eventual"};
   EXPECT_NE(gate(), 1) << said();  // it may have tested too little
   EXPECT_EQ(result().cases.at(0).grades, (std::map<Grade, std::uint64_t>{{Grade::known, 1}}));
@@ -112,7 +112,7 @@ TEST_F(KnownFailures, NeedTheirFaults) {
   config_.update({{"faults", {{"f", "crash,disk,kills=0,torn=0,crash_every=1s,crash_for=100ms"}}}, {"limits", {{"shrink", 60}}}});
   subject()["known"] = {{{"name", "other"}, {"by", {"pause"}}}};
   ASSERT_EQ(gate(), 1) << said();
-  EXPECT_TRUE(has_said("it needs power failures") && !has_said("also excuses other bugs")) << said();
+  EXPECT_TRUE(has_said("it needs power failures") && !has_said("also matches other bugs")) << said();
   EXPECT_EQ(failure().entries.at(0).by, (std::vector<std::string>{"crash", "power failure"}));
   const std::string smallest = shell_quoted((latest() / failure().folder / "smallest.json").string());
   paste();
@@ -158,7 +158,7 @@ TEST_F(KnownFailures, AreProposedForASecondExitAndListWhatTheyExcuse) {
   paste();
   EXPECT_EQ(subject()["known"].size(), 2U);
   ASSERT_EQ(gate(), 0) << said();
-  EXPECT_FALSE(has_said("different things")) << said();
+  EXPECT_FALSE(has_said("several different failures")) << said();
 
   subject()["known"] = {{{"name", "#1"}, {"log", "fatal"}}};
   ASSERT_EQ(gate(), 0) << said();
@@ -175,7 +175,7 @@ TEST_F(KnownFailures, NameALineOnlyIfNothingElseTellsTwoApart) {
   std::vector<std::string> logs;
   for (const Failure kept = failure(); const KnownFailure& entry : kept.entries) logs.push_back(entry.log);
   EXPECT_EQ(logs, (std::vector<std::string>{"/^log.c:10: FATAL$/", "/^log.c:20: FATAL$/", "/^net.c:#: FATAL$/"}));
-  EXPECT_TRUE(has_said("an edit of the server may move them") && has_said("from any other place in that file")) << said();
+  EXPECT_TRUE(has_said("editing the server may change them") && has_said("from any other place in that file")) << said();
   EXPECT_EQ(failure().also.size(), 2U);
 }
 
@@ -234,8 +234,9 @@ TEST(KnownFailuresOfTheBase, MustNotBecomeClearlyMoreFrequent) {
   };
   const auto weakenings = [](GateResult now, const GateResult& base) { return compare_to_base(now, base), now.weakenings; };
   EXPECT_TRUE(weakenings(gate_with(14, true), gate_with(8, true)).empty());
-  EXPECT_EQ(weakenings(gate_with(30, true), gate_with(8, true)),
-            std::vector<std::string>{"quorum / mixed / all: the known failure \"#412\" came in 8 of 100 runs before, in 30 of 100 now"});
+  EXPECT_EQ(
+      weakenings(gate_with(30, true), gate_with(8, true)),
+      std::vector<std::string>{"quorum / mixed / all: the known failure \"#412\" occurred in 8 of 100 runs before, in 30 of 100 now"});
   EXPECT_EQ(weakenings(gate_with(30, true), gate_with(0, false)).size(), 1U);
 }
 
@@ -274,7 +275,7 @@ TEST(KnownFailuresInAConfiguration, AreRefusedIfTheyCannotBeMeant) {
                                                           {R"({"log": "gap"})", "known[0].name is missing"},
                                                           {R"({"name": "a", "log": "gap.*"})", "between slashes"},
                                                           {R"({"name": "a", "as": ["lost wirte"]})", "lost write"},
-                                                          {R"({"name": "a", "log": "gap", "as": ["lost write"]})", "can match nothing"}};
+                                                          {R"({"name": "a", "log": "gap", "as": ["lost write"]})", "can never match"}};
   for (const auto& [entries, message] : mistakes) {
     const auto config = read_config(R"({"clio_gate": 1, "subjects": [{"name": "s", "protocol": "quorum", "known": [)" + entries + "]}]}");
     ASSERT_FALSE(config) << entries;

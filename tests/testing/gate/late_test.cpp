@@ -38,7 +38,7 @@ TEST_F(LateUpdates, AreNotLost) {
     ASSERT_EQ(gate("gate.json --verbose"), 0) << said();
     EXPECT_GT(late().needed_us, 7 * run::kSecond);
     EXPECT_LT(late().needed_us, 12 * run::kSecond);
-    EXPECT_TRUE(has_said("to show everything")) << said();
+    EXPECT_TRUE(has_said("until all updates were visible")) << said();
   }
 }
 
@@ -53,7 +53,7 @@ TEST_F(LateUpdates, StillViolateLinearizability) {
   use("list");
   subject()["keeps"] = {"linearizable"};
   EXPECT_EQ(gate(), 1) << said();
-  EXPECT_FALSE(has_said("raise liveness")) << said();
+  EXPECT_FALSE(has_said("raise the liveness setting")) << said();
 }
 
 TEST_F(LateUpdates, HideNoLoss) {
@@ -115,7 +115,7 @@ TEST_F(LateUpdates, WarnOfAReplicaThatCannotBeAskedAgain) {
   for (const char* moves : {"for-good", "proxy"}) {
     use_replica(moves, 8);
     ASSERT_EQ(gate(), 0) << said();
-    EXPECT_TRUE(has_said("no final read reached n1 once the late updates had arrived")) << said();
+    EXPECT_TRUE(has_said("no final read reached n1 after the late updates had arrived")) << said();
   }
 }
 
@@ -136,17 +136,17 @@ TEST_F(LateUpdates, SayHowToLookForALaterDuplicate) {
   use("list");
   workload()["settle"] = "10s";
   ASSERT_EQ(gate("gate.json --verbose"), 0) << said();
-  EXPECT_TRUE(has_said("raise settle to look for one")) << said();
+  EXPECT_TRUE(has_said("raise the settle setting to wait longer")) << said();
   workload()["settle"] = "30s";
   ASSERT_EQ(gate("gate.json --verbose"), 0) << said();
-  EXPECT_FALSE(has_said("raise settle")) << said();
+  EXPECT_FALSE(has_said("raise the settle setting")) << said();
 }
 
 TEST_F(LateUpdates, AreSaidToBeArrivingWhenLivenessIsOver) {
   use("list");
   workload()["liveness"] = "4s";
   EXPECT_EQ(gate(), 1) << said();
-  EXPECT_TRUE(has_said("others were still arriving; it may only be late, so raise liveness")) << said();
+  EXPECT_TRUE(has_said("other values were still arriving; the value may only be late, so raise the liveness setting")) << said();
 }
 
 TEST_F(LateUpdates, AreFollowedByAValueThatTheScenarioLacks) {

@@ -10,7 +10,7 @@ using namespace std::chrono_literals;
 TEST(CpuLimit, IgnoresABusyMachineButNotARunThatIsStuck) {
   run::CpuLimit busy(120s);
   for (auto real = 120s; real < 2400s; real += 10s) ASSERT_EQ(busy.look(real, real / 20), std::nullopt) << real.count();
-  EXPECT_EQ(busy.look(2400s, 120s), "it was not over after 120 s of CPU time");
+  EXPECT_EQ(busy.look(2400s, 120s), "it did not finish within 120 s of CPU time");
 
   run::CpuLimit stuck(120s);
   EXPECT_EQ(stuck.look(120s, 60s), std::nullopt);

@@ -74,15 +74,16 @@ TEST_F(MaelstromAgainstBase, NeedsBothMargins) {
     run.messages = 480;
   }
   EXPECT_EQ(weakenings(), Texts());
-  EXPECT_EQ(result_.changes,
-            (Texts{"s: greatest stable latency 750 ms before, 1050 ms now (+40%)", "s: messages an operation 4.0 before, 4.8 now (+20%)"}));
+  EXPECT_EQ(result_.changes, (Texts{"s: greatest stable latency 750 ms before, 1050 ms now (+40%)",
+                                    "s: messages per operation 4.0 before, 4.8 now (+20%)"}));
 }
 
 TEST_F(MaelstromAgainstBase, DoesNotFailOnOneUnluckyRun) {
   now_.figures[2].stable.median_ms = 400;
   now_.figures[2].answered = 60;
   EXPECT_EQ(weakenings(), Texts());
-  EXPECT_EQ(result_.changes.at(1), "s: median stable latency 0 ms before, 100 ms now; this may be luck, and more seeds would tell");
+  EXPECT_EQ(result_.changes.at(1),
+            "s: median stable latency 0 ms before, 100 ms now; this may be random variation, so run more seeds to find out");
 }
 
 TEST_F(MaelstromAgainstBase, FailsOnWhatEveryRunShowsThoughSeedsDifferMore) {
@@ -94,7 +95,7 @@ TEST_F(MaelstromAgainstBase, FailsOnWhatEveryRunShowsThoughSeedsDifferMore) {
   }
   EXPECT_EQ(weakenings(), (Texts{"s: availability 100.0% before, 90.0% now", "s: latency p99 800 us before, 4.00 ms now (+400%)",
                                  "s: greatest stable latency 750 ms before, 1200 ms now (+60%)",
-                                 "s: messages an operation 4.0 before, 8.0 now (+100%)"}));
+                                 "s: messages per operation 4.0 before, 8.0 now (+100%)"}));
   now_.simulated_servers = false;
   EXPECT_EQ(weakenings().size(), 2U);
 }
@@ -108,7 +109,7 @@ TEST_F(MaelstromAgainstBase, ComparesTotalsIfTheBaseHasNoFiguresOfRuns) {
 
 TEST_F(MaelstromAgainstBase, FailsIfTheOptionsAskLess) {
   EXPECT_TRUE(asks_less("", "--consistency-models serializable"));
-  EXPECT_EQ(weakenings(), Texts{"s: --consistency-models asks less: strict-serializable before, serializable now"});
+  EXPECT_EQ(weakenings(), Texts{"s: --consistency-models is weaker: strict-serializable before, serializable now"});
   EXPECT_TRUE(asks_less("--consistency-models=read-committed", "--consistency-models 'read-uncommitted'"));
   EXPECT_TRUE(asks_less("--availability total", "--availability 0.9"));
   EXPECT_TRUE(asks_less("--availability 0.5", "-- --availability 0.5"));

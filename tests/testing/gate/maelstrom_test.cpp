@@ -49,15 +49,15 @@ TEST(MaelstromSubject, GetsNoFaultSetIfItHasItsOwnNemesis) {
 
 TEST(MaelstromSubject, IsRefusedWithTheReason) {
   for (const auto& [subject, message] : std::vector<std::pair<std::string, std::string>>{
-           {R"("maelstrom": "--bin n --seed=3")", "subjects[0].maelstrom has --seed, which is the gate's to set"},
-           {R"("maelstrom": "--bin n --test-count 3")", "leave it out and set \"seeds\""},
+           {R"("maelstrom": "--bin n --seed=3")", "subjects[0].maelstrom has --seed, which the gate sets itself"},
+           {R"("maelstrom": "--bin n --test-count 3")", "remove it and set \"seeds\""},
            {R"("maelstrom": "--bin n --runtime real")", "set the subject's \"runtime\""},
            {R"("maelstrom": "./maelstrom test --bin n")", "begins with a command"},
            {R"("maelstrom": "-w echo")", "has no --bin"},
            {R"("maelstrom": "--bin n --rate 5")", "subjects[0].maelstrom and workloads.fast both set --rate"},
-           {R"("maelstrom": "--bin n --nemesis kill", "faults": ["none"])", "but the options have --nemesis"},
+           {R"("maelstrom": "--bin n --nemesis kill", "faults": ["none"])", "but the options include --nemesis"},
            {R"("maelstrom": "--bin n", "workloads": ["plain"])", "expected a string of Maelstrom's options"},
-           {R"("maelstrom": "--bin n", "available": true)", "option is --availability"},
+           {R"("maelstrom": "--bin n", "available": true)", "use its --availability option"},
            {R"("maelstrom": "--bin n", "nodes": 3)", "nodes"},
            {R"("maelstrom": "--bin n", "client": "c")", "exactly one of"}}) {
     const Result<Config, std::string> config = maelstrom_config(subject);
@@ -192,7 +192,7 @@ TEST_F(GateOfMaelstrom, TakesAFolderAsItsBaseAndExplainsThatACommitIsNone) {
   EXPECT_EQ(gate("gate.json --base base --from 2"), 1) << said();
   EXPECT_TRUE(mentions(said(), "no seed in common")) << said();
   EXPECT_EQ(gate("gate.json --base ."), 2);
-  EXPECT_TRUE(mentions(said(), "this folder has no result.json")) << said();
+  EXPECT_TRUE(mentions(said(), "this directory has no result.json")) << said();
   EXPECT_EQ(gate("gate.json --base HEAD"), 2);
   EXPECT_TRUE(mentions(said(), "--base takes the result of an earlier gate, not a commit")) << said();
 }
@@ -205,7 +205,7 @@ TEST_F(GateOfMaelstrom, SeesAValidChangeThatCostsMore) {
   ASSERT_EQ(gate("gate.json --base base/latest/result.json"), 1) << said();
   EXPECT_TRUE(result().cases[0].passed());
   EXPECT_TRUE(mentions(result().weakenings.front(), "latency")) << said();
-  EXPECT_TRUE(mentions(result().weakenings.back(), "messages an operation")) << said();
+  EXPECT_TRUE(mentions(result().weakenings.back(), "messages per operation")) << said();
 }
 
 TEST_F(GateOfMaelstrom, SeesThatBroadcastsTakeLongerToSpread) {

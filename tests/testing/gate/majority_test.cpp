@@ -14,7 +14,7 @@ TEST_F(GateOfServers, FailsAStoreThatNeedsOneOfItsNodes) {
 
   subject()["available"] = "majority";
   ASSERT_EQ(gate(), 1) << said();
-  EXPECT_EQ(failure().what, "no update succeeded for 3000 ms while only n0 stayed cut off");
+  EXPECT_EQ(failure().what, "no update succeeded for 3000 ms while only n0 stayed partitioned from the majority");
   const run::Coverage::Share served = result().cases.at(0).coverage.majority_served;
   EXPECT_EQ(served.asked, 8U);
   EXPECT_EQ(served.answered + result().cases.at(0).bugs.at(0).runs, 8U);
@@ -29,7 +29,7 @@ TEST_F(GateOfServers, RefusesAMajorityOfTwoNodes) {
   EXPECT_NE(said().find("needs at least 2 clients with 3 nodes"), std::string::npos) << said();
   subject().update({{"nodes", {2, 3}}, {"settings", {{"clients", 2}}}});
   EXPECT_EQ(gate(), 2);
-  EXPECT_NE(said().find("a majority serves needs at least 3 nodes"), std::string::npos) << said();
+  EXPECT_NE(said().find("a majority stays available needs at least 3 nodes"), std::string::npos) << said();
 }
 
 }  // namespace

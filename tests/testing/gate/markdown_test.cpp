@@ -39,7 +39,7 @@ TEST(MarkdownReport, TellsWhatABaseHasToSay) {
   result.weakenings = {"a: linearizable before, sequential now (seed 3)"};
   result.changes = {"b: is new, with nothing to compare it with"};
   const std::string text = markdown_report(result);
-  EXPECT_TRUE(markdown_has(text, "## ❌ gate: FAILED: 1 weakening against the base")) << text;
+  EXPECT_TRUE(markdown_has(text, "## ❌ gate: FAILED: 1 regression against the base")) << text;
   EXPECT_TRUE(markdown_has(text, "### Weaker than the base\n\n- a: linearizable before, sequential now (seed 3)\n")) << text;
   EXPECT_TRUE(markdown_has(text, "### Changed against the base\n\n- b: is new, with nothing to compare it with\n")) << text;
 }

@@ -22,7 +22,7 @@ TEST_F(Mechanism, IsAnAnomaly) {
   EXPECT_EQ(gate(), 1) << said();
   EXPECT_EQ(result().cases.at(0).runs, 3U) << "it goes on after a violation of another kind";
   EXPECT_EQ(failure().grade, Grade::violated);
-  EXPECT_NE(said().find("was never caught as write skew"), std::string::npos) << said();
+  EXPECT_TRUE(has_said("never in the required way (as write skew)")) << said();
   EXPECT_FALSE(has_advice());
 
   subject()["caught_as"] = {"write skew", "lost write"};
@@ -34,7 +34,7 @@ TEST_F(Mechanism, IsAnAnomaly) {
 TEST_F(Mechanism, IsAFaultThatTheSmallestRunNeeds) {
   make_canary("forgets", {{"caught_by", {"power failure"}}});
   EXPECT_EQ(gate(), 1) << said();
-  EXPECT_EQ(result().cases.at(0).bugs.at(0).reason, "linearizable is violated, without power failure");
+  EXPECT_EQ(result().cases.at(0).bugs.at(0).reason, "linearizable is violated, even without power failure");
   EXPECT_FALSE(has_advice());
   EXPECT_EQ(gate("--recheck clio-gate/latest"), 1) << said();
 

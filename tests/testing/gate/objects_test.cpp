@@ -150,12 +150,12 @@ TEST_F(GateOfObjects, AScenarioIsRefusedIfItsRequestsDoNotFit) {
   };
   const auto has = [](const std::string& text, const char* part) { EXPECT_NE(text.find(part), std::string::npos) << text; };
   const std::string list = R"(, "object": "list")";
-  has(refusal("", R"("request": {"op": "append", "value": 1})"), "needs the setting object");
-  has(refusal(list, R"("request": {"op": "pop"})"), "asks for \"pop\"");
+  has(refusal("", R"("request": {"op": "append", "value": 1})"), "requires the \"object\" setting");
+  has(refusal(list, R"("request": {"op": "pop"})"), "has the operation \"pop\"");
   has(refusal(list, R"("request": {"op": "append", "vaule": 1})"), "expected the fields op, key, value");
   has(refusal(list, R"("request": {"op": "read", "key": 0})"), "the name of a key");
   has(refusal(list, R"("requests": {"op": "read"})"), "plan[0].request is missing");
-  has(refusal(list, R"("op": "read", "request": {"op": "read"})"), "exclude each other");
+  has(refusal(list, R"("op": "read", "request": {"op": "read"})"), "cannot be used together");
   has(refusal(list, R"("request": {"op": "txn", "txn": []})"), "at least one operation");
   has(refusal(list, R"("request": {"op": "read", "id": 3})"), "without an id");
 }
@@ -171,10 +171,10 @@ TEST_F(GateOfObjects, AScenarioSaysWhichFaultDidNotHappen) {
 TEST_F(GateOfObjects, IsRefusedWhereNothingWouldSendThem) {
   workload()["transactions"] = 3;
   EXPECT_EQ(gate(), 2);
-  EXPECT_NE(said().find(R"("transactions" needs "object")"), std::string::npos) << said();
+  EXPECT_NE(said().find(R"("transactions" requires "object")"), std::string::npos) << said();
   subject() = {{"name", "included"}, {"protocol", "quorum"}};
   EXPECT_EQ(gate(), 2);
-  EXPECT_NE(said().find("the included store holds registers"), std::string::npos) << said();
+  EXPECT_NE(said().find("the included store supports only registers"), std::string::npos) << said();
 }
 
 }  // namespace

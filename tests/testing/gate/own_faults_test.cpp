@@ -20,7 +20,7 @@ TEST_F(OwnFaults, AreScheduledTracedAndUndone) {
   // The first undo fails.
   file_["faults"]["leave"] = "true";
   ASSERT_EQ(record("--faults all"), 2);
-  EXPECT_NE(said().find("expected one that no fault of Clio's has"), std::string::npos) << said();
+  EXPECT_NE(said().find("expected a name that is not already a built-in fault"), std::string::npos) << said();
   file_["faults"] = {{"drain", {{"command", "echo drained {id}; printf D >>order"}, {"undo", "printf u >>order; grep -q uu order"}}}};
   ASSERT_EQ(record("--faults drain,command_every=500ms,command_for=200ms --trace trace.jsonl"), 0) << said();
   const std::string order = text_of(project_ / "order");
@@ -41,8 +41,8 @@ TEST_F(OwnFaults, AreUndoneAfterASignalInRealTime) {
 TEST_F(OwnFaults, AreNamedIfTheyNeverSucceed) {
   file_["faults"] = {{"compact", {{"command", "false"}, {"undo", "false"}}}};
   ASSERT_EQ(record("--faults compact,command_every=1s --liveness 3s"), 0) << said();
-  EXPECT_NE(said().find("the command of compact never succeeded"), std::string::npos) << said();
-  EXPECT_NE(said().find("the undo of compact did not succeed"), std::string::npos) << said();
+  EXPECT_NE(said().find("the command for the fault compact never succeeded"), std::string::npos) << said();
+  EXPECT_NE(said().find("the undo command of the fault compact did not succeed"), std::string::npos) << said();
   EXPECT_EQ(record("--faults compacts"), 2);
   EXPECT_NE(said().find(", compact, or one of"), std::string::npos) << said();
 }
@@ -61,7 +61,8 @@ TEST_F(OwnFaults, OverlapAndAreNotKilledWithoutAWord) {
 TEST_F(OwnFaults, RefuseAChoiceThatNothingUses) {
   file_["choices"]["snapshot"] = {1, 2};
   EXPECT_EQ(record(""), 2);
-  EXPECT_NE(said().find("choices.snapshot has no effect; write {snapshot} where its value belongs"), std::string::npos) << said();
+  EXPECT_NE(said().find("choices.snapshot has no effect; write {snapshot} where the chosen value should be inserted"), std::string::npos)
+      << said();
 }
 
 TEST_F(OwnFaults, AreFoundByASwarmAndShrunkWithTheChoiceThatTheyNeed) {

@@ -40,7 +40,7 @@ TEST(GatePlots, ShowLatenciesThatOnlyRiseUpToTheLargest) {
   const auto& points = charts[0].series.at(0).points;
   for (std::size_t i = 1; i < points.size(); ++i) EXPECT_GE(points[i].second, points[i - 1].second);
   EXPECT_NEAR(points.back().second, 100, 7) << "milliseconds, within a bucket's width";
-  EXPECT_EQ(charts[0].count, "1000 answered operations of 10 runs");
+  EXPECT_EQ(charts[0].count, "1000 successful operations of 10 runs");
 }
 
 TEST(GatePlots, DrawNoTailThatNobodyMeasured) {

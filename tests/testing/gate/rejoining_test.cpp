@@ -29,7 +29,7 @@ TEST_F(Rejoining, NamesTheNodeThatStaysDeaf) {
   };
   EXPECT_EQ(status_with(kServer), 0) << said();
   EXPECT_EQ(status_with(deaf_), 1);
-  EXPECT_NE(said().find("n2 has not come back: no update succeeded for 5000 ms while only n"), std::string::npos) << said();
+  EXPECT_NE(said().find("n2 has not rejoined the cluster: no update succeeded for 5000 ms while only n"), std::string::npos) << said();
 }
 
 TEST_F(Rejoining, IsAskedOfASwarmUnlessTheSubjectOptsOut) {
@@ -43,7 +43,7 @@ TEST_F(Rejoining, IsAskedOfASwarmUnlessTheSubjectOptsOut) {
   EXPECT_EQ(failure().bug, run::kNotBack);
   subject()["settings"] = {{"rejoin", "no"}};
   EXPECT_EQ(gate(), 0) << said();
-  EXPECT_TRUE(has_said("not checked in 1 run: that every node comes back, because rejoin is not set to yes")) << said();
+  EXPECT_TRUE(has_said("not checked in 1 run: that every node rejoins the cluster, because the rejoin setting is not enabled")) << said();
 }
 
 TEST_F(Rejoining, PausesTheLeaderLast) {
@@ -52,7 +52,7 @@ TEST_F(Rejoining, PausesTheLeaderLast) {
     ASSERT_EQ(
         shell(std::string("\"$clio\" record --nodes 3 --clients 3 --ops 6 --read-ratio 0 --rejoin yes -o run.jsonl --trace trace.jsonl") +
               " --server '[ {id} = " + leader + " ] && echo became leader; " + store + "server {port} {folder}' --client '" + store +
-              "client {port}' >/dev/null 2>&1; grep -o 'pause of n., so that' trace.jsonl | uniq | tr -dc 0-9"),
+              "client {port}' >/dev/null 2>&1; grep -o 'pause of n., to check' trace.jsonl | uniq | tr -dc 0-9"),
         0);
     EXPECT_EQ(said(), order);
   }
@@ -77,7 +77,7 @@ TEST_F(Rejoining, IsNotAskedOfAStoreThatNeedsANodeAnyway) {
   config_["workloads"]["w"].update({{"object", "register"}, {"cas-ratio", 0}});
   ASSERT_EQ(gate(), 0) << said();
   EXPECT_EQ(result().cases.at(0).coverage.rejoined.asked, 0U);
-  EXPECT_TRUE(has_said("that every node comes back, because updates stop while a minority is paused")) << said();
+  EXPECT_TRUE(has_said("that every node rejoins the cluster, because updates stop while a minority is paused")) << said();
 
   subject()["settings"] = {{"rejoin", "yes"}};
   ASSERT_EQ(gate(), 0) << said();

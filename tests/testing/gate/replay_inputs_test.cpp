@@ -16,20 +16,20 @@ TEST_F(GateOfServers, ReplaysBesideNewFilesAndNamesAChangedOne) {
 
   EXPECT_EQ(shell("mv 'old notes.txt' new.txt && " + replay), 1) << said();
   EXPECT_NE(said().find("The replay has the same bytes."), std::string::npos) << said();
-  EXPECT_NE(said().find("although new.txt has come or gone"), std::string::npos) << said();
+  EXPECT_TRUE(has_said("although new.txt has since been added or removed")) << said();
 
   EXPECT_EQ(shell("JAVA_HOME=/elsewhere LANG=tlh PATH=$PATH:/more " + replay), 1) << said();
   EXPECT_NE(said().find("The replay has the same bytes."), std::string::npos) << said();
 
   EXPECT_EQ(shell("echo here >wanted.txt && " + replay), 2) << said();
-  EXPECT_NE(said().find("wanted.txt has changed since the kept run.\n"), std::string::npos) << said();
+  EXPECT_NE(said().find("wanted.txt has changed since the original run.\n"), std::string::npos) << said();
 
   EXPECT_EQ(shell("echo other >greeting.txt && " + replay), 2) << said();
-  EXPECT_NE(said().find("greeting.txt has changed since the kept run.\n"), std::string::npos) << said();
+  EXPECT_NE(said().find("greeting.txt has changed since the original run.\n"), std::string::npos) << said();
 
   EXPECT_EQ(shell(R"(sed -i 's/"processor":"[^"]*"/"processor":"riscv64"/' clio-gate/latest/runs/*/*/inputs.json && )" + replay), 2)
       << said();
-  EXPECT_TRUE(has_said("A seed gives another run on another processor")) << said();
+  EXPECT_TRUE(has_said("The same seed produces a different run on a different processor")) << said();
   EXPECT_FALSE(has_said("changed")) << said();
 }
 

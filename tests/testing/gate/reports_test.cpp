@@ -30,7 +30,7 @@ TEST(TextReport, TellsWhatABaseHasToSay) {
   const std::string text = text_report(result);
   EXPECT_TRUE(has(text, "weaker than the base:\n  - quorum / mixed / all: linearizable before, sequential now (seeds 17, 203 and 4 more)\n")) << text;
   EXPECT_TRUE(has(text, "changed against the base:\n  - causal / mixed / all: is new")) << text;
-  EXPECT_TRUE(has(text, "✗ FAILED: 1 weakening against the base (2 cases, 104 runs)\n")) << text;
+  EXPECT_TRUE(has(text, "✗ FAILED: 1 regression against the base (2 cases, 104 runs)\n")) << text;
 }
 
 TEST(TextReport, TellsWhatWasViolatedThePictureTheLinesAndTheCommand) {
@@ -39,7 +39,7 @@ TEST(TextReport, TellsWhatWasViolatedThePictureTheLinesAndTheCommand) {
   EXPECT_TRUE(has(text,
                   "\n      P1: W(k0)1\n      P2:           R(k0)-\n\n"
                   "    key k0, lines 4 and 7 of clio-gate/runs/async/17/history.jsonl\n"
-                  "    shrunk from 200 operations and 5 faults to 2 and 1; report.html there shows each event\n"
+                  "    shrunk from 200 operations and 5 faults to 2 and 1; the run's report.html shows each event\n"
                   "    replay: clio record --protocol async-primary-backup --seed 17 --ops 2 -o history.jsonl\n"))
       << text;
 }
@@ -87,21 +87,21 @@ TEST(TextReport, ColoursOnlyWhereItIsAskedTo) {
 
 TEST(Conclusion, NeverPassesWhereSomethingWasNotJudged) {
   EXPECT_EQ(conclusion(passing()), "passed: 2 cases, 104 runs");
-  EXPECT_EQ(conclusion(GateResult{}), "FAILED: there was nothing to judge (0 cases, 0 runs)");
+  EXPECT_EQ(conclusion(GateResult{}), "FAILED: there was nothing to check (0 cases, 0 runs)");
   GateResult result = passing();
   result.interrupted = true;
   result.interruption = "SIGTERM";
   EXPECT_EQ(conclusion(result), "interrupted by SIGTERM after 104 runs; nothing has failed so far");
-  EXPECT_EQ(conclusion(test::made_result()), "FAILED: 3 of 8 cases failed and 3 cases not judged (507 runs); interrupted by SIGINT");
+  EXPECT_EQ(conclusion(test::made_result()), "FAILED: 3 of 8 cases failed and 3 cases inconclusive (507 runs); interrupted by SIGINT");
 }
 
 TEST(Words, TellShrinkingAndWhyItMayNotBeTheSmallest) {
   Failure failure;
   EXPECT_EQ(shrinking_text(failure), "");
   failure.shrinking = "the limit of 30 s was reached";
-  EXPECT_EQ(shrinking_text(failure), "it may not be the smallest: the limit of 30 s was reached");
+  EXPECT_EQ(shrinking_text(failure), "a smaller run may exist: the limit of 30 s was reached");
   failure.operations_before = 200, failure.operations_after = 3, failure.faults_before = 1;
-  EXPECT_EQ(shrinking_text(failure), "shrunk from 200 operations and 1 fault to 3 and 0; it may not be the smallest: the limit of 30 s was reached");
+  EXPECT_EQ(shrinking_text(failure), "shrunk from 200 operations and 1 fault to 3 and 0; a smaller run may exist: the limit of 30 s was reached");
 }
 
 TEST(Words, GiveTheSimulatorsCauseLast) {

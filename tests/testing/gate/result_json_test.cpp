@@ -122,14 +122,14 @@ INSTANTIATE_TEST_SUITE_P(
         Bad{"/seeds", "[]", "seeds is []; expected an object"}, Bad{"/seeds/from", "18446744073709551615", "seeds.from is 18446744073709551615; expected a whole number from 0 to 9223372036854775807"},
         Bad{"/interrupted", "\"no\"", "interrupted is \"no\"; expected true or false"}, Bad{"/cases", "{}", "cases is {}; expected an array"},
         Bad{"/cases/1", "7", "cases[1] is 7; expected an object"}, Bad{"/cases/0/source", "\"air\"", "cases[0].source is \"air\"; expected one of simulated, processes, command, client, system, server, maelstrom"},
-        Bad{"/cases/0/expect/keeps/0", "\"best\"", "cases[0].expect.keeps is \"best\"; expected a model of this version of the program"},
-        Bad{"/cases/0/findings/odd", "1", "cases[0].findings is \"odd\"; expected findings of this version of the program"},
+        Bad{"/cases/0/expect/keeps/0", "\"best\"", "cases[0].expect.keeps is \"best\"; expected a model that this version of Clio knows"},
+        Bad{"/cases/0/findings/odd", "1", "cases[0].findings is \"odd\"; expected findings that this version of Clio knows"},
         Bad{"/cases/0/findings/passed", "\"1\"", "cases[0].findings.passed is \"1\"; expected a whole number from 0 to 9223372036854775807"},
         Bad{"/cases/0/violated", "[]", "cases[0].violated is []; expected an object"}, Bad{"/cases/1/weaker/0", "[1]", "cases[1].weaker[0] is [1]; expected [seed, model]"},
         Bad{"/cases/1/weaker/0/1", "2", "cases[1].weaker[0] is 2; expected a model"}, Bad{"/cases/0/latency/count", "1", "cases[0].latency.count is 1; expected the sum of the buckets, 1000"},
         Bad{"/cases/0/latency/buckets/0", "null", "cases[0].latency.buckets[0] is null; expected [upper end, count]"},
         Bad{"/cases/0/availability_least", "1.5", "cases[0].availability_least is 1.5; expected a number from 0 to 1"},
-        Bad{"/cases/1/failures/0/finding", "\"odd\"", "cases[1].failures[0].finding is \"odd\"; expected a finding of this version of the program"},
+        Bad{"/cases/1/failures/0/finding", "\"odd\"", "cases[1].failures[0].finding is \"odd\"; expected a finding that this version of Clio knows"},
         Bad{"/cases/1/failures/0/model", "5", "cases[1].failures[0].model is 5; expected a string"}, Bad{"/cases/1/failures/0/lines", "[\"x\"]", "cases[1].failures[0].lines is \"x\"; expected a whole number from 0 to 9223372036854775807"},
         Bad{"/weakenings/0", "1", "weakenings is 1; expected a string"}));
 
@@ -138,12 +138,12 @@ TEST(ResultJson, RefusesWhatIsNoResult) {
     const Result<GateResult, std::string> read = read_result(text);
     return read ? std::string("none") : read.error();
   };
-  EXPECT_EQ(error(""), "line 1: the text is not JSON: it ends too early (was it cut off?)");
-  EXPECT_EQ(error("{\"schema\":1,\n"), "line 2: the text is not JSON: it ends too early (was it cut off?)");
+  EXPECT_EQ(error(""), "line 1: the text is not valid JSON: unexpected end of input (was the file truncated?)");
+  EXPECT_EQ(error("{\"schema\":1,\n"), "line 2: the text is not valid JSON: unexpected end of input (was the file truncated?)");
   EXPECT_EQ(error("[1]"), "the result is [1]; expected an object");
   EXPECT_EQ(error("{}"), "schema is missing");
   EXPECT_EQ(error("{\"schema\":1,\"schema\":1}"), "an object has the field \"schema\" twice");
-  EXPECT_EQ(error("{\"schema\":1e400}"), "a number is too large for a floating-point number");
+  EXPECT_EQ(error("{\"schema\":1e400}"), "a number is outside the floating-point range");
 }
 
 TEST(ResultJson, ReadsNoPartOfItselfAsAWhole) {

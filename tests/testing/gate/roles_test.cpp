@@ -37,7 +37,7 @@ TEST_F(GateOfRoles, FailsAStoreThatNeedsAllVolumesWhateverIsCutOffInOtherRoles) 
   for (const char* seed : {"1", "2", "3"}) {
     const std::string options = " --choose flaw=greedy --ops 4 --clients 3 --keys 1 --liveness 3s --majority-serves yes -o run.jsonl";
     EXPECT_EQ(shell("\"$clio\" record --server-file more.json --seed " + (seed + options)), 1);
-    EXPECT_NE(said().find("the majority does not serve"), std::string::npos) << said();
+    EXPECT_NE(said().find("a majority of the nodes does not serve requests"), std::string::npos) << said();
   }
 }
 
@@ -92,7 +92,7 @@ TEST_F(GateOfRoles, SaysWhereANodeListensInsteadAndWhatEachRoleWrote) {
 TEST_F(GateOfRoles, TakesItsCountsOnlyFromTheServerFile) {
   subject()["nodes"] = 3;
   EXPECT_EQ(gate(), 2);
-  EXPECT_NE(said().find("subjects[0].nodes does not go with a server file that has roles"), std::string::npos) << said();
+  EXPECT_NE(said().find("subjects[0].nodes cannot be used with a server file that has roles"), std::string::npos) << said();
 }
 
 TEST_F(GateOfRoles, CountsAnswersThroughAProcessBesideTheNodesAsTheirs) {

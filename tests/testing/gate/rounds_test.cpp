@@ -35,7 +35,7 @@ TEST_F(GateOfRounds, ShrinksARunOverUdpAndTellsItRoundByRound) {
   EXPECT_LE(failure().faults_after, 3U) << said();
   EXPECT_EQ(shell(shell_quoted((latest() / failure().folder / "repro.sh").string())), 1) << said();
   const std::string whole = text_of(latest() / failure().folder / "output.txt");
-  for (const char* words : {"fault profile: ", "round 9, ", " could talk", "clients wrote ", "late packets: "})
+  for (const char* words : {"fault profile: ", "round 9, ", " could talk", "clients wrote ", "delayed packets arrived: "})
     EXPECT_NE(whole.find(words), std::string::npos) << words << whole;
 }
 
@@ -45,10 +45,10 @@ TEST_F(GateOfRounds, PassesTheCorrectStoreAndSaysIfTheLeadersLineNeverCame) {
   subject()["leader"] = "/took (over|charge)/";
   EXPECT_EQ(gate(), 0) << said();
   EXPECT_GT(result().cases.at(0).coverage.faults.at("round").had_effect, 60U);
-  EXPECT_TRUE(has_said("no line of a log named a new leader")) << said();
+  EXPECT_TRUE(has_said("no log line announced a new leader")) << said();
   subject()["leader"] = "none";
   EXPECT_EQ(gate(), 0) << said();
-  EXPECT_FALSE(has_said("no line of a log")) << said();
+  EXPECT_FALSE(has_said("no log line")) << said();
   subject()["leader"] = "/(/";
   EXPECT_EQ(gate(), 2);
   EXPECT_TRUE(has_said("\"leader\": found")) << said();
@@ -81,7 +81,7 @@ TEST_F(GateOfRounds, ArePlayedWithAndWithoutALeaderIfTheNodesTalk) {
     EXPECT_EQ(gate("gate.json --verbose"), 0) << said();
     EXPECT_TRUE(has_said(std::string("tiny: ") + words)) << said();
     EXPECT_TRUE(result().cases.at(0).coverage.faults.contains("round"));
-    EXPECT_FALSE(has_said("no line of a log named a new leader")) << said();
+    EXPECT_FALSE(has_said("no log line announced a new leader")) << said();
   }
 }
 
@@ -93,7 +93,7 @@ TEST_F(GateOfRounds, SayIfNodesNeverTalkAndNoStopInterrupts) {
   set_flaws("");
   config_["faults"] = {{"f", "swarm,slowest=1ms"}};
   (void)gate("gate.json --verbose");
-  EXPECT_TRUE(has_said("never talk to each other; no stop of a node interrupted the updates")) << said();
+  EXPECT_TRUE(has_said("never talk to each other; stopping a node never interrupted the updates")) << said();
   EXPECT_FALSE(result().cases.at(0).coverage.faults.contains("round"));
 }
 
@@ -118,7 +118,7 @@ TEST_F(GateOfRounds, DrawListsIfTheClientAppendsAndSaySoOnceIfNot) {
       "\"$clio\" record -o run.jsonl --faults swarm,-crash,scale=100ms,slowest=10ms --cas-ratio 0 --seed 1 --server " +
       shell_quoted(subject()["server"].get<std::string>()) + " --client " + shell_quoted(subject()["client"].get<std::string>());
   EXPECT_EQ(shell(record), 0) << said();
-  EXPECT_TRUE(has_said("--object list") && !has_said("did not append")) << said();
+  EXPECT_TRUE(has_said("--object list") && !has_said("could not append")) << said();
 
   EXPECT_EQ(gate(), 0) << said();
   EXPECT_NE(said().find("not tested: registers"), std::string::npos) << said();
@@ -149,7 +149,8 @@ TEST_F(GateOfRounds, DrawOnlySyncsThatTheClientOutwaitsAndNameSlowerOnes) {
   const CaseResult starved = result().cases.at(0);
   const std::vector<Warning> advice = shortfalls(starved.coverage);
   ASSERT_FALSE(advice.empty()) << said();
-  EXPECT_TRUE(advice.front().text.ends_with("lower slow_sync among the faults, or slowest in a swarm")) << advice.front().text;
+  EXPECT_TRUE(advice.front().text.ends_with("lower the parameter slow_sync in the fault list (for a swarm, the parameter slowest)"))
+      << advice.front().text;
 }
 
 TEST_F(GateOfRounds, BeginAtBootOnlyIfRegistersAreEmptyAtFirst) {

@@ -55,10 +55,10 @@ TEST(GateRun, SaysTheWorstThatIsFound) {
   const Found kFound[] = {
       {"all well", "P1: W(x)1\nP2:        R(x)1", Grade::passed, ""},
       {"a promise broken", "P1: W(x)1\nP2:        R(x)-", Grade::violated, "linearizable is violated"},
-      {"nothing answered", "P1: W(x)1?", Grade::nothing_done, "none of 1 operation was answered"},
-      {"writes that time out", "P1: W(x)1?\nP2:         R(x)-", Grade::nothing_done, "no write succeeded, so nothing is proved"},
+      {"nothing answered", "P1: W(x)1?", Grade::nothing_done, "none of 1 operation succeeded"},
+      {"writes that time out", "P1: W(x)1?\nP2:         R(x)-", Grade::nothing_done, "no write succeeded, so the run tested nothing"},
       {"nothing asked", "# nothing", Grade::nothing_done, "the run has no operations"},
-      {"no times", "# untimed\nP1: W(x)1\nP2: R(x)1", Grade::undecided, "linearizable could not be judged: the history has no times"},
+      {"no times", "# untimed\nP1: W(x)1\nP2: R(x)1", Grade::undecided, "linearizable could not be checked: the history has no times"},
   };
   for (const auto& [what, picture, grade, said] : kFound) {
     const Case one = case_of("quorum");

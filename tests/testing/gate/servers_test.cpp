@@ -22,7 +22,7 @@ TEST_F(GateOfServers, ShrinksALostWriteNamesItsFaultsAndReplaysItElsewhere) {
   EXPECT_EQ(found.needed_faults[1], "disk");
   for (const std::string& report :
        {std::string("summary.md"), std::string("junit.xml"), std::string("results.sarif"), found.folder + "/report.html"})
-    EXPECT_TRUE(says(text_of(latest() / report), "does not fail if any one of these faults is left out")) << report;
+    EXPECT_TRUE(says(text_of(latest() / report), "does not fail if any one of these faults is removed")) << report;
   for (const char* file : {"trace.jsonl", "logs/n0-server.log", "smallest-trace.jsonl", "smallest-logs/n0-server.log"})
     EXPECT_NE(text_of(latest() / found.folder / file), "") << file;
   const auto schema = nlohmann::json::parse(text_of(clio::test::source_dir() + "/docs/schema/gate-result.schema.json"));
@@ -60,7 +60,7 @@ TEST_F(GateOfServers, SaysOnceWhyNothingCanBeRun) {
   ASSERT_EQ(gate(), 2) << said();
   EXPECT_EQ(result().runs, 2U);
   EXPECT_TRUE(says(failure().output, "no such store")) << said();
-  EXPECT_EQ(result().cases[1].failures.at(0).what, "it cannot be run, for the same reason as \"tiny / w / all\"");
+  EXPECT_EQ(result().cases[1].failures.at(0).what, "this case cannot be run, for the same reason as \"tiny / w / all\"");
 }
 
 TEST_F(GateOfServers, ExplainsButDoesNotShrinkARunThatCannotBeRepeated) {
@@ -70,7 +70,7 @@ TEST_F(GateOfServers, ExplainsButDoesNotShrinkARunThatCannotBeRepeated) {
   const Failure found = failure();
   EXPECT_EQ(found.grade, Grade::violated);
   EXPECT_NE(found.explanation, "");
-  EXPECT_TRUE(says(found.difference, " of logs/n0-server.log, at ") && says(found.difference, "The first has `run 1`")) << said();
+  EXPECT_TRUE(says(found.difference, " of logs/n0-server.log, at ") && says(found.difference, "The first run has `run 1`")) << said();
   EXPECT_TRUE(says(said(), "not repeatable: ")) << said();
   EXPECT_EQ(found.cause, "");
   EXPECT_TRUE(fs::exists(latest() / found.folder / "again/trace.jsonl"));
@@ -82,7 +82,7 @@ TEST_F(GateOfServers, FailsASampledRunThatDiffersAndPassesOnRemarks) {
   config_["run_twice"] = 1;
   ASSERT_EQ(gate(), 1) << said();
   EXPECT_EQ(failure().grade, Grade::not_the_same);
-  EXPECT_TRUE(says(failure().difference, "the second has `run 2`")) << said();
+  EXPECT_TRUE(says(failure().difference, "the second run has `run 2`")) << said();
   EXPECT_TRUE(says(said(), "SIGIO") && says(text_of(latest() / "summary.md"), "SIGIO")) << said();
 }
 
@@ -96,7 +96,7 @@ TEST_F(GateOfServers, ShrinksTheRunOfAServerThatExits) {
   EXPECT_EQ(found.ending, run::Ending{.number = 1});
   EXPECT_TRUE(found.output.ends_with("cannot write k1\n")) << found.output;
   EXPECT_EQ(found.operations_after, 1U);
-  EXPECT_EQ(found.cause, "It fails without any fault.");
+  EXPECT_EQ(found.cause, "The run fails without any fault.");
   EXPECT_EQ(shell(found.command), 1) << said();
 }
 
@@ -122,7 +122,7 @@ TEST_F(GateOfServers, WarnsOfFaultsThatTestedNothing) {
   set_flaws("no-fsync");
   config_["faults"]["f"] = "disk";
   ASSERT_EQ(gate(), 0) << said();
-  EXPECT_TRUE(says(text_of(latest() / "summary.md"), "the fault disk loses nothing without a crash")) << said();
+  EXPECT_TRUE(says(text_of(latest() / "summary.md"), "the disk fault loses data only in a crash")) << said();
   EXPECT_EQ(result().cases[0].remarks.at(0).code, "disk-without-crash");
 }
 
@@ -171,10 +171,10 @@ TEST(ConfigurationOfServers, HasDefaultsAndRefusesWhatDoesNotFit) {
   EXPECT_TRUE(read(R"("system": "redis", "runtime": "sim")").value().cases[0].simulated_servers());
 
   EXPECT_TRUE(says(read(R"("server": "s")").error(), R"(subjects[0]: "server" needs "client")"));
-  EXPECT_EQ(read(R"("server": "s", "client": "c", "runtime": "tcp")", "disk").error(), "faults.f: the fault disk needs --runtime sim");
+  EXPECT_EQ(read(R"("server": "s", "client": "c", "runtime": "tcp")", "disk").error(), "faults.f: the disk fault needs --runtime sim");
   EXPECT_TRUE(says(read(R"("server": "s", "server_file": "f", "client": "c")").error(), "must have exactly one of"));
   EXPECT_TRUE(says(read(R"("server": "s", "client": "c", "nodes": 0)").error(), "subjects[0].nodes is 0"));
-  EXPECT_TRUE(says(read(R"("server": "s", "client": "c", "nodes": 1, "settings": {"nodes": 2})").error(), "expected one of them"));
+  EXPECT_TRUE(says(read(R"("server": "s", "client": "c", "nodes": 1, "settings": {"nodes": 2})").error(), "expected only one of them"));
   EXPECT_FALSE(read(R"("client": "c", "runtime": "sim")"));
 }
 

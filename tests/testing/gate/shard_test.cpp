@@ -71,20 +71,20 @@ TEST_F(Shards, ThatDoNotFitTogetherAreNamed) {
   const std::string first = run({1, 3}, "a"), second = run({2, 3}, "b"), third = run({3, 3}, "c");
   EXPECT_EQ(why_not({first, third}), "shard 2/3 is missing");
   EXPECT_EQ(why_not({first, second}), "shard 3/3 is missing");
-  EXPECT_EQ(why_not({first, second, third, run({2, 3}, "again")}).substr(0, 26), "shard 2/3 is there twice: ");
+  EXPECT_EQ(why_not({first, second, third, run({2, 3}, "again")}).substr(0, 25), "shard 2/3 appears twice: ");
   std::string other = kRunInShares;
   other.replace(other.find("\"ops\": 30"), 9, "\"ops\": 31");
   const std::string changed = run({2, 3}, "changed", other);
   EXPECT_EQ(why_not({first, changed, third}),
-            "shard 1/3 in " + first + " and shard 2/3 in " + changed + " were made with different configurations");
-  EXPECT_EQ(why_not({first, run({2, 4}, "four"), third}).find("were made with different numbers of shards") == std::string::npos, false);
-  EXPECT_EQ(why_not({folder_.path().string() + "/a", folder_.write("empty/file", "")}).substr(0, 3), "no ");
+            "shard 1/3 in " + first + " and shard 2/3 in " + changed + " were run with different configurations");
+  EXPECT_EQ(why_not({first, run({2, 4}, "four"), third}).find("were run with different numbers of shards") == std::string::npos, false);
+  EXPECT_EQ(why_not({folder_.path().string() + "/a", folder_.write("empty/file", "")}).substr(0, 14), "found no shard");
 
   const fs::path file = fs::path(second) / ShardFile::kName;
   std::string text;
   std::getline(std::ifstream(file), text, '\0');
   std::ofstream(file) << text.substr(0, text.find("{\"ends\""));
-  EXPECT_EQ(why_not({first, second, third}), "shard 2/3 in " + second + " is not complete (its process was ended): run it again");
+  EXPECT_EQ(why_not({first, second, third}), "shard 2/3 in " + second + " is not complete (its process was killed): run it again");
   std::ofstream(file) << text.replace(text.find("\"seed\":"), 8, "\"sead\":");
   EXPECT_THROW((void)why_not({first, second, third}), UnwritableEvidence);
 }

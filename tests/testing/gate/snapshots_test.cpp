@@ -29,8 +29,9 @@ TEST(SeedsPerStart, IsOneUnlessASimulatedSwarmIsAskedFor) {
   EXPECT_TRUE(config("swarm", "")->cases.at(0).runs->shares_starts());
   EXPECT_FALSE(config("all", "")->cases.at(0).runs->shares_starts());
   EXPECT_FALSE(config("swarm", R"(, "runtime": "tcp")")->cases.at(0).runs->shares_starts());
-  EXPECT_TRUE(
-      config("all", R"(, "runtime": "tcp", "seeds_per_start": 2)").error().ends_with("only a simulated cluster start can be shared"));
+  EXPECT_TRUE(config("all", R"(, "runtime": "tcp", "seeds_per_start": 2)")
+                  .error()
+                  .ends_with("runs can share a cluster start only in the simulator"));
   EXPECT_FALSE(config("all", R"(, "seeds_per_start": 0)"));
 }
 

@@ -93,8 +93,10 @@ TEST(UsualLines, MarkLinesThatDisagreeOnlyIfTheirPatternNeverDid) {
 
 TEST_F(GateOfTellingStore, QuotesTheLineThatRoundsFollow) {
   (void)record("--faults rounds,-crash,scale=100ms,slowest=1ms --object register --trace trace.jsonl");
-  EXPECT_NE(said().find("rounds saw a new leader in \"became leader in term #\" (1 time)\n"), std::string::npos) << said();
-  EXPECT_EQ(said().find("n1 took the lead"), std::string::npos) << said();
+  EXPECT_NE(said().find("during rounds, Clio recognised a new leader by the log text \"became leader in term #\" (1 time)\n"),
+            std::string::npos)
+      << said();
+  EXPECT_EQ(said().find("n1 became leader"), std::string::npos) << said();
   ASSERT_LE(shell("\"$clio\" check --report page.html --trace trace.jsonl run.jsonl"), 1) << said();
   const json faults = documents_of_page(text_of(project_ / "page.html")).at(0)["trace"]["faults"];
   ASSERT_GT(faults.size(), 5U);

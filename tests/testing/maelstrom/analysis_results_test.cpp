@@ -138,7 +138,7 @@ TEST(MaelstromResults, TellAPartitionInWords) {
   };
   EXPECT_TRUE(has_part(told(R"("n0" #{"n1"}, "n1" #{"n0" "n2"}, "n2" #{"n1"})"), "meanwhile: partition n0 n2 | n1, "));
   EXPECT_TRUE(has_part(told(R"("n0" #{"n1"})"), "meanwhile: partition into overlapping groups, "));
-  EXPECT_TRUE(has_part(told(""), "meanwhile: partition that cuts nobody off, "));
+  EXPECT_TRUE(has_part(told(""), "meanwhile: partition that disconnects no node, "));
 }
 
 TEST(MaelstromResults, AvailabilityIsALowerBound) {

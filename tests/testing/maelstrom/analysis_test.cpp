@@ -84,8 +84,8 @@ TEST(SetVerdict, EarlierReadsMayBeStale) {
 TEST(SetVerdict, EveryNodeMustGetEveryBroadcast) {
   const WrittenRun missed = two_broadcasts().final_reads("[0]", "[0 1]");
   EXPECT_EQ(missed.verdict(), "lost-element!");
-  EXPECT_TRUE(
-      has_part(missed.printed(), "The final read of n0 (line 5) lacks 1, although n1 had acknowledged 1 (line 3). Clio is stricter"));
+  EXPECT_TRUE(has_part(missed.printed(),
+                       "The final read from node n0 (line 5) lacks 1, although n1 had acknowledged 1 (line 3). Clio is stricter"));
   EXPECT_TRUE(has_part(missed.printed(), "eventual is violated"));
   EXPECT_FALSE(has_part(missed.printed(), "--proof"));
   EXPECT_EQ(missed.analysis().findings.front().operations, (std::vector<std::size_t>{1, 2}));

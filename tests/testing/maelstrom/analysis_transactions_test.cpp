@@ -70,7 +70,8 @@ TEST(TransactionVerdict, G0OnListsNamesTheRealReader) {
 TEST(TransactionVerdict, NoLevelLetsAReadReturnWhatIsWrittenOnlyLater) {
   const WrittenRun guessed = register_run("serializable").ok(0, "txn", "[[:r 1 nil]]", "[[:r 1 1]]").ok(1, "txn", "[[:w 1 1]]");
   EXPECT_EQ(verdicts_by_level(guessed), "!!!!!x");
-  EXPECT_TRUE(has_part(guessed.printed(), "n0 read 1 from key 1 (line 1), but a client sent that write only later (line 3)."));
+  EXPECT_TRUE(has_part(guessed.printed(),
+                       "n0 read 1 from key 1 (line 1), but the transaction that writes that value was not sent until later (line 3)."));
   EXPECT_EQ(verdicts_by_level(overlapping_txns(register_run(""), {"[[:r 1 nil]]", "[[:r 1 1]]", "[[:w 1 1]]", ""})), "......");
   const WrittenRun writes_first = list_run("read-uncommitted")
                                       .ok(0, "txn", "[[:append 1 1]]")
@@ -102,7 +103,8 @@ TEST(TransactionVerdict, RegistersShowG0WhereTransactionsOverwriteWhatTheyReadFr
   const WrittenRun one_key = overlapping_txns(
       w, {"[[:w 1 1] [:r 1 nil] [:w 1 2]]", "[[:w 1 1] [:r 1 3] [:w 1 2]]", "[[:r 1 nil] [:w 1 3]]", "[[:r 1 1] [:w 1 3]]"});
   EXPECT_EQ(verdicts_by_level(one_key), "!xxxxx");
-  EXPECT_TRUE(has_part(one_key.printed(), "In key 1, the transaction in line 2 overwrote the 1 of line 1 with 3 after it had read it."));
+  EXPECT_TRUE(has_part(one_key.printed(),
+                       "For key 1, the transaction in line 2 overwrote the value 1 (written in line 1) with 3 after reading it."));
 }
 
 TEST(TransactionVerdict, RegistersShowG0WhereANodeKeepsOneKeyOfEachOfTwoTransactions) {

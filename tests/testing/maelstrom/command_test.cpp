@@ -191,8 +191,8 @@ TEST_F(SimulatedMaelstromCommand, FailsAlsoIfItOnlyHandsOverItsRecord) {
 
 TEST_F(SimulatedMaelstromCommand, BeginsWithTheFaultsTheNamesTheArgumentsAndWarnings) {
   ASSERT_EQ(shell(": >my.py; $echo -n 3 --nemesis partition kill my.py node"), 0) << out_ << err_;
-  for (const char* part : {"\nFaults: partition.\nNames of the nodes: n0, 3.\nEach node runs: node kill my.py node\n",
-                           "! The word kill goes to the nodes.", "Did you mean --node-count 3?", "will not find the file my.py"})
+  for (const char* part : {"\nFaults: partition.\nNode names: n0, 3.\nEach node runs: node kill my.py node\n",
+                           "! The argument kill is passed to the nodes.", "Did you mean --node-count 3?", "will not find the file my.py"})
     EXPECT_TRUE(printed(part)) << part << "\n" << out_;
   EXPECT_FALSE(printed("the file node")) << out_;
 }
@@ -200,7 +200,7 @@ TEST_F(SimulatedMaelstromCommand, BeginsWithTheFaultsTheNamesTheArgumentsAndWarn
 TEST_F(SimulatedMaelstromCommand, ShrinksAFailureAndPrintsCommandsThatReplayIt) {
   ASSERT_EQ(shell("$echo --seed 1 --rate 10 --shrink-limit 1h wrong 64 \"it's\""), 1) << out_ << err_;
   EXPECT_TRUE(out_.ends_with(kInvalidLine)) << out_;
-  EXPECT_TRUE(printed("has 1 operation and 0 faults:\n") && printed(" s  worker 0 asks n0: echo ")) << out_;
+  EXPECT_TRUE(printed("has 1 operation and 0 faults:\n") && printed(" s  worker 0 sends to n0: echo ")) << out_;
   EXPECT_LT(out_.find("✗"), out_.find("Shrinking"));
   const std::string whole = text("store/latest/history.edn"), smallest = text("store/latest/smallest/history.edn");
   const std::string script = shell_quoted(fs::canonical(folder_ / "store/latest/repro.sh").string());
@@ -270,14 +270,14 @@ TEST_F(SimulatedMaelstromCommand, KeepsTheHistoryAfterASignalAndDoesNotCallItVal
   EXPECT_EQ(shell("mkfifo said; $echo --time-limit 80000 --log-stderr >said & "
                   "{ while read -r line && [ \"$line\" != 'n0 stderr: []' ]; do :; done; kill $!; cat; } <said; wait $!"),
             143);
-  EXPECT_TRUE(printed("The run was interrupted and is not judged.")) << out_ << err_;
+  EXPECT_TRUE(printed("The run was interrupted and was not checked.")) << out_ << err_;
   EXPECT_EQ(shell("clio maelstrom analyze"), 255);
   EXPECT_TRUE(printed("stopped by signal 15")) << out_ << err_;
 }
 
 TEST_F(MaelstromCommand, SaysThatTimeIsReal) {
   EXPECT_EQ(shell("$echo --runtime real"), 0) << out_ << err_;
-  EXPECT_TRUE(printed("Time is real, so --seed does not repeat a run exactly: --runtime asks for it.\n")) << out_;
+  EXPECT_TRUE(printed("Time is real, so --seed does not reproduce a run exactly: --runtime selects real time.\n")) << out_;
 }
 
 TEST_F(MaelstromCommand, LeavesNoProcessAfterASignal) {
@@ -301,7 +301,7 @@ TEST_F(MaelstromCommand, JudgesAFolderOfMaelstromsWithTheOptionsInItsLog) {
   EXPECT_TRUE(text("page.html").starts_with("<!"));
 
   EXPECT_EQ(shell("mv old/echo/1 moved && clio maelstrom analyze moved"), 254);
-  EXPECT_EQ(err_, "clio: moved does not tell its workload; name it with -w\n");
+  EXPECT_EQ(err_, "clio: moved does not record its workload; pass it with -w\n");
   EXPECT_EQ(shell("clio maelstrom analyze moved -w echo"), 0);
 
   folder_.write("moved/jepsen.log", "INFO jepsen.core: Command line:\nlein run test -w echo --bin \"/my nodes/echo\" --node-count 1\n");

@@ -126,20 +126,20 @@ TEST_F(TwoNodes, MayPassOnARequestInTheClientsName) {
 TEST_F(TwoNodes, AreToldWhatIsWrongWithALine) {
   const std::pair<const char*, const char*> cases[] = {
       {"", "not-json: wrote an empty line"},
-      {"{", "Do not indent it."},
+      {"{", "Do not spread a message over several lines."},
       {"{'src': 'n0'}", "json.dumps"},
-      {R"({"src":"n0","dest":"n1","body":{}}{"src":"n0"})", "under a lock"},
+      {R"({"src":"n0","dest":"n1","body":{}}{"src":"n0"})", "hold a lock"},
       {R"({"src":"n0","dest":"n1","body":{"x":NaN}})", "not-json"},
       {R"({"src":"n0","dest":"n1","body":{"x":[1,]}})", "not-json"},
       {"{\"src\":\"\xff\"}", "not UTF-8"},
       {R"({"src":"n0","body":{}})", R"(bad-envelope: wrote a message without "dest")"},
       {R"({"src":null,"dest":"n1","body":{}})", R"(whose "src" is null)"},
-      {R"({"src":"","dest":"n1","body":{}})", R"(unknown-src: wrote a message from "")"},
+      {R"({"src":"","dest":"n1","body":{}})", R"(unknown-src: wrote a message from the unknown source "")"},
       {R"({"src":"n0","dest":"n7","body":{}})", R"(unknown-dest: wrote to the unknown destination "n7")"},
       {R"({"src":"n0","dest":"c1","body":{}})", "unknown-dest"},
       {R"({"src":"n0","dest":"n1","type":"x","body":{}})", R"(with the field "type")"},
       {R"({"src":"n0","dest":"n1","id":null,"body":{}})", R"(whose "id" is null)"},
-      {R"({"src":"n0","dest":"n1","body":"{}"})", R"("body" is no object)"}};
+      {R"({"src":"n0","dest":"n1","body":"{}"})", R"("body" is not an object)"}};
   for (const auto& [line, words] : cases) EXPECT_PRED_FORMAT2(testing::IsSubstring, words, refusal(line));
 }
 

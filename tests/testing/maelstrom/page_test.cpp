@@ -75,7 +75,7 @@ TEST(MaelstromPage, ShowsTheGradedFiguresAndSearchesForNoOthers) {
   EXPECT_EQ(figures,
             "operations 3: 3 ok, 0 failed, 0 unknown\n"
             "availability 100 %\n"
-            "msgs-per-op 3.33 between servers, 5.33 in all\n"
+            "msgs-per-op 3.33 between servers, 5.33 in total\n"
             "stable latency median 7 ms, maximum 7 ms\n");
   EXPECT_FALSE(page.contains("numbers"));
 }
@@ -91,7 +91,7 @@ TEST(MaelstromPage, GivesEachRunItsOwnTraceAndSaysIfOneIsBroken) {
   const auto pages = pages_written({}, {{"Small", run, analysis, whole.path()}, {"Whole", run, analysis, torn.path()}});
   ASSERT_EQ(pages.size(), 2u);
   EXPECT_EQ(pages[0]["trace"]["nodes"], nlohmann::json({"n7"}));
-  EXPECT_EQ(pages[1]["traceProblem"], "trace.jsonl (line 1): expected one event of a trace, a JSON object");
+  EXPECT_EQ(pages[1]["traceProblem"], "trace.jsonl (line 1): expected a JSON object that describes one trace event");
 }
 
 }  // namespace

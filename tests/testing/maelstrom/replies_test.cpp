@@ -71,21 +71,21 @@ TEST(MaelstromReplies, OnlyDefiniteErrorsFailAWrite) {
 TEST(MaelstromReplies, AnErrorWithoutAnIntegerCodeIsIndefinite) {
   const Answered answered = answered_with(Workload::g_set, "add", 2, first_reply(R"("type":"error","code":"11")"));
   EXPECT_EQ(answered.completion, "info 2, :error [:unknown nil]");
-  EXPECT_EQ(answered.mistakes, R"(error-without-code: answered add with an error whose "code" is "11"; )"
+  EXPECT_EQ(answered.mistakes, R"(error-without-code: replied to add with an error whose "code" is "11"; )"
                                "expected an integer, such as 11 for temporarily-unavailable or 13 for crash");
 }
 
 TEST(MaelstromReplies, AMalformedReplyIsAnExceptionAndAMistake) {
   const std::pair<const char*, const char*> cases[] = {
-      {R"("type":"read","messages":[])", R"(wrong-type: answered read with the type "read"; expected "read_ok" or "error")"},
-      {R"("messages":[])", R"(wrong-type: answered read without a "type"; expected "read_ok" or "error")"},
+      {R"("type":"read","messages":[])", R"(wrong-type: replied to read with the type "read"; expected "read_ok" or "error")"},
+      {R"("messages":[])", R"(wrong-type: replied to read without a "type"; expected "read_ok" or "error")"},
       {R"("type":"read_ok","value":[])",
-       R"(missing-field: answered read without the field "messages"; expected it in every read_ok, with a list)"},
-      {R"("type":"read_ok","messages":{})", R"(wrong-field: answered read with {} in the field "messages"; expected a list)"},
+       R"(missing-field: replied to read without the field "messages"; expected that field in every read_ok, containing a list)"},
+      {R"("type":"read_ok","messages":{})", R"(wrong-field: replied to read with {} in the field "messages"; expected a list)"},
       {R"("type":"read_ok","messages":[],"msg_id":null)",
-       R"(wrong-field: answered read with null in the field "msg_id"; expected an integer, or no such field)"},
+       R"(wrong-field: replied to read with null in the field "msg_id"; expected an integer, or no "msg_id")"},
       {R"("type":"read_ok","messages":[],"node":1)",
-       R"(extra-field: answered read with the extra field "node"; expected only "type", "messages", "in_reply_to" and perhaps "msg_id")"}};
+       R"(extra-field: replied to read with the extra field "node"; expected only "type", "messages", "in_reply_to" and optionally "msg_id")"}};
   for (const auto& [members, mistake] : cases) {
     const Answered answered = read_answered(members);
     EXPECT_EQ(answered.mistakes, mistake);
@@ -97,7 +97,7 @@ TEST(MaelstromReplies, AMalformedReplyIsAnExceptionAndAMistake) {
 TEST(MaelstromReplies, ACounterMustBeAnIntegerOf64Bits) {
   for (const std::string value : {"1.0", "null", "\"1\"", "9223372036854775808"}) {
     const Answered answered = answered_with(Workload::pn_counter, "read", {}, first_reply(R"("type":"read_ok","value":)" + value));
-    EXPECT_TRUE(answered.mistakes.starts_with("wrong-field: answered read with " + value)) << answered.mistakes;
+    EXPECT_TRUE(answered.mistakes.starts_with("wrong-field: replied to read with " + value)) << answered.mistakes;
   }
 }
 
@@ -107,18 +107,18 @@ TEST(MaelstromReplies, NullPassesForAListButNotForAnObject) {
   EXPECT_EQ(txn_answered(Workload::txn_list_append, R"([["r",1,null]])").completion, "ok [[:r 1 nil]]");
   EXPECT_EQ(poll_answered(R"({"a":null})").completion, R"(ok [[:poll {"a" nil}]], :offsets {})");
   EXPECT_TRUE(
-      poll_answered("null").mistakes.starts_with(R"(wrong-field: answered poll with null in the field "msgs"; expected an object)"));
+      poll_answered("null").mistakes.starts_with(R"(wrong-field: replied to poll with null in the field "msgs"; expected an object)"));
 }
 
 TEST(MaelstromReplies, StepsAndPairsAreCheckedOneByOne) {
   for (const std::string step : {"null", R"(["r",1])", R"(["r",1,[],2])", R"(["w",1,2])", R"(["r",1,2])", "[1,1,2]"}) {
     const Answered answered = txn_answered(Workload::txn_list_append, "[" + step + "]");
-    EXPECT_TRUE(answered.mistakes.starts_with("wrong-field: answered txn with " + step + " in")) << answered.mistakes;
+    EXPECT_TRUE(answered.mistakes.starts_with("wrong-field: replied to txn with " + step + " in")) << answered.mistakes;
     EXPECT_TRUE(answered.completion.starts_with("info [[:r 1 nil]], :exception"));
   }
   EXPECT_EQ(txn_answered(Workload::txn_rw_register, R"([ [ "\u0072" , "1", 2 ], ["w",2,{}] ])").completion, R"(ok [[:r "1" 2] [:w 2 {}]])");
   for (const std::string pair : {"1", "[1]", "[1,2,3]", "[1.5,2]"}) {
-    EXPECT_TRUE(poll_answered(R"({"a":[)" + pair + "]}").mistakes.starts_with("wrong-field: answered poll with " + pair + " in")) << pair;
+    EXPECT_TRUE(poll_answered(R"({"a":[)" + pair + "]}").mistakes.starts_with("wrong-field: replied to poll with " + pair + " in")) << pair;
   }
 }
 
@@ -152,11 +152,11 @@ TEST(MaelstromReplies, EchoIsCompletedWithTheWholeBody) {
 TEST(MaelstromReplies, AReplyToNoRequestIsAMistake) {
   const std::pair<const char*, const char*> cases[] = {
       {"", R"(no-in-reply-to: sent echo_ok to c1 without "in_reply_to")"},
-      {R"(,"in_reply_to":"1")", R"(wrong-in-reply-to: sent echo_ok to c1 with "in_reply_to": "1", which is no integer)"},
-      {R"(,"in_reply_to":2)", R"(wrong-in-reply-to: sent echo_ok to c1 with "in_reply_to": 2, which c1 never asked)"}};
+      {R"(,"in_reply_to":"1")", R"(wrong-in-reply-to: sent echo_ok to c1 with "in_reply_to": "1", which is not an integer)"},
+      {R"(,"in_reply_to":2)", R"(wrong-in-reply-to: sent echo_ok to c1 with "in_reply_to": 2, which is not a msg_id that c1 sent)"}};
   for (const auto& [member, found] : cases) {
     const Answered answered = answered_with(Workload::echo, "echo", "x", std::string(R"({"type":"echo_ok","echo":"x")") + member + "}");
-    EXPECT_EQ(answered.mistakes, std::string(found) + R"(; expected 1, the "msg_id" of its request echo)");
+    EXPECT_EQ(answered.mistakes, std::string(found) + R"(; expected 1, the "msg_id" of the pending request of type echo)");
     EXPECT_EQ(answered.completion, R"(info "x", :error :net-timeout)");
   }
 }
@@ -171,7 +171,8 @@ TEST(MaelstromReplies, TheSameInReplyToForEveryRequestIsAMistake) {
   ASSERT_EQ(cluster.mistakes.all().size(), 1U);
   const Mistake& mistake = cluster.mistakes.all().front();
   EXPECT_EQ(mistake.count, cluster.events("info").size());
-  EXPECT_NE(mistake.text.find(R"(with "in_reply_to": 1, which it had answered before; expected 2)"), std::string::npos) << mistake.text;
+  EXPECT_NE(mistake.text.find(R"(with "in_reply_to": 1, but had already replied to that request; expected 2)"), std::string::npos)
+      << mistake.text;
 }
 
 TEST(MaelstromReplies, GossipAndSecondRepliesAreNoMistakes) {
@@ -215,8 +216,8 @@ TEST(MaelstromReplies, ATypeThatANodeNeverAnswersIsNamed) {
   ASSERT_TRUE(cluster.run());
   ASSERT_EQ(cluster.mistakes.all().size(), 1U);
   EXPECT_EQ(cluster.mistakes.all().front().sentence(),
-            "n1 never answered read (asked 2 times), though it answered topology; expected a reply or an error for each request. "
-            "Does it handle that type?");
+            "n1 never replied to read (sent 2 times), although it replied to topology; expected a reply or an error for each request. "
+            "Does the node handle that message type?");
 }
 
 TEST(MaelstromReplies, ATopologyThatIsNotAcknowledgedEndsTheRun) {

@@ -151,7 +151,7 @@ TEST_F(ShellNodes, ThatSpinAreOfferedRealTime) {
   setenv("CLIO_SPIN_LIMIT", "100ms", 1);
   const maelstrom::Run made = run("while :; do :; done");
   unsetenv("CLIO_SPIN_LIMIT");
-  EXPECT_SAYS(made.abandoned, "; --runtime real runs the programs");
+  EXPECT_SAYS(made.abandoned, "; use --runtime real to run the programs");
 }
 
 TEST_F(ShellNodes, ShowTheirProgressAndTheCommonestMessageWithoutChangingTheRun) {
@@ -169,7 +169,7 @@ TEST_F(ShellNodes, ThatAreNeverAskedAfterARestartGetAWarning) {
   test_.nemesis_interval = 500 * kMillisecond;
   test_.rate = 100;
   const std::string script = "take; reply init_ok; echoes";
-  EXPECT_SAYS(mistake(script, "restart-untested", Weight::warning), "raise --time-limit or --concurrency");
+  EXPECT_SAYS(mistake(script, "restart-untested", Weight::warning), "Raise --time-limit or --concurrency");
   test_.concurrency = 200;
   EXPECT_TRUE(run(script).mistakes.empty());
 }
@@ -200,7 +200,7 @@ TEST_F(ShellNodes, ThatDoNotComeBackAfterAKillHaveCrashed) {
 TEST_F(ShellNodes, ThatWaitForAPeerForEverAfterAKillAreNamed) {
   plan({100}, {{.kind = Fault::Kind::crash, .at = kSecond, .until = 2 * kSecond, .nodes = {kN0}}}, 15 * kSecond);
   const std::string script = "take; test -e lock && src=$me && reply hello && cat >/dev/null && exit; : >lock; reply init_ok; echoes";
-  EXPECT_SAYS(mistake(script, "not-back", Weight::warning), "had not answered init when the run ended");
+  EXPECT_SAYS(mistake(script, "not-back", Weight::warning), "had still not replied to init when the run ended");
 }
 
 TEST_F(ShellNodes, GetOneInitInEachLife) {

@@ -93,12 +93,12 @@ TEST_F(ScenarioFile, IsAsItsPageSays) {
 
 TEST_F(ScenarioFile, NamesWhatIsWrong) {
   const auto with = [&](const std::string& old, const std::string& fresh) { return refusal(changed(every_fault_, old, fresh)); };
-  EXPECT_EQ(refusal("{"), "line 1: the text is not JSON: it ends too early (was it cut off?)");
+  EXPECT_EQ(refusal("{"), "line 1: the text is not valid JSON: unexpected end of input (was the file truncated?)");
   EXPECT_EQ(refusal("[]"), "the scenario is []; expected an object");
   EXPECT_EQ(refusal(R"({"plan": []})"),
-            "format is missing; expected \"clio-maelstrom-scenario\" (scenarios of `clio record` are another format)");
-  EXPECT_EQ(with("9.000001", R"("9s")"), R"(duration is "9s"; expected seconds from 0 to 1000000000)");
-  EXPECT_EQ(with(R"("until": 3)", R"("until": 1)"), "faults[2].until is 1; expected seconds from 2 to 1000000000");
+            "format is missing; expected \"clio-maelstrom-scenario\" (scenarios of `clio record` have a different format)");
+  EXPECT_EQ(with("9.000001", R"("9s")"), R"(duration is "9s"; expected a number of seconds from 0 to 1000000000)");
+  EXPECT_EQ(with(R"("until": 3)", R"("until": 1)"), "faults[2].until is 1; expected a number of seconds from 2 to 1000000000");
   EXPECT_EQ(with(R"(, "f": "read")", ""), "operations[1].f is missing");
   EXPECT_EQ(with(R"(, "ratio": 0.05)", ""), "faults[4].ratio is missing");
   EXPECT_EQ(with("0.05", "5"), "faults[4].ratio is 5; expected a number from 0 to 1");
@@ -106,7 +106,7 @@ TEST_F(ScenarioFile, NamesWhatIsWrong) {
   EXPECT_EQ(with(R"("nodes": ["n1"])", R"("nodes": ["n1", "n1"])"), "faults[2].nodes has n1 twice");
   EXPECT_EQ(with(R"("nodes": ["n1"])", R"("nodes": ["n1"], "ratio": 1)"), "unknown field faults[2].ratio");
   EXPECT_EQ(with(R"(["n2", "n0"])", R"(["n2"])"), R"(faults[1].blocked[1] is ["n2"]; expected a sender and a receiver)");
-  EXPECT_EQ(with(R"(["n1"]])", R"(["n1", "n0"]])"), "faults[0].groups[1] has n0, which is in another group too");
+  EXPECT_EQ(with(R"(["n1"]])", R"(["n1", "n0"]])"), "faults[0].groups[1] has n0, which is also in another group");
   EXPECT_EQ(with("groups", "sides"), R"(faults[0].fault is "partition", which takes either "groups" or "blocked")");
 }
 

@@ -165,8 +165,8 @@ TEST(MaelstromServices, SeqKvExplainsItsLastOldAnswer) {
   ASSERT_LT(old, 40);
   ASSERT_EQ(users.hints().size(), 1U);
   const std::string hint = users.hints().front();
-  EXPECT_TRUE(hint.starts_with("seq-kv answered 1 of 42 requests from an old state. The last was n1's read of key 4 at 0.041 s: it found " +
-                               std::to_string(old) + ", and the newest value was 40. Sequential consistency allows this"))
+  EXPECT_TRUE(hint.starts_with("seq-kv served 1 of 42 requests from a stale state. The last was n1's read of key 4 at 0.041 s: it found " +
+                               std::to_string(old) + ", but the newest value was 40. Sequential consistency allows this"))
       << hint;
 }
 
@@ -208,12 +208,12 @@ TEST(MaelstromServices, WarnOfRequestsThatAreSlips) {
   };
   const std::string sent = "n1, in line 3 of its output, sent ";
   EXPECT_EQ(warning("seq-kv", R"({"type":"get"})"),
-            sent + R"(seq-kv a message of type "get", which gets no answer. That service takes "read", "write" and "cas".)");
-  EXPECT_EQ(warning("lin-tso", "{}"), sent + R"(lin-tso a message without a type, which gets no answer. That service takes only "ts".)");
+            sent + R"(seq-kv a message of type "get", which gets no reply. That service accepts "read", "write" and "cas".)");
+  EXPECT_EQ(warning("lin-tso", "{}"), sent + R"(lin-tso a message without a type, which gets no reply. That service accepts only "ts".)");
   EXPECT_EQ(warning("lin-kv", R"({"type":"write","Key":1,"value":2})"),
-            "answered; " + sent + R"(lin-kv a write without "key". The service uses the key null.)");
+            "answered; " + sent + R"(lin-kv a write without "key". The service treats the missing key as null.)");
   EXPECT_EQ(warning("lin-kv", R"({"type":"cas","key":1,"from":2})"),
-            "answered; " + sent + R"(lin-kv a cas without "to". The service takes that for null.)");
+            "answered; " + sent + R"(lin-kv a cas without "to". The service treats the missing field as null.)");
   EXPECT_TRUE(warning("lww-kv", R"({"type":"read","key":1})").starts_with("answered; " + sent + R"(lww-kv a read without "msg_id".)"));
   EXPECT_EQ(warning("lin-kv", R"({"type":"write","key":1,"value":2})"), "answered; ") << "a node need not wait for its write";
 }

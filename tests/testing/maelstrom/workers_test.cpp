@@ -355,7 +355,7 @@ TEST(MaelstromWorkers, AnOperationWaitsOnlyForItsOwnWorker) {
 TEST(MaelstromWorkers, LinKvRefusesTheDefaultConcurrency) {
   EXPECT_EQ(Workers::refusal({.bin = "node"}),
             "lin-kv needs a reader and a writer at each node for each key, so the number of workers must be a multiple of 10, but it is 5; "
-            "give --concurrency 2n (or 4n, 6n, ...)");
+            "pass --concurrency 2n (or 4n, 6n, ...)");
 }
 
 TEST(MaelstromWorkers, AScenarioOfOtherOperationsIsRefused) {
@@ -368,7 +368,8 @@ TEST(MaelstromWorkers, AScenarioOfOtherOperationsIsRefused) {
       refusal(Workload::g_set, {{0, 0, "add", 1}, {0, 0, "add", 1}}),
       R"(operation 2 of the scenario is "add" with 1; -w g-set expects read with null, or add with an integer that no other operation has)");
   EXPECT_EQ(refusal(Workload::echo, {{0, 2, "echo", ""}}),
-            "operation 1 of the scenario is for worker 2, but the last worker is 1; give the --concurrency of the run that it came from");
+            "operation 1 of the scenario is for worker 2, but the last worker is 1; pass the --concurrency of the run that the scenario "
+            "came from");
   EXPECT_NE(refusal(Workload::echo, {{5, 0, "echo", ""}, {4, 0, "echo", ""}}), "");
   EXPECT_NE(refusal(Workload::g_counter, {{0, 0, "add", -1}}), "");
   EXPECT_NE(refusal(Workload::txn_rw_register, {kafka_step(0, "txn", {"append", 1, 1})}), "");

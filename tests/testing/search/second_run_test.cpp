@@ -30,8 +30,8 @@ TEST_F(TwoRuns, DifferFirstWhereTheVirtualTimeIsLeast) {
   write("history.jsonl", "{}\n{\"call\":1000,\"return\":9000}\n", "{}\n{\"call\":1000,\"return\":9001}\n");
   write("trace.jsonl", "{\"at\":1}\n{\"at\":2500}\n", "{\"at\":1}\n{\"at\":2600}\n");
   EXPECT_EQ(difference(),
-            "Two runs of this seed first differ in line 2 of trace.jsonl, at 2.50 ms of virtual time. The first has `{\"at\":2500}`, "
-            "the second has `{\"at\":2600}`. The second run is kept in again/.");
+            "Two runs of this seed first differ in line 2 of trace.jsonl, at 2.50 ms of virtual time. The first run has `{\"at\":2500}`, "
+            "the second run has `{\"at\":2600}`. The second run is kept in again/.");
 }
 
 TEST_F(TwoRuns, TakeTheTimeOfALogLineFromTheTrace) {
@@ -40,13 +40,13 @@ TEST_F(TwoRuns, TakeTheTimeOfALogLineFromTheTrace) {
 {"at":2000,"event":"logged","node":0,"text":"tick"}
 {"at":3000,"event":"logged","node":1,"text":"tick"}
 )");
-  EXPECT_NE(difference().find("line 2 of logs/n1-server.log, at 3.00 ms of virtual time. The first has `tock`"), std::string::npos)
+  EXPECT_NE(difference().find("line 2 of logs/n1-server.log, at 3.00 ms of virtual time. The first run has `tock`"), std::string::npos)
       << difference();
 }
 
 TEST_F(TwoRuns, DifferIfOneHasMore) {
   folder_.write("again/logs/n0-server.log", std::string(300, 'x') + "\n");
-  EXPECT_NE(difference().find("The first has nothing, the second has `" + std::string(100, 'x') + "...`"), std::string::npos);
+  EXPECT_NE(difference().find("The first run has nothing, the second run has `" + std::string(100, 'x') + "...`"), std::string::npos);
 }
 
 TEST_F(TwoRuns, DifferIfTheSecondCouldNotBeMade) {

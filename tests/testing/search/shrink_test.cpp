@@ -173,7 +173,7 @@ TEST_F(ScenarioShrinking, KeepsAllOperationsIfTheFindingIsAboutTheirShare) {
   });
   EXPECT_TRUE(result.smallest.plan == whole_.plan);
   EXPECT_TRUE(result.smallest.schedule->empty());
-  EXPECT_EQ(result.unfinished, "the finding is about all operations of the run, so only faults were left out");
+  EXPECT_EQ(result.unfinished, "the finding depends on all operations of the run, so only faults were removed");
 }
 
 TEST_F(ScenarioShrinking, KeepsTheCauseOfUnavailability) {
@@ -213,7 +213,7 @@ TEST_F(ScenarioShrinking, SaysIfTheRunDoesNotFailAgain) {
     if (std::exchange(first, false)) loses_a_write(scenario, made);
   });
   EXPECT_FALSE(result.repeats);
-  EXPECT_EQ(result.unfinished, "the run does not fail again");
+  EXPECT_EQ(result.unfinished, "the failure did not reproduce");
   EXPECT_TRUE(result.smallest == whole_);
   EXPECT_LE(result.tried, 3U);
 }
@@ -233,7 +233,7 @@ TEST_F(ScenarioShrinking, EndsAtASignalAndDistrustsTheRunThatItHit) {
   };
   const Shrunk result = shrunk(program, {.site = {.stop = [&] { return signalled; }}});
   EXPECT_EQ(result.tried, 1U);
-  EXPECT_EQ(result.unfinished, "it was interrupted");
+  EXPECT_EQ(result.unfinished, "shrinking was interrupted");
   EXPECT_TRUE(result.repeats && result.smallest == whole_);
 }
 

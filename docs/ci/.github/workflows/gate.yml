@@ -1,5 +1,5 @@
 name: gate
-on: {pull_request: {}, push: {branches: [main]}}  # pull requests can use the cache that main has filled
+on: {pull_request: {}, push: {branches: [main]}}  # pull requests can use the cache from main
 permissions: {contents: read, actions: read, security-events: write}  # upload-sarif needs the last two
 env:
   CLIO_FROM: https://example.org/clio.git  # or a release's tarball, see clio/install.sh
@@ -24,4 +24,4 @@ jobs:
         with: {sarif_file: clio-gate/latest/results.sarif}
       - uses: actions/upload-artifact@v7
         if: always()
-        with: {name: gate, path: "clio-gate/\nserver-*.log\n!**/*.pcapng", overwrite: true}  # captures hold secrets
+        with: {name: gate, path: "clio-gate/\nserver-*.log\n!**/*.pcapng", overwrite: true}  # packet captures may contain secrets

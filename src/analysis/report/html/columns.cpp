@@ -56,7 +56,7 @@ std::string cut_text(const std::string& text, std::size_t size) {
   if (text.size() <= size) return text;
   std::size_t end = size;
   while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0) == 0x80) --end;
-  return text.substr(0, end) + "… (" + std::to_string(text.size() - end) + " bytes more)";
+  return text.substr(0, end) + "… (" + std::to_string(text.size() - end) + " more bytes)";
 }
 
 /// Everything that has a text, so that all together stay within their share.

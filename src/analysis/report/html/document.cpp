@@ -144,7 +144,7 @@ class Page {
       if (asked && !future_read_note(*verdict).empty()) json["reason"] = future_read_note(*verdict);
       if (asked && !verdict->unchecked.empty()) json["unchecked"] = verdict->unchecked;
       if (!asked && judgement_.classified) json["reason"] = not_applicable(history_, *model);
-      if (!asked && judgement_.classified && model->change != Change::none && not_applicable(history_, *model).empty()) json["reason"] = "ask for it with -m " + std::string(model->id);
+      if (!asked && judgement_.classified && model->change != Change::none && not_applicable(history_, *model).empty()) json["reason"] = "select it with -m " + std::string(model->id);
       if (model->change != Change::none) json["asynchronous"] = true;
       if (const std::string bound = bound_text(history_, *model); !bound.empty()) json["bound"] = bound;
       const auto among = [&](const std::vector<const Model*>& some) { return std::find(some.begin(), some.end(), model) != some.end(); };

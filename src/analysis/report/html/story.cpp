@@ -80,7 +80,7 @@ class StoryTeller {
 
   [[nodiscard]] StoryFailure failure_of(const Trace::Finding& finding) const {
     const char* const title = finding.is_check                     ? "A check failed"
-                              : finding.kind == "server-exited"    ? "A server ended by itself"
+                              : finding.kind == "server-exited"    ? "A server exited unexpectedly"
                               : finding.kind == "assertion-failed" ? "A server's log shows a failure"
                                                                    : "The servers did not recover";
     StoryFailure failure{.title = title, .text = finding.text, .more = finding.more, .row_at = finding.at, .showed_at = finding.at};
@@ -101,13 +101,13 @@ class StoryTeller {
     for (const Trace::Finding& finding : findings) all.push_back(failure_of(finding));
     for (const Trace::Note& note : trace_.notes) {
       if (!all.empty() || !is(note, "stopped") || note.text == 0) continue;
-      all.push_back({.title = "A server ended by itself",
+      all.push_back({.title = "A server exited unexpectedly",
                      .text = trace_.nodes[note.node] + " " + trace_.texts[note.text],
                      .lines = {note.line},
                      .showed_at = note.at});
     }
     if (extras_.promise == nullptr && !extras_.failed.empty()) {
-      if (!has_named) all.insert(all.begin(), {.title = "The run has failed", .text = extras_.failed, .showed_at = trace_.from});
+      if (!has_named) all.insert(all.begin(), {.title = "The run failed", .text = extras_.failed, .showed_at = trace_.from});
     } else if (!violations_.empty()) {
       all.insert(extras_.promise != nullptr ? all.begin() : all.end(), failure_of(violations_.front()));
     }

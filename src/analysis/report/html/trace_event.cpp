@@ -93,7 +93,7 @@ bool take_event_member(std::string_view line, JsonCursor& cursor, TraceEvent& ev
 }  // namespace
 
 std::string_view parse_trace_event(std::string_view line, TraceEvent& event) {
-  constexpr std::string_view kNoObject = "expected one event of a trace, a JSON object";
+  constexpr std::string_view kNoObject = "expected a JSON object that describes one trace event";
   if (first_invalid_utf8(line)) return kNoObject;
   JsonCursor cursor(line);
   std::string_view at;
@@ -104,9 +104,9 @@ std::string_view parse_trace_event(std::string_view line, TraceEvent& event) {
   if (!cursor.at_end()) return kNoObject;
   Time time = 0;
   if (!read_number_text(at, time) || time > TraceEvent::kTimeMax || time < -TraceEvent::kTimeMax)
-    return "expected \"at\", an integer within 2^61";
+    return "expected the field \"at\" with an integer between -2^61 and 2^61";
   event.at = time;
-  return event.what.empty() ? "expected \"event\", a string" : "";
+  return event.what.empty() ? "expected the field \"event\" with a string" : "";
 }
 
 std::optional<TraceEventHead> trace_event_head(std::string_view line) {

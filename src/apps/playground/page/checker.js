@@ -62,7 +62,7 @@ class Checker {
   /** Begins anew, and gives up what has been asked; because of an error if there is a message. */
   giveUp(message) {
     this.worker.then((worker) => worker.terminate(), () => {});
-    for (const { resolve } of this.asked.splice(0)) resolve(message === undefined ? null : { problem: { message: `The checker does not run in this browser, or has stopped: ${message}` } });
+    for (const { resolve } of this.asked.splice(0)) resolve(message === undefined ? null : { problem: { message: `The checker has stopped, or cannot run in this browser: ${message}` } });
     this.start();
   }
 }

@@ -2,10 +2,10 @@
 
 /** What may change. `same`: what has to be the same of each operation, besides its client, kind and key; `timed`: whether who came before whom has to be; `more`: whether there may be other operations. */
 const MAY = {
-  answers: { said: "only answers have changed", same: ["given", "outcome"], timed: true },
-  outcomes: { said: "only what clients were told has changed", same: ["given", "answer"], timed: true },
+  answers: { said: "only results have changed", same: ["given", "outcome"], timed: true },
+  outcomes: { said: "only outcomes have changed", same: ["given", "answer"], timed: true },
   times: { said: "only times have changed", same: ["given", "answer", "outcome"] },
-  additions: { said: "what was there is still there", same: ["given", "answer", "outcome"], timed: true, more: true },
+  additions: { said: "the original operations are unchanged", same: ["given", "answer", "outcome"], timed: true, more: true },
 };
 
 /** Whether the value is what the operation returned. Compare-and-set and contains are given values, and answer yes or no. */

@@ -1,10 +1,10 @@
 // The report's page of a history that is being written: it takes new data without losing what the reader looks at, says what the change did, and lets operations be dragged and answers be picked.
 
-HELP.push(["Enter", "change the chosen operation"]);
+HELP.push(["Enter", "change the selected operation"]);
 
 /** Kinds that speak of the same values, by object. */
 const ALIKE = { register: "RW", queue: "EQ", stack: "UO", set: "AXH" };
-const OUTCOMES = [["", "answered"], [":no", "answered no (:no)"], ["?", "no answer (?)"], ["!", "failed (!)"]];
+const OUTCOMES = [["", "completed"], [":no", "returned no (:no)"], ["?", "no response (?)"], ["!", "failed (!)"]];
 /** The models that a course asks about, for schedules, transactions and single operations. The strongest comes first. */
 const MAIN_MODELS = [["conflict-serializable", "view-serializable"], ["serializable", "snapshot-isolation"], ["linearizable", "sequential", "causal"]];
 const YES_OR_NO = { ...SAID, satisfied: "yes", violated: "no" };
@@ -33,7 +33,7 @@ class PlayPage extends HistoryPage {
     const button = (model) => h("button", { type: "button", class: `chip ${model.verdict}`, "data-model": model.id, "aria-pressed": String(model === picked), title: model.meaning, onclick: () => this.pickModel(model) },
       h("span", { "aria-hidden": "true" }, `${SIGN[model.verdict]} `), `${model.id}: ${YES_OR_NO[model.verdict]}`);
     return h("div", { class: "headline" },
-      h("p", { class: "answers" }, [...new Set([...this.mainModels, eventual, picked])].filter(Boolean).map(button), h("span", { class: "term" }, "Click one to see why.")));
+      h("p", { class: "answers" }, [...new Set([...this.mainModels, eventual, picked])].filter(Boolean).map(button), h("span", { class: "term" }, "Click a model to see why.")));
   }
   fill() {
     super.fill();
@@ -181,7 +181,7 @@ class PlayPage extends HistoryPage {
       h("p", {}, quoted(history.full(op), "op"), !values.length ? null : history.observes(op) ? " returned" : " with"),
       h("p", { class: "values" }, values.map((value) => button(value === "-" ? "nothing (-)" : quoted(shown(value)), String(value === operand), answered, value))),
       history.transactional ? null : h("p", { class: "values" }, outcomes.map(([mark, said]) => button(said, String(mark === outcome), answered, operand, mark))),
-      this.layout.axis === "time" && history.timed ? h("p", { class: "values", title: "Or drag it in the picture, or its right end" }, button("← earlier", null, moved, -1), button("later →", null, moved, 1), button("shorter", null, stretched, -1), button("longer", null, stretched, 1)) : null);
+      this.layout.axis === "time" && history.timed ? h("p", { class: "values", title: "You can also drag the operation, or its right end, in the picture" }, button("← earlier", null, moved, -1), button("later →", null, moved, 1), button("shorter", null, stretched, -1), button("longer", null, stretched, 1)) : null);
     if (!menu.matches(":popover-open")) menu.showPopover();
     const at = timeline.canvas.getBoundingClientRect(), own = menu.getBoundingClientRect();  // below the picture, which shows what a choice does
     menu.style.left = `${clamp(at.left + timeline.box(op).x, 8, Math.max(8, innerWidth - own.width - 8))}px`;

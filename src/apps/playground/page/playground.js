@@ -47,7 +47,7 @@ class Playground {
       this.pause();
       this.take(this.start, this.editor.text, this.typing);
     });
-    this.file = h("input", { type: "file", "aria-label": "A history's file", hidden: true, onchange: () => this.file.files[0] && this.read(this.file.files[0]) });
+    this.file = h("input", { type: "file", "aria-label": "History file", hidden: true, onchange: () => this.file.files[0] && this.read(this.file.files[0]) });
     this.undoing = button("↶", "Undo (Ctrl+Z)", () => this.go(-1));
     this.redoing = button("↷", "Redo (Ctrl+Shift+Z)", () => this.go(1));
     this.undoing.setAttribute("aria-label", "Undo");
@@ -56,21 +56,21 @@ class Playground {
     this.starting.setAttribute("aria-label", "New history");
     this.sharing = button("Copy link", "The address of this page contains the history", () => this.share(this));
     this.saving = button("Save", "Save the history as a file", () => this.save());
-    this.card = h("section", { class: "card", "aria-label": "What is open" });
+    this.card = h("section", { class: "card", "aria-label": "Current history" });
     this.problem = h("div", { id: "problem", class: "problem" });
-    this.goals = h("section", { class: "goals", "aria-label": "What to reach", hidden: true });
+    this.goals = h("section", { class: "goals", "aria-label": "Goals", hidden: true });
     this.spoken = h("p", { class: "spoken", role: "status", "aria-live": "polite" });
     this.wide = matchMedia("(min-width: 981px)").matches;  // else the lists would push the picture out of sight
     this.library = this.list();
     this.outcomes = h("section", { class: "outcomes", "aria-label": "What the reads may return", hidden: true });
-    this.seeing = h("main", { class: "seeing", "aria-label": "What the checker says" }, h("p", { class: "waiting" }, "The checker is starting …"));
+    this.seeing = h("main", { class: "seeing", "aria-label": "Results of the checker" }, h("p", { class: "waiting" }, "The checker is starting …"));
     this.element = h("div", { class: "playground" },
       h("div", { class: "writing" },
-        h("header", {}, h("h1", {}, "Clio playground"), this.store.parts, h("p", { class: "sub" }, "Change an answer and see which consistency models still hold. Or run the protocols by hand in the store.")),
+        h("header", {}, h("h1", {}, "Clio playground"), this.store.parts, h("p", { class: "sub" }, "Change a result and see which consistency models still hold, or run a replication protocol step by step.")),
         this.card,
-        h("div", { class: "tools" }, h("label", { for: "history" }, "History"), h("span", { class: "group" }, this.undoing, this.redoing), this.starting, this.sharing, this.saving, button("Open …", "Or drop a file anywhere. It stays in this browser.", () => this.file.click()), this.file),
+        h("div", { class: "tools" }, h("label", { for: "history" }, "History"), h("span", { class: "group" }, this.undoing, this.redoing), this.starting, this.sharing, this.saving, button("Open …", "Open a history file, or drop one anywhere on the page. The file is not uploaded.", () => this.file.click()), this.file),
         this.editor.element, this.problem, this.goals, this.store.side, notationHelp(), this.library, this.spoken,
-        h("footer", { class: "sub" }, `clio ${PROGRAM}. Everything happens in this browser; nothing is sent.`)),
+        h("footer", { class: "sub" }, `clio ${PROGRAM}. Everything runs in this browser; no data is sent to a server.`)),
       this.seeing);
   }
   /** All that can be opened, as links. */
@@ -81,9 +81,9 @@ class Playground {
       return h("details", { name: "library", open }, h("summary", {}, `${items.length} ${said}`), [...topics].map(([topic, links]) => [h("h3", {}, topic), h("ul", {}, links)]));
     };
     return h("nav", { "aria-label": "Histories and exercises" },
-      part("histories of the lecture", LECTURE.filter((one) => one.kind === "lecture"), this.wide),
+      part("histories from the lecture", LECTURE.filter((one) => one.kind === "lecture"), this.wide),
       part("exercises", EXERCISES.map((exercise, i) => ({ ...exercise, kind: "exercise", name: i + 1 })), false),
-      part("stories, played by the store", LECTURE.filter((one) => one.kind === "scenario"), false));
+      part("simulated runs of the store", LECTURE.filter((one) => one.kind === "scenario"), false));
   }
 
   listen() {
@@ -225,19 +225,19 @@ class Playground {
   /** What reads without an answer may return. Without `page` the text is no history, and the picture of an earlier one would mislead. */
   listOutcomes({ outcomes, page }) {
     this.outcomes.hidden = !outcomes;
-    replace(this.outcomes, outcomes && [h("h2", {}, "What the reads without an answer may return"), h("pre", { tabindex: 0 }, outcomes.split("\n").map(shown).join("\n")),
-      page && h("p", { class: "sub" }, "The verdicts below leave these reads out.")]);
+    replace(this.outcomes, outcomes && [h("h2", {}, "Possible values for the reads without a result"), h("pre", { tabindex: 0 }, outcomes.split("\n").map(shown).join("\n")),
+      page && h("p", { class: "sub" }, "The verdicts below ignore these reads.")]);
     if (this.page) this.page.element.hidden = !page;
     if (!page) this.editor.mark([]);
   }
   /** What is wrong with the text, and where. */
   complain({ line, column = 1, message }, text) {
     const letters = line ? [...text.split("\n")[line - 1]].slice(column - 1).join("") : "";
-    replace(this.problem, h("p", {}, line ? [h("button", { type: "button", class: "link", onclick: () => this.editor.select(line, column, column) }, `Line ${line}, column ${column}`), ": "] : null, errorMessage(message), line && this.page ? h("span", { class: "sub" }, " The picture shows the last text that could be read.") : null));
+    replace(this.problem, h("p", {}, line ? [h("button", { type: "button", class: "link", onclick: () => this.editor.select(line, column, column) }, `Line ${line}, column ${column}`), ": "] : null, errorMessage(message), line && this.page ? h("span", { class: "sub" }, " The picture shows the last valid version of the history.") : null));
     if (line && text === this.editor.text) this.editor.mark([{ line, begin: column, end: column + Math.max(1, [.../^\S*/.exec(letters)[0]].length), class: "wrong" }]);
   }
   refuse({ operations, command }) {
-    replace(this.problem, h("p", {}, operations ? `These are ${grouped(operations)} operations, more than a browser judges in a few seconds. ` : "This is more than a browser judges in a few seconds. ", "Let the program do it: ", h("code", {}, shown(command))));
+    replace(this.problem, h("p", {}, operations ? `The history has ${grouped(operations)} operations, more than a browser can check in a few seconds. ` : "This is more than a browser can check in a few seconds. ", "Use the command line instead: ", h("code", {}, shown(command))));
   }
   /** In the text: the operations of the counterexample, and the chosen one. */
   mark() {
@@ -260,8 +260,8 @@ class Playground {
     if (solved) this.solved.add(start.name);
     replace(this.goals,
       h("ul", {}, goals.map(({ said, reached }) => h("li", { class: reached ? "reached" : "open" }, h("span", { "aria-hidden": "true" }, reached ? "✓ " : "○ "), said, h("span", { class: "spoken" }, reached ? ": yes" : ": not yet")))),
-      solved ? h("p", { class: "solved" }, h("strong", {}, "Solved. "), EXERCISES[next - 1] ? h("a", { href: `#/exercise/${next}` }, `Next: ${EXERCISES[next - 1].title}`) : "That was the last one.") : null,
-      solved && start.lesson ? h("p", {}, start.lesson, start.command ? [" ", h("code", {}, start.command), " tries all choices for a small run."] : null) : null);
+      solved ? h("p", { class: "solved" }, h("strong", {}, "Solved. "), EXERCISES[next - 1] ? h("a", { href: `#/exercise/${next}` }, `Next: ${EXERCISES[next - 1].title}`) : "That was the last exercise.") : null,
+      solved && start.lesson ? h("p", {}, start.lesson, start.command ? [" ", h("code", {}, start.command), " tries every possible sequence of steps for a small run."] : null) : null);
     this.goals.dataset.solved = String(solved);
     for (const link of this.library.querySelectorAll("a[href^='#/exercise/']")) link.classList.toggle("done", this.solved.has(link.getAttribute("href").split("/")[2]));
   }
@@ -269,7 +269,7 @@ class Playground {
   summary() {
     if (!this.answer.page) return this.problem.textContent || this.outcomes.textContent;
     const of = (what) => this.answer.page.models.filter((model) => model[what]).map((model) => model.id);
-    return [this.page.news, `Strongest that holds: ${listed(of("strongest")) || "none"}`, of("weakest").length ? `weakest violated: ${listed(of("weakest"))}` : "", this.goals.dataset.solved === "true" && !this.goals.hidden ? "the exercise is solved" : ""].filter(Boolean).join("; ");
+    return [this.page.news, `Strongest satisfied: ${listed(of("strongest")) || "none"}`, of("weakest").length ? `weakest violated: ${listed(of("weakest"))}` : "", this.goals.dataset.solved === "true" && !this.goals.hidden ? "the exercise is solved" : ""].filter(Boolean).join("; ");
   }
 
   // Files and links
@@ -283,7 +283,7 @@ class Playground {
     this.leaveFile();
     this.reading = file;
     this.busy(1);
-    replace(this.problem, h("p", {}, `Judging ${shown(file.name)} …`));
+    replace(this.problem, h("p", {}, `Checking ${shown(file.name)} …`));
     const unread = (error) => ({ problem: { message: error.message } });  // a folder, or a file that has gone
     const judged = (bytes) => this.store.read(file.name, bytes) || this.checker.ask(file.name, new Uint8Array(bytes));
     const answer = file.size > READ_MOST ? { too_large: { command: "clio check FILE" } } : await file.arrayBuffer().then(judged, unread);
@@ -299,7 +299,7 @@ class Playground {
       return this.complain({ message: `${file.name}${line ? `, line ${line}` : ""}${column ? `, column ${column}` : ""}: ${message}` });
     }
     const { text = null, leftOut = [] } = answer;
-    const about = text === null ? "It is too long to be changed here." : `It is written here in lecture notation, so that you can change it.${leftOut.length ? ` Left out: ${listed(leftOut)}.` : ""}`;
+    const about = text === null ? "This history cannot be edited here, usually because it is too long." : `The history is shown in lecture notation so that you can change it.${leftOut.length ? ` This notation omits: ${listed(leftOut)}.` : ""}`;
     this.store.leave();
     this.take({ kind: "file", name: file.name, link: "#/text", topic: "A file", title: file.name, about, text, answer: text === null ? answer : null }, text, null);
   }
@@ -336,9 +336,9 @@ function download(name, text) {
 }
 
 function notationHelp() {
-  const rows = [["W(x)1", "writes 1 to x"], ["R(x)1", "reads x and finds 1"], ["R(x)-", "finds nothing: the initial value"], ["R(x)?", "asks what the read may return"], ["W(x)1----", "takes longer"], ["W(x)1?", "got no answer: it may have happened, or not"], ["C(x)1>2", "compare and set: 2, if it was 1"], ["[R(x)1 W(y)2]", "a transaction"]];
+  const rows = [["W(x)1", "writes 1 to x"], ["R(x)1", "reads x and returns 1"], ["R(x)-", "returns no value: x is in its initial state"], ["R(x)?", "asks what the read may return"], ["W(x)1----", "takes longer"], ["W(x)1?", "received no response: it may or may not have taken effect"], ["C(x)1>2", "compare-and-set: sets x to 2 if it was 1"], ["[R(x)1 W(y)2]", "a transaction"]];
   return h("details", { class: "notation" }, h("summary", {}, "How to write a history"),
-    h("p", {}, "Each line is a client, and time runs to the right. Operations that share a column run at the same time."),
+    h("p", {}, "Each line is a client, and time runs to the right. Operations that overlap horizontally run at the same time."),
     h("dl", {}, rows.map(([text, said]) => h("div", {}, h("dt", {}, h("code", {}, text)), h("dd", {}, said)))));
 }
 

@@ -4,9 +4,9 @@
 const RUN_STEPS_MAX = 60;  // that "let it run" takes before it pauses
 const STEP_MS = 900;       // between two steps at normal speed
 const STORE_HELP = [
-  ["← →", "step back, step forward"], ["Home End", "to the beginning, the end"], ["n", "the next step, if nobody interferes"], ["r", "let it run, or pause"],
-  ["c", "go to the clients"], ["0 1 2", "go to the node with that number"], ["g", "go to the manager"], ["m", "go to the messages"], ["↑ ↓", "among messages or steps: the previous, the next"],
-  ["Enter", "press the button: on a message, deliver it"], ["x d", "drop, duplicate the message"], ["h Esc", "into the history, which has keys of its own, and back"], ["?", "this list"],
+  ["← →", "step back, step forward"], ["Home End", "go to the beginning or the end"], ["n", "take the next step without adding a fault"], ["r", "let it run, or pause"],
+  ["c", "go to the clients"], ["0 1 2", "go to the node with that number"], ["g", "go to the manager"], ["m", "go to the messages"], ["↑ ↓", "go to the previous or next message or step"],
+  ["Enter", "press the button, or deliver the selected message"], ["x d", "drop or duplicate the message"], ["h Esc", "enter or leave the history, which has its own shortcuts"], ["?", "show this list"],
 ];
 
 function modelOfRun({ start }) {
@@ -42,7 +42,7 @@ class RunPage extends PlayPage {
   }
   fill() {
     super.fill();
-    if (this.history.kind.includes("C")) this.cards[0]?.querySelector(".explanation").append(" (A proposal is a compare-and-set: it is chosen if it finds no value, or null.)");
+    if (this.history.kind.includes("C")) this.cards[0]?.querySelector(".explanation").append(" (A proposal is a compare-and-set: it is chosen if it finds no value, which is shown as null.)");
   }
   /** The diagram follows the run: it shows the latest events. */
   showMoment(around) {
@@ -74,12 +74,12 @@ class Store {
     this.sharing = control("share", "Copy link", "The address of this page contains the steps", () => this.playground.share(this));
     this.story = h("ol", { class: "story", "aria-label": "Steps so far", onclick: ({ target }) => target.dataset.position && this.goTo(Number(target.dataset.position)) });
     this.side = h("div", { class: "store-side", hidden: true }, this.settings, this.story,
-      h("p", { class: "tools" }, this.sharing, control("save", "Save as scenario", "The steps up to here, for clio record --scenario", () => this.save()), control("open", "Open …", "A scenario or a history. Or drop the file anywhere.", () => this.playground.file.click())));
+      h("p", { class: "tools" }, this.sharing, control("save", "Save as scenario", "Save the steps so far as a file for clio record --scenario", () => this.save()), control("open", "Open …", "Open a scenario or a history, or drop the file anywhere on the page.", () => this.playground.file.click())));
 
-    this.again = control("again", "Start again", "Forget all steps", () => this.restart());
+    this.again = control("again", "Start again", "Discard all steps", () => this.restart());
     this.back = control("back", "‹", "Step back (←)", () => this.go(-1));
     this.forward = control("forward", "›", "Step forward (→)", () => this.go(1));
-    this.next = control("next", "Next step", "What happens next if nobody interferes (n)", () => this.take(this.answer.next));
+    this.next = control("next", "Next step", "Take the next step without adding a fault (n)", () => this.take(this.answer.next));
     this.player = control("run", "▶ Let it run", "Let it run, or pause (r)", () => this.toggle());
     this.speed = h("select", { "aria-label": "Speed" }, [1, 3, 10].map((times) => h("option", { value: times }, `${times}×`)));
     this.slider = h("input", { type: "range", min: 0, max: 0, value: 0, "aria-label": "Step", oninput: () => this.goTo(Number(this.slider.value)) });
@@ -87,10 +87,10 @@ class Store {
     this.sentence = h("p", { class: "sentence", role: "status", "aria-live": "polite" });
     this.scene = new StoreScene((step) => this.take(step));
     this.alarms = h("div", { class: "alarms", role: "alert" });
-    this.nothing = h("p", { class: "nothing" }, "The clients' history and its verdicts appear here with the first operation.");
+    this.nothing = h("p", { class: "nothing" }, "The clients' history and its verdicts appear here once the first operation begins.");
     this.editing = control("edit", "Change this history in the editor", null, () => this.playground.read(new File([this.answer.history], `${this.run.start.name}.jsonl`)));
     this.seen = h("section", { class: "seen", "aria-label": "What the clients have seen" });
-    this.dialog = h("dialog", { class: "help", "aria-label": "Keys of the store" }, h("form", { method: "dialog" }, h("h2", {}, "Keys"),
+    this.dialog = h("dialog", { class: "help", "aria-label": "Keyboard shortcuts of the store" }, h("form", { method: "dialog" }, h("h2", {}, "Keys"),
       h("dl", {}, STORE_HELP.map(([keys, does]) => h("div", {}, h("dt", {}, keys.split(" ").map((key) => h("kbd", {}, key))), h("dd", {}, does)))), h("button", { type: "submit" }, "close")));
     this.element = h("main", { class: "seeing store", "aria-label": "The store", tabindex: -1 },
       h("div", { class: "bar", role: "group", "aria-label": "Time" }, this.player, this.speed, this.next, h("span", { class: "group" }, this.back, this.forward), this.slider, this.counter, this.again, control("help", "?", "Keys (?)", () => this.dialog.showModal())),
@@ -208,7 +208,7 @@ class Store {
     if (playing.replays && run.position === this.length) return this.pause();
     if (!playing.replays) {
       if (this.alarms.textContent && this.alarms.textContent !== playing.alarm) return this.pause();
-      if (!answer.next) return this.pause("Nothing more happens by itself. Start an operation at a client.");
+      if (!answer.next) return this.pause("There is nothing left to run. Start an operation at a client.");
       if (playing.left-- === 0) return this.pause(`Paused after ${RUN_STEPS_MAX} steps.`);
     }
     this.element.style.setProperty("--step", `${wait}ms`);
@@ -267,7 +267,7 @@ class Store {
     this.element.classList.remove("failed");
     this.sharing.hidden = !start.link;
     if (!this.scene.draw(answer)) this.player.focus({ preventScroll: true });
-    const opening = answer.length ? "Press Play, or step forward." : "Nothing happens by itself here. Start an operation at a client, then deliver its messages.";
+    const opening = answer.length ? "Press Play, or step forward." : "You choose every step of this run. Start an operation at a client, then deliver its messages.";
     const [what, ...why] = (answer.position ? shown(answer.story[answer.position - 1]) : opening).split(/(?<=\. )/);
     replace(this.sentence, h("span", {}, h("strong", {}, what), why));
     const alarms = [["broken", "✗ An invariant broke "], ["stuck", "∞ Stuck: "]].filter(([name]) => answer[name]);

@@ -44,12 +44,12 @@ class StoreScene {
 
   nodeCard({ name, manager, up, isolated, facts, changed = [], steps = {} }) {
     const button = (key, step, text, label) => this.button(`${name} ${key}`, step, text, label), managed = this.answer.nodes.some((node) => node.manager);
-    const buttons = manager ? [button("wait", steps.wait, "let time pass", "let time pass, until the manager notices who is silent")] : [
+    const buttons = manager ? [button("wait", steps.wait, "let time pass", "let time pass until the manager notices which nodes have stopped sending heartbeats")] : [
       button("timer", steps.timer, "fire timer", `fire timer of ${name}`),
       up ? button("power", steps.crash, "crash", `crash ${name}`) : button("power", steps.restart, "restart", `restart ${name}`),
-      !managed ? null : isolated ? button("link", steps.reconnect, "reconnect", `reconnect ${name} to the manager`) : button("link", steps.isolate, "cut off", `cut off ${name} from the manager`)];
+      !managed ? null : isolated ? button("link", steps.reconnect, "reconnect", `reconnect ${name} to the manager`) : button("link", steps.isolate, "disconnect", `disconnect ${name} from the manager`)];
     return h("article", { class: `node ${up ? "up" : "down"}${manager ? " manager" : ""}`, "data-node": name, "aria-label": manager ? "manager" : name },
-      h("h3", {}, manager ? "manager" : shown(name), h("span", { class: "status" }, isolated ? h("span", { class: "isolated" }, "cut off, ") : null, up ? "up" : "down")),
+      h("h3", {}, manager ? "manager" : shown(name), h("span", { class: "status" }, isolated ? h("span", { class: "isolated" }, "disconnected, ") : null, up ? "up" : "down")),
       h("dl", {}, facts.map(([fact, value], i) => h("div", { class: changed.includes(i) ? "changed" : null },
         h("dt", {}, shown(fact)), h("dd", {}, quoted(shown(value)), changed.includes(i) ? h("span", { class: "spoken" }, " (changed)") : null)))),
       this.answer.byHand ? h("p", { class: "buttons" }, buttons) : null);
@@ -64,7 +64,7 @@ class StoreScene {
       })));
     });
     return h("article", { class: waits ? "client waits" : "client", "aria-label": name },
-      h("p", {}, h("strong", {}, shown(name)), " ", h("span", { class: "status" }, quoted(shown(waits ? `waits: ${waits}` : last ? `last: ${last}` : "idle")))),
+      h("p", {}, h("strong", {}, shown(name)), " ", h("span", { class: "status" }, quoted(shown(waits ? `waiting: ${waits}` : last ? `last: ${last}` : "idle")))),
       this.answer.byHand ? h("p", { class: "buttons" }, verbs, steps["give-up"] ? this.button(`${name} give-up`, steps["give-up"], "give up", `${name}: give up`) : null) : null);
   }
 

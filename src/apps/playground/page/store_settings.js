@@ -1,34 +1,34 @@
 // What one can choose for a run by hand. Names and values are those of a scenario's settings.
 
-const ABOUT_VIEWS = "If a node falls silent, the manager makes a new view: a list of the members, with one as primary.";
+const ABOUT_VIEWS = "If a node stops sending heartbeats, the manager creates a new view, which lists the members and names the primary.";
 const READS_CHOICE = { name: "reads", label: "Reads", options: [["primary", "at the primary"], ["any", "at any node"]] };
 
 /** `preset`: the settings that the protocol opens with. `choices(settings)`: what it offers besides the numbers of nodes and clients. */
 const STORE_PROTOCOLS = new Map([
   ["primary-backup", {
     title: "Primary-backup", preset: { reads: "primary" }, choices: () => [READS_CHOICE],
-    about: `The primary orders the writes, and answers when every backup has them. ${ABOUT_VIEWS}`,
+    about: `The primary orders the writes, and acknowledges a write when every backup has it. ${ABOUT_VIEWS}`,
   }],
   ["async-primary-backup", {
     title: "Asynchronous primary-backup", preset: { reads: "any" }, choices: () => [READS_CHOICE],
-    about: `The primary answers a write at once, and tells its backups afterwards. ${ABOUT_VIEWS}`,
+    about: `The primary acknowledges a write immediately, and replicates it to the backups afterwards. ${ABOUT_VIEWS}`,
   }],
   ["quorum", {
     title: "Quorums", preset: {},
     choices: ({ nodes = 3 }) => [["read-quorum", "Read quorum"], ["write-quorum", "Write quorum"]].map(([name, label]) => ({ name, label, usual: 0, options: [[0, "majority"], ...numberOptions(1, Math.min(nodes, 7))] })),
-    about: "Any node serves a client. It asks a quorum for the newest value, and then stores a value at a quorum. Try quorums that do not overlap.",
+    about: "A client may contact any node. That node asks a read quorum for the newest value, and then stores a value at a write quorum. Try quorums that do not overlap.",
   }],
   ["paxos", {
     title: "Paxos", preset: {},
     choices: ({ approach = "paxos" }) => [
       { name: "approach", label: "Approach", usual: "paxos", options: [["paxos", "Paxos"], ["single-acceptor", "bad: one acceptor"], ["accept-first", "bad: accept first"], ["accept-every", "bad: accept every"]] },
       ...(approach === "paxos" ? [{ name: "back-off", label: "Back-off", usual: "yes", options: [["yes", "yes"], ["no", "no"]] }] : [])],
-    about: "A proposer collects promises from a majority, and then asks it to accept a value. A value is chosen once a majority has accepted it, and a node that learns this decides it. ProposalSN 2.1 is round 2 of n1.",
+    about: "A proposer collects promises from a majority, and then asks that majority to accept a value. A value is chosen once a majority has accepted it, and a node decides the value when it learns that it is chosen. A ProposalSN is a proposal number: 2.1 means round 2 of n1.",
   }],
 ]);
 
 const BAD_APPROACHES = new Map([
-  ["single-acceptor", { title: "Bad approach: a single acceptor", about: "n0 alone decides, for the first value that it is offered." }],
+  ["single-acceptor", { title: "Bad approach: a single acceptor", about: "n0 is the only acceptor, and it decides the first value that it is offered." }],
   ["accept-first", { title: "Bad approach: accept the first value", about: "Each node accepts the first value that it is offered, and keeps it. A majority decides." }],
   ["accept-every", { title: "Bad approach: accept every value", about: "Each node accepts every value that it is offered. A majority decides." }],
 ]);

@@ -31,7 +31,7 @@ Outcome clone_call(Call& call, std::array<std::uint64_t, 6> arguments) {
   if (call.has_waited()) return await_memory(call);
   const std::uint64_t flags = arguments[0];
   if ((flags & kUnsupportedCloneFlags) != 0)
-    return call.refuse(EINVAL, "asks clone for a namespace or a pidfd, which the simulator does not have");
+    return call.refuse(EINVAL, "calls clone to create a namespace or a pidfd, which the simulator does not support");
   if ((flags & CSIGNAL) > Process::kSignalMax) return fail(EINVAL);
   arguments[0] &= ~kSimulatedCloneFlags;
   const long real_id = call.execute(SYS_clone, arguments);

@@ -27,7 +27,7 @@ Outcome close_descriptor(Call& call) {
 Outcome close_descriptor_range(Call& call) {
   const auto first = static_cast<unsigned>(call.argument(0)), last = static_cast<unsigned>(call.argument(1));
   const auto flags = static_cast<unsigned>(call.argument(2));
-  if ((flags & CLOSE_RANGE_UNSHARE) != 0) return call.refuse(EINVAL, "uses CLOSE_RANGE_UNSHARE, which the simulator does not have");
+  if ((flags & CLOSE_RANGE_UNSHARE) != 0) return call.refuse(EINVAL, "uses CLOSE_RANGE_UNSHARE, which the simulator does not support");
   if (const long result = call.execute(); result < 0) return answer(result);
   const auto in_range = [&](const auto& entry) {
     return static_cast<unsigned>(entry.first) >= first && static_cast<unsigned>(entry.first) <= last;
@@ -59,7 +59,7 @@ Outcome set_close_on_exec(Call& call, bool close_on_exec) {
 
 Outcome change_status_flags(Call& call, int which, int to) {
   const std::shared_ptr<Description>& file = call.file();
-  if ((which & to & O_ASYNC) != 0) call.remark("asks for SIGIO, which the simulator never sends");
+  if ((which & to & O_ASYNC) != 0) call.remark("requests SIGIO, which the simulator never sends");
   if (file) file->flags = (file->flags & ~which) | (to & which);
   if (is_simulated_file(file)) return answer(0);
   // What the real file system makes of O_DIRECT differs between machines.
@@ -132,7 +132,7 @@ Outcome control_descriptor(Call& call) {
     case F_GET_SEALS:
     case F_GET_RW_HINT:
     case F_SET_RW_HINT: return pass();
-    default: return call.refuse(EINVAL, "uses command " + std::to_string(command) + " of fcntl, which the simulator does not have");
+    default: return call.refuse(EINVAL, "uses fcntl command " + std::to_string(command) + ", which the simulator does not support");
   }
 }
 
@@ -160,7 +160,7 @@ Outcome control_device(Call& call) {
   if (_IOC_TYPE(request) == _IOC_TYPE(TCGETS)) return fail(ENOTTY);
   if (!is_simulated_file(call.file())) return call.refuse_silently(ENOTTY);
   if (call.file()->type() == S_IFSOCK && request >= SIOCGIFNAME && request <= SIOCGIFTXQLEN) return control_interface(call);
-  return call.refuse(ENOTTY, "uses request " + std::to_string(request) + " of ioctl, which the simulator does not have");
+  return call.refuse(ENOTTY, "uses ioctl request " + std::to_string(request) + ", which the simulator does not support");
 }
 
 }  // namespace

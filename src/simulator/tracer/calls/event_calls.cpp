@@ -109,7 +109,8 @@ TimerCounter& timer_counter_of(Call& call) {
 Outcome set_timer_counter(Call& call) {
   const int options = call.integer(1);
   if ((options & ~(TFD_TIMER_ABSTIME | TFD_TIMER_CANCEL_ON_SET)) != 0) return fail(EINVAL);
-  if ((options & TFD_TIMER_CANCEL_ON_SET) != 0) call.remark("asks a timerfd to report jumps of the clock, which the simulator does not do");
+  if ((options & TFD_TIMER_CANCEL_ON_SET) != 0)
+    call.remark("uses TFD_TIMER_CANCEL_ON_SET to detect clock jumps, which the simulator does not support");
   TimerCounter& timer = timer_counter_of(call);
   const itimerspec before = timer.setting();
   timer.set(call.get<itimerspec>(call.argument(2)), options);

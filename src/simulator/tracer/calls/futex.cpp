@@ -67,7 +67,7 @@ Outcome futex_call(Call& call) {
       if (call.get<int>(wait.address) != call.integer(5)) return fail(EAGAIN);
       [[fallthrough]];
     case FUTEX_REQUEUE: return answer(wake_everywhere(call, wait, INT_MAX));  // those that would be moved wake early, and wait again
-    default: return call.refuse(ENOSYS, "uses futex operation " + std::to_string(operation) + ", which the simulator does not have");
+    default: return call.refuse(ENOSYS, "uses futex operation " + std::to_string(operation) + ", which the simulator does not support");
   }
 }
 

@@ -169,7 +169,7 @@ class UnlimitedOutput final : public PipeEnd {
 };
 
 Outcome make_pipe_ends(Call& call, int flags) {
-  if ((flags & O_DIRECT) != 0) return call.refuse(EINVAL, "uses a pipe of packets (O_DIRECT), which the simulator does not have");
+  if ((flags & O_DIRECT) != 0) return call.refuse(EINVAL, "uses a pipe in packet mode (O_DIRECT), which the simulator does not support");
   if ((flags & ~(O_CLOEXEC | O_NONBLOCK)) != 0) return fail(EINVAL);
   if (call.argument(0) == 0) return fail(EFAULT);
   const auto buffer = std::make_shared<PipeBuffer>();

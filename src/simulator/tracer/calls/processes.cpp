@@ -81,7 +81,8 @@ Outcome control_process(Call& call) {
     case PR_SET_TSC:
     case PR_SET_SECCOMP:
     case PR_SET_SYSCALL_USER_DISPATCH:
-      return call.refuse(EINVAL, "filters or traps its own instructions, which the simulator does not allow");
+      return call.refuse(EINVAL,
+                         "calls prctl to filter its system calls or to trap the time stamp counter, which the simulator does not allow");
     default: return pass();
   }
 }

@@ -66,7 +66,7 @@ class SharedSegments {
     if ((flags & SHM_HUGETLB) != 0) return fail(ENOMEM);
     auto real = std::make_unique<RealSegment>(bytes);
     if (real->error() == EINVAL && bytes == 0) return fail(EINVAL);
-    if (real->error() != 0) return call.refuse(real->error(), "needs more System V shared memory than this machine gives; see ipcs -l");
+    if (real->error() != 0) return call.refuse(real->error(), "needs more System V shared memory than this machine allows; see ipcs -l");
 
     Segment& segment = host.segments[++host.ids_given];
     segment.real = std::move(real);
@@ -95,7 +95,8 @@ class SharedSegments {
       case IPC_RMID: permissions.__key = IPC_PRIVATE, permissions.mode |= SHM_DEST; return answer(0);
       case SHM_LOCK:
       case SHM_UNLOCK: return answer(0);
-      default: return call.refuse(EINVAL, "uses shmctl command " + std::to_string(call.integer(1)) + ", which the simulator does not have");
+      default:
+        return call.refuse(EINVAL, "uses shmctl command " + std::to_string(call.integer(1)) + ", which the simulator does not support");
     }
   }
 

@@ -84,7 +84,7 @@ class OpenFolder final : public Description {
       listing[name] = entry->d_type, real_numbers[name] = entry->d_ino;
     }
     if (const std::string other = folder.kind == Place::Kind::real ? files.inputs.lists(path, listing) : ""; !other.empty())
-      call.remark("sees " + path + " with the names of the kept run, although " + other + " has come or gone since");
+      call.remark("sees the original run's listing of " + path + ", although " + other + " has since been added or removed");
     entries_ = {{".", DT_DIR}, {"..", DT_DIR}};
     for (const auto& [name, type] : listing) {
       entries_.push_back({name, type});

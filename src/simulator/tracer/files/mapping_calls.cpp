@@ -76,7 +76,8 @@ class Mappings {
     if ((flags & MAP_SHARED) == 0) return map_library(call);
     const WrittenFile* const file = (protection & PROT_WRITE) != 0 ? WrittenFile::at(call, call.integer(4)) : nullptr;
     if (file != nullptr && file->disk != nullptr && !file->disk->follow_mapping(place_of_descriptor(call, call.integer(4)).file()))
-      call.remark("writes to a file of more than 256 MiB through shared memory (mmap), so a power failure takes nothing from that file");
+      call.remark(
+          "writes to a file of more than 256 MiB through shared memory (mmap), so simulated power failures do not affect its content");
     return pass();
   }
 

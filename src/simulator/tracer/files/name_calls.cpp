@@ -52,7 +52,7 @@ Outcome create_name(FileSystem& files, Call& call, PathArgument argument, const 
 Outcome create_node(FileSystem& files, Call& call, PathArgument argument) {
   const auto type = static_cast<mode_t>(call.argument(static_cast<std::size_t>(argument.path) + 1)) & S_IFMT;
   if (type == 0 || type == S_IFREG) return create_name(files, call, argument);
-  return call.refuse(EPERM, "creates a named pipe (FIFO) or a device, which the simulator does not have");
+  return call.refuse(EPERM, "creates a named pipe (FIFO) or a device, which the simulator does not support");
 }
 
 Outcome remove_name(FileSystem& files, Call& call, PathArgument argument) {

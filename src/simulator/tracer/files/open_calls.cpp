@@ -66,7 +66,7 @@ Outcome open_device(Call& call, const OpenRequest& request, const Place& place) 
   const bool null = is(1, 3), zero = is(1, 5), full = is(1, 7), random = is(1, 8) || is(1, 9), terminal = is(5, 0);
   if (null || zero || full) return forward_to(call, request.argument, place);
   if (terminal) return fail(ENXIO);
-  if (!random) return call.refuse(ENXIO, "opens the device " + place.path + ", which the simulator does not have");
+  if (!random) return call.refuse(ENXIO, "opens the device " + place.path + ", which the simulator does not support");
   const auto device = std::make_shared<RandomDevice>();
   device->flags = request.flags & (O_ACCMODE | O_NONBLOCK);
   return answer(call.install(device, request.has(O_CLOEXEC)));
@@ -127,7 +127,7 @@ Outcome open_path(FileSystem& files, Call& call, const OpenRequest& request) {
   if (request.has(O_DIRECTORY) && !S_ISDIR(mode) && !S_ISLNK(mode)) return fail(ENOTDIR);
   if (place.kind == Place::Kind::simulated) return answer(call.install(place.description, request.has(O_CLOEXEC)));
   if (request.has(O_PATH)) return forward_to(call, request.argument, place);
-  if (S_ISFIFO(mode)) return call.refuse(ENXIO, "opens a named pipe (FIFO), which the simulator does not have");
+  if (S_ISFIFO(mode)) return call.refuse(ENXIO, "opens a named pipe (FIFO), which the simulator does not support");
   if (S_ISCHR(mode) || S_ISBLK(mode)) return open_device(call, request, place);
   if (!request.writes()) files.inputs.reads(place.outside);
   return open_real(files, call, request, place);

@@ -66,8 +66,8 @@ bool is_python_library(std::string_view path) {
   return path.find("lib/python3") != std::string_view::npos || path.find("/site-packages/") != std::string_view::npos;
 }
 
-Paths::Paths(const std::string& data_folder) : data_(canonical_folder(data_folder, "the data folder " + data_folder)) {
-  std::filesystem::path folder = canonical_folder(".", "the working folder");
+Paths::Paths(const std::string& data_folder) : data_(canonical_folder(data_folder, "the data directory " + data_folder)) {
+  std::filesystem::path folder = canonical_folder(".", "the working directory");
   for (std::size_t level = kLevels; level-- > 0; folder = folder.parent_path()) levels_[level] = folder.string();
   // Programs reach these through links such as /lib, without naming them.
   for (const char* installed : {"/usr/bin", "/usr/sbin", "/usr/lib", "/usr/lib64", "/usr/libexec", "/usr/share", "/usr/local/bin",

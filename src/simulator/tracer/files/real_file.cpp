@@ -35,7 +35,7 @@ FileStatus RealFile::status() const {
 void RealFile::resize(off_t size) const { require(::ftruncate(descriptor_, size) == 0); }
 
 std::string RealFile::read(off_t offset, off_t length) const {
-  if (length > kLongestRead) give_up_on_disk(path_, "a call overwrites or cuts off more than 2 GiB of it");
+  if (length > kLongestRead) give_up_on_disk(path_, "one system call overwrites or truncates more than 2 GiB of the file");
   std::string bytes(static_cast<std::size_t>(length), '\0');
   for (off_t done = 0; done < length;) {
     const ssize_t count = ::pread(descriptor_, bytes.data() + done, static_cast<std::size_t>(length - done), offset + done);
@@ -105,7 +105,7 @@ std::vector<FoundFile> files_below(const std::string& folder) {
 }
 
 void give_up_on_disk(const std::string& path, const std::string& why) {
-  throw Error("cannot simulate the disk for " + path + ": " + why + "; run without the faults of the disk");
+  throw Error("cannot simulate the disk for " + path + ": " + why + "; run without disk faults");
 }
 
 }  // namespace clio::tracer

@@ -82,7 +82,7 @@ Outcome control_interface(const Call& call) {
     case SIOCGIFMTU: entry.ifr_mtu = found->mtu; break;
     case SIOCGIFTXQLEN: entry.ifr_qlen = 1000; break;
     case SIOCGIFHWADDR: entry.ifr_hwaddr = from_raw_bytes<sockaddr>(raw_bytes(found->type) + found->hardware_address); break;
-    default: return call.refuse(EPERM, "uses request " + std::to_string(request) + " of ioctl, which the simulator does not have");
+    default: return call.refuse(EPERM, "uses ioctl request " + std::to_string(request) + ", which the simulator does not support");
   }
   call.put(call.argument(2), entry);
   return answer(0);

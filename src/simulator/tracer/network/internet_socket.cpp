@@ -16,7 +16,7 @@ std::optional<HostId> owner_of_address(const Kernel& kernel, const Endpoint& add
 std::string outside_the_run(const Kernel& kernel, const Endpoint& address) {
   if (const std::optional<HostId> owner = owner_of_address(kernel, address))
     return address.text() + ", but that is the address of " + kernel.host_name(*owner);
-  if (kernel.has_named_hosts()) return address.text() + ", but no host of the simulator has that address: use a host's name";
+  if (kernel.has_named_hosts()) return address.text() + ", but no simulated host has that address: use a host name instead";
   return address.text() + ", but the simulator has only loopback addresses: use 127.0.0.1, ::1 or localhost";
 }
 

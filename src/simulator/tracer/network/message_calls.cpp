@@ -26,7 +26,7 @@ Buffers buffers_of_header(const Call& call, const msghdr& header) {
 }
 
 [[noreturn]] void refuse_in_message(const Call& call, const std::string& what) {
-  call.remark("sends " + what + ", which the simulator cannot do");
+  call.remark("sends " + what + ", which the simulator does not support");
   throw Failure{EOPNOTSUPP};
 }
 

@@ -22,9 +22,9 @@ std::optional<std::string> reject_dns_query(const Call& call, std::string_view q
   using namespace std::string_view_literals;
   if (query.substr(end - kTypeAndClassSize, 2) == "\0\1"sv) {  // an IPv4 address, and not a name or an IPv6 address of a known host
     const Kernel& kernel = call.kernel();
-    call.remark(
-        "looked up the host name " + name + ", which does not resolve in the simulator: " +
-        (kernel.has_named_hosts() ? "its hosts have names such as " + kernel.host_name(0) : "use 127.0.0.1, or define hosts with roles"));
+    call.remark("looked up the host name " + name + ", which does not resolve in the simulator: " +
+                (kernel.has_named_hosts() ? "simulated hosts have names such as " + kernel.host_name(0)
+                                          : "use 127.0.0.1, or define \"roles\" to give the nodes host names"));
   }
   // The flags say: a response, recursion is available, and the name does not exist. Only the question follows.
   return std::string(query.substr(0, 2)).append("\x81\x83\0\1\0\0\0\0\0\0"sv).append(query.substr(kHeaderSize, end - kHeaderSize));

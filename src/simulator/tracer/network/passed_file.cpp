@@ -24,7 +24,7 @@ class HeldFile final : public Description {
     real = static_cast<int>(syscall(SYS_pidfd_getfd, process, descriptor, 0));
     ::close(process);
     if (real >= 0) return;
-    call.remark("sends an open file over a socket, for which the simulator needs pidfd_getfd of Linux 5.6");
+    call.remark("passes a file descriptor over a socket; to support that, the simulator needs pidfd_getfd (Linux 5.6 or later)");
     throw Failure{EOPNOTSUPP};
   }
   ~HeldFile() override { ::close(real); }

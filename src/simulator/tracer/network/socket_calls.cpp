@@ -37,7 +37,7 @@ Outcome make_socket(Call& call, Wire& wire) {
   if (domain == AF_NETLINK || protocol == kMultipathTcp) return fail(EPROTONOSUPPORT);
   if (domain != AF_INET && domain != AF_INET6) {
     return call.refuse(EAFNOSUPPORT,
-                       "asks for a socket of family " + std::to_string(domain) + "; the simulator has IPv4, IPv6 and AF_UNIX");
+                       "requests a socket of family " + std::to_string(domain) + "; the simulator supports IPv4, IPv6 and AF_UNIX");
   }
   if (style == SOCK_STREAM && (protocol == 0 || protocol == IPPROTO_TCP)) {
     return answer(install_socket(call, tcp_socket(wire, call.host().id, domain), flags));
@@ -45,8 +45,8 @@ Outcome make_socket(Call& call, Wire& wire) {
   if (style == SOCK_DGRAM && (protocol == 0 || protocol == IPPROTO_UDP)) {
     return answer(install_socket(call, udp_socket(wire, call.host().id, domain), flags));
   }
-  return call.refuse(EPROTONOSUPPORT, "asks for a socket of type " + std::to_string(style) + " and protocol " + std::to_string(protocol) +
-                                          "; the simulator has TCP and UDP");
+  return call.refuse(EPROTONOSUPPORT, "requests a socket of type " + std::to_string(style) + " and protocol " + std::to_string(protocol) +
+                                          "; the simulator supports TCP and UDP");
 }
 
 Outcome make_socket_pair(Call& call, Wire& wire) {
@@ -104,7 +104,7 @@ Outcome tell_socket_name(Call& call) {
 
 Outcome refuse_socket_option(const Call& call) {
   return call.refuse(ENOPROTOOPT, "uses socket option " + std::to_string(call.integer(2)) + " of level " + std::to_string(call.integer(1)) +
-                                      ", which the simulator does not have");
+                                      ", which the simulator does not support");
 }
 
 Outcome set_socket_option(Call& call) {

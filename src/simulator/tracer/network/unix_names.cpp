@@ -69,7 +69,8 @@ std::shared_ptr<Description> UnixNames::find(const Call& call, const std::string
     const auto found = files_.find({status->st_dev, status->st_ino});
     if (found == files_.end()) throw Failure{ENOENT};  // the socket of a real process, such as nscd
     if (found->second.host != call.host().id) {
-      call.remark("connects to the AF_UNIX socket " + name + " of another node; only TCP and UDP lead from one node or client to another");
+      call.remark("connects to the AF_UNIX socket " + name +
+                  " of another host; nodes and clients can reach each other only over TCP and UDP");
       throw Failure{ENOENT};
     }
     socket = found->second.socket.lock();

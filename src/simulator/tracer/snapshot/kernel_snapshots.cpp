@@ -43,16 +43,19 @@ std::optional<int> Kernel::branch() {
 }
 
 std::string Kernel::lasting_change() const {
-  if (const std::string path = files_->changed_outside(); !path.empty()) return "a program writes to " + path + ", outside its folder";
+  if (const std::string path = files_->changed_outside(); !path.empty())
+    return "a program writes to " + path + ", outside the data directory";
   // Linux lets such a file be linked only once.
   const auto is_saved = [this](FileKey key) { return snapshot_ && snapshot_->files().has_unnamed(key); };
-  return std::ranges::any_of(files_->named_later(), is_saved) ? "a run names a file that the cluster start has opened with O_TMPFILE" : "";
+  return std::ranges::any_of(files_->named_later(), is_saved)
+             ? "a program creates a link to a file that was opened with O_TMPFILE during the cluster start"
+             : "";
 }
 
 std::string Kernel::obstacle() const {
   if (std::string change = lasting_change(); !change.empty()) return change;
   const std::string folder = snapshot_ ? snapshot_->files().lost_folder() : "";
-  return folder.empty() ? why_not_frozen_ : "a run removes or renames a folder that the cluster start has made";
+  return folder.empty() ? why_not_frozen_ : "a program removes or renames a directory that was created during the cluster start";
 }
 
 void Kernel::reseed(std::uint64_t seed) {

@@ -125,7 +125,7 @@ bool holds_any_lock(pid_t original, const std::vector<OpenFile>& files) {
 void restore_open_files(Tracee& parked, const std::vector<OpenFile>& files) {
   for (const OpenFile& file : files) {
     const bool is_new = open_again(parked, file);
-    if (!is_new && file.needs_its_path()) throw Error(file.path + " cannot be opened again");
+    if (!is_new && file.needs_its_path()) throw Error(file.path + " cannot be reopened");
     if (!is_new || file.position != 0) parked.execute(SYS_lseek, {as_argument(file.descriptor), as_argument(file.position), SEEK_SET});
   }
   // Locks come last, because closing any descriptor of a file drops those of the process.

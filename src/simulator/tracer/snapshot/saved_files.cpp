@@ -45,7 +45,7 @@ SavedFiles::~SavedFiles() {
 SavedFiles::Content SavedFiles::read(const RealFile& file) {
   Content content{file.size(), file.pieces(kSavedBytesMax - bytes_)};
   for (const auto& [offset, bytes] : content.pieces) bytes_ += bytes.size();
-  if (bytes_ > kSavedBytesMax) throw Error("the nodes' files hold more than 1 GiB");
+  if (bytes_ > kSavedBytesMax) throw Error("the nodes' files contain more than 1 GiB");
   return content;
 }
 
@@ -103,7 +103,7 @@ void SavedFiles::put_back(const RealFile& file, const Content& content) {
 }
 
 void SavedFiles::restore() const {
-  if (!lost_folder().empty() || ::access((root_ + kSpoilt).c_str(), F_OK) == 0) throw Error("the snapshot is used up");
+  if (!lost_folder().empty() || ::access((root_ + kSpoilt).c_str(), F_OK) == 0) throw Error("the snapshot can no longer be restored");
   for (const FoundFile& file : files_below(root_)) {
     const auto saved = names_.find(file.path);
     if (saved == names_.end() || key_of(saved->second) != key_of(file.status)) {

@@ -33,8 +33,8 @@ SavedProcess::SavedProcess(Process& process, std::vector<OpenFile> open_files, c
   const std::string who = "the " + process.program->command.name;
   const auto is_stuck = [](const OpenFile& file) { return file.needs_its_path() && file.path.empty(); };
   if (std::any_of(open_files_.begin(), open_files_.end(), is_stuck))
-    throw Error(who + " shares a lock on a file, or has deleted that file");
-  if (process.descriptors.use_count() > 1) throw Error(who + " shares its descriptors between processes");
+    throw Error(who + " holds a lock on a deleted file, or through a shared file descriptor");
+  if (process.descriptors.use_count() > 1) throw Error(who + " has processes that share one file descriptor table");
   read_mappings(files);
   for (const std::unique_ptr<Thread>& thread : process.threads)
     threads_.insert(thread->tracee.id() == process.real_id ? threads_.begin() : threads_.end(), {&thread->tracee});
@@ -58,7 +58,8 @@ void SavedProcess::read_mappings(const SavedFiles& files) {
       throw Error("the " + process_.program->command.name + " uses shared memory");
     // Truncating a file, as a branch and its restore may do, also takes these pages from the original.
     if (has_own_pages && files.has_inode(one.inode))
-      throw Error("the " + process_.program->command.name + " runs one of its files, or has changed a private mapping of one");
+      throw Error("the " + process_.program->command.name +
+                  " executes a file in its data directory, or has modified a private mapping of such a file");
   }
 }
 
@@ -79,7 +80,7 @@ void SavedProcess::freeze() {
 }
 
 void SavedProcess::fork(Watchdog& watchdog) {
-  if (shared_state_of(process_.real_id, open_files_) != shared_state_) throw Error("the snapshot is used up");
+  if (shared_state_of(process_.real_id, open_files_) != shared_state_) throw Error("the snapshot can no longer be restored");
   cpu_set_t core{};
   if (sched_getaffinity(0, sizeof core, &core) == 0) sched_setaffinity(process_.real_id, sizeof core, &core);
   copy_ = made_or_thrown(leader().execute(SYS_clone, {}));

@@ -55,7 +55,7 @@ pid_t Snapshot::fork_all() {
   kernel_.spawner().take_core();
   for (SavedProcess& process : processes_) process.fork(kernel_.watchdog());
   const pid_t child = ::fork();
-  if (child < 0) throw Error(std::string("no process: ") + std::strerror(errno));
+  if (child < 0) throw Error(std::string("cannot create a process: ") + std::strerror(errno));
   return child;
 }
 
@@ -75,7 +75,7 @@ std::optional<int> Snapshot::branch() {
   while (waitpid(-1, nullptr, __WALL | WNOHANG) > 0) {  // the branch's orphans
   }
   if (std::any_of(processes_.begin(), processes_.end(), std::mem_fn(&SavedProcess::holds_a_lock)))
-    throw Error("the branch has shared a lock with the snapshot");
+    throw Error("a program locked a file through a descriptor that it shares with the snapshot");
   return status;
 }
 

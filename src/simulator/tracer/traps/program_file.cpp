@@ -12,7 +12,7 @@
 namespace clio::tracer {
 
 ProgramFile::ProgramFile(const std::string& path) {
-  if (libdw() == nullptr) throw Error("the fault threads reads programs with elfutils; install libdw1");
+  if (libdw() == nullptr) throw Error("the 'threads' fault needs elfutils to read executables; install libdw1");
   CLIO_LIBDW(elf_version)(EV_CURRENT);
   const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
   if (descriptor < 0) return;
@@ -29,7 +29,7 @@ ProgramFile::ProgramFile(const std::string& path) {
     sections_.emplace(readable(CLIO_LIBDW(elf_strptr)(elf_.get(), header->e_shstrndx, head.sh_name)),
                       Section{head.sh_addr, head.sh_offset, {static_cast<const char*>(data.d_buf), data.d_size}});
   }
-  if (sections_.empty()) throw DamagedFile{"its table of sections is cut off"};
+  if (sections_.empty()) throw DamagedFile{"its section table is truncated"};
 }
 
 std::vector<std::uint64_t> ProgramFile::lines() const {
@@ -61,7 +61,7 @@ std::vector<std::uint64_t> ProgramFile::lines() const {
 #else
 
 clio::tracer::ProgramFile::ProgramFile(const std::string& /*path*/) {
-  throw Error("the fault threads reads programs with elfutils; install libdw-dev, and build Clio again");
+  throw Error("the 'threads' fault needs elfutils to read executables; install libdw-dev and rebuild Clio");
 }
 std::vector<std::uint64_t> clio::tracer::ProgramFile::lines() const { return {}; }
 

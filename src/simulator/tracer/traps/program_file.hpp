@@ -21,7 +21,7 @@ struct DamagedFile {
 
 /// Returns the bytes from `offset` on. Throws DamagedFile if there are fewer than `least`.
 [[nodiscard]] inline std::string_view rest_of(std::string_view bytes, std::uint64_t offset, std::size_t least = 0) {
-  if (offset > bytes.size() || bytes.size() - offset < least) throw DamagedFile{"a table points past its end"};
+  if (offset > bytes.size() || bytes.size() - offset < least) throw DamagedFile{"an offset in one of its tables is out of range"};
   return bytes.substr(offset);
 }
 template <class Record>

@@ -120,7 +120,7 @@ FoundSites find_sites(const std::string& path) try {
   std::erase_if(sites.others, [&](std::uint64_t at) { return std::ranges::binary_search(sites.locks, at); });
   return sites;
 } catch (const DamagedFile& damage) {
-  throw Error("the fault threads cannot read " + path + ": " + damage.why + ". Build or copy it again, or leave the fault out");
+  throw Error("the 'threads' fault cannot read " + path + ": " + damage.why + ". Rebuild the file or copy it again, or disable the fault");
 }
 
 }  // namespace clio::tracer

@@ -66,7 +66,7 @@ void TrapTable::remove(Id trap) {
   const auto hold = holds_.extract(trap);
   if (!hold) return;
   Thread& thread = *hold.mapped().thread;
-  invariant(thread.state == Thread::State::held, "only its trap releases a held thread");
+  invariant(thread.state == Thread::State::held, "a paused thread is released only by its trap");
   thread.state = Thread::State::ready;
   kernel_.scheduler().reconsider(thread);
   hold.mapped().ended();

@@ -71,7 +71,7 @@ Finding Evidence::doubt(std::string kind, std::string text, std::string stricter
 }
 
 Finding Evidence::refusal(const InputError& error) {
-  return doubt("unreadable", "Clio cannot judge the history" + in_line(error.line) + ": " + error.message + ".");
+  return doubt("unreadable", "Clio cannot check the history" + in_line(error.line) + ": " + error.message + ".");
 }
 
 HistoryOrErrors Evidence::read(const ReadOptions& options) const {

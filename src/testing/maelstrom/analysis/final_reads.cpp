@@ -27,7 +27,7 @@ Operations answered_final_reads(const Evidence& evidence) {
 }
 
 std::string final_read_text(const Evidence& evidence, const Recorded& read) {
-  return "final read of " + evidence.node_name(read) + in_line(read.line);
+  return "final read from node " + evidence.node_name(read) + in_line(read.line);
 }
 
 /// Nothing is known of the final state of a node whose final reads have all failed.
@@ -41,9 +41,10 @@ void doubt_silent_nodes(const Evidence& evidence, WorkloadResults& results) {
     if (!ok) silent.emplace_back(evidence.test().nodes[node]);
   }
   if (!answered.empty() && silent.empty()) return;
-  const std::string text = answered.empty() ? "The history has no final reads" : "No final read of " + listed(silent, "or") + " succeeded";
-  results.findings.push_back(Evidence::doubt("no-final-read", text + ", so nobody knows whether every node got every update.",
-                                             "Maelstrom does not need a final read to succeed."));
+  const std::string text =
+      answered.empty() ? "The history has no final reads" : "No final read from " + listed(silent, "or") + " succeeded";
+  results.findings.push_back(Evidence::doubt("no-final-read", text + ", so it is unknown whether every node received every update.",
+                                             "Maelstrom does not require a final read to succeed."));
 }
 
 void judge_eventual(const Evidence& evidence, const ReadOptions& options, const char* stricter, WorkloadResults& results) {
@@ -93,7 +94,7 @@ std::pair<const Recorded*, SetElementList> first_lack(const Evidence& evidence, 
 }
 
 void find_missing_elements(const Evidence& evidence, const std::vector<SetElement>& elements, WorkloadResults& results) {
-  const char* const stricter = "Maelstrom looks for each element only in the read that was invoked last, whatever the other nodes have.";
+  const char* const stricter = "Maelstrom looks for each element only in the read that was invoked last, and ignores the other nodes.";
   const auto acknowledged = [](const SetElement& element) { return element.add->outcome == Outcome::ok; };
   if (const auto [read, lacking] = first_lack(evidence, elements, acknowledged); read != nullptr) {
     const Recorded& add = *lacking.front()->add;
@@ -106,19 +107,19 @@ void find_missing_elements(const Evidence& evidence, const std::vector<SetElemen
   if (const auto [read, lacking] = first_lack(evidence, elements, was_read); read != nullptr) {
     const Recorded& other = *lacking.front()->last_present;
     const std::string text = "The " + final_read_text(evidence, *read) + " lacks " + elements_text(lacking) + ", although " +
-                             (other.final ? "the final read of " : "an earlier read of ") + evidence.node_name(other) +
-                             in_line(other.line) + " has " + elements_text({lacking.front()}) + ".";
+                             (other.final ? "the final read from node " : "an earlier read from node ") + evidence.node_name(other) +
+                             in_line(other.line) + " contains the element " + elements_text({lacking.front()}) + ".";
     results.findings.push_back(
         evidence.finding(other.final ? "final-reads-disagree" : "lost-element", text, {lacking.front()->add, &other, read}, stricter));
   }
 }
 
 void find_surplus_elements(const Evidence& evidence, const std::vector<SetElement>& elements, WorkloadResults& results) {
-  const auto read_text = [&](const Recorded& read) { return "A read of " + evidence.node_name(read) + in_line(read.line); };
+  const auto read_text = [&](const Recorded& read) { return "A read from node " + evidence.node_name(read) + in_line(read.line); };
   if (const SetElementList foreign = elements_that_are(elements, SetElement::Fate::never_added); !foreign.empty()) {
     const Recorded& read = *foreign.front()->last_present;
     const bool is_text = foreign.front()->value.as_string() != nullptr;
-    const std::string text = read_text(read) + " has " + elements_text({foreign.front()}) + ", which no client added." +
+    const std::string text = read_text(read) + " contains the element " + elements_text({foreign.front()}) + ", which no client added." +
                              (is_text ? " Clients add numbers, and a string is not a number." : "");
     results.findings.push_back(evidence.finding("foreign-element", text, {&read}, "Maelstrom ignores elements that nobody added."));
   }
@@ -127,8 +128,9 @@ void find_surplus_elements(const Evidence& evidence, const std::vector<SetElemen
   };
   if (const SetElementList failed = elements_where(elements, refused); !failed.empty()) {
     const SetElement& first = *failed.front();
-    const std::string text = read_text(*first.last_present) + " has " + elements_text({&first}) + ", although " +
-                             evidence.node_name(*first.add) + " refused it with a definite error" + in_line(first.add->line) + ".";
+    const std::string text = read_text(*first.last_present) + " contains the element " + elements_text({&first}) + ", although " +
+                             evidence.node_name(*first.add) + " rejected the request to add it with a definite error" +
+                             in_line(first.add->line) + ".";
     results.findings.push_back(evidence.finding("refused-element", text, {first.add, first.last_present},
                                                 "Maelstrom does not check that a failed add has no effect."));
   }
@@ -137,11 +139,11 @@ void find_surplus_elements(const Evidence& evidence, const std::vector<SetElemen
     const SetElement& first = *twice.front();
     const std::string text = read_text(*first.repeated_in) + " lists " + elements_text({&first}) +
                              (first.most_shown == 2 ? " twice" : " as many as " + counted(first.most_shown, "time")) +
-                             "; a set holds each element once.";
+                             "; a set must contain each element only once.";
     Operations operations{first.repeated_in};
     if (first.add != nullptr) operations.push_back(first.add);
     results.findings.push_back(evidence.finding("duplicate-element", text, operations,
-                                                "Maelstrom means to reject an element that a read lists twice, but its test never fires."));
+                                                "Maelstrom intends to reject duplicate elements in a read, but its check never triggers."));
   }
 }
 
@@ -202,7 +204,7 @@ SumRanges acceptable_sums(const Evidence& evidence) {
     const Value amount = evidence.value(add.asked);
     const std::int64_t* const delta = amount.as_int();
     if (delta == nullptr || *delta != static_cast<std::int32_t>(*delta))
-      throw jepsen::Unjudgeable("the delta" + in_line(add.line) + " is no integer of 32 bits");
+      throw jepsen::Unjudgeable("the delta" + in_line(add.line) + " is not a 32-bit integer");
     if (add.outcome == Outcome::ok) {
       acknowledged += *delta;
       continue;
@@ -226,7 +228,8 @@ SumRanges acceptable_sums(const Evidence& evidence) {
 std::string expected_sum_text(const SumRanges& sums) {
   const std::string low = std::to_string(sums.front().first), high = std::to_string(sums.back().second);
   if (low == high) return "the acknowledged adds sum to " + low;
-  return "the acknowledged adds and any of those with an unknown outcome give other sums, from " + low + " to " + high;
+  return "that is not a possible sum of the acknowledged adds plus any adds with an unknown outcome; the possible sums range from " + low +
+         " to " + high;
 }
 
 }  // namespace
@@ -239,7 +242,7 @@ WorkloadResults judge_set(const Evidence& evidence) {
   doubt_silent_nodes(evidence, results);
   const bool none_stable = elements_that_are(elements, SetElement::Fate::stable).empty();
   if (none_stable && results.findings.empty())
-    results.findings.push_back(Evidence::doubt("nothing-tested", "No element was added and then read, so the run shows nothing."));
+    results.findings.push_back(Evidence::doubt("nothing-tested", "No element was added and then read, so the run tested nothing."));
   const auto is_added = [](const SetElement& element) { return element.add != nullptr; };
   if (std::any_of(elements.begin(), elements.end(), is_added))  // else nothing tells the reader that this is a set
     judge_eventual(evidence, {}, "Maelstrom checks only that no element is lost.", results);
@@ -272,12 +275,12 @@ WorkloadResults judge_counter(const Evidence& evidence) {
                              final_read_text(evidence, *differing) + " returned " + evidence.shown(differing->answered) + ".";
     results.findings.push_back(
         evidence.finding("final-reads-disagree", text, {reads.front(), differing},
-                         "Maelstrom takes each final read by itself, so nodes may disagree about adds with an unknown outcome."));
+                         "Maelstrom checks each final read separately, so nodes may disagree about adds with an unknown outcome."));
   }
   doubt_silent_nodes(evidence, results);
   ReadOptions options;
   options.initial = Value(0);  // without adds, the reader takes the counter for a register
-  judge_eventual(evidence, options, "Maelstrom judges only the final reads of a counter.", results);
+  judge_eventual(evidence, options, "Maelstrom checks only the final reads of a counter.", results);
   if (!errors.empty()) results.claim_nothing_of_maelstrom();
   for (const auto& [low, high] : sums) ranges.push_back("[" + std::to_string(low) + " " + std::to_string(high) + "]");
   results.after_valid = member("errors", errors.empty() ? "nil" : list_edn(errors)) + member("final-reads", list_edn(values)) +

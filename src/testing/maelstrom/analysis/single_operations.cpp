@@ -123,7 +123,7 @@ WorkloadResults judge_echo(const Evidence& evidence) {
   if (errors.size() == kErrorsMax) results.after_valid += member("error-count", wrong.size() + unanswered.size());
   if (!wrong.empty()) {
     const Recorded& first = *wrong.front();
-    const std::string text = evidence.node_name(first) + " was asked to echo " + evidence.shown(first.asked) + " and answered " +
+    const std::string text = evidence.node_name(first) + " was asked to echo " + evidence.shown(first.asked) + " but replied with " +
                              evidence.shown(first.answered) + in_line(first.line_completed) + ".";
     results.findings.push_back(evidence.finding("wrong-echo", text + others_alike(wrong.size(), "request"), {&first}));
   }
@@ -191,7 +191,8 @@ WorkloadResults judge_lin_kv(const Evidence& evidence) {
     Judgement second = evidence.judged(*std::move(exact), {&kLinearizable});
     finding = evidence.finding_of(second, kLinearizable);
     if (finding && finding->validity == Validity::invalid) {
-      finding->text += " A cas got error 20 (key-does-not-exist) although its key existed; it is shown as a read of nothing.";
+      finding->text +=
+          " A cas got error 20 (key-does-not-exist) although its key existed; Clio treats that cas as a read that found no value.";
       judgement = std::move(second);
     }
   }
@@ -202,7 +203,9 @@ WorkloadResults judge_lin_kv(const Evidence& evidence) {
     as_knossos.read_nil = ReadOptions::ReadNil::unknown;
     as_knossos.fail_cas = ReadOptions::FailCas::none;
     if (all_hold(evidence.judged(evidence.read(as_knossos), {&kLinearizable}, Depth::findings)))
-      finding->stricter = "Maelstrom learns nothing from the errors 20 and 22 or from a read of null, so it does not notice a wrong one.";
+      finding->stricter =
+          "Maelstrom does not check reads of null or the errors 20 (key-does-not-exist) and 22 (precondition-failed), so it does not "
+          "notice when they are wrong.";
   }
   results.take(std::move(judgement), std::move(finding));
   return results;

@@ -53,7 +53,7 @@ bool repeats_request(const Value& request, const Value& reply) {
 std::optional<Finding> changed_reply(const Evidence& evidence) {
   for (const Recorded& txn : evidence.operations()) {
     if (txn.outcome != Outcome::ok || txn.repeats || repeats_request(evidence.value(txn.asked), evidence.value(txn.answered))) continue;
-    const std::string text = evidence.node_name(txn) + " was asked for " + evidence.shown(txn.asked) + " and answered " +
+    const std::string text = evidence.node_name(txn) + " received the transaction " + evidence.shown(txn.asked) + " but replied with " +
                              evidence.shown(txn.answered) + in_line(txn.line) +
                              ". A reply must have the same steps, with the values of the reads filled in.";
     return evidence.finding("changed-transaction", text, {&txn}, "Maelstrom does not compare the reply with the request.");
@@ -112,17 +112,18 @@ std::optional<Finding> read_of_the_future(const Evidence& evidence, const Histor
   if (found.empty()) return std::nullopt;
   const auto& [read, value] = found.front();
   const Operations both = evidence.recorded(history, std::array{read, source});
-  const std::string why = both.at(0) == both.at(1) ? "only a later step of that transaction writes it. Steps must run in their order."
-                                                   : "a client sent that write only later" + in_line(both[1]->line) + ".";
+  const std::string why = both.at(0) == both.at(1)
+                              ? "that value is written only by a later step of the same transaction. Steps must run in order."
+                              : "the transaction that writes that value was not sent until later" + in_line(both[1]->line) + ".";
   return evidence.finding("future-read", value_read_text(evidence, history, read, value) + ", but " + why, both,
-                          "At this level Maelstrom does not check that a value is written before it is read.");
+                          "At this isolation level, Maelstrom does not check that a value is written before it is read.");
 }
 
 Finding foreign_value_finding(const Evidence& evidence, const History& history, OpId read, const Value& value) {
-  std::string text = value_read_text(evidence, history, read, value) + ", but no transaction wrote that value there.";
+  std::string text = value_read_text(evidence, history, read, value) + ", but no transaction wrote that value to that key.";
   if (value == Value(0) || value == Value(-1)) text += " A key that does not exist must be read as null.";
   return evidence.finding("foreign-value", text, evidence.recorded(history, {&read, 1}),
-                          "Maelstrom does not check that somebody wrote the value of a read.");
+                          "Maelstrom does not check that the value of a read was ever written.");
 }
 
 /// Judges a history for the models that the test asks for.
@@ -156,7 +157,7 @@ class IsolationLevels {
           return evidence_.finding_of(judgement, *model.holds_with, model.name);
         return Evidence::doubt("undecided", "Clio cannot decide " + std::string(model.name) +
                                                 " for this history, which violates the stronger " + std::string(model.holds_with->id) +
-                                                ". Ask for read-committed, snapshot-isolation or serializable.");
+                                                ". Use read-committed, snapshot-isolation or serializable.");
       }
     }
     return std::nullopt;
@@ -302,12 +303,13 @@ WorkloadResults judge_transactions(const Evidence& evidence) {
   const bool cycle = !results.invalid() && add_write_cycle(evidence, judgement);
   std::optional<Finding> finding = levels.finding_of(judgement);
   if (finding && finding->validity == Validity::invalid) {
-    finding->stricter = cycle ? "Maelstrom infers too little about the order of a register's writes to find this cycle (G0)."
-                              : "At this level Maelstrom lets a transaction miss its own write, which Adya's definition forbids.";
+    finding->stricter = cycle
+                            ? "Maelstrom infers too little about the order of a register's writes to find this cycle (G0)."
+                            : "At this isolation level, Maelstrom lets a transaction miss its own write, which Adya's definition forbids.";
   }
   if (future && (!finding || finding->validity != Validity::invalid)) finding = std::move(future);
   if (!finding && !tested)
-    finding = Evidence::doubt("nothing-tested", "No two transactions depend on each other, so the run shows nothing.");
+    finding = Evidence::doubt("nothing-tested", "No two transactions depend on each other, so the run tested nothing.");
   results.take(std::move(judgement), std::move(finding));
   if (!evidence.in_full() || !results.invalid() || !tested || !levels.elle_passes(evidence.read().value()))
     results.claim_nothing_of_maelstrom();
@@ -325,8 +327,9 @@ std::optional<std::string> models_refusal(const std::vector<std::string>& names)
     if (std::find(known.begin(), known.end(), name) != known.end()) continue;
     const std::string hint = did_you_mean(name, known);
     return "--consistency-models \"" + name + "\" is not supported; " +
-           (hint.empty() ? "the usual ones are strict-serializable, serializable, snapshot-isolation, read-committed and read-uncommitted"
-                         : hint);
+           (hint.empty()
+                ? "the common models are strict-serializable, serializable, snapshot-isolation, read-committed and read-uncommitted"
+                : hint);
   }
   return std::nullopt;
 }

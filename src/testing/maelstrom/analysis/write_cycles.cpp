@@ -72,18 +72,19 @@ Counterexample write_cycle_of(const History& history, const std::vector<Overwrit
   const auto line = [&](OpId op) { return "line " + std::to_string(history.line(op)); };
   const auto value = [&](OpId op) { return history.value_at(history.value(op)).to_json(); };
   for (const Overwrite& step : cycle) {
-    std::string because = "In key " + history.key_name(history.key(step.later)).to_json() + ", the transaction in " + line(step.later) +
-                          " overwrote the " + value(step.earlier) + " of " + line(step.earlier) + " with " + value(step.later);
+    std::string because = "For key " + history.key_name(history.key(step.later)).to_json() + ", the transaction in " + line(step.later) +
+                          " overwrote the value " + value(step.earlier) + " (written in " + line(step.earlier) + ") with " +
+                          value(step.later);
     because +=
         history.value(step.read) == history.value(step.earlier)
-            ? " after it had read it"
-            : ": the node had held " + value(step.earlier) + " before the read in " + line(step.read) + " returned " + value(step.later);
+            ? " after reading it"
+            : ": the node had stored " + value(step.earlier) + " before the read in " + line(step.read) + " returned " + value(step.later);
     found.explanation.append(because).append(". ");
     found.cycle.push_back(
         {.from = step.earlier, .to = step.later, .relation = Relation::write_order, .key = history.key(step.later), .because = because});
     found.operations.insert(found.operations.end(), {step.earlier, step.later, step.read});
   }
-  found.explanation += "So their writes are interleaved.";
+  found.explanation += "So the writes of these transactions are interleaved.";
   std::sort(found.operations.begin(), found.operations.end());
   found.operations.erase(std::unique(found.operations.begin(), found.operations.end()), found.operations.end());
   found.shown = found.operations;

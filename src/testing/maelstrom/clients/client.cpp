@@ -63,15 +63,15 @@ void Attendance::report(const Test& test, Mistakes& mistakes) const {
       if (count.answered) answered.emplace_back(type);
       if (count.answered || count.asked < asked_min) continue;
       at = ignored.empty() ? count.first_asked : std::min(at, count.first_asked);
-      ignored.push_back(std::string(type) + " (asked " + (count.asked == 1 ? "once" : std::to_string(count.asked) + " times") + ")");
+      ignored.push_back(std::string(type) + " (sent " + (count.asked == 1 ? "once" : std::to_string(count.asked) + " times") + ")");
     }
     if (ignored.empty() || (faulty && answered.empty())) continue;
     mistakes.add({.kind = "never-answered",
                   .node = name,
                   .at = at,
-                  .text = "never answered " + joined(ignored, " or ") + ", though it answered " +
+                  .text = "never replied to " + joined(ignored, " or ") + ", although it replied to " +
                           (answered.empty() ? "init" : joined(answered, ", ")) +
-                          "; expected a reply or an error for each request. Does it handle that type?"});
+                          "; expected a reply or an error for each request. Does the node handle that message type?"});
   }
 }
 
@@ -140,13 +140,13 @@ void Client::receive_stray(const Message& message, std::optional<std::string_vie
   if (message.type != "error" && !message.type.ends_with("_ok")) return;
   const std::string& name = around_.network.name(address_);
   const std::string sent = "sent " + excerpt(message.type) + " to " + name;
-  const std::string expected =
-      then_ ? "; expected " + std::to_string(asked_.size()) + R"(, the "msg_id" of its request )" + std::string(request_.type)
-            : R"(; expected the "msg_id" of the request)";
+  const std::string expected = then_ ? "; expected " + std::to_string(asked_.size()) + R"(, the "msg_id" of the pending request of type )" +
+                                           std::string(request_.type)
+                                     : R"(; expected the "msg_id" of the request)";
   if (!in_reply_to) {
     complain(message, "no-in-reply-to", sent + R"( without "in_reply_to")" + expected);
   } else {
-    const std::string why = is_integer(*in_reply_to) ? name + " never asked" : "is no integer";
+    const std::string why = is_integer(*in_reply_to) ? "is not a msg_id that " + name + " sent" : "is not an integer";
     complain(message, "wrong-in-reply-to", sent + R"( with "in_reply_to": )" + excerpt(*in_reply_to) + ", which " + why + expected);
   }
 }
@@ -158,10 +158,11 @@ void Client::receive_again(const Message& message, std::int64_t in_reply_to) {
     ++repeated->count;
     return;
   }
-  repeated = mistake_in(message, "wrong-in-reply-to",
-                        "sent " + message.type + " to " + around_.network.name(address_) + R"( with "in_reply_to": )" +
-                            std::to_string(in_reply_to) + ", which it had answered before; expected " + std::to_string(asked_.size()) +
-                            R"(, the "msg_id" of its request )" + std::string(request_.type));
+  repeated =
+      mistake_in(message, "wrong-in-reply-to",
+                 "sent " + message.type + " to " + around_.network.name(address_) + R"( with "in_reply_to": )" +
+                     std::to_string(in_reply_to) + ", but had already replied to that request; expected " + std::to_string(asked_.size()) +
+                     R"(, the "msg_id" of the pending request of type )" + std::string(request_.type));
 }
 
 Reply Client::reply_of(const Message& message, const Fields& body) {
@@ -169,7 +170,7 @@ Reply Client::reply_of(const Message& message, const Fields& body) {
   if (message.type == "error") {
     if (const std::optional<std::string_view> code = body.text("code"); !code || !is_integer(*code)) {
       complain(message, "error-without-code",
-               "answered " + std::string(request_.type) + " with an error " +
+               "replied to " + std::string(request_.type) + " with an error " +
                    (code ? R"(whose "code" is )" + excerpt(*code) : R"(that has no "code")") +
                    "; expected an integer, such as 11 for temporarily-unavailable or 13 for crash");
     }

@@ -99,7 +99,7 @@ class KafkaOperations final : public Operations {
   std::optional<std::string> objection(const Invocation& planned) override {
     if (is_new_operation(planned)) return std::nullopt;
     return R"(send with [["send", key, message]], poll with [["poll"]], assign with a list of keys or crash with null, )"
-           "where keys are strings, messages are integers, and no key gets a message twice";
+           "where keys are strings, messages are integers, and no key gets the same message twice";
   }
 
   [[nodiscard]] Shown shown(const Invocation& invocation) const override {

@@ -41,7 +41,7 @@ class RegisterOperations final : public SingleRequests {
         return std::nullopt;
       }
     }
-    return "read with [key, null], write with [key, value] or cas with [key, [from, to]], all of integers";
+    return "read with [key, null], write with [key, value] or cas with [key, [from, to]], where all keys and values are integers";
   }
 
   [[nodiscard]] Shown shown(const Invocation& invocation) const override {
@@ -105,7 +105,7 @@ class TransactionOperations final : public SingleRequests {
     const auto fits = [this](const Value& step) { return is_new_step(step); };
     if (planned.f == "txn" && steps != nullptr && !steps->empty() && std::all_of(steps->begin(), steps->end(), fits)) return std::nullopt;
     return R"(txn with a list of steps ["r", key, null] and [)" + string_literal(write()) +
-           ", key, value] of integers, where no key gets a value twice";
+           ", key, value] of integers, where no key gets the same value twice";
   }
 
   [[nodiscard]] Shown shown(const Invocation& invocation) const override {

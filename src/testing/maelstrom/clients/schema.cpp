@@ -24,14 +24,14 @@ std::string_view description_of(Shape shape) {
     case Shape::append_steps:
     case Shape::register_steps: return "the list of the transaction's steps";
     case Shape::offsets: return R"(an object with an offset for each key, such as {"7": 2} or {})";
-    case Shape::messages: return R"(an object with a list of [offset, message] for each key, such as {"7": [[0, 1]]} or {})";
+    case Shape::messages: return R"(an object with a list of [offset, message] pairs for each key, such as {"7": [[0, 1]]} or {})";
   }
   return {};
 }
 
 std::optional<Misfit> integer_misfit(std::string_view json) {
   if (integer_of(json)) return std::nullopt;
-  return Misfit{json, is_integer(json) ? "an integer that fits 64 bits with a sign" : "an integer"};
+  return Misfit{json, is_integer(json) ? "a signed 64-bit integer" : "an integer"};
 }
 
 std::optional<Misfit> step_misfit(std::string_view step, Shape shape) {
@@ -41,16 +41,16 @@ std::optional<Misfit> step_misfit(std::string_view step, Shape shape) {
   if (function == (appends ? "append" : "w")) return std::nullopt;
   if (function != "r")
     return Misfit{step, appends ? R"(["r", key, list] or ["append", key, value])" : R"(["r", key, value] or ["w", key, value])"};
-  if (appends && !is_list(parts[2])) return Misfit{step, "a read of a list, or of null for a key that does not exist"};
+  if (appends && !is_list(parts[2])) return Misfit{step, "a read that returns a list, or null if the key does not exist"};
   return std::nullopt;
 }
 
 std::optional<Misfit> messages_misfit(std::string_view list) {
-  if (!is_list(list)) return Misfit{list, "a list of [offset, message]"};
+  if (!is_list(list)) return Misfit{list, "a list of [offset, message] pairs"};
   for (const std::string_view pair : items_of(list)) {
     const std::vector<std::string_view> parts = items_of(pair);
     if (parts.size() != 2) return Misfit{pair, "a pair [offset, message]"};
-    if (!integer_of(parts[0])) return Misfit{pair, "a pair [offset, message] whose offset is an integer of 64 bits"};
+    if (!integer_of(parts[0])) return Misfit{pair, "a pair [offset, message] whose offset is a signed 64-bit integer"};
   }
   return std::nullopt;
 }
@@ -83,7 +83,7 @@ std::optional<Misfit> misfit_of(std::string_view json, Shape shape) {
 
 std::optional<Mismatch> mismatch_of(const Request& request, const Fields& reply) {
   const auto mismatch = [&](const char* kind, const std::string& found, std::string_view expected) {
-    return Mismatch{kind, "answered " + std::string(request.type) + " " + found + "; expected " + std::string(expected)};
+    return Mismatch{kind, "replied to " + std::string(request.type) + " " + found + "; expected " + std::string(expected)};
   };
   const std::string type = std::string(request.type) + "_ok";
   if (reply.string("type") != type) {
@@ -95,7 +95,7 @@ std::optional<Mismatch> mismatch_of(const Request& request, const Fields& reply)
     const std::optional<std::string_view> value = reply.text(field);
     if (!value) {
       return mismatch("missing-field", "without the field " + in_quotes(field),
-                      "it in every " + type + ", with " + std::string(description_of(request.reply_shape)));
+                      "that field in every " + type + ", containing " + std::string(description_of(request.reply_shape)));
     }
     if (const std::optional<Misfit> misfit = misfit_of(*value, request.reply_shape)) {
       return mismatch("wrong-field", "with " + excerpt(misfit->found) + " in the field " + in_quotes(field), misfit->expected);
@@ -104,10 +104,10 @@ std::optional<Mismatch> mismatch_of(const Request& request, const Fields& reply)
   for (const Fields::Field& other : reply.all()) {
     if (other.name == "type" || other.name == "in_reply_to" || other.name == "msg_id" || (!field.empty() && other.name == field)) continue;
     return mismatch("extra-field", "with the extra field " + in_quotes(other.name),
-                    R"(only "type", )" + (field.empty() ? "" : in_quotes(field) + ", ") + R"("in_reply_to" and perhaps "msg_id")");
+                    R"(only "type", )" + (field.empty() ? "" : in_quotes(field) + ", ") + R"("in_reply_to" and optionally "msg_id")");
   }
   if (const std::optional<std::string_view> id = reply.text("msg_id"); id && !is_integer(*id)) {
-    return mismatch("wrong-field", "with " + excerpt(*id) + R"( in the field "msg_id")", "an integer, or no such field");
+    return mismatch("wrong-field", "with " + excerpt(*id) + R"( in the field "msg_id")", R"(an integer, or no "msg_id")");
   }
   return std::nullopt;
 }

@@ -113,7 +113,7 @@ void check_node_name(const std::string& name) {
   if (name.empty() || name.size() > kNodeNameMax || !alphanumeric(name.front()) || !std::all_of(name.begin(), name.end(), allowed)) {
     refuse("expected at most " + std::to_string(kNodeNameMax) + " letters, digits, '.', '-' and '_', with a letter or digit first");
   }
-  if (std::count(std::begin(kServiceNames), std::end(kServiceNames), name) > 0) refuse("that is a service");
+  if (std::count(std::begin(kServiceNames), std::end(kServiceNames), name) > 0) refuse("that name belongs to a service");
   if (name.front() == 'c' && number_in<std::uint64_t>(name.substr(1))) refuse("the clients are called c0, c1, ...");
 }
 
@@ -131,7 +131,7 @@ std::vector<std::string> nodes_of(const Words& words) {
   add(count ? numbered_nodes(*count) : list_items(words.value("--nodes").value_or("")));
   add(words.values("--node"));
   if (nodes.empty() || nodes.size() > kNodeCountMax) {
-    throw UsageError("the options name " + std::to_string(nodes.size()) + " nodes; expected 1 to " + std::to_string(kNodeCountMax));
+    throw UsageError("the options specify " + std::to_string(nodes.size()) + " nodes; expected 1 to " + std::to_string(kNodeCountMax));
   }
   std::set<std::string> seen;
   for (const std::string& name : nodes) {
@@ -166,9 +166,11 @@ std::vector<Fault::Kind> nemeses_of(const Words& words) {
 }
 
 void read_swarm(const Words& words, const std::string& list, Test& test) {
-  if (words.has("--nemesis-interval")) throw UsageError("--nemesis-interval does not go with swarm, which draws the times of its faults");
-  if (words.has("--scenario") && !words.has("--seed")) throw UsageError("with swarm, --scenario needs the --seed of its run");
-  if (test.nodes.size() > run::kNodesMax) throw UsageError("swarm takes at most " + std::to_string(run::kNodesMax) + " nodes");
+  if (words.has("--nemesis-interval"))
+    throw UsageError("--nemesis-interval cannot be used with --nemesis swarm, which chooses its own fault times");
+  if (words.has("--scenario") && !words.has("--seed"))
+    throw UsageError("with --nemesis swarm, --scenario needs the --seed of the original run");
+  if (test.nodes.size() > run::kNodesMax) throw UsageError("swarm supports at most " + std::to_string(run::kNodesMax) + " nodes");
   test.swarm = usable(swarm_of_nodes(list), "--nemesis: ");
   if (const auto scale = whole_option(words, "--scale", kMillisecond, 60 * kSecond)) test.swarm->scale = static_cast<Micros>(*scale);
   for (const std::string_view option : kDrawnOptions) {
@@ -189,7 +191,7 @@ std::chrono::milliseconds shrink_limit_of(const Words& words) {
 void choose_runtime(const Words& words, Request& request) {
   Test& test = request.test;
   if (test.runtime == RuntimeKind::tcp) {
-    request.why_real = "--runtime asks for it";
+    request.why_real = "--runtime selects real time";
   } else if (const std::optional<std::string> why = why_no_simulator()) {
     if (words.has("--runtime")) throw UsageError("--runtime sim: " + *why);
     test.runtime = RuntimeKind::tcp;
@@ -199,7 +201,7 @@ void choose_runtime(const Words& words, Request& request) {
   const bool needs_simulator = test.scenario ? std::any_of(test.scenario->schedule->begin(), test.scenario->schedule->end(), moves_clocks)
                                              : std::count(test.nemeses.begin(), test.nemeses.end(), Fault::Kind::clock) > 0;
   if (needs_simulator && test.runtime != RuntimeKind::sim) {
-    throw UsageError("the fault clock needs the simulator, but this run is in real time: " + request.why_real);
+    throw UsageError("the clock fault needs the simulator, but this run is in real time: " + request.why_real);
   }
 }
 
@@ -215,7 +217,7 @@ std::vector<std::string> warnings_about(const Words& words, const Test& test) {
     std::error_code unknown;
     if (word.starts_with('/') || !fs::is_regular_file(word, unknown) || fs::equivalent(word, test.bin, unknown)) continue;
     warnings.push_back("The nodes will not find the file " + shell_quoted(word) +
-                       ", because each runs in a folder of its own. Type \"$PWD\"/" + shell_quoted(word) + " instead.");
+                       ", because each runs in its own directory. Type \"$PWD\"/" + shell_quoted(word) + " instead.");
   }
   return warnings;
 }
@@ -274,17 +276,17 @@ Request request_of(const Words& words) {
                   .into = words.value("--into").value_or(""),
                   .locate = words.value("--locate").value_or("")};
   if (!request.record.empty() && (words.values("--seed").size() > 1 || words.values("--runtime").size() > 1))
-    throw UsageError("the options set --seed or --runtime, which are the gate's to set");
+    throw UsageError("the options set --seed or --runtime, but the gate sets these itself");
   const std::optional<std::uint64_t> jobs = whole_option(words, "--jobs", 1, kJobsMax);
   Test& test = request.test;
-  if (request.store.empty()) refuse_value("--store", "", "expected a folder");
-  if (test.bin.empty()) throw UsageError("--bin FILE is needed: the node's program");
+  if (request.store.empty()) refuse_value("--store", "", "expected a directory");
+  if (test.bin.empty()) throw UsageError("--bin FILE is required; pass the node's program");
   if (const auto why = bin_refusal(test.bin)) throw UsageError("--bin " + *why);
   if (const std::optional<std::string> file = words.value("--scenario")) {
     request.scenario_file = usable(configuration_text(*file), "--scenario: ");
     test.scenario = usable(read_scenario(request.scenario_file, test), *file + ": ");
   } else if (test.rate * static_cast<double>(test.time_limit) / kSecond > kOperationsMax) {
-    throw UsageError("--rate times --time-limit is more than " + exact_text(kOperationsMax) + " operations; lower one of them");
+    throw UsageError("--rate multiplied by --time-limit is more than " + exact_text(kOperationsMax) + " operations; lower one of them");
   }
   if (const auto why = Workers::refusal(test)) throw UsageError(*why);
   choose_runtime(words, request);

@@ -13,13 +13,13 @@ namespace clio::maelstrom::cli {
 namespace {
 
 OptionRow workload_row(const std::string& group, const std::string& usual) {
-  return {"--workload", "-w", joined(kWorkloadNames, "|"), group, usual, "What the clients ask for", "NAME"};
+  return {"--workload", "-w", joined(kWorkloadNames, "|"), group, usual, "The workload that the clients run", "NAME"};
 }
 OptionRow availability_row(const std::string& group, const std::string& usual) {
-  return {"--availability", "", "FRACTION", group, usual, "The share of operations that must succeed: 0 to 1, or total"};
+  return {"--availability", "", "FRACTION", group, usual, "The fraction of operations that must succeed, from 0 to 1; 'total' means all"};
 }
 OptionRow models_row(const std::string& group, const std::string& usual) {
-  return {"--consistency-models", "", "LIST", group, usual, "What transactions must keep, by Elle's names, separated by commas"};
+  return {"--consistency-models", "", "LIST", group, usual, "Models that transactions must satisfy: Elle's names, separated by commas"};
 }
 OptionRow colour_row(const std::string& group) {
   return {"--color", "", "auto|always|never", group, "auto", "When to use colours; auto means on a terminal, unless NO_COLOR is set"};
@@ -30,33 +30,36 @@ std::vector<OptionRow> rows_of_test() {
   const std::string output = "Output";
   return {
       {"--bin", "", "FILE", nodes, "", "The node's program"},
-      {"--node-count", "", "N", nodes, "", "Run the nodes n0, n1, ... instead of --nodes"},
+      {"--node-count", "", "N", nodes, "", "Run N nodes, called n0, n1, ...; overrides --nodes"},
       {"--nodes", "", "LIST", nodes, "n1,n2,n3,n4,n5", "Names of nodes, separated by commas"},
       {"--node", "-n", "NAME", nodes, "", "The name of a node; may be repeated"},
-      {"--nodes-file", "", "FILE", nodes, "", "Names of nodes, one in each line"},
+      {"--nodes-file", "", "FILE", nodes, "", "Names of nodes, one per line"},
       workload_row(load, "lin-kv"),
-      {"--concurrency", "", "N", load, "1n", "Number of clients; 2n means two for each node"},
-      {"--time-limit", "", "SECONDS", load, "60", "Length of the main phase"},
-      {"--rate", "", "N", load, "5", "Operations a second, of all clients together"},
-      {"--key-count", "", "N", load, "10", "Keys in use at a time, for transactions and kafka"},
-      {"--max-txn-length", "", "N", load, "4", "Most steps in a transaction"},
-      {"--max-writes-per-key", "", "N", load, "16", "Writes before a key is retired"},
-      {"--topology", "", joined(kTopologyNames, "|"), load, "grid", "The neighbours that broadcast suggests", "NAME"},
-      {"--latency", "", "MILLISECONDS", network, "0", "Mean delay of messages between nodes and services"},
-      {"--latency-dist", "", joined(kLatencyDistributionNames, "|"), network, "constant", "Distribution of that delay", "NAME"},
+      {"--concurrency", "", "N", load, "1n", "Number of clients; 2n means two per node"},
+      {"--time-limit", "", "SECONDS", load, "60", "Duration of the main phase"},
+      {"--rate", "", "N", load, "5", "Operations per second, across all clients"},
+      {"--key-count", "", "N", load, "10", "Number of keys in use at a time, in the transaction and kafka workloads"},
+      {"--max-txn-length", "", "N", load, "4", "Maximum number of steps in a transaction"},
+      {"--max-writes-per-key", "", "N", load, "16", "Number of writes to a key before a new key replaces it"},
+      {"--topology", "", joined(kTopologyNames, "|"), load, "grid", "The topology that the broadcast workload suggests to the nodes",
+       "NAME"},
+      {"--latency", "", "MILLISECONDS", network, "0", "Mean delay of messages, except those to and from clients"},
+      {"--latency-dist", "", joined(kLatencyDistributionNames, "|"), network, "constant", "Distribution of the message delay", "NAME"},
       {"--nemesis", "", joined(nemesis_names(), "|") + "|swarm", network, "none",
-       "Faults, separated by commas. With swarm, each seed draws them and the options that are not given (docs/swarm.md)", "LIST"},
-      {"--nemesis-interval", "", "SECONDS", network, "10", "Mean time until a fault begins or ends"},
+       "Faults, separated by commas. With swarm, the faults and any unset options are generated from the seed (docs/swarm.md)", "LIST"},
+      {"--nemesis-interval", "", "SECONDS", network, "10", "Mean duration of a fault, and of the interval between faults"},
       availability_row(verdict, "0"),
       models_row(verdict, "strict-serializable"),
-      {"--fail-on", "", "TEXT", verdict, "", "A line of standard error with this text or /regular expression/ is invalid; may be repeated"},
-      {"--seed", "", "N", runs, "random", "The seed of the first run; it repeats a simulated run byte for byte"},
-      {"--test-count", "", "N", runs, "1", "Run this many seeds, up to the first that is not valid"},
-      {"--jobs", "-j", "N", runs, "one per processor; 1 in real time", "Seeds that run at once"},
-      {"--runtime", "", "sim|real", runs, "sim where the simulator runs", "Simulated or real time"},
-      {"--scenario", "", "FILE", runs, "", "Replay these operations and faults"},
-      {"--shrink-limit", "", "DURATION", runs, "30s; 0 with --scenario", "Time to shrink a failing simulated run; 0 turns it off"},
-      {"--store", "", "DIR", output, "store", "Keep each run in a new folder below this one"},
+      {"--fail-on", "", "TEXT", verdict, "",
+       "Fail if a line of a node's standard error contains this text or /regular expression/; may be repeated"},
+      {"--seed", "", "N", runs, "random", "The seed of the first run. The same seed reproduces a simulated run byte for byte"},
+      {"--test-count", "", "N", runs, "1", "Run this many seeds, stopping at the first run that is not valid"},
+      {"--jobs", "-j", "N", runs, "one per processor; 1 for real-time runs", "Number of seeds to run in parallel"},
+      {"--runtime", "", "sim|real", runs, "sim if available, otherwise real", "Run the nodes in the simulator or in real time"},
+      {"--scenario", "", "FILE", runs, "", "Replay the operations and faults in this file"},
+      {"--shrink-limit", "", "DURATION", runs, "30s; 0 with --scenario",
+       "Time limit for shrinking a failing simulated run; 0 disables shrinking"},
+      {"--store", "", "DIR", output, "store", "Save each run in a new subdirectory of this directory"},
       {"--log-stderr", "", "", output, "", "Print what the nodes write to standard error"},
       {"--log-net-send", "", "", output, "", "Print each message when it is sent"},
       {"--log-net-recv", "", "", output, "", "Print each message when it is received"},
@@ -79,9 +82,9 @@ std::vector<OptionRow> rows_of_test() {
 }
 
 std::vector<OptionRow> rows_of_analyze() {
-  const std::string group = "Options", as_run = "as in the run";
+  const std::string group = "Options", as_run = "same as the stored run";
   return {
-      {"--test", "-t", "FOLDER", group, "", "Maelstrom's way to name the folder; -1 is store/latest"},
+      {"--test", "-t", "FOLDER", group, "", "The directory of the run; as in Maelstrom, -1 means store/latest"},
       workload_row(group, as_run),
       {"--node-count", "", "N", group, as_run, "Number of nodes"},
       {"--concurrency", "", "N", group, as_run, "Number of clients"},
@@ -94,8 +97,9 @@ std::vector<OptionRow> rows_of_analyze() {
 }
 
 std::string option_refusal(const std::string& name, Subcommand subcommand, const std::vector<OptionRow>& rows) {
-  if (name == "--leave-db-running") return name + " is not supported: Clio always ends the nodes; their files stay in the run's node-data";
-  if (name == "--logging-json") return name + " is not supported; programs can read results.json and trace.jsonl in the run's folder";
+  if (name == "--leave-db-running")
+    return name + " is not supported: Clio always stops the nodes; their files are kept in the run's node-data directory";
+  if (name == "--logging-json") return name + " is not supported; programs can read results.json and trace.jsonl in the run's directory";
   std::vector<std::string_view> known;
   known.reserve(rows.size());
   for (const OptionRow& row : rows) {
@@ -118,20 +122,20 @@ std::string_view without_leading_dashes(std::string_view word) {
 /// that may be meant for the nodes all the same.
 std::optional<std::string> check_for_typo(const std::string& word, const std::vector<OptionRow>& rows) {
   const std::string name = word.substr(0, word.find('=')), bare(without_leading_dashes(name));
-  const std::string silence = " If the nodes should get it, put it after --.";
+  const std::string silence = " If it is meant for the nodes, put it after --.";
   for (const OptionRow& row : rows) {
     if (row.group.empty()) continue;
     if (row.letter == "-" + bare && name != bare && !name.starts_with('-'))
       throw UsageError(name + " has the wrong dash; type " + row.letter);
     if (row.name != "--" + bare || name == row.name) continue;
     if (name != bare) throw UsageError(name + " has the wrong dashes; type " + row.name);
-    return "The word " + name + " goes to the nodes. Did you mean " + row.name + "?" + silence;
+    return "The argument " + name + " is passed to the nodes. Did you mean " + row.name + "?" + silence;
   }
   const auto is_fault = [](const std::string& item) { return nemesis_named(item).has_value(); };
   std::vector<std::string> items = split_at_commas(word);
   std::erase(items, "");
   if (items.empty() || !std::all_of(items.begin(), items.end(), is_fault)) return std::nullopt;
-  return "The word " + word + " goes to the nodes. Faults follow --nemesis with commas and no spaces: --nemesis partition,kill." + silence;
+  return "The argument " + word + " is passed to the nodes. Separate faults with commas and no spaces: --nemesis partition,kill." + silence;
 }
 
 }  // namespace

@@ -2,10 +2,10 @@
 <testsuites name="clio">
   <testsuite name="store" tests="2" failures="0" errors="1" skipped="0" time="12.300000">
     <testcase classname="store" name="runs everything that is asked" time="0.000000">
-      <error type="interrupted" message="FAILED: 3 of 8 cases failed and 3 cases not judged (507 runs); interrupted by SIGINT"/>
+      <error type="interrupted" message="FAILED: 3 of 8 cases failed and 3 cases inconclusive (507 runs); interrupted by SIGINT"/>
     </testcase>
     <testcase classname="store" name="is no weaker than its base" time="0.000000"/>
-    <system-out>FAILED: 3 of 8 cases failed and 3 cases not judged (507 runs); interrupted by SIGINT
+    <system-out>FAILED: 3 of 8 cases failed and 3 cases inconclusive (507 runs); interrupted by SIGINT
 </system-out>
   </testsuite>
   <testsuite name="quorum / mixed / all" tests="9" failures="0" errors="0" skipped="0" time="0.000000">
@@ -19,7 +19,7 @@
     <testcase classname="quorum / mixed / all" name="does something" time="0.000000"/>
     <testcase classname="quorum / mixed / all" name="is decided within the limits" time="0.000000"/>
     <system-out>100 runs: 100 passed
-available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages an operation
+available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages per operation
 least staleness bound: 0
 </system-out>
   </testsuite>
@@ -52,7 +52,7 @@ replay: clio record --protocol async-primary-backup --seed 17 --ops 2 -o history
     <testcase classname="async-primary-backup / mixed / all" name="does something" time="0.000000"/>
     <testcase classname="async-primary-backup / mixed / all" name="is decided within the limits" time="0.000000"/>
     <system-out>100 runs: 97 passed and 3 violated
-available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages an operation
+available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages per operation
 least staleness bound: 12.5ms (seed 40, process 2 R(k0)-, op 5)
 </system-out>
   </testsuite>
@@ -61,8 +61,8 @@ least staleness bound: 12.5ms (seed 40, process 2 R(k0)-, op 5)
     <testcase classname="quorum-one / mixed / all" name="runs the same under the same seed" time="0.000000"/>
     <testcase classname="quorum-one / mixed / all" name="runs every seed" time="0.000000"/>
     <system-out>4 runs: 4 passed
-caught at linearizable (seed 4)
-available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages an operation
+expected violation of linearizable (seed 4)
+available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages per operation
 least staleness bound: 0
 </system-out>
   </testsuite>
@@ -73,8 +73,8 @@ least staleness bound: 0
     <testcase classname="quorum-late / mixed / all" name="runs the same under the same seed" time="0.000000"/>
     <testcase classname="quorum-late / mixed / all" name="runs every seed" time="0.000000"/>
     <system-out>100 runs: 100 passed
-caught at linearizable (never)
-available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages an operation
+expected violation of linearizable (never)
+available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages per operation
 least staleness bound: 0
 </system-out>
   </testsuite>
@@ -94,7 +94,7 @@ replay: clio check -m causal clio-gate/runs/causal/8/history.jsonl
     <testcase classname="causal / mixed / all" name="ends within its limit" time="0.000000"/>
     <testcase classname="causal / mixed / all" name="does something" time="0.000000"/>
     <system-out>100 runs: 99 passed and 1 undecided
-available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages an operation
+available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages per operation
 least staleness bound: at least 3ms (seed 2)
 </system-out>
   </testsuite>
@@ -102,8 +102,8 @@ least staleness bound: at least 3ms (seed 2)
     <testcase classname="multi-paxos / mixed / all" name="keeps linearizable" time="0.000000"/>
     <testcase classname="multi-paxos / mixed / all" name="keeps its invariants" time="0.000000"/>
     <testcase classname="multi-paxos / mixed / all" name="answers everything once healed" time="0.000000">
-      <failure type="not-available" message="not everything was answered once the faults had healed in 2 of 100 runs, for example under seed 30">seed 30: 3 operations were not answered within 5 s once the faults had healed
-not everything was answered once the faults had healed: clio-gate/runs/multi-paxos/30
+      <failure type="not-available" message="not every request got a response after the faults were healed in 2 of 100 runs, for example under seed 30">seed 30: 3 operations were not answered within 5 s once the faults had healed
+not every request got a response after the faults were healed: clio-gate/runs/multi-paxos/30
 replay: clio record --protocol multi-paxos --seed 30 -o history.jsonl
 </failure>
     </testcase>
@@ -114,28 +114,28 @@ replay: clio record --protocol multi-paxos --seed 30 -o history.jsonl
     <testcase classname="multi-paxos / mixed / all" name="does something" time="0.000000"/>
     <testcase classname="multi-paxos / mixed / all" name="is decided within the limits" time="0.000000"/>
     <system-out>100 runs: 98 passed and 2 not-available
-available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages an operation
+available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages per operation
 least staleness bound: no bound (seed 30, process 1 R(k1)7, op 9)
 </system-out>
   </testsuite>
   <testsuite name="mystore" tests="6" failures="0" errors="5" skipped="0" time="0.000000">
     <testcase classname="mystore" name="keeps sequential" time="0.000000">
-      <error type="not-judged" message="no run could be judged"/>
+      <error type="not-judged" message="no run could be checked"/>
     </testcase>
     <testcase classname="mystore" name="runs every seed" time="0.000000">
       <error type="not-judged" message="not every seed was run: the gate ended after 3 runs"/>
     </testcase>
     <testcase classname="mystore" name="can be run" time="0.000000">
-      <error type="not-run" message="the run failed or left nothing that can be read in 1 of 3 runs, for example under seed 3">seed 3: the command exited with status 1; runs/mystore/seed-3/output.txt has what it said
-it said:
+      <error type="not-run" message="the run could not be executed or left no readable output in 1 of 3 runs, for example under seed 3">seed 3: the command exited with status 1; runs/mystore/seed-3/output.txt has what it said
+output:
   connecting to [::1]:7000
   connection refused
-the run failed or left nothing that can be read: clio-gate/runs/mystore/seed-3
+the run could not be executed or left no readable output: clio-gate/runs/mystore/seed-3
 replay: clio-gate/runs/mystore/seed-3/repro.sh
 </error>
     </testcase>
     <testcase classname="mystore" name="ends within its limit" time="0.000000">
-      <error type="cut-short" message="the limit cut the run short in 1 of 3 runs"/>
+      <error type="cut-short" message="the run reached a limit before it finished in 1 of 3 runs"/>
     </testcase>
     <testcase classname="mystore" name="does something" time="0.000000">
       <error type="nothing-done" message="no write succeeded in 1 of 3 runs"/>

@@ -14,7 +14,7 @@ const WORDS = {
   mutex: { L: "acquire", F: "release" },
   text: { W: "write", A: "append", R: "read" },
 };
-const PROPOSED = { o: ": chosen", n: ": not chosen", u: ": no answer", f: ": refused" }; // by outcome
+const PROPOSED = { o: ": chosen", n: ": not chosen", u: ": no response", f: ": rejected" }; // by outcome
 // kinds that answer with something; *: any operation of a user's object. The value of S and * is their whole text
 const OBSERVERS = "RHQOS*";
 
@@ -208,13 +208,13 @@ class History {
   outcomeText(op) {
     return {
       o: "ok",
-      n: "ok, answered no",
+      n: "ok, returned false",
       u: "unknown: it may have taken effect at any time after its call, or never",
       f: "failed: it certainly did not take effect",
     }[this.outcome[op]];
   }
   outcomeWord(op) {
-    return { o: "ok", n: "answered no", u: "unknown", f: "failed" }[this.outcome[op]];
+    return { o: "ok", n: "returned false", u: "unknown", f: "failed" }[this.outcome[op]];
   }
   /** The operations that read from this one. */
   readers(op) {

@@ -48,7 +48,7 @@ function drawIndex(index) {
   const left = h("output", { class: "sub" });
   const search = h("input", {
     type: "search",
-    placeholder: "Find a history, a model, an anomaly",
+    placeholder: "Find a history, model or anomaly",
     "aria-label": "Find histories",
     oninput: () => {
       const words = search.value.toLowerCase().split(/\s+/).filter(Boolean);
@@ -62,7 +62,7 @@ function drawIndex(index) {
   });
   const summary = [count(index.histories.length, "history", "histories")];
   if (counts.violated) summary.push(`${counts.violated} with a violation`);
-  if (counts.unread) summary.push(`${counts.unread} not judged`);
+  if (counts.unread) summary.push(`${counts.unread} not checked`);
   return h(
     "main",
     { class: "index" },
@@ -83,7 +83,7 @@ function drawIndex(index) {
             h("th", { scope: "col" }, "history"),
             h("th", { scope: "col", class: "number" }, "operations"),
             ids.map((id) => h("th", { scope: "col", class: "turned" }, h("span", {}, id))),
-            h("th", { scope: "col" }, "strongest that holds, what is violated"),
+            h("th", { scope: "col" }, "strongest models satisfied; anomalies"),
           ),
         ),
         body,

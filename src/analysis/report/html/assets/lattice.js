@@ -6,7 +6,7 @@
 // The rows of asynchronous stores imply nothing, so they stand in a column beside the first two ranks, where no line passes behind them.
 
 const SIGN = { satisfied: "✓", violated: "✗", unknown: "?", "not-asked": "·" };
-const SAID = { satisfied: "satisfied", violated: "violated", unknown: "unknown", "not-asked": "not judged" };
+const SAID = { satisfied: "satisfied", violated: "violated", unknown: "unknown", "not-asked": "not checked" };
 
 function ranksOf(models, steps) {
   const rank = models.map(() => 0);
@@ -92,7 +92,7 @@ function drawLattice(document, picked, onpick) {
     class: "lattice",
     viewBox: `0 0 ${total} ${y - gap + 8}`,
     role: "group",
-    "aria-label": "The models, the strongest above; each line leads from a model to one that it implies",
+    "aria-label": "The models, with the strongest at the top; each line leads from a model to one that it implies",
   });
   for (const [stronger, weaker, valid] of lattice) {
     const a = boxes[stronger],
@@ -116,7 +116,7 @@ function drawLattice(document, picked, onpick) {
   }
   models.forEach((model, i) => {
     const { x, y: top, w } = boxes[i];
-    const said = `${model.id}: ${SAID[model.verdict]}${model.strongest ? ", the strongest that holds" : model.weakest ? ", the weakest that is violated" : ""}`;
+    const said = `${model.id}: ${SAID[model.verdict]}${model.strongest ? ", the strongest model that holds" : model.weakest ? ", the weakest model that is violated" : ""}`;
     drawing.append(
       s(
         "g",

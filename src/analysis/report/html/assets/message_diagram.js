@@ -98,7 +98,7 @@ Timeline.prototype.paintGaps = function () {
     c.stroke();
     c.restore();
     c.font = this.small;
-    const text = `${count(gap.count, "message")} left out`,
+    const text = `${count(gap.count, "message")} omitted`,
       w = c.measureText(text).width;
     if (w + 8 < x1 - x0) this.paintTag(text, { x: (x0 + x1 - w) / 2, y: top + height / 2, w }, this.colours.ink);
   }

@@ -80,9 +80,9 @@ function messageDetails(page, i) {
     messageFate(history, message),
     message.late &&
       (message.overtaken
-        ? "late: a later message of this link overtook it"
-        : `late: half of all take at most ${history.duration(trace.typical)}`),
-    !message.client && !trace.named && `message ${message.number} of this link`,
+        ? "late: overtaken by a later message on this link"
+        : `late: the median delay is ${history.duration(trace.typical)}`),
+    !message.client && !trace.named && `message ${message.number} on this link`,
     `line ${message.line} of the trace`,
   ];
   return [
@@ -92,7 +92,7 @@ function messageDetails(page, i) {
       h(
         "p",
         { class: "cause" },
-        arrives ? "It brought " : "It would have brought ",
+        arrives ? "It delivered " : "It would have delivered ",
         opLink(page, write, history.full(write)),
         ", which was missed by ",
         opLink(page, read, history.full(read)),
@@ -100,8 +100,8 @@ function messageDetails(page, i) {
       ),
     ),
     body ? h("pre", { class: "body" }, trace.named || body.startsWith("{") ? indentedJson(body) : body) : null,
-    !body && trace.named ? h("p", { class: "sub" }, "This page does not have its body.") : null,
-    body.endsWith("…") ? h("p", { class: "sub" }, "The body is cut here; the trace has all of it.") : null,
+    !body && trace.named ? h("p", { class: "sub" }, "This page does not include the message body.") : null,
+    body.endsWith("…") ? h("p", { class: "sub" }, "The body is truncated here; the trace contains all of it.") : null,
   ];
 }
 
@@ -130,7 +130,7 @@ class MessageList {
     const options = (sign, word) => types.map(([name, n]) => h("option", { value: sign + name }, `${word} ${name} (${grouped(n)})`));
     this.types = h(
       "select",
-      { "aria-label": "Types of messages", onchange: () => page.filterMessages() },
+      { "aria-label": "Message types", onchange: () => page.filterMessages() },
       h("option", { value: "" }, "all types"),
       options("+", "only"),
       options("-", "all but"),

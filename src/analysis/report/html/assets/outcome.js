@@ -45,7 +45,7 @@ function findingCards(page, warnings) {
   if (!cards.length) return null;
   return h(
     "section",
-    { class: warnings ? "warnings" : "test-findings", "aria-label": warnings ? "Warnings of the test" : "Findings" },
+    { class: warnings ? "warnings" : "test-findings", "aria-label": warnings ? "Test warnings" : "Findings" },
     cards,
     more.length ? h("details", {}, h("summary", {}, `${more.length} more`), more) : null,
   );
@@ -85,12 +85,12 @@ function gapsOf(page) {
       "p",
       {},
       h("strong", {}, "! "),
-      `the trace is longer than a report holds: it leaves out ${listed(said) || "some events"}, but no fault`,
+      `the trace is too long for a report: this page omits ${listed(said) || "some events"}, but includes every fault`,
     ),
     h(
       "details",
       {},
-      h("summary", {}, "What is left out, and where it is"),
+      h("summary", {}, "Omitted parts, with their line numbers in the trace"),
       h(
         "table",
         { class: "plain" },
@@ -100,7 +100,7 @@ function gapsOf(page) {
           h(
             "tr",
             {},
-            ["left out", history.timeHeading("from, to"), "lines of the trace"].map((name) => h("th", { scope: "col" }, name)),
+            ["omitted", history.timeHeading("from, to"), "lines of the trace"].map((name) => h("th", { scope: "col" }, name)),
           ),
         ),
         h(

@@ -14,23 +14,23 @@ const TABLE_ROWS = 60;
 const STORY_OPERATIONS_MAX = 50; // a trace of so few operations starts by order
 const STORY_MESSAGES_MAX = 60; // so few messages are shown first, even if there is a counterexample
 const HELP = [
-  ["← →", "pan (with shift: further)"],
+  ["← →", "pan (hold Shift for larger steps)"],
   ["↑ ↓", "scroll the lanes"],
   ["+ −", "zoom"],
-  ["0", "everything into view"],
-  ["Home End", "to the beginning, the end"],
+  ["0", "zoom to fit"],
+  ["Home End", "go to the beginning or the end"],
   ["n p", "next and previous edge of the cycle, or step of the witness"],
   [". ,", "next and previous operation of the lane"],
   ["m M", "next and previous message"],
-  ["h", "heartbeats and repeats, and back"],
-  ["f", "to the first violation"],
-  ["w", "counterexample or whole history"],
-  ["l", "lanes: process, key, replica"],
-  ["o", "by time or by order"],
-  ["t", "taller rows, and back"],
+  ["h", "show or hide heartbeats and repeats"],
+  ["f", "go to the first violation"],
+  ["w", "switch between the counterexample and the whole history"],
+  ["l", "group lanes by process, key or replica"],
+  ["o", "switch the axis between time and event order"],
+  ["t", "toggle taller rows"],
   ["/", "find"],
-  ["Esc", "let go"],
-  ["?", "this list"],
+  ["Esc", "clear the selection"],
+  ["?", "show this list"],
 ];
 
 class HistoryPage {
@@ -124,7 +124,7 @@ class HistoryPage {
       tabindex: 0,
       role: "img",
       "aria-label":
-        "Timeline. Keys: arrows pan, plus and minus zoom, n and p walk the cycle, question mark lists all. The same operations stand in the table below.",
+        "Timeline. Press the arrow keys to pan, plus and minus to zoom, n and p to step through the cycle, and question mark to list all shortcuts. The table below lists the same operations.",
     });
     this.map = h("canvas", { class: "minimap", "aria-hidden": "true" });
     this.tip = h("div", { class: "tip", role: "tooltip", hidden: true });
@@ -150,10 +150,10 @@ class HistoryPage {
         "span",
         { class: "group" },
         h("button", { type: "button", title: "Zoom out (−)", "aria-label": "Zoom out", onclick: () => this.timeline.zoom(1.5) }, "−"),
-        h("button", { type: "button", title: "Everything into view (0)", onclick: () => this.timeline.fit() }, "fit"),
+        h("button", { type: "button", title: "Zoom to fit (0)", onclick: () => this.timeline.fit() }, "fit"),
         h("button", { type: "button", title: "Zoom in (+)", "aria-label": "Zoom in", onclick: () => this.timeline.zoom(1 / 1.5) }, "+"),
       ),
-      h("button", { type: "button", title: "Keys (?)", "aria-label": "Keys", onclick: () => this.help() }, "?"),
+      h("button", { type: "button", title: "Keyboard shortcuts (?)", "aria-label": "Keyboard shortcuts", onclick: () => this.help() }, "?"),
     );
     this.slider = h("input", {
       type: "range",
@@ -170,11 +170,11 @@ class HistoryPage {
     this.held = h("div", { class: "held" });
     this.dialog = h(
       "dialog",
-      { class: "help", "aria-label": "Keys" },
+      { class: "help", "aria-label": "Keyboard shortcuts" },
       h(
         "form",
         { method: "dialog" },
-        h("h2", {}, "Keys"),
+        h("h2", {}, "Keyboard shortcuts"),
         h(
           "dl",
           {},
@@ -278,7 +278,7 @@ class HistoryPage {
             data.warnings.map((warning) => h("p", {}, h("strong", {}, "! "), quoted(shown(warning)))),
             data.traceProblem ? h("p", {}, h("strong", {}, "! "), "the trace is not shown: ", quoted(shown(data.traceProblem))) : null,
             history.cut
-              ? h("p", {}, h("strong", {}, "! "), `${count(history.cut, "long text")} cut short here; the history's file has the whole`)
+              ? h("p", {}, h("strong", {}, "! "), `${count(history.cut, "long text")} truncated here; the history file has the full text`)
               : null,
             gapsOf(this),
           )
@@ -377,7 +377,7 @@ class HistoryPage {
       this.violations.length && this.replay
         ? this.choice(
             "mode",
-            "Steps of",
+            "Step through",
             [
               ["cycle", "cycle"],
               ["witness", "witness"],
@@ -402,7 +402,7 @@ class HistoryPage {
       this.violations.length
         ? h(
             "button",
-            { type: "button", title: "To the first violation (f)", "data-first": true, onclick: () => this.firstViolation() },
+            { type: "button", title: "Go to the first violation (f)", "data-first": true, onclick: () => this.firstViolation() },
             "first violation",
           )
         : null,
@@ -808,19 +808,23 @@ class HistoryPage {
         this.said,
         replay.at === 0
           ? order.process === undefined
-            ? `${model.id} holds: this order explains every answer${order.perKey ? ", key by key" : ""}. Step through it.`
-            : [`${model.id} holds: the green line is the order of `, quoted(history.names.processes[order.process]), ". Step through it."]
+            ? `${model.id} holds: this order explains every result${order.perKey ? ", key by key" : ""}. Step through it.`
+            : [
+                `${model.id} holds: the green line shows the order seen by `,
+                quoted(history.names.processes[order.process]),
+                ". Step through it.",
+              ]
           : [
               quoted(
                 history.transactional && ops.length > 1
                   ? `${isolated(history.processText(ops[0]))} ${history.unitLabel(history.unit[ops[0]])}`
                   : history.full(ops[0]),
               ),
-              snapshot === undefined ? null : `, whose snapshot holds the first ${snapshot}`,
-              replay.touched.some((one) => one.changed) ? ": then " : ": nothing changes",
+              snapshot === undefined ? null : `, whose snapshot is the state after step ${snapshot}`,
+              replay.touched.some((one) => one.changed) ? ": now " : ": nothing changes",
               replay.touched
                 .filter((one) => one.changed)
-                .map((one, i) => [i ? ", " : "", quoted(history.names.keys[one.key] || "it"), " holds ", quoted(replay.held(one.key))]),
+                .map((one, i) => [i ? ", " : "", quoted(history.names.keys[one.key] || "it"), " is ", quoted(replay.held(one.key))]),
             ],
       );
       const keys = [...replay.state.keys()].reverse().slice(0, 16),
@@ -870,7 +874,7 @@ class HistoryPage {
           " comes before ",
           quoted(history.full(edge.to), "op"),
           edge.because ? [", because ", quoted(shown(edge.because))] : null,
-          this.edge === length - 1 ? " — and so round again: a contradiction." : ".",
+          this.edge === length - 1 ? ". This closes the cycle: a contradiction." : ".",
         );
       else if (this.finding) (replace(this.slot), replace(this.said, quoted(shown(this.finding.text))));
       else if (violation)
@@ -884,7 +888,7 @@ class HistoryPage {
         (replace(this.slot),
           replace(
             this.said,
-            this.document.models.some((model) => model.verdict === "satisfied") ? "Nothing is violated." : "Nothing is decided.",
+            this.document.models.some((model) => model.verdict === "satisfied") ? "No model is violated." : "No model was decided.",
           ));
     }
     this.element.dataset.mode = this.mode;
@@ -940,8 +944,8 @@ class HistoryPage {
           "p",
           { class: "sub" },
           this.named || this.story
-            ? "Click a message, or press m, to see all of it."
-            : "Point at an operation to see what it read from; choose one for everything that is known of it.",
+            ? "Click a message, or press m, to see its details."
+            : "Point at an operation to see what it read from; select one to see its details.",
         ),
       );
     for (const row of this.table.querySelectorAll("tr[aria-selected]")) row.removeAttribute("aria-selected");
@@ -1061,7 +1065,7 @@ function legend(page) {
       { class: "legend" },
       swatch("message", "message"),
       swatch("client", "request, reply"),
-      swatch("leads", "of the operations shown"),
+      swatch("leads", "message of an operation shown"),
       swatch("lost", "lost"),
       swatch("late", "late"),
       swatch("fault", "fault"),
@@ -1069,7 +1073,7 @@ function legend(page) {
       page.hiddenNote,
     );
   const kinds = ["queue", "stack"].includes(history.object)
-    ? ["puts in", "takes out"]
+    ? ["adds", "removes"]
     : history.object === "register"
       ? ["write", "read"]
       : history.object === "mutex"
@@ -1080,9 +1084,9 @@ function legend(page) {
     { class: "legend" },
     swatch("write", kinds[0]),
     kinds[1] ? swatch("read", kinds[1]) : null,
-    history.outcome.includes("u") ? swatch("open", "unknown: without end") : null,
+    history.outcome.includes("u") ? swatch("open", "unknown: no response") : null,
     history.outcome.includes("f") ? swatch("failed", "failed") : null,
-    page.violations.length ? swatch("marked", "of the counterexample") : null,
+    page.violations.length ? swatch("marked", "in the counterexample") : null,
     page.violations.some((violation) => violation.blamed !== undefined) ? swatch("blamed", "most likely at fault") : null,
     history.stale.size && page.showsStaleness ? swatch("stale", "certainly stale") : null,
     history.final.size ? swatch("final", "marked final") : null,
@@ -1093,7 +1097,7 @@ function legend(page) {
           swatch("late", "late"),
           swatch("flying", "in flight"),
           swatch("fault", "fault"),
-          swatch("leads", "leads"),
+          swatch("leads", "leader"),
         ]
       : page.document.annotations?.length === 0
         ? null

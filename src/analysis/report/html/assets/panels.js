@@ -44,7 +44,7 @@ function headline(document) {
     h(
       "p",
       {},
-      h("span", { class: "term" }, "strongest that holds"),
+      h("span", { class: "term" }, "strongest satisfied"),
       strongest.length ? chips(strongest, "satisfied") : h("span", { class: "chips" }, h("span", { class: "chip none" }, "none of these")),
     ),
     weakest.length ? h("p", {}, h("span", { class: "term" }, "weakest violated"), chips(weakest, "violated")) : null,
@@ -195,9 +195,9 @@ function violationCard(page, violation, number) {
       `${count(violation.operations.length, "operation")}: `,
       violation.operations.slice(0, 100).map((op, i) => [i ? ", " : "", opLink(page, op)]),
       violation.operations.length > 100 ? ` and ${violation.operations.length - 100} more` : null,
-      violation.updatesLeftOut ? `, and ${count(violation.updatesLeftOut, "update")} in the whole history` : null,
-      violation.minimal ? ". None of them can be left out." : ".",
-      violation.validated ? " An independent validator has confirmed it." : null,
+      violation.updatesLeftOut ? `, and ${count(violation.updatesLeftOut, "update")} shown only in the whole history` : null,
+      violation.minimal ? ". Each is needed for the violation." : ".",
+      violation.validated ? " An independent validator has confirmed the violation." : null,
     ),
   );
   return card;
@@ -227,8 +227,8 @@ function accountOf(document) {
   if (!document.account.length) return null;
   return h(
     "section",
-    { "aria-label": "What led to it" },
-    h("h2", {}, "What led to it"),
+    { "aria-label": "What led to the violation" },
+    h("h2", {}, "What led to the violation"),
     h(
       "ol",
       { class: "account" },
@@ -243,7 +243,7 @@ function commandsOf(document) {
     "section",
     { "aria-label": "Look inside" },
     h("h2", {}, "Look inside"),
-    h("p", {}, "Run these in this page's folder:"),
+    h("p", {}, "Run these commands in this page's directory:"),
     h("pre", { class: "body" }, document.commands.map(shown).join("\n")),
   );
 }
@@ -278,8 +278,8 @@ function measuresOf(history) {
         "p",
         {},
         staleness.stale
-          ? `${count(staleness.stale, "read")} of ${grouped(staleness.reads)} certainly returned an overwritten value: at most ${count(staleness.versionsMax, "version")}${staleness.timeMax ? ` and ${history.duration(staleness.timeMax)}` : ""} behind.`
-          : `None of ${count(staleness.reads, "read")} certainly returned an overwritten value.`,
+          ? `${count(staleness.stale, "read")} of ${grouped(staleness.reads)} certainly returned an overwritten value, up to ${count(staleness.versionsMax, "version")}${staleness.timeMax ? ` and ${history.duration(staleness.timeMax)}` : ""} behind.`
+          : `Of ${count(staleness.reads, "read")}, none is known to have returned an overwritten value.`,
         " These are lower bounds.",
         staleness.k ? ` The history is ${staleness.k === 3 ? "not 2-atomic" : staleness.k === 2 ? "2-atomic" : "atomic"}.` : null,
       ),
@@ -287,7 +287,7 @@ function measuresOf(history) {
         ? h(
             "table",
             { class: "plain bars" },
-            h("caption", {}, "Reads by how many versions they are behind"),
+            h("caption", {}, "Reads by number of versions behind"),
             h(
               "tbody",
               {},
@@ -338,15 +338,15 @@ function operationDetails(page, op) {
   else if (!"DLF".includes(history.kind[op]))
     row(history.observes(op) && history.kind[op] !== "H" ? "returned" : "value", quoted(history.valueText(history.value[op])));
   row("outcome", history.outcomeText(op));
-  if (history.final.has(op)) row("marked final", "made after the store had time to settle");
+  if (history.final.has(op)) row("marked final", "issued after the store had time to settle");
   if (history.timed)
     row(
       history.timeHeading("from, to"),
-      `${history.time(history.call[op])}, ${isFinite(history.end[op]) ? `${history.time(history.end[op])} (${history.timeUnit ? history.duration(history.end[op] - history.call[op]) : history.steps(history.end[op] - history.call[op])})` : "never answered"}`,
+      `${history.time(history.call[op])}, ${isFinite(history.end[op]) ? `${history.time(history.end[op])} (${history.timeUnit ? history.duration(history.end[op] - history.call[op]) : history.steps(history.end[op] - history.call[op])})` : "no response"}`,
     );
   if (history.nodeText(op))
     row(
-      "answered by",
+      "served by",
       quoted(history.nodeText(op)),
       history.version && history.version[op] !== null ? `, which had applied version ${grouped(history.version[op])}` : null,
     );
@@ -371,7 +371,7 @@ function operationDetails(page, op) {
     );
   const from = history.source[op];
   if (from >= 0) row("read from", opLink(page, from, history.full(from)), ` (op ${history.id[from]})`);
-  else if (from === INITIAL) row("read from", "nobody: the initial value");
+  else if (from === INITIAL) row("read from", "the initial value");
   else if (from === SEVERAL) row("read from", "one of several writes of this value");
   else if (history.observes(op) && history.object === "register" && history.outcome[op] === "o")
     row("read from", "nobody wrote this value");
@@ -406,13 +406,7 @@ function operationDetails(page, op) {
   for (const missed of trace?.missedBy.get(op) || []) causes.push(missedText(page, missed));
   for (const missed of trace?.missing.get(op) || [])
     causes.push(
-      h(
-        "p",
-        { class: "cause" },
-        opLink(page, missed.read, history.full(missed.read)),
-        " was answered without it. ",
-        messageLink(page, missed),
-      ),
+      h("p", { class: "cause" }, opLink(page, missed.read, history.full(missed.read)), " missed this write. ", messageLink(page, missed)),
     );
   return [
     h("h3", { class: "op" }, quoted(history.full(op)), h("span", { class: "sub" }, ` ${history.word(op)}, op ${history.id[op]}`)),
@@ -443,16 +437,16 @@ function missedText(page, missed) {
     "It missed ",
     opLink(page, missed.write, history.full(missed.write)),
     `, acknowledged at ${history.time(missed.acknowledged)}: `,
-    `${node === undefined ? "the replica" : trace.nodes[node]} answered at ${history.time(missed.answered)}, `,
-    isFinite(missed.applied) ? `but applied it only at ${history.time(missed.applied)}. ` : "and did not hold it. ",
+    `${node === undefined ? "the replica" : trace.nodes[node]} responded at ${history.time(missed.answered)}, `,
+    isFinite(missed.applied) ? `but applied the write only at ${history.time(missed.applied)}. ` : "and did not have the write. ",
     message
       ? message.lost
-        ? `The message that would have brought it was lost (${message.because}). `
+        ? `The message that would have delivered the write was lost (${message.because}). `
         : isFinite(message.arrived)
           ? Math.round(message.sent) > missed.answered
-            ? `The message that brought it was sent only at ${history.time(message.sent)}. `
-            : "The message that brought it was still on its way. "
-          : "The message that would have brought it had not arrived when the trace ended. "
+            ? `The message that delivered the write was sent only at ${history.time(message.sent)}. `
+            : "The message that delivered the write was still in flight. "
+          : "The message that would have delivered the write had not arrived when the trace ended. "
       : null,
     messageLink(page, missed),
   );
@@ -550,7 +544,7 @@ function operationTable(page, ops, total, what) {
                 type: "button",
                 class: "link",
                 onclick: () => page.goOp(op),
-                "aria-label": `operation ${history.id[op]}${marked.has(op) ? ", of the counterexample" : ""}`,
+                "aria-label": `operation ${history.id[op]}${marked.has(op) ? ", in the counterexample" : ""}`,
               },
               history.id[op],
             ),

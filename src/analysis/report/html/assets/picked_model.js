@@ -80,7 +80,7 @@ function answerCard(page) {
       ? h(
           "dl",
           { class: "orders" },
-          agreed.length ? h("div", {}, h("dt", {}, "all agree on"), h("dd", {}, orderLine(page, agreed, {}))) : null,
+          agreed.length ? h("div", {}, h("dt", {}, "shared write order"), h("dd", {}, orderLine(page, agreed, {}))) : null,
           orders.map((order) => orderRow(page, order)),
         )
       : null,

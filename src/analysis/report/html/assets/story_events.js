@@ -51,7 +51,7 @@ class Story {
         column: ALL_COLUMNS,
         at: this.from,
         line: -1,
-        text: trace.named ? "The run begins" : "The history begins; the servers have started before",
+        text: trace.named ? "The run begins" : "The history begins; the servers are already running",
       },
     ];
     this.nodesOf = new Map(); // by operation
@@ -101,7 +101,12 @@ class Story {
           break;
         case "started":
           (seen.add(node),
-            this.add({ ...event, down: false, silent: isFirst && !event.leads, text: event.leads ? "leads, by its log" : "starts" }));
+            this.add({
+              ...event,
+              down: false,
+              silent: isFirst && !event.leads,
+              text: event.leads ? "is the leader, according to its log" : "starts",
+            }));
           break;
         case "stopped":
           this.add({
@@ -121,7 +126,7 @@ class Story {
           });
           break;
         case "member":
-          this.add({ ...event, member: said, silent: said !== "doubtful", text: "its membership begins to change" });
+          this.add({ ...event, member: said, silent: said !== "doubtful", text: "a membership change begins for this node" });
           break;
         case "version":
           this.add({ ...event, version: shown(said), silent: true });
@@ -132,15 +137,13 @@ class Story {
       }
     }
     for (const { part, from, until, firstLine, lastLine, count: amount } of rowsOf(trace, "gaps")) {
-      const what = count(amount, ...[["message"], ["body of a message", "bodies of messages"], ["log line"]][part]);
+      const what = count(amount, ...[["message"], ["message body", "message bodies"], ["log line"]][part]);
       this.add({
         kind: "gap",
         column: ALL_COLUMNS,
         at: this.at(from),
         line: firstLine,
-        text:
-          `This page lacks ${what} from here to ${this.time(this.at(until))}. ` +
-          `Lines ${firstLine} to ${lastLine} of the trace have them.`,
+        text: `This page omits ${what} from here to ${this.time(this.at(until))}. ` + `See lines ${firstLine} to ${lastLine} of the trace.`,
       });
     }
   }
@@ -163,7 +166,7 @@ class Story {
       const talking = listed(this.columns.filter((_, column) => column > 0 && !columns.includes(column)));
       const [begins, ends] =
         kind === "round"
-          ? [round ? `${talking} can talk` : "no node hears another", roundsBegin.has(until) ? "" : "all nodes can talk"]
+          ? [round ? `${talking} can talk` : "all nodes are isolated", roundsBegin.has(until) ? "" : "all nodes can talk"]
           : kind === "pause"
             ? [`is paused${why}`, "resumes"]
             : kind === "crash"
@@ -351,7 +354,7 @@ class Story {
       outcome = history.outcome[op],
       nodes = this.nodesOf.get(op)?.map((column) => this.columns[column]);
     const asked = `${isolated(history.processText(op))}: ${requestWords(history, op)}${nodes ? `, sent to ${listed(nodes)}` : ""}`;
-    if (!ends) return `${asked} … ${outcome === "u" ? "never answered" : ""}`.trimEnd();
+    if (!ends) return `${asked} … ${outcome === "u" ? "no response" : ""}`.trimEnd();
     const hasValue = outcome === "o" && !history.transactional && "RQO".includes(history.kind[op]);
     const answer = hasValue ? history.valueText(history.value[op]) : history.outcomeWord(op);
     return `${asked} → ${answer.length <= answerMax ? answer : `${answer.slice(0, answerMax / 3).replace(/,\d*$/, ",")}…${answer.slice(-answerMax / 2).replace(/^\d*,/, ",")}`}`;

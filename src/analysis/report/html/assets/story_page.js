@@ -70,7 +70,7 @@ class StoryPage {
       onkeydown: (key) => key.key === "Enter" && (this.query === this.search.value ? this.step(key.shiftKey ? -1 : 1) : this.find()),
     });
     this.counted = h("output", { class: "sub" });
-    this.only = toggle("onlyFound", "only these", "Hide all that does not match");
+    this.only = toggle("onlyFound", "only matches", "Hide everything that does not match");
     this.only.hidden = true;
     this.tabs = Object.entries(STORY_PANELS).map(([name, text]) =>
       h(
@@ -93,8 +93,8 @@ class StoryPage {
       h(
         "span",
         { class: "group" },
-        step(-1, "Previous match, or else marked or unusual event (p)"),
-        step(1, "Next match, or else marked or unusual event (n)"),
+        step(-1, "Previous search match, or previous marked or unusual event if the search is empty (p)"),
+        step(1, "Next search match, or next marked or unusual event if the search is empty (n)"),
       ),
     );
   }

@@ -18,7 +18,7 @@ class StoryRows {
       class: "story-scroller",
       tabindex: 0,
       role: "region",
-      "aria-label": "What happened, in the order of time",
+      "aria-label": "Events in time order",
       onscroll: () => this.fill(),
     });
     this.element = h("div", { class: "story-table" }, this.head, this.scroller);
@@ -170,8 +170,8 @@ class StoryRows {
           type: "button",
           class: "link story-fold",
           "aria-expanded": String(Boolean(event.showsMessages)),
-          "aria-label": `${count(messages, "message")} after this`,
-          title: `${count(messages, "message")} after this`,
+          "aria-label": `${count(messages, "message")} after this event`,
+          title: `${count(messages, "message")} after this event`,
           onclick: () => toggle("showsMessages"),
         },
         `${event.showsMessages ? "▾" : "▸"} ${grouped(messages)}`,
@@ -189,7 +189,7 @@ class StoryRows {
     );
     if (event.kind === "fold") {
       const label = (column) =>
-        `▸ ${column === 0 ? count(event.counts[0], "call or answer", "calls and answers") : count(event.counts[column], this.span > 1 ? "line" : "usual line")}`;
+        `▸ ${column === 0 ? count(event.counts[0], "request or response", "requests and responses") : count(event.counts[column], this.span > 1 ? "line" : "ordinary line")}`;
       append(
         row,
         this.columns.map(
@@ -303,8 +303,8 @@ class StoryRows {
           h(
             "b",
             {},
-            `From ${story.columns[catchUp.node + 1]}'s first message to ${node} after it acknowledged `,
-            quoted(`“${requestWords(story.history, catchUp.operation)}”, without repeats:`),
+            `The first messages between ${story.columns[catchUp.node + 1]} and ${node}, and their log lines, after ${story.columns[catchUp.node + 1]} acknowledged `,
+            quoted(`“${requestWords(story.history, catchUp.operation)}” (repeats omitted):`),
           ),
         ),
         h(
@@ -313,8 +313,8 @@ class StoryRows {
           catchUp.lines.map((number) => line(story.byLine.get(number))),
         ),
       ],
-      list(`${node} answered at ${story.time(story.at(known.at))}. It had got from other nodes since the call:`, known.reached),
-      list("Still under way, or lost:", known.underWay),
+      list(`${node} responded at ${story.time(story.at(known.at))}. Received from other nodes since the request:`, known.reached),
+      list("Still in flight or lost:", known.underWay),
     );
   }
 
@@ -357,10 +357,14 @@ class StoryRows {
       message.body
         ? h("pre", { class: "body" }, messageText(message))
         : /byte/.test(message.name) || message.typed
-          ? h("p", { class: "sub" }, "This page does not have its whole text.")
+          ? h("p", { class: "sub" }, "This page does not include the full text.")
           : null,
       isCut &&
-        h("p", { class: "note" }, `A page cuts a message after ${message.binary ? "16,000" : "32,000"} bytes. The trace has the rest.`),
+        h(
+          "p",
+          { class: "note" },
+          `This page truncates messages after ${message.binary ? "16,000" : "32,000"} bytes. The trace has the rest.`,
+        ),
     );
   }
 }

@@ -1,13 +1,13 @@
 // The strip above a run's story: a lane for each node with its states, over the whole time of the run. A click goes to that time.
 
 const STATE_WORDS = {
-  leads: "leads",
+  leads: "leader",
   paused: "paused",
   down: "down",
-  cut: "cut off",
-  led: "not seen to step down",
-  out: "no member",
-  doubtful: "perhaps a member",
+  cut: "partitioned",
+  led: "old leader, no step-down logged",
+  out: "not a member",
+  doubtful: "possibly a member",
 };
 const STRIP_HEIGHT = 110,
   LANE_HEIGHT_MAX = 14,
@@ -93,7 +93,7 @@ class StoryStrip {
     this.view = h("span", { class: "story-view" });
     this.element = h(
       "div",
-      { class: "story-strip", role: "img", "aria-label": "The states of the nodes over time. The table below has the same." },
+      { class: "story-strip", role: "img", "aria-label": "The states of the nodes over time. The table below shows the same information." },
       rounds.length > 0 && lane("rounds", rounds),
       lanes.slice(1).map((bars, node) => lane(story.columns[node + 1], bars, height)),
       lane("faults, clients", lanes[0], 10),
@@ -131,7 +131,7 @@ function stripLegend(story) {
       entry(
         "story-round",
         "round: only some nodes can talk",
-        "Clio cuts the network anew in each round. A round is no term of your protocol",
+        "Clio partitions the network differently in each round. Rounds are unrelated to your protocol's terms",
       ),
     story.otherFaults.length > 0 && entry("story-other", "other fault"),
     story.events.some((event) => event.marked) && entry("story-tick is-marked", "part of the failure"),
@@ -139,8 +139,8 @@ function stripLegend(story) {
     has("leads") &&
       entry(
         "story-cell leads",
-        quoted(claim ? `leads, by log lines like “${story.textOf(claim)}”` : "leads, by its log"),
-        "From such a line until the node says otherwise, stops, or another node logs one",
+        quoted(claim ? `leader, according to log lines like “${story.textOf(claim)}”` : "leader, according to its log"),
+        "A node counts as the leader once it logs that it leads. That ends when it logs a step-down or stops, or when another node logs that it leads",
       ),
   );
 }

@@ -37,7 +37,7 @@ function calmTitle({ outcome, models }) {
   const holds = ids((model) => model.strongest) || ids((model) => model.verdict === "satisfied"),
     open = ids((model) => model.verdict === "unknown");
   if (outcome) return [OUTCOME_CLASS[outcome.verdict], outcome.verdict];
-  return holds && !open ? ["satisfied", `The history satisfies ${holds}`] : ["unknown", `Not decided: ${open || "any model"}`];
+  return holds && !open ? ["satisfied", `The history satisfies ${holds}`] : ["unknown", `Not decided: ${open || "all models"}`];
 }
 
 function eventLink(page, event, text) {
@@ -62,12 +62,12 @@ function disagreeingLines(page) {
     h(
       "p",
       { class: "story-links story-disagreement" },
-      h("span", { class: "sub" }, "These disagree:"),
+      h("span", { class: "sub" }, "These lines disagree:"),
       lines.map((line) => eventLink(page, byLine.get(line))),
       h(
         "span",
         { class: "sub" },
-        `Such lines agreed in ${comparedRuns(trace.comparedWith)}. If they must, add `,
+        `Lines of this kind agreed in ${comparedRuns(trace.comparedWith)}. If they must always agree, add `,
         h("code", {}, shown(`"agree": [${JSON.stringify(rule)}]`)),
       ),
     ),
@@ -83,7 +83,8 @@ function unusualLines(page) {
   const others = comparedRuns(comparedWith);
   if (patterns.size === 0)
     return (
-      story.marks.disagreements.length === 0 && h("p", { class: "sub" }, `No log line is unusual: lines like them all came in ${others}.`)
+      story.marks.disagreements.length === 0 &&
+      h("p", { class: "sub" }, `No log line is unusual: every kind of line also appeared in ${others}.`)
     );
   return h(
     "details",
@@ -121,7 +122,7 @@ function causeLinks(page) {
     lines = [...marks.turns.map(({ line }) => line), ...marks.before.slice(-LOSSES_LINKED_MAX)];
   const links = lines.sort((a, b) => a - b).map((line) => eventLink(page, byLine.get(line)));
   return (
-    links.length > 0 && h("p", { class: "story-links story-losses" }, h("span", { class: "sub" }, "Before the failure showed:"), links)
+    links.length > 0 && h("p", { class: "story-links story-losses" }, h("span", { class: "sub" }, "Before the failure appeared:"), links)
   );
 }
 
@@ -169,8 +170,7 @@ function storyTop(page) {
         ),
       ),
     unusualLines(page),
-    page.story.trace.gaps.length > 0 &&
-      h("p", { class: "note" }, "The trace is longer than a page holds. The table says where something is left out."),
+    page.story.trace.gaps.length > 0 && h("p", { class: "note" }, "The trace is too long for one page. The table marks the omitted parts."),
   );
 }
 
@@ -191,7 +191,7 @@ function replayPanel({ about, account, commands, capture, outcome }) {
           "p",
           {},
           h("a", { href: capture }, capture),
-          " in this page's folder has all traffic of this run, the clients' too. Its times of day in UTC are this page's seconds. It holds secrets as they were sent.",
+          " in this page's directory contains all traffic of this run, including the clients'. Its timestamps, shown as UTC time of day, match the seconds on this page. Secrets appear in it as they were sent.",
         ),
       ),
   );

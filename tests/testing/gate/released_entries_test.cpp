@@ -1,0 +1,59 @@
+// Users' `known` entries quote Clio's own sentences, and must keep matching when a sentence is reworded. These texts are from version
+// 0.6.0.
+#include "tests/testing/gate/gate_of_servers.hpp"
+
+namespace clio::gate {
+namespace {
+
+class ReleasedEntries : public GateOfServers {
+ protected:
+  ReleasedEntries() {
+    config_["limits"] = {{"shrink", 1}};
+    config_["workloads"]["w"]["liveness"] = "2s";
+    config_["faults"]["f"] = "crash,crash_every=1s,crash_for=100ms";
+  }
+
+  /// True if an entry with this `log` matches a failure of the gate's only run.
+  bool matches(const std::string& log) {
+    subject()["known"] = {{{"name", "released"}, {"log", log}}};
+    gate();
+    const std::vector<KnownRuns> known = result().cases.at(0).known;
+    return known.size() == 1 && known.front().runs == 1;
+  }
+};
+
+TEST_F(ReleasedEntries, MatchUnreadableKeys) {
+  set_flaws("hangs");
+  EXPECT_TRUE(matches("/keys stay unreadable/")) << said();
+  EXPECT_TRUE(matches("the servers did not recover: k1 could not be read for 2000 ms after the faults had healed")) << said();
+  EXPECT_FALSE(matches("no update succeeded")) << said();
+}
+
+TEST_F(ReleasedEntries, MatchFailingUpdates) {
+  set_flaws("read-only");
+  EXPECT_TRUE(matches("/no update succeeds/")) << said();
+  EXPECT_TRUE(matches("the servers did not recover: no update succeeded for 2000 ms after the faults had healed")) << said();
+  EXPECT_TRUE(matches("(the last one: write k")) << said();
+  EXPECT_TRUE(matches("(the last attempted update: write k")) << "today's wording of the same sentence";
+}
+
+TEST_F(ReleasedEntries, MatchAHangOfTheIncludedStore) {
+  config_["workloads"]["w"] = {{"liveness", "1us"}, {"duration", "300ms"}, {"deadline", "12ms"}};
+  config_["faults"]["f"] = "delay_mean=3000";
+  subject() = {{"name", "store"}, {"protocol", "primary-backup"}, {"keeps", {"linearizable"}}, {"available", true}};
+  EXPECT_TRUE(matches("/^not available again: session # got no answer/")) << said();
+}
+
+TEST_F(ReleasedEntries, MatchAnExit) {
+  set_flaws("exits");
+  EXPECT_TRUE(matches("/^exited with status 1: cannot write #$/")) << said();
+}
+
+TEST_F(ReleasedEntries, MatchAFailedFinalCheck) {
+  set_flaws("");
+  subject()["finally"] = {{"never", "echo no; false"}};
+  EXPECT_TRUE(matches("/^finally: never: /")) << said();
+}
+
+}  // namespace
+}  // namespace clio::gate
