@@ -16,15 +16,16 @@ struct FolderContents {
   std::vector<std::string> of_runs;
 };
 
-/// Finds every history under `path`. If `path` is a file, that file is the only history. In a directory, histories are recognised by
-/// extension or by content. A file with the extension of a history is included even if it cannot be read. The exception is a file whose
-/// content shows that it is the output of Clio, a checker or a server. Jepsen saves the events of a run in several files, and only the most
-/// suitable file is included. If `format` is given, histories_at() selects the histories instead. Cost: reads the beginning of every file.
+/// Finds every history under `path`, which may be a directory or a single file. Histories are recognised by their content or extension, and
+/// an unreadable file by its extension alone. In a directory, the output of Clio, a checker or a server does not count. Jepsen saves each
+/// run's history in several formats, and only one of these copies counts as a history. If `format` is set, the files are selected for that
+/// format, as described at histories_at() in format.hpp. Cost: reads the beginning of every file.
 [[nodiscard]] Result<FolderContents, InputError> contents_at(const std::string& path, const Format* format = nullptr);
 
-/// Prevents --join, which combines several files into one history, from silently skipping operations. Returns an error if `file`, which was
-/// not recognised as a history, may contain operations in an unknown format. Only these files are considered safe to skip: Clio's reports,
-/// documents, images, and text files in which each line has at most one number or operation name.
+/// Returns an error if `file`, which was not recognised as a history, might nevertheless contain operations. The option --join, which
+/// combines several files into one history, calls this before it skips a file. A line looks like an operation if at least two of its words
+/// are operation names or contain a digit, as in "put 5". Reports from Clio or a checker never cause an error, nor do files with certain
+/// extensions, such as .md, .png and .sh.
 [[nodiscard]] std::optional<InputError> may_hold_operations(const std::string& file);
 
 }  // namespace clio

@@ -11,9 +11,9 @@
 
 namespace clio {
 
-/// The verdict "satisfied" is meaningful only if the history meets certain requirements; for example, some read must have returned a value.
-/// Each requirement is a Need (checker/models/needs.hpp). This struct records the needs that one or more histories do not meet, and `codes`
-/// contains their Need::code values.
+/// Records why a history may be too weak to test a model. For example, if no read returned a value, the verdict "satisfied" proves nothing.
+/// A Need (checker/models/needs.hpp) is one requirement on a history, such as "some read returned a value". `codes` contains the Need::code
+/// of every unmet need.
 struct Gaps {
   std::uint64_t operations = 0;
   bool tried_to_read = false;  ///< true if a read was attempted, whatever its outcome
@@ -25,8 +25,8 @@ struct Gaps {
   /// Returns the first unmet need that applies to `model`, or null if all are met. If `model` is null, considers only the needs that apply
   /// to every model.
   [[nodiscard]] const Need* first(const Model* model = nullptr) const;
-  /// Like first(), but more lenient, for histories that users supply. A history without a successful read is accepted, with only a warning,
-  /// if it is a short example or if no read was attempted.
+  /// Like first(), but more lenient, for histories that users supply. Such a history needs a successful read only if it attempts a read and
+  /// has at least kExampleOperations operations (checker/models/needs.hpp).
   [[nodiscard]] const Need* refusal(const Model& model) const;
   friend bool operator==(const Gaps&, const Gaps&) = default;
 };
@@ -34,13 +34,13 @@ struct Gaps {
 /// Finds the needs of `models` that the history does not meet. Cost: O(n), but the search usually stops after a few operations.
 [[nodiscard]] Gaps gaps_of(const History& history, std::span<const Model* const> models);
 
-/// Returns the text that explains why the verdict is unknown if the history does not meet `need`: "it is not tested, because ...".
+/// Returns the reason to print with the verdict "unknown" when `need` is unmet: "the model is not tested, because ...".
 [[nodiscard]] std::string untested_text(const Need& need);
 /// Returns a warning that says what is missing and how to fix it.
 [[nodiscard]] Warning warning_of(const Need& need);
 
-/// True if the object has no read operation and its operations may block. For such an object the status is the operation's result, and
-/// `fail` may be the correct response.
+/// True if the object resembles a lock: it has no read operation, and its operations may block. An operation's status then serves as its
+/// result. For example, `fail` may be the correct response to an acquire.
 [[nodiscard]] bool is_like_a_lock(const UserObject& object);
 /// True if the history's object is a mutex or satisfies is_like_a_lock().
 [[nodiscard]] bool is_lock(const History& history);

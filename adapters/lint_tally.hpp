@@ -85,13 +85,14 @@ class OpsByValue {
   InternTable<Entry> table_;
 };
 
-/// True if an operation of this kind stores its value under its key.
+/// True for the kinds of operation that store a value: write, cas, add, enqueue, push and append.
 [[nodiscard]] inline bool puts_in(Kind kind) {
   return kind == Kind::write || kind == Kind::cas || kind == Kind::add || kind == Kind::enqueue || kind == Kind::push ||
          kind == Kind::append;
 }
 
-/// An index of the failed operations that tried to store a value. For each key and value, it keeps the one that was called first.
+/// An index of a history's failed updates, for detecting reads of a value that should never have been stored. If several failed updates
+/// have the same key and value, only the earliest is indexed.
 class FailedPuts {
  public:
   explicit FailedPuts(const History& history) : history_(history) {

@@ -6,12 +6,12 @@
 
 namespace clio {
 
-/// The reader of a file format may shift timestamps to preserve the order of events that have equal times; `furthest` is the largest shift.
-/// If the shift is large enough to distort durations, this function adds a note to the header and clears the header's time unit.
-/// Precondition: the reader has finished setting the time unit.
+/// Adds a warning to the header and clears its time unit if the timestamps were shifted too far for durations to be reliable. Readers shift
+/// equal timestamps apart to keep events in order (events::OrderedTimes), and `furthest` is the largest shift. Precondition: the reader has
+/// finished setting the time unit.
 void note_moved_times(Time furthest, Header& header);
 
-/// Returns the note that note_moved_times() added, or an empty string if it added none, which means that durations are not distorted.
+/// Returns the text of the note that note_moved_times() added, or an empty string if it added none.
 [[nodiscard]] std::string_view moved_times(const Header& header);
 
 }  // namespace clio

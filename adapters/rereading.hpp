@@ -14,14 +14,15 @@
 
 namespace clio {
 
-/// Rereads a file with different options, so that error messages suggest only options that work. Thread-safe.
+/// If a file cannot be read, the error message may suggest other options, such as a --columns mapping. This class tests the suggestions
+/// first, by rereading the file with them. Thread-safe.
 class Rereading {
  public:
   /// Reads the file with the given options and returns the first error, if any.
   using Read = std::function<std::optional<InputError>(const ReadOptions&)>;
 
   struct Outcome {
-    /// True if the file was read without errors, either directly or after adding options that later errors suggested.
+    /// True if the file can be read with these options, either directly or after following the suggestions in further error messages.
     bool works = false;
     std::optional<InputError> error;  ///< the first error if `works` is false; nullopt if the file was not reread
   };
@@ -29,8 +30,8 @@ class Rereading {
   /// `format` is the id of the format that the user specified, if any.
   explicit Rereading(Read read, std::string_view format = {}) : read_(std::move(read)), format_(format) {}
 
-  /// Rereads the file once with each of the `alternatives`, which may differ only in `columns` or `object`. Across all calls, the file is
-  /// reread at most 16 times.
+  /// Tries each set of options in `alternatives` by rereading the file, and returns one Outcome for each. The sets must be equal except for
+  /// `columns` and `object`. Across all calls, the file is reread at most 16 times.
   [[nodiscard]] std::vector<Outcome> attempt(std::vector<ReadOptions> alternatives);
   /// True if the caller is running inside attempt(). Error messages built during an attempt are never shown to the user.
   [[nodiscard]] bool is_attempting();
@@ -44,7 +45,7 @@ class Rereading {
   Read read_;
   std::string_view format_;
   std::recursive_mutex mutex_;
-  std::map<std::pair<std::map<std::string, std::string>, std::string>, Outcome> outcomes_;  // by columns and the name of the object
+  std::map<std::pair<std::map<std::string, std::string>, std::string>, Outcome> outcomes_;  // key: (column mapping, object name)
   std::size_t depth_ = 0;
   std::size_t successes_ = 0;
 };

@@ -9,9 +9,9 @@ namespace clio {
 
 using LoadedOrErrors = Result<Loaded, std::vector<InputError>>;
 
-/// Reads a history with `read`, and tests whether unrecognised values in the input, such as unknown status codes, affect the verdicts. To
-/// do so, it rereads and checks the input with each other possible meaning of those values. If the verdicts differ and the file gives
-/// evidence for the other meaning, returns an error. If the verdicts differ but there is no such evidence, adds a note to the history.
+/// Reads a history with `read`, and makes sure that the verdicts do not depend on a guess about unrecognised values, such as unknown status
+/// codes. It rereads and checks the input with each other possible meaning of those values. If another meaning changes a verdict, a note is
+/// added to the history. If the file also suggests that this other meaning is the right one, the function returns an error instead.
 /// Cost: usually two or three extra reads and checks, at most 40, and none if all values are recognised.
 [[nodiscard]] LoadedOrErrors read_and_weigh(const ReadOptions& options, const std::function<LoadedOrErrors(const ReadOptions&)>& read);
 

@@ -8,7 +8,8 @@ namespace clio {
 /// (implies()), with four adjustments:
 /// - In a history with one key, cache consistency and sequential consistency are the same, so linearizability implies both.
 /// - Without transactions, a sequentially consistent history is serializable.
-/// - If a history without transactions has a compare-and-set with an unknown outcome, no transactional model implies causal-convergent.
+/// - The transactional models treat a compare-and-set with an unknown outcome as a plain write. So they do not imply causal-convergent if
+///   the history has such a compare-and-set and no transactions.
 /// - On lists without transactions, causal-convergent does not imply any transactional model.
 ///
 /// Lifetime: borrows `relations`.
@@ -24,11 +25,12 @@ class Inference {
   /// True if this finding about `by` also decides `model`.
   [[nodiscard]] bool settles(const Model& by, const Finding& finding, const Model& model) const;
 
-  /// Returns the finding that follows for another model. It keeps the core of `finding`, but not its witness. Precondition: settles() is
-  /// true for some model.
+  /// Converts a finding about `by` into the finding for any model that it decides (see settles()). The result has the same core, but no
+  /// witness. Precondition: the finding decides some model.
   [[nodiscard]] static Finding consequence(const Model& by, const Finding& finding);
-  /// If the witness for `by` contains a witness for `model`, extracts that witness and stores it in `to`. Cost: O(n log n).
-  /// Precondition: proves(by, model), and `model` has Agreement::everyone.
+  /// Converts the witness in `finding`, which proves `by`, into a witness for `model`, and stores it in `to`. Does nothing if there is no
+  /// such conversion. Cost: O(n log n). Precondition: proves(by, model), and `model` requires all processes to agree on one order
+  /// (Agreement::everyone).
   void derive_witness(const Model& by, const Finding& finding, const Model& model, Finding& to) const;
 
  private:

@@ -6,8 +6,8 @@
 
 namespace clio {
 
-/// True if the check of this model on this history orders whole transactions instead of single operations. On sets and lists, this is
-/// always true for causal-convergent and the session guarantees: each plain operation then counts as a transaction.
+/// True if the check of this model on this history orders whole transactions instead of single operations. For causal-convergent and the
+/// session guarantees on sets and lists, it is true even if the history has no transactions: each operation then counts as one.
 [[nodiscard]] inline bool judged_over_transactions(const Model& model, const History& history) {
   return judged_over_transactions(model, history.transactional() || history.object() == Object::set || history.object() == Object::list);
 }
@@ -16,16 +16,17 @@ namespace clio {
   return model.unit == Unit::either && model.extends == Base::session_order;
 }
 
-/// True if the model lets each replica of a list show a different subset of the appends (docs/semantics.md, "Lists without transactions").
+/// True for causal-convergent and the session guarantees on lists without transactions. Special rules then apply, which let each replica
+/// return a different subset of the appends (docs/semantics.md, "Lists without transactions").
 [[nodiscard]] inline bool judged_as_plain_lists(const Model& model, const History& history) {
   return model.unit == Unit::either && history.object() == Object::list && !history.transactional();
 }
 
 /// Like implies(), but drops the implications that do not hold for this history:
-/// - On lists without transactions, causal-convergent and the session guarantees do not imply a transactional model. The transactional
-///   models also require each read to be a prefix of the longest read.
-/// - With Header::version_order, most models of single operations do not imply a session guarantee. The session guarantees then require a
-///   single order of the writes to all keys that agrees with the versions.
+/// - On lists without transactions, causal-convergent and the session guarantees do not imply a transactional model. For example, they
+///   allow one read to return [2] and another [1, 2], which the transactional models forbid.
+/// - With Header::version_order, a session guarantee requires one order of all writes, across keys, that agrees with the versions. Most
+///   non-transactional models do not require such an order, so they do not imply a session guarantee.
 [[nodiscard]] inline bool implies_on(const History& history, const Model& stronger, const Model& weaker, bool gaps) {
   if (history.header().version_order && is_session_guarantee(weaker) && stronger.unit == Unit::operation)
     return implies(stronger, kSequential, gaps) || (stronger == kRegular && weaker == kReadYourWrites && gaps);

@@ -17,19 +17,20 @@ namespace clio {
 /// Whether the user selected the models by name, or Clio checks all models in order to classify the history.
 enum class Chosen : std::uint8_t { by_name, by_classification };
 
-/// True if Clio may omit the model when it checks all models. That applies to causal-convergent and the session guarantees on sets and
-/// lists without transactions. On these objects, they can take far longer to check than the other models. Clio therefore gives each of them
-/// one short search, and omits the model if the verdict is still unknown.
+/// True if Clio may omit the model when it checks all models. On sets or lists without transactions, causal-convergent and the session
+/// guarantees can take far longer to check than the other models. Clio therefore gives each of them one short search, and omits the model
+/// if the verdict is still unknown.
 [[nodiscard]] bool optional_in_classification(const Model& model, const History& history);
 
-/// Determines which models are attempted in each stage and in which order, and dispatches each attempt to its engine.
+/// Models are checked in stages, the cheapest algorithms first (see Stage). This class determines which models are attempted in each stage
+/// and in which order, and dispatches each attempt to its engine.
 ///
 /// A *helper* is a model that was not requested, but that is cheap to check and whose verdict may imply the verdict on a requested model.
 /// Lifetime: borrows `relations`.
 class Schedule {
  public:
-  /// The `asked` models must apply to the history. If at most `at_once_max` operations participate, the schedule has only one stage and no
-  /// helpers.
+  /// The `asked` models must apply to the history. A tiny history is checked in a single stage, without helpers. It is tiny if it has at
+  /// most `at_once_max` relevant operations (BaseRelations::participates()).
   Schedule(const BaseRelations& relations, std::vector<const Model*> asked, std::size_t at_once_max = kTinyHistoryMax,
            Chosen chosen = Chosen::by_name);
 
@@ -40,11 +41,11 @@ class Schedule {
   [[nodiscard]] bool ends(const Model& model, Stage stage) const;
   /// True if the attempt at `helper` in this stage may also decide `model`.
   [[nodiscard]] bool helps(const Model& helper, Stage stage, const Model& model) const;
-  /// True if Stage::fast is redundant for `model`: if that stage finds no violation of `stronger`, it cannot find a violation of `model`
-  /// either.
+  /// True if `model` can skip Stage::fast once that stage has failed to decide `stronger`. A violation of `model` also violates `stronger`,
+  /// so a second attempt would find nothing new.
   [[nodiscard]] bool fast_covers(const Model& stronger, const Model& model) const;
-  /// True if the stage exists only to share time between models. The next stage repeats the same work, so this stage may be skipped when no
-  /// other model is waiting.
+  /// True if this stage is only a short first run of the next stage's search. Such a run exists so that one slow model does not delay the
+  /// others, and may be skipped when no other model is waiting.
   [[nodiscard]] static bool only_takes_turns(const Model& model, Stage stage);
 
   /// Tries to decide the model with the algorithms of this stage. Several threads may attempt different models at once if concurrent() is
@@ -73,10 +74,11 @@ class Schedule {
   std::optional<sequential::Parts> sequential_, cache_;
 };
 
-/// The position of a model in the first stage. Models come first if they are cheap to check and their verdicts imply many others.
+/// The model's position in the first stage's order of attempts. A model comes early if it is cheap to check and its verdict implies many
+/// other verdicts.
 [[nodiscard]] std::size_t first_rank(const Model& model);
 
-/// Decides one model by running its schedule within one budget. The finding has no witness if it was derived from a helper.
+/// Decides one model by running its schedule within one budget. The finding has no witness if it follows from another model.
 [[nodiscard]] Finding decide_by_schedule(const History& history, const Model& model, Budget& budget);
 
 }  // namespace clio

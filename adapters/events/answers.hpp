@@ -14,12 +14,12 @@ namespace clio::events {
 /// How a field of a completion is used: as the operation's result, as an argument, or not at all.
 enum class Part : std::uint8_t {
   answer,
-  argument,  ///< the invocation did not have this argument; for example, ids.lua takes its key from the completion's id
+  argument,  ///< an argument that only the completion has, such as a generated id that the object uses as its key
   nothing,   ///< the field is ignored, because the invocation already had it
 };
 
-/// Returns the role of the completion's field `name`, whose value is `told`. `asked` points to the same field of the invocation, and is
-/// null if the invocation does not have that field. `has_result` is true if the completion has a field "result".
+/// Decides how to use one field of a completion. The field is called `name`, and its value is `told`. `asked` is the field's value in the
+/// invocation, or null if the invocation has no such field. `has_result` is true if the completion has a field "result".
 [[nodiscard]] Part part_of(std::string_view operation, std::string_view name, const Value* asked, const Value& told, bool has_result);
 
 /// The events of one operation, without its process, times and status.
@@ -37,7 +37,7 @@ struct Call {
 /// copy of the invocation's value.
 struct ValueField {
   std::string name = "value";  ///< the name of the field in the file
-  bool has_results = false;    ///< the file has a separate field `result`
+  bool has_results = false;    ///< true if the file also has a separate field `result`
 };
 
 /// Fills in the request, key and result of each operation `rows[i]` from its events `calls[i]`, moving the data out of `calls`. Returns the

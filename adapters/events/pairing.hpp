@@ -39,12 +39,12 @@ enum class Fault : std::uint8_t {
   none,
   busy,       ///< an invocation arrived while another operation was running
   orphan,     ///< a completion has no invocation
-  repeated,   ///< the id was already invoked or completed
+  repeated,   ///< a second invocation or a second completion has the same id
   ambiguous,  ///< a completion matches several invocations
 };
 
-/// The result of matching an event. `operation` is the operation that the event belongs to or, if there is a Fault, the operation that the
-/// event conflicts with. If a completion has no invocation and Rules::orphan allows that, the result is Fault::none and kNoOperation.
+/// The result of matching an event with an operation. On success, `operation` is the operation that the event belongs to. After a Fault, it
+/// is the conflicting operation, if any. For a completion without an invocation it is always kNoOperation.
 struct Match {
   Fault fault = Fault::none;
   std::uint32_t operation = kNoOperation;
@@ -55,8 +55,7 @@ class ByProcess {
  public:
   explicit ByProcess(Rules rules = {}) : rules_(rules) {}
 
-  /// Marks the operation as running. It does so even if it returns a Fault, so that the operation's completion does not cause a second
-  /// Fault.
+  /// Marks the operation as running. It does so even when it returns a Fault, so that completing it does not cause a second Fault.
   Match invoke(std::int64_t process, std::uint32_t operation) {
     const std::uint32_t before = std::exchange(state_of(process), operation);
     return before < kIdle && rules_.busy == Rules::Busy::refused ? Match{Fault::busy, before} : Match{Fault::none, operation};
@@ -94,7 +93,6 @@ class ByProcess {
 /// Matches a completion with the invocation that has the same id. Each id may be used only once.
 class ById {
  public:
-  /// The state of one id.
   struct Entry {
     std::uint32_t operation = kNoOperation;
     std::uint32_t completed_in = 0;  ///< the line of the completion; 0 while the operation is running
@@ -136,7 +134,7 @@ class ById {
   };
 
   recording::RisingIds<Entry> rising_;
-  std::unordered_map<Value, Entry, Hash> others_;  ///< ids that are not integers, or not above all earlier ids
+  std::unordered_map<Value, Entry, Hash> others_;  ///< the ids that rising_ cannot store: non-integers and out-of-order integers
 };
 
 /// Matches a completion with the one running operation whose contents agree with it. Used for events without a process or an id.
@@ -174,11 +172,11 @@ class ByContent {
   std::vector<std::uint32_t> running_;
 };
 
-/// Assigns times that preserve the order of events. In a History, equal times count as concurrent, so an invocation that follows a response
-/// with the same time is moved one time unit later.
+/// Adjusts equal timestamps so that the history preserves the file's order of events. A History treats equal times as concurrent. So if a
+/// response at time 5 is followed by an invocation at time 5, the invocation is moved to time 6.
 class OrderedTimes {
  public:
-  /// Returns the time to use for the next event. Pass the events sorted by their time in the file, and then by position.
+  /// Returns the adjusted time of the next event; `answer` is true for a response. Pass the events in time order, with ties in file order.
   Time next(Time time, bool answer) {
     if (time > now_) {
       now_ = time;

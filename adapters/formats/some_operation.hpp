@@ -18,7 +18,7 @@ namespace clio {
       {0, where + "found no operation; expected at least one (was the file truncated?)", InputError::Kind::no_operation}});
 }
 
-/// The same check for a directory. The message names the first file that is not blank.
+/// Like the function above, but for a history that was read from several files. The error names the first file that is not blank.
 [[nodiscard]] inline HistoryOrErrors with_some_operation(HistoryOrErrors history, std::span<const SessionFile> files) {
   for (const SessionFile& file : files) {
     if (file.text.find_first_not_of(" \t\r\n") != std::string_view::npos)

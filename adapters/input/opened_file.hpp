@@ -29,8 +29,8 @@ class OpenedFile {
   [[nodiscard]] std::size_t size() const { return static_cast<std::size_t>(as_opened_.st_size); }
 
   enum class Meanwhile : std::uint8_t { same, grown };
-  /// Fills `memory` with the file's first bytes as they were when it was opened. Returns an error if the file has since been truncated or
-  /// those bytes have changed. Precondition: has_size(), and `memory` is no larger than size().
+  /// Reads the beginning of the file into `memory`, and reports whether the file has grown since it was opened. Returns an error if the
+  /// file was truncated, or if these bytes were changed during the read. Precondition: has_size(), and `memory` is no larger than size().
   [[nodiscard]] Result<Meanwhile, InputError> read(std::span<char> memory) const;
   /// True if the file currently begins with `bytes`.
   [[nodiscard]] bool begins_with(std::span<const char> bytes) const;

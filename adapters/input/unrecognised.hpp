@@ -20,8 +20,8 @@ struct FormatSample {
 /// line of the message makes sense on its own. Control characters from the file are escaped.
 [[nodiscard]] std::string about_unrecognised(std::string_view text, const std::string& path);
 
-/// These functions detect input that the lenient table readers could mistake for a table: binary data, and objects in a programming
-/// language's debug notation, such as Op(key=x).
+/// These two functions detect input that the lenient table readers could mistake for a table: binary data, and objects that a program
+/// printed as debug output, such as Op(key=x).
 [[nodiscard]] bool is_binary_data(std::string_view text);
 [[nodiscard]] bool is_printed_objects(std::string_view text);
 

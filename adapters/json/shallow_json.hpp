@@ -7,8 +7,8 @@
 
 namespace clio {
 
-// Always use this file to parse external text with nlohmann's JSON library. The library parses any depth, but it copies, compares and
-// prints trees recursively, so a deep tree overflows the stack. Tested by tests/adapters/shallow_json_test.cpp.
+// Parse external text with the functions below, and never directly with nlohmann's JSON library. The library parses any depth, but it
+// copies, compares and prints trees recursively, so a deep tree overflows the stack. Tested by tests/adapters/shallow_json_test.cpp.
 
 /// The maximum nesting depth, far more than any of Clio's files needs.
 inline constexpr std::size_t kJsonTreeDepthMax = 128;

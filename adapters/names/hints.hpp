@@ -11,7 +11,7 @@ namespace clio::names {
 // Heuristics for ambiguous column names and values. Clio uses them only to suggest a column mapping (--columns), or to decide whether the
 // user must provide one.
 
-/// True if a column with this name often has the meaning `field`.
+/// True if a column with this name often contains `field`. For example, the name "account" hints at Field::key.
 [[nodiscard]] bool hints_at(std::string_view column, Field field);
 
 /// True if a column with this name may contain the condition of a write, such as if_match or expectedVersion.
@@ -45,11 +45,12 @@ struct EventInName {
 /// True if an error means that the client received no response.
 [[nodiscard]] bool says_no_answer(std::string_view text);
 
-/// True if a value in an error column means "no error". False for {}, which is how JavaScript and Go print a real error.
+/// True if a value in an error column means "no error", such as "none" or 0. Returns false for {}, because JavaScript and Go print real
+/// errors that way.
 [[nodiscard]] bool says_no_error(std::string_view text);
 
-/// Guesses an operation or statement from the words in `name`, such as "read" for getItem. Exactly one of the words must suggest an
-/// operation; otherwise the result is empty. It is also empty if another word may change the meaning, as in put_if_absent.
+/// Guesses the operation or statement that `name` stands for, such as "read" for getItem. Returns an empty string if the words in the name
+/// suggest no operation or several operations. An unfamiliar word, as in put_if_absent, also gives an empty string.
 [[nodiscard]] std::string_view hinted_operation(std::string_view name);
 
 }  // namespace clio::names

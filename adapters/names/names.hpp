@@ -30,7 +30,7 @@ enum class Field : std::uint8_t {
   status,
   txn,
   node,
-  version,   // as in the native format
+  version,   // the store's version number for the data
   result,    ///< the returned value, in files that use `value` for the argument
   type,      ///< the type of event (invocation or completion), if rows are events
   time,      ///< the time of an event
@@ -43,8 +43,8 @@ inline constexpr std::size_t kFields = 18;
 /// The meaning of an event type or a status.
 enum class Outcome : std::uint8_t { invoke, ok, fail, unknown };
 
-/// How to interpret cells that look like a number or null in an unusual spelling, such as 1.10 or None. The user sets this per column, with
-/// --columns.
+/// How to read an ambiguous cell. For example, 1.10 may be a string or the number 1.1, and None may be a string or null. The user chooses
+/// for each column, with --columns exact=COLUMN or loose=COLUMN.
 enum class Spelling : std::uint8_t {
   exact,  ///< keep the cell as a string
   loose,  ///< convert the cell to the number or to null
@@ -66,7 +66,7 @@ enum class Level : std::uint8_t { harmless, warning, serious };
 
 /// True if a column with this name identifies the location of a client or a server, such as host, pod or region.
 [[nodiscard]] bool names_a_place(std::string_view column);
-/// True if a column with this name contains ids that are unique only within one host, pod or region, such as thread or connection ids.
+/// True if a column with this name, such as "thread" or "connection", contains ids that are unique only within one host, pod or region.
 [[nodiscard]] bool counts_at_each_place(std::string_view column);
 /// names_a_level() is true if a column with this name contains log levels. is_serious() is true if a level indicates an error.
 [[nodiscard]] bool names_a_level(std::string_view column);
@@ -108,10 +108,10 @@ class Names {
   /// Returns the operation of the user-defined object that `word` refers to, ignoring letter case and accepting well-known synonyms.
   /// Precondition: the options specify an object.
   [[nodiscard]] std::optional<std::string> call(std::string_view word) const;
-  /// True if the object's script reads a request field with this name. A column with this name is then passed to the script, even if the
-  /// name usually means something else.
+  /// True if there is a user-defined object whose script reads a request field named `word`. A column with this name is then passed to the
+  /// script, even if the name usually means something else.
   [[nodiscard]] bool is_member(std::string_view word) const;
-  /// Returns the scan parameter that this column name stands for, if any: "from", "to", "prefix", "limit", "where" or "descending".
+  /// Returns the parameter of a scan (range query) that `column` names, if any: "from", "to", "prefix", "limit", "where" or "descending".
   [[nodiscard]] std::optional<std::string> part_of_scan(std::string_view column) const;
   /// Returns "begin", "commit" or "rollback" if `word` is mapped to one of them, and otherwise `word` itself.
   [[nodiscard]] std::string_view statement(std::string_view word) const;
@@ -125,19 +125,21 @@ class Names {
     return find(operations_, word) != nullptr || find(calls_, word) != nullptr;
   }
   [[nodiscard]] bool maps_outcome(std::string_view word) const { return find(outcomes_, word) != nullptr; }
-  /// True if the mapping has rules, which are entries such as cas.value=new that are valid only for tables (adapters/table/rules.hpp).
+  /// True if the mapping has a rule (adapters/table/rules.hpp), an entry that only table formats support. For example, the rule
+  /// cas.value=new says that the value of a cas is in the column "new".
   [[nodiscard]] bool has_rules() const { return has_rules_; }
   /// True if the user-defined object has an operation with exactly this name.
   [[nodiscard]] bool has_operation(const std::string& name) const;
-  /// Returns the time unit of a column. The unit comes from the mapping (call_ms=start) or, failing that, from the suffix of the column's
-  /// name (see the free function unit_of()).
+  /// Returns the time unit of a column: 3 for milliseconds, 6 for microseconds, and so on. The mapping takes precedence: call_ms=start says
+  /// that the column "start" is in milliseconds. Otherwise the unit comes from a suffix of the column's name, as in "start_ms" (see the
+  /// free function unit_of()).
   [[nodiscard]] std::optional<int> unit_of(std::string_view column) const;
   /// Returns the column names that are mapped to `field`.
   [[nodiscard]] const std::vector<std::string>& columns_of(Field field) const { return columns_[static_cast<std::size_t>(field)]; }
   /// True if the mapping refers to a field nested inside `member`. For example, key=input.key refers to a field inside "input".
   [[nodiscard]] bool maps_inside(std::string_view member) const;
-  /// True if the mapping has an entry answer=COLUMN. That entry declares that a read's result in the column is always a stored value, even
-  /// if it looks like an outcome such as "pending".
+  /// True if the user mapped the result column with --columns answer=COLUMN instead of result=COLUMN. A read's result is then always taken
+  /// as the value that was read, even if it looks like an outcome, such as "pending".
   [[nodiscard]] bool has_only_answers() const { return only_answers_; }
   [[nodiscard]] std::optional<Spelling> spelling_of(std::string_view column) const;
   /// Returns the columns that are mapped as `exact` or `loose`.

@@ -20,13 +20,13 @@ namespace clio {
 [[nodiscard]] std::string not_a_read(const UserObject& object, std::string_view name);
 
 /// Turns requests that were sent to a user-defined object into rows (operations) of a history. The readers of all formats use this class.
-/// `"final":true` in a request marks a final read. The field is removed from the request unless the object's script may read it.
 class CallRows {
  public:
   explicit CallRows(std::shared_ptr<const UserObject> object);
 
-  /// Sets the row's request, key and result (if any). `request` contains all request fields except the operation's name. Returns an error
-  /// message, or an empty string.
+  /// Sets the row's request, key and result (if any). `request` contains all request fields except the operation's name. If a read contains
+  /// `"final":true`, the row is marked as a final read. That field is passed to the object's script only if the script might use it.
+  /// Returns an error message, or an empty string.
   [[nodiscard]] std::string fill(Operation& row, const std::string& operation, Value::Members request, std::optional<Value> answer,
                                  const Value& process, HistoryBuilder& builder);
   /// Like the overload above, for a request that is already an object, with the operation's name in the field `op`.
@@ -37,7 +37,7 @@ class CallRows {
 
   std::shared_ptr<const UserObject> object_;
   std::unique_ptr<UserObject::Server> server_;
-  std::optional<bool> reads_final_;  ///< whether the object may read the field "final"; computed at the first final read
+  std::optional<bool> reads_final_;  ///< whether the script might use the field "final"; computed at the first final read
 };
 
 }  // namespace clio

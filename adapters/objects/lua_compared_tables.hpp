@@ -11,9 +11,9 @@ struct lua_State;
 
 namespace clio::lua {
 
-/// Finds the Lua tables whose identity matters to a script, and that are not part of the object's state. These are tables that the script
-/// compares with `==` or `~=`, as in `state.owner == FREE`, or uses as keys. Such a table must not be stored in the state: the state is
-/// copied between operations, and the copy would no longer equal the original.
+/// Finds the tables that a Lua script uses as unique constants, such as FREE in `state.owner == FREE`. These are the tables outside the
+/// object's state that the script compares with `==` or `~=`, or uses as keys. A script must not store such a table in the object's state,
+/// because the state is copied between operations, and the copy would no longer equal the original.
 class ComparedTables {
  public:
   explicit ComparedTables(std::string_view script);

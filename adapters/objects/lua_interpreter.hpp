@@ -15,7 +15,7 @@ namespace clio::lua {
 /// a limit on instructions and on CPU time, and raises a Lua error if it exceeds either. Only one thread may use the interpreter at a time.
 class Interpreter {
  public:
-  /// The maximum number of loop iterations within one library call. No table that fits in the memory limit has that many elements.
+  /// The maximum number of loop iterations in one call of a library function. This is enough to traverse any table that fits in kMemoryMax.
   static constexpr std::uint64_t kRoundsMax = 40'000'000;
 
   /// Throws std::bad_alloc.
@@ -51,7 +51,7 @@ class Interpreter {
 
   Pool pools_[kPools] = {Pool(16), Pool(32), Pool(64), Pool(128), Pool(256), Pool(512)};
   std::size_t used_ = 0;
-  std::size_t used_at_hook_ = 0;  ///< the value of used_ when set_hook() last ran
+  std::size_t used_at_hook_ = 0;
   Step step_;
   lua_State* state_ = nullptr;
 };

@@ -40,10 +40,10 @@ class Machine final : public UserObject::Server {
   std::string text_of(std::string_view state) override;
   [[nodiscard]] std::string describe(const UserObject::Call& call);
   Value key_of(const UserObject::Call& call) override;
-  /// has_workload() is true if the script defines the Lua function `workload`. workload() calls that function and returns the client's next
-  /// request, or null if the client has nothing to send now. `draw` makes the random choices: when the Lua code calls choose() with n
-  /// arguments, choose() returns the argument at index draw(n).
+  /// True if the script defines the Lua function `workload`, which generates requests.
   [[nodiscard]] bool has_workload() const { return has_workload_; }
+  /// Calls the script's `workload` and returns the client's next request, or null if the client has nothing to send now. `draw` makes the
+  /// random choices for the script's choose(): `draw(n)` must return a number below n.
   [[nodiscard]] Value workload(const Value& client, const std::function<std::size_t(std::size_t)>& draw);
 
  private:
@@ -58,13 +58,14 @@ class Machine final : public UserObject::Server {
     int at = -1;  ///< a reference into Lua's registry; LUA_REFNIL if there is no function
     bool takes_request = true, only_reads = false;
     bool leaves_request = false;  ///< the function does not modify its request table, so the table can be reused
-    bool leaves_state = false;    ///< the source code shows that the function modifies no table
+    bool leaves_state = false;    ///< the function's source code shows that it cannot modify the object's state
     std::size_t calls = 0;
     NullArguments nulls = {};
     [[nodiscard]] bool to_be_asked_twice();
   };
+  /// An entry in the cache of Lua tables for requests that are executed repeatedly.
   struct Asked {
-    const Value* last = nullptr;  ///< the address of the most recent request
+    const Value* last = nullptr;  ///< the address of the last request that used this entry
     Value request, process;
     int at = -2;  ///< the registry reference of the request's table; LUA_NOREF if not stored yet
   };
@@ -78,7 +79,7 @@ class Machine final : public UserObject::Server {
   /// Calls body() in protected mode, and converts Lua errors to UserObjectError.
   template <class Body>
   void guarded(std::string_view operation, Body&& body);
-  /// Like guarded(), but does not reset the limits: body() gets only the instructions and CPU time that the previous call left.
+  /// Like guarded(), but does not reset the limits: body() gets only the instructions and CPU time that remain from the last guarded().
   template <class Body>
   void guarded_again(std::string_view operation, Body&& body);
   [[noreturn]] void fail(std::string_view operation);
@@ -109,12 +110,13 @@ class Machine final : public UserObject::Server {
   std::vector<Choice> choices_;
   std::array<Word, 32> words_;
   std::vector<Asked> asked_;
-  int functions_at_ = 0, left_at_ = 0;  ///< registry references
+  int functions_at_ = 0, left_at_ = 0;
   std::size_t chosen_ = 0;
   bool choosing_ = false, tells_keys_ = false, describes_ = false, has_workload_ = false;
-  /// True if push_state() reused the state table of the previous call, which is cached in Lua's registry at `left_at_`.
+  /// True if the current call skips deserializing the state, and reuses the Lua table from the previous call. That table is cached in Lua's
+  /// registry at `left_at_`.
   bool taken_ = false;
-  /// True if that cached table still matches the serialized state in `written_`.
+  /// True if the cached state table is valid, which means that it equals the serialized state in `written_`.
   bool left_ = false;
   const std::function<std::size_t(std::size_t)>* draw_ = nullptr;  ///< set only while workload() runs
   StateText states_;

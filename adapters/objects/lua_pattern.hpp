@@ -13,8 +13,8 @@ struct PatternSearch {
   std::uint64_t matches = 1;  ///< the search stops after this many matches
   bool anchors = true;        ///< a leading ^ is an anchor; false only for gmatch
   bool plain = false;         ///< the pattern is literal text, without special characters
-  /// The number of % escapes in gsub's replacement string. They cost time at every match even if they expand to nothing, so the memory
-  /// limit alone does not bound that time.
+  /// The number of escapes, such as %1, in gsub's replacement string. They add to the cost, because Lua expands each one at every match.
+  /// The memory limit does not bound that work, since an escape may expand to an empty string.
   std::uint64_t escapes = 0;
 };
 

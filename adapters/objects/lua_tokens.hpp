@@ -28,8 +28,8 @@ class Tokens {
   [[nodiscard]] bool contain(std::string_view name) const {
     return std::any_of(all_.begin(), all_.end(), [&](const Token& token) { return token.type == Token::name && token == name; });
   }
-  /// Removes the tokens of the global function named `function`. Use it to exclude a function that is not an operation from an analysis.
-  /// Does nothing if other code in the script may call that function.
+  /// Removes the tokens of the global function named `function`, so that an analysis ignores it. Does nothing if the script mentions the
+  /// name anywhere else, since other code might call the function.
   void drop(std::string_view function);
 
  private:

@@ -30,7 +30,6 @@ void push(lua_State* state, const Value& value);
 /// Pushes the value of the request field `name`. If the value is null, `nulls` decides what it means. If null means an omitted argument,
 /// nil is pushed. If the meaning is unclear, an error is raised.
 void push_argument(lua_State* state, const std::string& name, const Value& value, const NullArguments& nulls);
-/// Pushes `null`.
 void push_null(lua_State* state);
 /// Pushes the function unordered(), which marks a table whose order does not matter.
 void push_unordered(lua_State* state);
@@ -55,13 +54,13 @@ class StateText {
   void write(lua_State* state, int index, std::string& out);
   /// Makes write() raise an error for these tables. `tables` maps their addresses to their names (lua_compared_tables.hpp).
   void refuse_tables(std::map<const void*, std::string> tables) { refused_ = std::move(tables); }
-  /// True if the last table written survives serialization unchanged, so that a script could not distinguish it from the result of read().
+  /// True if the table last passed to write() is equivalent to its deserialized copy, so the caller can reuse it and skip read().
   [[nodiscard]] bool as_if_read() const { return as_if_read_; }
-  /// True if the last serialization lost information: an unordered() mark, or the fact that a whole number was a float.
+  /// True if the last serialization lost information: a table was marked with unordered(), or a float such as 2.0 became an integer.
   [[nodiscard]] bool lost_marks() const { return lost_marks_; }
-  /// Like write(), but for an operation's result, which may be any value. Returns true if the result can be checked by comparing the bytes;
-  /// otherwise the caller must use same(). For a list marked with unordered(), writes the elements in their current order and sets
-  /// `in_any_order`.
+  /// Serializes an operation's result, which may be any Lua value. Returns true if the bytes can be compared directly with a recorded
+  /// result; otherwise, compare with same(). Sets `in_any_order` if the result is a list marked with unordered(). Such a list is written as
+  /// it is, without sorting.
   [[nodiscard]] bool tell(lua_State* state, int index, std::string& out, bool& in_any_order);
   /// Deserializes `bytes` and pushes the value.
   void read(lua_State* state, std::string_view bytes);
@@ -88,22 +87,21 @@ class StateText {
   void write_plain(lua_State* state, const Plain& plain, std::string& out);
   template <class... Words>
   void refuse(lua_State* state, std::string& out, const char* why, Words... words);
-  // A stack of the non-list entries of the tables that are being written.
+  // A stack of the entries of the tables that are being written, excluding array elements (the keys 1 .. n).
   std::vector<TableEntry> entries_;
   std::vector<TableRank> ranks_;
   static constexpr std::size_t kKnownMax = 8;
-  /// The addresses of the first kKnownMax tables that read() created. When such a table is serialized again, its address moves to the
-  /// front.
+  /// The addresses of the first kKnownMax tables that read() created. write() uses them to compute as_if_read().
   std::array<const void*, kKnownMax> known_ = {};
   std::size_t tables_ = 0, written_ = 0;
   InternTable<Written> all_written_;
-  std::size_t written_from_ = 0;     // where the value begins in `out`
-  const char* read_from_ = nullptr;  // the start of the bytes that are being read
-  bool read_shared_ = false;         // true once the current read() has put its list of shared tables in Lua's registry
+  std::size_t written_from_ = 0;  // where the value begins in `out`
+  const char* read_from_ = nullptr;
+  bool read_shared_ = false;  // true once the current read() has put its list of shared tables in Lua's registry
   std::string text_;
   std::map<const void*, std::string> refused_;
   bool telling_ = false, as_if_read_ = false, lost_marks_ = false;
-  bool plain_ = false;    // the value can be represented in JSON
+  bool plain_ = false;    // true if the value being written can be represented in JSON
   bool gave_up_ = false;  // the nesting limit was reached, probably because a table contains itself
 };
 

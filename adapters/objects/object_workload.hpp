@@ -27,9 +27,9 @@ class ObjectWorkload {
   struct Client {
     std::int64_t process = 0;
     Value key;
-    std::int64_t value = 0;  ///< a value that is unique within the run
-    bool reads = false;      ///< true if the request should be a read, provided that the object has one
-    const Value& last;       ///< the client's last successful operation on this key, with its result; or null
+    std::int64_t value = 0;  ///< a value that the request may write; unique within the run
+    bool reads = false;      ///< true if the request should be a read (unless the object has no read operation)
+    const Value& last;       ///< the client's last successful operation on this key and its result; null if there is none
   };
   /// Returns the client's next request, or null if there is none. A request is an object that contains the operation's name (in "op"), its
   /// key and its arguments. `draw` makes the random choices: `draw(n)` must return a number below n. Throws UserObjectError.

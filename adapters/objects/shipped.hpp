@@ -22,8 +22,8 @@ struct ShippedObject {
 [[nodiscard]] std::shared_ptr<const UserObject> shipped_object(std::string_view name);
 /// Like shipped_object(), but also searches built_in_texts().
 [[nodiscard]] std::shared_ptr<const UserObject> object_named_or_built_in(std::string_view name);
-/// object_at() may return the Lua version of a built-in object. If `object` is such a version, this function returns the built-in object.
-/// Readers prefer the built-in object, because it supports more models and is faster to check.
+/// If `object` is the Lua version of a built-in object (see built_in_texts()), returns that built-in object. Readers prefer the built-in
+/// object, because it supports more models and is faster to check.
 [[nodiscard]] std::optional<Object> built_in_object_of(const UserObject& object);
 /// Returns the object that a user specified: the path of a script, the name of a shipped object, or the name of a built-in object.
 [[nodiscard]] Result<std::shared_ptr<const UserObject>, InputError> object_at(const std::string& file_or_name);

@@ -8,8 +8,8 @@
 
 namespace clio::systems {
 
-/// The credentials and connection settings for servers that are already running. The addresses are stored separately. The values come from
-/// the URLs in --at, from other options and from the environment. See docs/deployments.md.
+/// The credentials and connection settings for servers that are already running (docs/deployments.md). The values come from the URLs in
+/// --at, from other options and from the environment. The servers' addresses are stored separately.
 struct Access {
   std::string user;                               ///< empty for the store's default
   std::optional<std::string> password;            ///< must never appear in output or on a command line
@@ -17,7 +17,7 @@ struct Access {
   std::map<std::string, std::string> parameters;  ///< the URL's query, decoded
 
   bool tls = false;              ///< true if the URL's scheme requires TLS or one of the files below is set
-  std::string ca_file;           ///< PEM; empty for the system's trusted certificates
+  std::string ca_file;           ///< trusted certificates, in PEM; if empty, the system's certificates are used
   std::string certificate_file;  ///< the client certificate, in PEM; may be empty
   std::string key_file;          ///< empty if the key is in certificate_file
 };
@@ -45,16 +45,17 @@ struct Deployment {
 /// Throws std::invalid_argument if `at` is malformed or two URLs conflict. The message never contains a password.
 [[nodiscard]] Deployment deployment_of(std::string_view at, const UrlForm& form);
 
-/// Reads a password file, which must have exactly one line. Removes the line ending and any byte order mark. Throws std::invalid_argument.
+/// Reads a password file, which must have exactly one line. Removes the line ending and any byte order mark. Throws std::invalid_argument
+/// if the file is unreadable or malformed.
 [[nodiscard]] std::string password_in_file(const std::string& path, const std::string& option = "--password-file");
-/// Replaces the password in `text` with ***. A very short password is replaced only where it is a separate word.
+/// Replaces each occurrence of `password` in `text` with ***. A very short password is replaced only where it is a separate word.
 [[nodiscard]] std::string without_password(std::string text, std::string_view password);
 
 /// A permanent access failure that retrying cannot fix, such as a wrong password, an untrusted certificate or a missing database. Throw it
-/// only if no operation can have taken effect. `why` is the address followed by the server's own message.
+/// only if the request certainly had no effect. `why` is the address followed by the server's own message.
 ///
-/// If the client program has not had a successful operation yet, it prints `why` and exits, which stops the run immediately. Otherwise only
-/// the current operation fails.
+/// If none of the client's operations has succeeded yet, the client program prints `why` and exits, which stops the run immediately.
+/// Otherwise only the current operation fails.
 struct Denied {
   std::string why;
 };

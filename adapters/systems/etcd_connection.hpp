@@ -7,7 +7,6 @@
 
 namespace clio::systems::etcd {
 
-/// The response to an HTTP request.
 struct Reply {
   unsigned status = 0;
   bool from_gateway = false;  ///< false if the body is not etcd's JSON, such as a proxy's error page

@@ -18,10 +18,10 @@ struct Options {
 inline constexpr const char* kHasReplayedOwnLog = "(NOT pg_is_in_recovery() OR pg_last_wal_receive_lsn() IS NOT NULL)::int";
 
 /// Creates the table clio_values on the primary if it does not exist. Throws Denied if the user is not allowed to create or use the table,
-/// or if an existing table has the wrong columns. For other failures, throws Lost with `sent` false.
+/// or if an existing table has the wrong columns. For other failures, throws Lost (timed_socket.hpp) with `sent` false.
 void prepare_table(Connection& primary);
 
-/// Creates the client for one session. Both arguments must outlive the client. Throws std::invalid_argument.
+/// Creates the client for one session. Both arguments must outlive the client. Throws std::invalid_argument for invalid options.
 [[nodiscard]] std::unique_ptr<Client> make_client(const Settings& settings, const Options& options);
 
 }  // namespace clio::systems::postgres

@@ -23,21 +23,21 @@ struct Clear {
 };
 using Rows = std::unique_ptr<PGresult, Clear>;
 
-/// Return the value of a column in the first row. If there is no row or the value is NULL, they return an empty string and 0, respectively.
+/// These return a column of the first row. If there is no row or the value is NULL, text_at() returns "" and number_at() returns 0.
 [[nodiscard]] std::string text_at(const Rows& rows, int column);
 [[nodiscard]] std::int64_t number_at(const Rows& rows, int column);
 
 /// libpq's connection parameters other than the address, by keyword.
 using Keywords = std::map<std::string, std::string>;
 
-/// Merges --connection (a list of keywords or a URI) with settings.access, which takes precedence. Throws std::invalid_argument.
+/// Merges --connection (a list of keywords or a URI) with settings.access, which takes precedence. Throws std::invalid_argument if either
+/// is invalid.
 [[nodiscard]] Keywords keywords_of(const std::string& connection, const Settings& settings);
 
-/// A connection to one server.
 class Connection {
  public:
   /// Connects and logs in. The TLS handshake and the login need several round trips, and the timeout applies to each one separately. Throws
-  /// Denied, or Lost with `sent` false.
+  /// Denied if access is refused. If the connection fails, throws Lost with `sent` false, which means that no request reached the server.
   Connection(const std::string& address, Keywords keywords, int timeout_ms);
   Connection(const Connection&) = delete;
   Connection& operator=(const Connection&) = delete;

@@ -47,7 +47,8 @@ struct Role {
 /// An authenticated connection to a server or a Sentinel.
 class Connection {
  public:
-  /// Logs in and queries the server's role. Throws Denied, or Lost with `sent` false.
+  /// Logs in and queries the server's role. Throws Denied if access is refused. If the connection fails, throws Lost with `sent` false,
+  /// which means that the client's operation had no effect.
   Connection(std::string address, const Access& access, int timeout_ms);
 
   [[nodiscard]] const std::string& address() const { return address_; }
@@ -57,10 +58,11 @@ class Connection {
   /// The command that queries the role: ROLE, or HELLO if ROLE is forbidden. Empty if both are forbidden.
   [[nodiscard]] const Command& role_command() const { return role_command_; }
 
-  /// Sends the commands in one batch and returns their replies. The batch is not atomic: other clients' commands may run in between. Throws
-  /// Lost with `sent` true.
+  /// Sends the commands in one batch and returns their replies. The batch is not atomic: other clients' commands may run in between. On
+  /// failure, throws Lost with `sent` true.
   [[nodiscard]] std::vector<Reply> pipeline(const std::vector<Command>& commands);
-  /// Sends a command that changes no data, and returns its reply. Throws Lost with `sent` false.
+  /// Sends a command that does not change data, and returns its reply. Such a command has no effect, so on failure this function always
+  /// throws Lost with `sent` false.
   [[nodiscard]] Reply ask(const Command& command);
   /// Like ask(), but throws on an error reply: Denied if the error is permanent, otherwise Lost. `advice` is appended to Denied's message.
   Reply require(const Command& command, const std::string& advice = "");
@@ -82,8 +84,8 @@ class Connection {
   bool in_cluster_ = false;
 };
 
-/// True if the server responds to a PING without TLS. Redis ignores a TLS handshake on a non-TLS port, so the server appears to hang; this
-/// function distinguishes that case from a real hang. It does not send a password.
+/// True if the server responds to a PING without TLS. Use it to diagnose a TLS handshake that timed out: Redis never responds to a
+/// handshake on a non-TLS port. Does not send a password.
 [[nodiscard]] bool answers_without_tls(const std::string& address, int timeout_ms);
 
 /// The options of clio-redis.
@@ -103,13 +105,12 @@ class Connections {
 
   /// Returns the connection to `address`, and opens it first if necessary. Throws Denied, or Lost with `sent` false.
   [[nodiscard]] Connection& to(const std::string& address);
-  /// Reconnects, so that first_role() is up to date. Throws like to().
+  /// Reopens the connection to `address`, so that its first_role() is the server's current role. Throws like to().
   [[nodiscard]] Connection& renew(const std::string& address);
   void close(const std::string& address) { open_.erase(address); }
 
-  /// Takes an address that Redis announced, and returns the entry of --at that refers to the same server. Returns `announced` if no entry
-  /// matches. This gives each server a single name in the history, and ensures that its certificate is checked against the name that the
-  /// user specified.
+  /// Translates a server address from a Redis reply into the form that the user wrote in --at, such as 10.0.0.5:6379 into db1:6379. This
+  /// gives each server a single name, for the history and for checking its certificate. Returns `announced` if no entry of --at matches.
   [[nodiscard]] std::string known_as(const std::string& announced);
 
  private:

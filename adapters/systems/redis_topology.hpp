@@ -17,7 +17,7 @@ struct Redirection {
   bool once = false;
 };
 
-/// Finds the servers that store a given key. Methods that contact a server throw Denied, or Lost with `sent` false.
+/// Finds the servers that store a given key. Methods that contact a server throw the same exceptions as Connection's constructor.
 class Topology {
  public:
   virtual ~Topology() = default;
@@ -39,7 +39,7 @@ class Topology {
 [[nodiscard]] std::unique_ptr<Topology> cluster_at(const std::string& seed, const Settings& settings, Connections& connections);
 
 /// Returns the credentials for Sentinels. They are the same as for the data servers, unless a Sentinel user or password is set. Throws
-/// std::invalid_argument.
+/// std::invalid_argument if the password file cannot be used.
 [[nodiscard]] Access sentinel_access(const Settings& settings, const Options& options);
 
 /// Calls `attempt` for each address in turn until a call succeeds, and then moves that address to the front. If all calls throw, rethrows

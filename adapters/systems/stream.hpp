@@ -16,14 +16,14 @@ namespace clio::systems {
 /// With TLS, the server's certificate must be trusted and must match the host name or IP address.
 class Stream {
  public:
-  /// Connects to `address`, which is HOST:PORT. Throws Denied if a certificate is rejected, std::invalid_argument if a certificate or key
-  /// file in `access` cannot be used, and Lost with `sent` false if the connection fails.
+  /// Connects to `address`, which is HOST:PORT. Throws Denied if a certificate is rejected, and std::invalid_argument if a certificate or
+  /// key file in `access` cannot be used. If the connection fails, throws Lost with `sent` false, which means that no request was sent.
   Stream(const std::string& address, const Access& access, int timeout_ms);
   ~Stream();
   Stream(const Stream&) = delete;
   Stream& operator=(const Stream&) = delete;
 
-  /// Sends all bytes and starts the response timeout. Throws Lost with `sent` true.
+  /// Sends all bytes and starts the response timeout. On failure, throws Lost with `sent` true.
   void write(std::string_view bytes);
   /// Waits for at least one byte and returns the number read. At the end of the stream or on a timeout, throws Lost with `sent` true.
   /// Under TLS 1.3 a server rejects the client's certificate only after the handshake, so the first read or write may throw Denied.

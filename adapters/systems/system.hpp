@@ -25,15 +25,14 @@ namespace clio::systems {
 
 using Json = nlohmann::ordered_json;
 
-/// The settings that all stores support. `reads` is a read policy from System::reads(), and `object` is an object type from
-/// System::objects().
+/// The settings that all stores support.
 struct Settings {
   std::size_t nodes = 3;
-  std::string reads;
-  std::string object;
+  std::string reads;            ///< the read policy (how clients perform reads); one of System::reads()
+  std::string object;           ///< the object type; one of System::objects()
   std::vector<std::string> at;  ///< HOST:PORT of each server, in the order of nodes
   Access access;
-  int timeout_ms = 1000;  ///< the response timeout; shorter than Clio's own timeout for a client
+  int timeout_ms = 1000;  ///< how long a client waits for a server; shorter than the time that Clio waits for the client
 
   /// Returns the node name for an address, such as "n1" for the second server. An address that is not in `at` is returned unchanged.
   [[nodiscard]] std::string node_at(std::string_view address) const;
@@ -41,23 +40,23 @@ struct Settings {
 
 /// One process of a store, as in a server file (docs/formats/server-file.md). Its command and its files may contain placeholders.
 struct Process {
-  /// The node that the process belongs to. Crashes, pauses and partitions of that node affect the process. A value equal to Settings::nodes
-  /// means that the process belongs to no node.
+  /// The node that the process belongs to. Crashes, pauses and partitions of that node affect the process. For a process that belongs to no
+  /// node, set this field to Settings::nodes.
   std::size_t node = 0;
   std::string name;
   std::string command;
   /// Pairs of a file name and its contents. The files are written when Clio creates the node's directory (the placeholder {folder}).
   std::vector<std::pair<std::string, std::string>> files;
-  bool fenced = false;  ///< true if System::watch() may kill the process with SIGKILL, which then does not fail the run
+  bool fenced = false;  ///< true if System::watch() might kill the process (SIGKILL); Clio then does not report that exit as a failure
 };
 
 /// Describes how Clio starts a store. `arguments` is passed to the subcommands `ready` and `client`, in addition to the settings.
 struct Launch {
   std::vector<Process> processes;
   std::string arguments = "--at {addresses}";
-  std::vector<std::string> ports = {};  ///< the names of additional ports
+  std::vector<std::string> ports = {};  ///< names of extra ports per node; a name such as "election" defines {election_port}
   std::vector<std::string> translated_ports = {};
-  std::string leader = {};  ///< the log text that shows that a node has become the leader
+  std::string leader = {};  ///< the text that a node writes to its log when it becomes the leader
 };
 
 /// A request for the client to execute, such as {"op":"write","key":"k0","value":5}.
@@ -104,7 +103,6 @@ class Client {
   [[nodiscard]] virtual Answer ask(const Request& request) = 0;
 };
 
-/// A kind of store.
 class System {
  public:
   virtual ~System() = default;
@@ -118,8 +116,8 @@ class System {
   /// Returns a description of why the servers are not ready yet, or an empty string once they are.
   [[nodiscard]] virtual std::string missing(const Settings& settings) const = 0;
   [[nodiscard]] virtual std::unique_ptr<Client> client(const Settings& settings) const = 0;
-  /// Monitors the primary and replaces it whenever it fails; never returns. Only stores without built-in failover implement this function,
-  /// which runs in one of the Launch::processes.
+  /// Monitors the primary and replaces it whenever it fails; never returns. Only stores without built-in failover implement this function.
+  /// They run it as one of their Launch::processes.
   virtual void watch(const Settings& settings) const;
 };
 

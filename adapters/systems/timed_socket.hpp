@@ -21,11 +21,11 @@ struct Lost {
   [[nodiscard]] Answer outcome() const;
 };
 
-/// If a server closes the connection before sending anything, Lost::why consists of the address and this text. A server that expects TLS
-/// does this to a client that does not use TLS.
+/// The message in Lost::why (after the address) for a server that closed the connection without sending anything. This often means that the
+/// server expects TLS and the client did not use it.
 inline constexpr std::string_view kClosedWithoutAnswer = "the server closed the connection without an answer";
 
-/// Splits an address such as "127.0.0.1:6379" into host and port. Throws std::invalid_argument.
+/// Splits an address such as "127.0.0.1:6379" into host and port. Throws std::invalid_argument if it is malformed.
 [[nodiscard]] std::pair<std::string, int> host_and_port(std::string_view address);
 
 /// A TCP connection with a timeout. Its methods throw Lost.
@@ -54,7 +54,7 @@ class TimedSocket {
   [[noreturn]] void lose(std::string_view why) const { throw Lost{address_ + ": " + std::string(why), sent_}; }
 
  private:
-  /// Throws Lost for the errno value `error`. Pass 0 for the end of the stream.
+  /// Throws Lost with a message for the errno value `error`. An `error` of 0 means that the server closed the connection.
   [[noreturn]] void fail(int error) const;
   /// Returns 0 on success, and otherwise an errno value.
   int connect_to(const addrinfo& place);

@@ -14,7 +14,7 @@ namespace clio::table {
 [[nodiscard]] std::string read_value(const Cell& cell, bool objects, Value& out);
 /// Reads a value that must not contain JSON objects, and interns it. Sets `array` if the value is an array.
 [[nodiscard]] std::string read_value(const Cell& cell, HistoryBuilder& builder, ValueId& out, bool& array);
-/// Reads the name of a process, a key or a node, which is an integer or a string. Precondition: the cell is not empty.
+/// Parses a cell as the name of a process, a key or a node. A name is an integer or a string. Precondition: the cell is not empty.
 [[nodiscard]] std::string read_name(const Cell& cell, Value& out);
 /// True if `text` is a spreadsheet's error value, such as #DIV/0!, #NAME? or #####.
 [[nodiscard]] bool is_spreadsheet_error(std::string_view text);

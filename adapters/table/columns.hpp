@@ -22,20 +22,20 @@ struct Column {
   std::size_t filled = 0;          ///< the number of rows in which the column is not blank
   std::vector<std::string> words;  ///< the first few distinct values
   bool more = false;               ///< the column has more distinct values than `words` contains
-  bool repeats = false;            ///< some value appears twice
+  bool repeats = false;            ///< some value appears more than once
   bool has_zero = false, has_one = false;
   bool may_be_time = false;   ///< the column's name suggests that it contains times
   bool whole_numbers = true;  ///< all cells are integers; tracked only if may_be_time
-  bool row_numbers = true;    ///< the cells are 0, 1, 2, ... or 1, 2, 3, ...
+  bool row_numbers = true;    ///< the cells only number the rows: 0, 1, 2, ... or 1, 2, 3, ...
   bool levels = false;        ///< the column contains log levels; a serious level, such as ERROR, means an error
   bool used = false;
-  bool data = false;        ///< the name suggests stored values, so the JSON string "None" is not treated as null
+  bool data = false;        ///< the column may contain user data, so a JSON string such as "None" is a value, not a spelling of null
   bool keys = false;        ///< the name suggests that the column contains keys
   bool known = false;       ///< Clio recognises the column's name
   bool letters = false;     ///< some cell does not begin with a digit
-  bool integers = false;    ///< some CSV cell has the form 5
-  bool point_zero = false;  ///< some CSV cell has the form 5.0
-  bool unusual = false;     ///< some CSV cell may be a number in an unusual spelling, or has spaces or quotes around it
+  bool integers = false;    ///< some CSV cell is a plain integer, such as 5
+  bool point_zero = false;  ///< some CSV cell is an integer written like 5.0
+  bool unusual = false;     ///< some CSV cell may be an oddly spelled number (1.10, 007), or has spaces or quotes around it
   bool arrays = false;      ///< some cell begins with [
 };
 
@@ -58,7 +58,7 @@ class Columns {
   [[nodiscard]] std::size_t of(Field field) const { return of_[static_cast<std::size_t>(field)]; }
   [[nodiscard]] bool has(Field field) const { return of(field) != kNone; }
   [[nodiscard]] const std::vector<std::size_t>& errors() const { return errors_; }  ///< the columns for Field::error
-  /// If several columns together identify the process, such as a host and a thread, returns all of them except of(Field::process).
+  /// The additional columns that identify the process. For example, a host column may qualify the thread ids in of(Field::process).
   [[nodiscard]] const std::vector<std::size_t>& before_process() const { return before_process_; }
   [[nodiscard]] const Column& operator[](std::size_t column) const { return columns_[column]; }
   /// Returns the column that contains `field`, or an empty Column if the file has none.
@@ -67,8 +67,9 @@ class Columns {
     return has(field) ? columns_[of(field)] : kAbsent;
   }
   [[nodiscard]] const Rules& rules() const { return rules_; }
-  /// A rule (rules.hpp) may assign a column to a field for only one kind of operation. After this call, of() and has() use the rules for
-  /// `operation`, which is a result of name_in_rules(). If `operation` is empty, the rules of all operations apply.
+  /// Makes of() and has() apply the rules (rules.hpp) for one kind of operation. For example, with the rule cas.value=new, select("cas")
+  /// makes of(Field::value) return the column "new". `operation` comes from name_in_rules(). If it is empty, each field that has no column
+  /// of its own gets one from the rules of any operation.
   void select(std::string_view operation);
   [[nodiscard]] bool holds_a_field(std::size_t column) const;
   /// True if a rule maps the column to a field of some operation.
@@ -77,17 +78,16 @@ class Columns {
   [[nodiscard]] bool events() const { return events_; }
   [[nodiscard]] std::size_t rows() const { return rows_; }
   [[nodiscard]] std::size_t count() const { return columns_.size(); }
-  /// Marks the column as used.
   void use(std::size_t column) { columns_[column].used = true; }
   /// Returns the non-empty columns that Clio does not recognise.
   [[nodiscard]] std::vector<std::size_t> unknown() const;
-  /// True if the column has the same value in every row, such as the name of the run. False if there is only one row, or if the value is an
-  /// outcome such as "ok".
+  /// True if the column is a mere label, such as the name of the run: the table has several rows, and all of them have the same value in
+  /// this column. An outcome such as "ok" is never a label.
   [[nodiscard]] bool says_the_same_everywhere(std::size_t column) const;
-  /// Returns the outcome that `word` means in this column (see Names::status()). A code such as 251 counts as success only if the column
-  /// seems to contain HTTP status codes.
+  /// Returns the outcome that `word` means in this column (see Names::status()). A number from 200 to 299 counts as success only if it
+  /// seems to be an HTTP status code, because 251, for example, could also be an error number.
   [[nodiscard]] std::optional<names::Outcome> status(std::size_t column, std::string_view word) const;
-  /// True if the column that was detected as the return time may contain results instead, as with a column of numbers named "response".
+  /// True if Clio may have mistaken a column of results for the return times. An example is a column of numbers named "response".
   [[nodiscard]] bool return_may_be_answer() const;
   /// True if the column's name is unique and not empty, so that a mapping can refer to it.
   [[nodiscard]] bool has_unique_name(std::size_t column) const;
@@ -95,10 +95,10 @@ class Columns {
   [[nodiscard]] std::string list(const std::vector<std::size_t>& columns) const;
   /// Like list(), but adds up to two sample values for each column that is not assigned to a field.
   [[nodiscard]] std::string with_values(const std::vector<std::size_t>& columns) const;
-  /// If the name or the values of exactly one of these columns suggest `field`, returns that column's name. Otherwise returns an empty
-  /// string.
+  /// Guesses which of `columns` contains `field`, from their names and values, and returns that column's name. Returns an empty string if
+  /// no column or several columns fit.
   [[nodiscard]] std::string hinted(Field field, const std::vector<std::size_t>& columns) const;
-  /// Returns the hint in an error message that tells the user how to map the missing `fields`. `columns` lists the candidate columns.
+  /// Returns advice on how to map the missing `fields` with --columns, for use in an error message. `columns` lists the candidates.
   [[nodiscard]] std::string ask_for(const std::vector<Field>& fields, const std::vector<std::size_t>& columns) const;
 
  private:

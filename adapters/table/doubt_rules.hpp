@@ -5,8 +5,8 @@
 
 #include "adapters/table/doubts.hpp"
 
-// Rules that list the possible meanings of an unrecognised value in a table, and decide which of those meanings the file gives evidence
-// for.
+// Decides what an unrecognised value in a table (a Doubt) may mean. The table reader collects facts about the cell, its row and its column.
+// From these facts, add_meanings() derives which meanings are possible, and which of them the file gives evidence for.
 namespace clio::table {
 
 /// A set of facts about one table cell, as a bit mask.
@@ -18,7 +18,7 @@ enum : Facts {
   in_status = 1U << 0,
   in_error = 1U << 1,
   in_result = 1U << 2,  ///< the cell is the result of an update
-  in_answer = 1U << 3,  ///< the cell is the result of a read, and no operation has stored its value
+  in_answer = 1U << 3,  ///< the cell is the result of a read, and no operation wrote that value
   in_other = 1U << 4,
   in_every_row = 1U << 5,   ///< the column is never blank, and none of its values means "no error"
   is_mapped = 1U << 6,      ///< the user has mapped the column as an error column
@@ -30,11 +30,12 @@ enum : Facts {
   placeholder_result = 1U << 11,  ///< the read returned a default value such as 0 or -1, as programs often log after an error
   not_ok = 1U << 12,              ///< another column shows that the operation did not succeed
   has_outcome = 1U << 13,         ///< the file has a column for the status or for errors
-  shared_word = 1U << 14,         ///< the cell's text appears both in rows of updates and in rows of reads without a result
+  /// The same text appears in two rows: in an update, and in a read that returned nothing. For the read, it may mean "not found".
+  shared_word = 1U << 14,
   // Facts about the cell's text.
   error_text = 1U << 15,
   not_found = 1U << 16,
-  no_effect = 1U << 17,  ///< the text means "no effect": ROLLBACK, the SQLSTATE of a rollback, or false in a column "applied"
+  no_effect = 1U << 17,  ///< the text says that the operation had no effect, as in ROLLBACK, SQLSTATE 40001 or applied=false
 };
 }  // namespace fact
 

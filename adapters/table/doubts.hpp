@@ -20,28 +20,30 @@ struct Doubt {
 
   Place place = Place::other;
   std::string column, word;
-  /// True if this Doubt stands for all values in the column that do not have their own Doubt. `word` is then one example.
+  /// Only the first few unrecognised values in a column get their own Doubt. If `is_rest` is true, this Doubt covers all the remaining
+  /// values, and `word` is one example.
   bool is_rest = false;
-  bool suggests_outcome = false;  ///< true if `indicated` is not empty
+  bool suggests_outcome = false;  ///< the file gives evidence that the value is an outcome (see `indicated`)
   std::size_t line = 0, rows = 0;
-  /// The operations whose rows contain the value, as name_in_rules() names them.
+  /// The names of the operations whose rows contain the value, spelled as in --columns rules (name_in_rules()).
   std::set<std::string, std::less<>> operations = {};
   std::set<Meaning> meanings = {};
   bool only_empty_reads = true;
-  /// The meanings that the file gives evidence for. Clio rejects the file only if one of these meanings would change a verdict.
+  /// The subset of `meanings` that the file gives evidence for. If `suggests_outcome` is set, Clio rejects the file if a meaning in this
+  /// subset, or Meaning::unknown, would change a verdict. For the other meanings, it only warns.
   std::set<Meaning> indicated = {};
 
-  /// The meaning that the reader assumed.
+  /// Returns the meaning that Clio gave the value by default when it read the table.
   [[nodiscard]] Meaning assumed() const { return place == Place::status || place == Place::error ? Meaning::unknown : Meaning::ok; }
-  /// True if Clio must verify that every interpretation of the value gives the same verdicts, before it accepts the file.
+  /// True if Clio must reject the file unless it can prove that every verdict is the same whatever the value means.
   [[nodiscard]] bool needs_proof() const { return suggests_outcome && place != Place::error; }
   void indicate(Meaning meaning) { indicated.insert(meaning), meanings.insert(meaning), suggests_outcome = true; }
   /// Returns the --columns entries that give the value this meaning.
   [[nodiscard]] std::vector<std::pair<std::string, std::string>> mapping(Meaning meaning) const;
 };
 
-/// Returns an error that asks the user what the first doubt's value means, with one command for each possible meaning. The error also lists
-/// the values of the other doubts.
+/// Returns an error that asks the user what the value in doubts.front() means. It suggests one command for each possible meaning, and also
+/// lists the values of the remaining doubts.
 [[nodiscard]] InputError question_about(std::span<const Doubt> doubts, const ReadOptions& options);
 
 /// Returns a warning that the verdict depends on how Clio interpreted the values. If `is_certain` is false, the warning says only that the

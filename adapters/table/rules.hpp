@@ -17,7 +17,8 @@ struct FieldRule {
   std::size_t column = 0;
 };
 
-/// A rule that says which outcome a value means. The syntax is [OPERATION.]OUTCOME=[COLUMN:]WORD, as in no=412 or write.fail=rows:0.
+/// A rule that says which outcome a value means. The syntax is [OPERATION.]OUTCOME=[COLUMN:]WORD, as in write.fail=rows:0 (a write failed
+/// if its column "rows" is 0). The outcome `no`, as in no=412, means that a read found nothing or a cas did not swap.
 struct WordRule {
   static constexpr std::string_view kAnyWord = "*";  ///< matches every value that would otherwise be unrecognised (doubts.hpp)
 
@@ -26,7 +27,7 @@ struct WordRule {
   std::string word;
   Status status = Status::ok;
   bool says_no = false;
-  std::optional<Value> answer = {};  ///< the result of an operation on a user-defined object
+  std::optional<Value> answer = {};  ///< the result to give the operation, if the rule specifies one; only for user-defined objects
 };
 
 struct Rules {

@@ -17,9 +17,9 @@ namespace clio::table {
 
 /// Detects operations among the log lines that the reader skipped, because a skipped operation could hide a violation.
 ///
-/// A line is suspect if an operation name appears next to one of the history's keys (`get x`, `x.read()`, `get key=x`). If the history has
-/// no keys, a line is suspect if an operation name appears next to a process name. A line is also suspect if it has both a process field
-/// and an operation field with a known operation name. `--columns ignore=WORD` exempts the lines that contain WORD.
+/// A line is suspect if an operation name appears next to one of the history's keys (`get x`, `x.read()`, `get key=x`). In a history
+/// without keys, process names take the place of keys. A line such as `client=3 op=get`, which has a process field and a known operation,
+/// is also suspect. `--columns ignore=WORD` exempts the lines that contain WORD.
 class SkippedLines {
  public:
   explicit SkippedLines(const ReadOptions& options) : options_(options), names_(options) {}
@@ -42,8 +42,8 @@ class SkippedLines {
   const ReadOptions& options_;
   names::Names names_;
   std::map<std::string, Meaning, std::less<>> meanings_;
-  /// Maps each word that appears next to an operation name to the first line in which it does so. The entry for "" is the first line that
-  /// has both a process field and an operation field.
+  /// The first suspect line for each word that appears next to an operation name. refusal() looks up the history's keys or process names
+  /// here. The entry for "" is the first line that has both a process field and an operation field.
   std::map<std::string, Suspect, std::less<>> by_neighbour_;
 };
 

@@ -29,7 +29,8 @@ class Spellings {
   void add(Group group, std::size_t column);
   /// Rewrites the cells of a row as the exact= and loose= entries of --columns require. The new texts remain valid until the next call.
   void apply(std::vector<Cell>& cells);
-  /// Records a cell of a column that was passed to add(). Returns an error message if the cell is ambiguous, or an empty string.
+  /// Checks a cell for an ambiguous spelling, and remembers it for later comparisons. Returns an error message, or an empty string.
+  /// Precondition: `column` was passed to add().
   [[nodiscard]] std::string see(Group group, std::size_t column, const Cell& cell, std::size_t line, Use use = Use::answered) {
     const bool plain = !groups_[static_cast<std::size_t>(group)].compared && !is_blank(cell);
     return plain || cell.type != Cell::Type::bare ? std::string() : compare(group, column, cell, line, use);
@@ -45,7 +46,7 @@ class Spellings {
   };
   struct Cells {
     std::vector<std::size_t> columns;
-    bool compared = false;                        ///< some column has an unusual spelling
+    bool compared = false;                        ///< the cells must be compared, because some column has an unusual spelling
     std::unordered_map<std::string, Seen> first;  ///< keyed by the canonical spelling
   };
   struct Decided {

@@ -14,8 +14,8 @@
 
 namespace clio::table {
 
-/// Groups the statements of several sessions into transactions. Statements belong to the same transaction if they appear between a begin
-/// and its commit or rollback, or if they have the same transaction name. A transaction lasts from its first call to its last return.
+/// Groups each process's statements into transactions. Statements belong to the same transaction if they appear between a begin and its
+/// commit or rollback, or if they have the same transaction name. A transaction lasts from its first call to its last return.
 ///
 /// Methods that return a string return an error message about the statement, or an empty string on success.
 class Statements {
@@ -33,10 +33,9 @@ class Statements {
   [[nodiscard]] std::string add(Boundary boundary, const Operation& statement, std::string_view name);
   /// True if the process is between a begin and the matching commit or rollback.
   [[nodiscard]] bool is_enclosed(ProcessId process) const;
-  /// Detects reads that may belong to a transaction but lack its id, because some databases assign the id only at the first write. Only
-  /// transactions without a begin row are considered. Returns the line of the first read that has no id and directly precedes such a
-  /// transaction in its process, or 0 if there is no such read. Also returns 0 if one of these transactions starts with a read, which shows
-  /// that reads do get ids.
+  /// Some databases name a transaction only at its first write, so its earlier reads appear to be outside it. Returns the line of the first
+  /// read that has no transaction name and is directly followed, in its process, by a transaction without a begin row. Returns 0 if there
+  /// is no such read, or if any transaction without a begin row starts with a read, which shows that reads do get names.
   [[nodiscard]] std::size_t read_before_late_name() const;
   /// Adds all transactions to `builder` in the order in which they began, and records any assumptions as notes in the header.
   void finish(HistoryBuilder& builder);

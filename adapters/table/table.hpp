@@ -20,8 +20,8 @@ struct Cell {
   };
   Type type = Type::missing;
   std::string_view text;
-  /// Usually empty. If the spaces around a CSV cell may be part of its value, this is the cell's untrimmed text. For a quoted empty cell,
-  /// it is the two quote characters.
+  /// The original text of a CSV cell. It is set only if `text` loses information: the cell has surrounding spaces that may be significant,
+  /// or it is the quoted empty cell "".
   std::string_view verbatim = {};
 };
 
@@ -41,10 +41,9 @@ class Source {
   Source& operator=(const Source&) = delete;
   virtual ~Source() = default;
 
-  /// Reads the next row into `cells`, in the order of names(). A row may have fewer cells than there are names. Returns false at the end or
-  /// at a fatal error. The texts remain valid until the next call.
+  /// Reads the next row into `cells`, in the order of names(). A row may have fewer cells than there are names. Returns false at the end of
+  /// the file or after a fatal error. The cells' texts remain valid until the next call.
   virtual bool next(std::vector<Cell>& cells) = 0;
-  /// Rewinds to the first row.
   virtual void restart() = 0;
   /// The column names as they appear in the file. The list includes at least the columns of all rows read so far.
   [[nodiscard]] virtual const std::vector<std::string>& names() const = 0;
@@ -52,7 +51,7 @@ class Source {
   [[nodiscard]] virtual std::size_t line() const = 0;
   /// The 1-based line number of the column names, or 0 if every row contains its own names.
   [[nodiscard]] virtual std::size_t names_line() const { return 0; }
-  /// The error message for the last row read, or an empty string if the row is valid. After a fatal error, next() returns false.
+  /// Returns the error message for the last row read, or an empty string if that row is valid.
   [[nodiscard]] virtual const std::string& fault() const = 0;
 
   /// The lines that are not rows, with their line numbers. The reader rejects the file if one of them may be an operation.
@@ -60,17 +59,17 @@ class Source {
 };
 
 /// Reads a history from rows. Each row is an operation or an event (an invocation or a completion). The meaning of a column comes from the
-/// user's mapping (--columns), from the column's name and, if the name is ambiguous, from its contents (adapters/table/README.md). Anything
-/// that is skipped or reinterpreted is recorded in the header's notes. `header` is the file's metadata, and `object_known` is true if the
-/// metadata specifies the object type.
+/// user's mapping (--columns), from the column's name and, if the name is ambiguous, from its contents (adapters/table/README.md). `header`
+/// is the file's metadata, and `object_known` is true if the metadata specifies the object type. Anything that is skipped or reinterpreted
+/// is recorded as a note in the history's header.
 ///
-/// Cost: two passes over the rows, plus one if the times are not integers and one if the result column contains words. Only the history is
-/// kept in memory, except that a table of events also needs one temporary Operation struct for each operation.
+/// Cost: two passes over the rows, and more for some tables, such as those with non-integer times or with words in the result column. Only
+/// the history is kept in memory, plus a temporary copy of each operation if the rows are events.
 [[nodiscard]] HistoryOrErrors read_table(Source& source, const ReadOptions& options, Header header = {}, bool object_known = false);
 
-/// Infers the object type from `kinds`, which has one bit for each Kind of operation in the file. Returns nullopt if no built-in object
-/// supports all of them. If both a set and a counter fit, returns the set if `arrays` is true (some result is an array), and otherwise the
-/// counter.
+/// Returns the built-in object that supports all operations in a file, or nullopt if there is none. `kinds` has one bit for each Kind that
+/// occurs. A file with only `add` and `read` operations fits both a set and a counter. It is treated as a set if `arrays` is true, which
+/// means that some result is an array.
 [[nodiscard]] std::optional<Object> object_shown_by(std::uint32_t kinds, bool arrays);
 
 /// Returns a command to suggest to the user: `clio check --columns ... FILE`. Its mapping is the user's existing mapping plus the entries
@@ -82,7 +81,8 @@ class Source {
 /// Like command(), but returns only the argument of --columns.
 [[nodiscard]] std::string mapping_text(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more);
 
-/// Returns one entry of --columns, such as "ignore=colour", for single-line messages.
+/// Formats the --columns entry `clio`=`word`, such as "ignore=colour". If `word` is long or has control characters, prints the placeholder
+/// WORD instead.
 [[nodiscard]] std::string typed(const std::string& clio, std::string_view word);
 
 /// Formats text from the file for a message: quoted, shortened, and without control characters.

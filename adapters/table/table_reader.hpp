@@ -87,9 +87,9 @@ class TableReader {
   struct OtherColumn {
     std::size_t column = 0;
     bool counts_effects = false, holds_outcomes = false, holds_codes = false;  ///< guessed from the column's name
-    /// Probably contains data rather than outcomes, because it has many distinct values or the same value in every row.
+    /// True if the column probably contains no outcomes, because it has either many different values or the same value in every row.
     bool is_data = false;
-    /// Caches the Facts (doubt_rules.hpp) of each value in the column. The entry is nullopt if the value means success.
+    /// Caches what each value in the column suggests about the outcome (Facts in doubt_rules.hpp), or nullopt if the value means success.
     Memo<std::uint32_t> facts = {};
   };
 
@@ -207,7 +207,7 @@ class TableReader {
       return !kind && !calls_ && names::plain_word(w) == "scan" ? Kind::scan : kind;
     });
   }
-  /// Reads the value of a field. Returns an error message if it is invalid or its spelling is ambiguous.
+  /// Parses the current row's cell for `field`. Returns an error message if the value is invalid or its spelling is ambiguous.
   std::string value(Field field, Spellings::Use use, ValueId& out) { return value_in(columns_.of(field), use, out); }
   bool note_unknown(Kind kind, bool value_given);
   [[nodiscard]] std::string ask_what_words_mean(Field field) const;
@@ -233,21 +233,24 @@ class TableReader {
   Memo<Outcome> outcomes_, statuses_;
   Memo<names::Level> levels_;
 
-  /// Helps to decide whether an outcome word, such as "ok" or "pending", in the result column really is an outcome, or is ordinary data.
-  /// Set by survey_results().
+  /// Facts about the result column, collected by survey_results(). An "outcome word" is a text such as "ok" or "pending". In the result
+  /// column, it may be the operation's outcome or ordinary data (a read returned the string "ok"). These facts help to decide which.
   struct Results {
     std::set<std::string, std::less<>> stored;  ///< the outcome words that some operation stores as a value
     bool mixed = false;                         ///< some operation other than a read has an outcome word as its result
     /// `of_reads`: some read has data as its result. `of_updates`: some update has a result of any kind.
     bool of_reads = false, of_updates = false;
     bool has_update_data = false;  ///< some update has data as its result, such as a revision
-    bool beside_values = false;    ///< some read has data as its result, and also a value in the value column
-    /// True if some read has a value in the value column, and its result is an outcome word that no operation stores.
+    bool beside_values = false;    ///< some read has data in both the result column and the value column
+    /// True if reads seem to have their outcome in the result column and their data in the value column. The evidence is a read such as
+    /// value=5, result=ok, where "ok" cannot be data because no operation writes it.
     bool beside_answers = false;
   } results_;
-  /// The outcome words found in the result column, each preceded by its meaning, as in {"unknown", "timeout"}.
+  /// Records how Clio interpreted words in the result column, to show to the user. Each pair is a --columns entry, such as unknown=timeout.
   std::vector<std::pair<std::string, std::string>> meanings_;
-  std::set<std::string> in_errors_;  ///< the outcome words in error columns, as plain_word() returns them
+  /// The outcome words, such as "timeout", found in error columns (normalised by plain_word()). The --columns option that read_as() shows
+  /// to the user must omit these words, because mapping such a word explicitly would change its meaning.
+  std::set<std::string> in_errors_;
 
   /// Two columns that together form one value, such as a date and a time of day. The text of `front` is prepended to the text of `back`.
   struct Join {
@@ -260,11 +263,11 @@ class TableReader {
   std::size_t marks_ = Columns::kNone;  ///< the column that marks final reads
   bool timed_ = false;
   bool spans_ = false;                      ///< each operation has one time and a duration
-  int duration_unit_ = 0, times_unit_ = 0;  ///< set only if spans_ is true
+  int duration_unit_ = 0, times_unit_ = 0;  ///< n means 10^-n seconds; set only if spans_ is true
   std::optional<Field> point_;              ///< if each row has only one time, the field that contains it
   std::vector<Time> last_point_;            ///< the latest time of each process
   bool remove_is_delete_ = false;
-  std::uint32_t kinds_ = 0;   ///< a bit for each Kind that occurs
+  std::uint32_t kinds_ = 0;   ///< a bit for each Kind of operation in the table
   bool array_ = false;        ///< the last value read is an array
   bool arrays_ = false;       ///< some read returned an array
   bool scalar_read_ = false;  ///< some read returned a value that is neither an array nor null
@@ -274,15 +277,15 @@ class TableReader {
   std::size_t new_values_ = Columns::kNone;  ///< a second column with written values, such as `new` for a cas
 
   std::string operation_;  ///< the current row's operation; set only if --columns has rules (rules.hpp)
-  /// Each process's last operation, for completion events that do not repeat its name.
+  /// By process: the name of its last operation. A completion event that names no operation gets this name.
   std::map<std::string, std::string> last_operations_;
-  std::vector<const WordRule*> said_;  ///< the rules that match the current row
-  std::optional<Value> ruled_answer_;  ///< the result that a rule assigns to the current row
+  std::vector<const WordRule*> said_;  ///< the --columns rules that match the current row
+  std::optional<Value> ruled_answer_;  ///< the result that a --columns rule assigns to the current row
   std::vector<OtherColumn> other_columns_;
   std::map<std::tuple<std::size_t, Doubt::Place, bool>, std::vector<Doubt>> doubts_;  ///< keyed by column, place and suggests_outcome
 
   // For user-defined objects.
-  /// True if a result such as "OK" only acknowledges an update. That is the case for user-defined objects that resemble a built-in object.
+  /// True if an update's result "OK" means success, not a returned string. Set for Lua objects that mimic a built-in object.
   bool acknowledges_ = false;
   std::optional<CallRows> calls_;
   std::optional<events::Trials> trials_;
@@ -293,7 +296,7 @@ class TableReader {
 
   Statements statements_;
   std::vector<std::size_t> parts_of_scans_;  ///< the columns with the scan parameters from, to, prefix, limit and where
-  bool keys_are_strings_ = false;            ///< the key column is mapped as `exact`, and the table has scan parameters
+  bool keys_are_strings_ = false;            ///< read keys and scan bounds as strings; set by scan parameters with an `exact` key column
   std::optional<InputError> stray_range_;    ///< the error for the first row that has a scan parameter but is not a scan
 
   struct Event {
@@ -305,28 +308,29 @@ class TableReader {
   std::uint32_t position_ = 0;
 
   std::vector<std::size_t> unknown_;  ///< the unrecognised columns
-  /// For each kind of operation and each unrecognised column, counts the rows in which that column is not blank. Rows in which the
-  /// operation has a value are counted separately from rows in which it has none.
+  /// Helps to detect that the operations' values are in an unrecognised column. For each Kind and each column in `unknown_`, counts the
+  /// non-blank cells: in Beside::value if the row has a value in a recognised column, and in Beside::nothing otherwise.
   std::map<Kind, std::vector<Beside>> beside_;
-  std::size_t errors_said_ = 0;      ///< the number of rows whose outcome is unknown because of an error
-  std::size_t column_of_error_ = 0;  ///< the column that contains an_error_
+  std::size_t errors_said_ = 0;  ///< the number of rows whose outcome is unknown because of an error
+  std::size_t column_of_error_ = 0;
   std::string an_error_, a_result_;
   std::size_t results_left_out_ = 0;
   WriteResults write_results_;
-  std::set<std::string, std::less<>> messages_written_;  // values that look like error messages
+  std::set<std::string, std::less<>> messages_written_;  // written values that look like errors; a result equal to one is not an error
   /// The name of a Lua object that ships with Clio and could check the results of this file's updates. A warning suggests that object.
   std::string judge_of_results_;
   std::uint32_t kinds_with_values_ = 0;       ///< a bit for each kind of update that has a value in some row
-  std::map<Kind, std::size_t> only_results_;  ///< the first line in which each kind of update has a result but no value
+  std::map<Kind, std::size_t> only_results_;  ///< by kind of update: the first line that has a result but no value
   std::vector<bool> stored_;                  ///< indexed by ValueId; true once an update has stored the value
   /// The number of rows that were skipped because they contain no operation, and the line of the first such row.
   std::size_t rows_left_out_ = 0, first_left_out_ = 0;
-  /// The first line in which a read has data in the value column but null in the result column. Such a read is treated as finding nothing.
+  /// The first line in which a read has null in the result column but data in the value column. Clio uses the null, and adds a note.
   std::size_t null_results_ = 0;
   std::map<std::string, std::size_t> ignored_;       ///< the number of skipped rows, by operation
-  std::map<std::string, std::string> last_ignored_;  ///< each process's last operation, if that operation was skipped
+  std::map<std::string, std::string> last_ignored_;  ///< by process: the name of its pending operation, if the invocation was skipped
   bool separates_ties_ = false;
-  /// For each process and time, the number of operations that both began and ended at that time.
+  /// For --columns ties=concurrent: the number of zero-duration operations of each process at each instant. All but the first are moved to
+  /// processes of their own, which makes them concurrent.
   std::map<std::pair<ProcessId, Time>, std::size_t> ties_;
 };
 

@@ -36,10 +36,10 @@ class Times {
   [[nodiscard]] std::string settle();
   /// Converts a text that look() has accepted. Returns nullopt for other texts, and if the time does not fit in 64 bits.
   [[nodiscard]] std::optional<Time> of(std::string_view text, std::optional<int> unit = std::nullopt) const;
-  /// Returns the maximum rounding error of the sum of a time and a duration, assuming that each may be off by one in its last digit. The
-  /// arguments are as in look_at_duration().
+  /// Returns the maximum error of a return time that is computed as call time plus duration. Each of the two numbers may be off by one in
+  /// its last digit. The arguments are as in look_at_duration().
   [[nodiscard]] Time rounding(int unit, int times_unit) const;
-  /// Returns the unit of the times that of() returns. `named` is the unit specified for the time columns, encoded as in look().
+  /// Returns the unit of the converted times. `named` is the unit of the file's time columns, if known, encoded as in look().
   /// Precondition: settle() has been called.
   [[nodiscard]] TimeUnit unit(std::optional<int> named) const;
   /// Converts a duration to the scale of the times.
@@ -50,19 +50,21 @@ class Times {
   int unit_max_ = -1, unit_min_ = 9;  ///< the finest and the coarsest unit that a column specifies; -1 if none
   bool unit_missing_ = false, units_ = false;
   int decimals_ = 0, whole_digits_ = 1;
-  int time_decimals_ = 0, duration_decimals_ = 0;  ///< the number of decimal places; for dates, those of the seconds
-  int scale_ = 0;                                  ///< the number of decimal places that are kept
-  std::string rounded_;                            ///< a number that has lost its last digits
-  std::string comma_;                              ///< a number such as 1,234
-  /// `point_` is a number such as 1.234, whose point may be a thousands separator. `other_point_` is a number whose point cannot be one.
+  /// The most decimal places seen in a time, and in a duration. For a date such as 12:00:01.25, they are the decimals of its seconds.
+  int time_decimals_ = 0, duration_decimals_ = 0;
+  int scale_ = 0;        ///< the number of decimal places that are kept
+  std::string rounded_;  ///< a time that a spreadsheet has rounded, for the error message
+  std::string comma_;    ///< a time such as 1,234, whose comma may mark thousands or decimals
+  /// `point_` is a time such as 1.234, whose point may be a thousands separator. `other_point_` is a time such as 1.5, which clearly has a
+  /// decimal point.
   std::string point_, other_point_;
-  bool has_hundreds_ = false;  ///< some number above 99 has no decimal point
+  bool has_hundreds_ = false;  ///< some time is an integer such as 987; next to it, 1.234 may mean 1234
   bool comma_known_ = false;   ///< some number shows that the comma is a decimal separator
   char thousands_ = '\0';      ///< the thousands separator, if a number such as 1,234,567 reveals it
   bool since_1970_ = true;     ///< all numbers look like Unix timestamps, in some unit
   bool seconds_ = false;       ///< some date includes seconds
   bool zones_ = false, no_zones_ = false, days_missing_ = false, days_given_ = false;
-  std::string zone_, other_zone_;            ///< names of zones, such as CET
+  std::string zone_, other_zone_;            ///< the first two zone names found, such as CET; a file may use only one
   int first_max_ = 0, second_max_ = 0;       ///< the largest first and second components of dates such as 3/4/2024
   std::string ambiguous_, other_ambiguous_;  ///< two different dates whose day and month could be swapped
   bool month_first_ = false;

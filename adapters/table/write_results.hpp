@@ -18,12 +18,12 @@ class WriteResults {
   enum class Sort : std::uint8_t {
     nothing,
     null,   ///< an explicit null, such as (nil)
-    ok,     ///< a word that means success, or the value that was written
+    ok,     ///< a word such as "OK", or an echo of the written value
     other,  ///< a result that Clio ignores
   };
   void add(std::string_view operation, Sort sort, std::string_view text, std::size_t line);
-  /// Records that some operation stored `text` as a value. A write may return such a value as the key's previous value, so the result
-  /// `text` is not treated as a sign of success or failure.
+  /// Records that some operation stored `text`. doubts() then omits `text`, because a write that returns it is probably returning the key's
+  /// previous value.
   void explain(std::string_view text);
 
   struct Doubt {
@@ -31,8 +31,8 @@ class WriteResults {
     std::vector<std::string> results;  ///< the results that Clio does not recognise
     std::size_t line = 0;
   };
-  [[nodiscard]] std::vector<Doubt> doubts() const;   ///< at most one for each operation
-  [[nodiscard]] std::optional<Doubt> doubt() const;  ///< the first of doubts()
+  [[nodiscard]] std::vector<Doubt> doubts() const;  ///< the results that may be outcomes; at most one Doubt per operation
+  [[nodiscard]] std::optional<Doubt> doubt() const;
 
  private:
   using Lines = std::map<std::string, std::size_t, std::less<>>;  // the line in which each result text first appears

@@ -19,9 +19,9 @@ struct WideEncoding {
   bool big_endian = false;
 };
 
-/// Detects UTF-16 or UTF-32 from the byte-order mark. Without a mark, looks for zero bytes next to the first character; every history
-/// format begins with an ASCII character. Returns nullopt for UTF-8, for single-byte encodings, and for binary data (text that would
-/// contain NUL characters).
+/// Detects UTF-16 or UTF-32 from the byte-order mark. If there is no mark, it looks for zero bytes next to the first character, which is
+/// ASCII in every history format. Returns nullopt for UTF-8, for single-byte encodings, and for binary data (text that would contain NUL
+/// characters).
 [[nodiscard]] std::optional<WideEncoding> wide_encoding(std::string_view beginning);
 
 /// Converts the text to UTF-8 without a byte-order mark. The error gives the line and column of the first invalid character.
@@ -33,9 +33,9 @@ struct WideEncoding {
 /// Appends a character in UTF-8. Precondition: it is at most U+10FFFF.
 void append_utf8(std::string& text, std::uint32_t character);
 
-/// Cleans up UTF-8 text in place, so that parsers get only the text that a person sees. Removes a byte-order mark, and a trailing NUL or
-/// Ctrl-Z (by zeroing it). If the text has no line feeds, as on old Macs, converts carriage returns to line feeds. Replaces a Markdown ```
-/// fence around the text with spaces.
+/// Cleans up UTF-8 text in place, and returns the part to parse. It skips a byte-order mark, zeroes a trailing NUL or Ctrl-Z, and replaces
+/// a Markdown ``` fence around the text with spaces. If all lines end in a carriage return alone, as on old Macs, it replaces these line
+/// endings with line feeds.
 /// Cost: reads only the first line and the last character, unless the text begins with lines that end in carriage returns only.
 [[nodiscard]] std::string_view tidied(char* text, std::size_t size);
 

@@ -4,9 +4,9 @@
 
 #include "checker/engines/engine.hpp"
 
-// The checks that decide the models `regular`, `bounded-staleness` and `eventual` on a transformed history. `view` is the history of
-// `relations`, or a changed_view() of that history. A satisfied finding has already been validated. The core of a violated finding is a
-// non-linearizable set of reads and updates on one key.
+// The checks that decide the models `regular`, `bounded-staleness` and `eventual` on a transformed history. The parameter `view` is
+// `relations.history()` or a changed_view() of it. If a check returns satisfied, it has already validated the evidence. If it returns
+// violated, the core is a non-linearizable set of reads and updates on one key.
 namespace clio::asynchronous {
 
 /// Decides whether the whole view is linearizable.
@@ -20,10 +20,10 @@ namespace clio::asynchronous {
                                   Path path);
 
 /// Decides linearizability of one set or list without a long search, so the result may be unknown. The model parameter is unused; it only
-/// gives the function the signature that blamed_elements() expects.
+/// lets the function be passed as a Decide callback.
 [[nodiscard]] Finding decide_briefly(const History& history, const Model& linearizable, Budget& budget);
 
-/// Combines the findings for two parts of a history. Precondition: neither is violated.
+/// Combines the findings for two parts of a history: satisfied if both are, and otherwise unknown. Precondition: neither is violated.
 [[nodiscard]] Finding both(Finding one, const Finding& other);
 
 }  // namespace clio::asynchronous

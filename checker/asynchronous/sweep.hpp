@@ -16,8 +16,8 @@ namespace clio::asynchronous {
 [[nodiscard]] bool sweep_applies(const BaseRelations& relations, const History& view, KeyId key);
 
 /// Checks each read of `keys` separately: the read must be linearizable together with all updates. Calls `proved` with the proof for each
-/// read that passes. If a read fails, returns the operations that prove the violation, including all possible sources of that read.
-/// Otherwise returns an empty vector. Throws LimitReached if the budget runs out.
+/// read that passes. Returns an empty vector if all reads pass. If a read fails, returns the operations that prove the violation, including
+/// all possible sources of that read. Throws LimitReached if the budget runs out.
 /// Cost: O(n log n) plus the size of the reads. A counter also needs a subset sum for each read.
 [[nodiscard]] std::vector<OpId> sweep(const BaseRelations& relations, const History& view, std::span<const KeyId> keys, Budget& budget,
                                       const std::function<void(const validate::ReadProof&)>& proved);

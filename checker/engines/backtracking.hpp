@@ -23,13 +23,14 @@ enum class Search : std::uint8_t {
 ///   bool complete()                      true if the order is a solution;
 ///   bool known()                         true if this state has been visited before;
 ///   void failed()                        (optional) called when this state is a dead end;
-///   void list_moves(std::vector<Move>&)  appends the possible next moves, the likeliest first;
+///   void list_moves(std::vector<Move>&)  appends the candidates for the next step, the likeliest first;
 ///   bool take(const Move&)               takes a step; returns false and changes nothing if the step is impossible;
-///   std::size_t length(), void undo_to(std::size_t)  return the number of steps taken, and undo all steps after the first n.
+///   std::size_t length()                 the number of steps taken;
+///   void undo_to(std::size_t n)          undoes all steps after the first n.
 template <class Move>
 class Backtracking {
  public:
-  /// Continues the search for up to about `steps` more states.
+  /// Continues the search, and pauses after it has visited about `steps` more states.
   template <class Order>
   [[nodiscard]] Search run(Order& order, Budget& budget, std::uint64_t steps) {
     budget.begin_search();
@@ -68,7 +69,6 @@ class Backtracking {
     return Search::exhausted;
   }
 
-  /// The memory used by the stack.
   [[nodiscard]] std::size_t bytes() const { return moves_.capacity() * sizeof(Move) + visits_.capacity() * sizeof(Visit); }
 
  private:

@@ -11,9 +11,9 @@ namespace clio {
 /// A read of a counter that violates read-your-writes or monotonic-reads.
 struct WrongCount {
   enum class Why : std::uint8_t {
-    before_initial,  ///< the result is below the initial value although all adds are positive, or above it although all are negative
-    beyond_adds,     ///< all the adds that the read may have seen are not enough to reach the result
-    own_adds,        ///< the result is too small in magnitude to include the earlier adds of the read's own session
+    before_initial,  ///< the result is on the wrong side of the initial value, for example below it although all adds are positive
+    beyond_adds,     ///< the result is further from the initial value than the adds can explain
+    own_adds,        ///< the result misses earlier adds of the read's own session
     went_back,       ///< the result is closer to the initial value than the result of an earlier read in the same session
   };
   Why why;
@@ -27,11 +27,10 @@ struct WrongCount {
 [[nodiscard]] std::vector<int> signs_of_deltas(const History& history);
 
 /// Returns the first read that violates the model, searching session by session. Cost: O(n log n).
-/// Precondition: judged_by_bounds(), and no key has adds of both signs.
+/// Precondition: the model is read-your-writes or monotonic-reads (judged_by_bounds()), and no key has adds of both signs.
 [[nodiscard]] std::optional<WrongCount> wrong_count(const BaseRelations& relations, const Model& model);
 
-/// Returns the result of wrong_count() as a Finding. Its core contains all adds on the key, so that it is also a valid core for stronger
-/// models.
+/// Checks the model with wrong_count(). The core of a violation includes all adds on the key, so that it also violates stronger models.
 [[nodiscard]] Finding decide_by_bounds(const BaseRelations& relations, const Model& model);
 
 }  // namespace clio

@@ -26,7 +26,7 @@ class Elements {
 
   [[nodiscard]] std::uint32_t size() const { return count_; }
   [[nodiscard]] std::uint32_t of(OpId op) const { return find(history_->value(op)); }
-  /// Returns the value's number, or kNone if the value appears in no update.
+  /// Returns the value's index, or kNone if the value appears in no update.
   [[nodiscard]] std::uint32_t find(const Value& value) const {
     const std::int64_t* number = value.as_int();
     if (number != nullptr && static_cast<std::uint64_t>(*number) < direct_.size()) return direct_[static_cast<std::size_t>(*number)];

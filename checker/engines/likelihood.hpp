@@ -22,22 +22,25 @@ inline constexpr OpId kOpen{0xfffffffdu};          ///< one of several candidate
 
 /// Guesses which of several candidate writes a read returned. The guess affects how long a search takes, but never its result.
 ///
-/// The likeliest candidate is the write that the read's version identifies. Next come the writes that were called before the read ended
-/// (latest first), then the initial value, and then all other writes (earliest first). A write with a higher version than the read always
-/// belongs to the last group.
-/// If the history has no times, the file's order or a guessed order is used instead. In a guessed order, a write shortly after the read is
-/// likelier than a write that was overwritten long ago. Not thread-safe. Lifetime: borrows `relations`.
+/// The candidates, from most to least likely, are:
+/// 1. the write that the read's version identifies;
+/// 2. the writes that were called before the read ended, latest first, except those with a higher version than the read;
+/// 3. the initial value;
+/// 4. all other writes, earliest first.
+/// If the history has no times, "latest" and "earliest" refer to the file's order or to a guessed order. An order that the caller guessed
+/// may be slightly wrong, so a write just after the read can then rank above a write that was overwritten long ago.
+/// Not thread-safe. Lifetime: borrows `relations`.
 class Likelihood {
  public:
-  /// `order` lists transactions by their first operations, and is used in place of time. If it is empty, the history's times are used.
+  /// `order` is an optional guessed order of the transactions, to use instead of the history's times. It lists the first operation of each
+  /// transaction.
   explicit Likelihood(const BaseRelations& relations, std::span<const OpId> order = {});
 
   /// The guessed time of each operation. Empty if this object uses the recorded times or the file's order instead of a guess.
   [[nodiscard]] std::span<const Time> guessed_times() const { return guessed_; }
 
-  /// Returns the likeliest source of `read`, or kNoOp if there is none. The candidates are the `operations` for which the predicate `fits`
-  /// is true and, if `may_be_initial`, the initial value. Precondition: `operations` are in file order, and their storage outlives this
-  /// object.
+  /// Returns the likeliest source of `read`, or kNoOp if there is none. The candidates are the `operations` that satisfy `fits`, plus the
+  /// initial value if `may_be_initial`. Precondition: `operations` are in file order, and their storage outlives this object.
   /// Cost: O(log operations), plus one step for each operation that is nearer to the read in time than the result.
   template <class Fits>
   [[nodiscard]] OpId best(OpId read, std::span<const OpId> operations, bool may_be_initial, Fits fits) const {
@@ -88,18 +91,17 @@ class Likelihood {
     return relations_->history().timed() ? relations_->history().call(op) : 0;
   }
   [[nodiscard]] bool earlier(OpId a, OpId b) const { return start(a) == start(b) ? a < b : start(a) < start(b); }
-  /// True if the later write `future` is a likelier source than the earlier write `past`, because it needs a smaller change to the guessed
-  /// order.
+  /// True if `future`, a write after the read, is a likelier source than `past`, a write before the read.
   [[nodiscard]] bool nearer(OpId future, OpId past, OpId read) const;
   /// Returns `operations` sorted by time, earliest first. The result is valid until the next call.
   [[nodiscard]] std::span<const OpId> by_time(std::span<const OpId> operations) const;
 
   const BaseRelations* relations_;
   std::vector<Time> guessed_;                       // by operation
-  bool nearest_first_ = false;                      // a write after the read may be likelier than one before it
+  bool nearest_first_ = false;                      // true if a write after the read may be a likelier source than one before it
   bool in_file_order_ = true;                       // the file lists earlier operations first
   std::vector<std::vector<Versioned>> by_version_;  // by key: its versioned writes, sorted; empty if the history has no versions
-  // The results of by_time(), keyed by the address of its input. Short inputs are not cached, and share the entry for null.
+  // Caches the results of by_time(), keyed by the address of the input. The entry for nullptr is scratch space for short inputs.
   mutable std::unordered_map<const OpId*, std::vector<OpId>> sorted_;
 };
 

@@ -9,7 +9,7 @@
 namespace clio {
 
 /// The input of a search for a serial order: the transactions on some keys, grouped by session. A plain operation counts as a transaction.
-/// A transaction of unknown outcome is omitted if it cannot affect any result. Cost: O(n log n).
+/// A transaction of unknown outcome is omitted if it cannot affect any result. Construction takes O(n log n).
 struct OrderUnits {
   /// A transaction's operations on the keys: operations[begin .. end].
   struct Unit {
@@ -19,7 +19,7 @@ struct OrderUnits {
   struct Session {
     std::uint32_t next, end;  ///< a range of `units`
   };
-  /// A transaction of unknown outcome. The search may place it once the Session::next of its session has reached `after`.
+  /// A transaction of unknown outcome, which the search may omit. It can be placed once its session's Session::next has reached `after`.
   struct Optional {
     Unit unit;
     std::uint32_t session, after;

@@ -22,7 +22,7 @@ namespace clio {
 struct OrderRules {
   bool sessions = true;  ///< the order in which each process issued its operations
   bool real_time = false;
-  std::span<const std::uint32_t> deadlines = {};  ///< optional and borrowed; operations with a lower entry are tried first
+  std::span<const std::uint32_t> deadlines = {};  ///< optional, by operation: the search tries earlier deadlines first; borrowed
 };
 
 /// Searches for a serial order of the transactions in which the objects' sequential specification produces the recorded results. A plain
@@ -39,13 +39,13 @@ class SpecificationSearch {
   SpecificationSearch(const SpecificationSearch&) = delete;
   SpecificationSearch& operator=(const SpecificationSearch&) = delete;
 
-  /// Continues the search for up to about `steps` more states.
+  /// Continues the search, and pauses after it has visited about `steps` more states.
   [[nodiscard]] Search run(std::uint64_t steps) try { return backtracking_.run(*this, *budget_, steps); } catch (const SpaceBudgetSpent&) {
     return Search::spent;
   }
   /// Returns the transactions that took effect, each identified by its first operation. Precondition: run() returned Search::found.
   [[nodiscard]] std::vector<OpId> order() const;
-  /// Returns the operations to be ordered, which are the result of participants_on() for the keys.
+  /// Returns the operations that the search must order: all operations on its keys, except those that cannot affect a verdict.
   [[nodiscard]] std::vector<OpId> operations() const { return participants_on(*relations_, keys_); }
 
  private:
@@ -96,8 +96,8 @@ class SpecificationSearch {
   std::vector<Unit> units_;            // the transactions that certainly took effect, session by session
   std::vector<Session> sessions_;
   std::vector<Optional> optionals_;
-  // By the OpId of an enqueue or push: the operation that removed its value, if that value was added and removed exactly once. Used only
-  // with OrderRules::real_time.
+  // Maps the OpId of an enqueue or push to the operation that removed its value. Set only for values that were added and removed exactly
+  // once, and only with OrderRules::real_time.
   std::vector<OpId> taker_;
   std::size_t left_ = 0;
 
@@ -113,8 +113,9 @@ class SpecificationSearch {
 
 inline constexpr std::uint64_t kNoStatesMax = std::numeric_limits<std::uint64_t>::max();
 
-/// Runs a SpecificationSearch until it ends or reaches a limit of the budget. After `states_max` states, it returns unknown with an empty
-/// reason. If no order exists, it also searches each key briefly on its own, to find a smaller core. Precondition: `keys` is sorted.
+/// Runs a SpecificationSearch until it ends or reaches a limit of the budget. If it visits `states_max` states without a verdict, it
+/// returns unknown with an empty reason. If no order exists, it also searches each key briefly on its own, to find a smaller core.
+/// Precondition: `keys` is sorted.
 [[nodiscard]] Finding decide_by_specification(const BaseRelations& relations, std::span<const KeyId> keys, OrderRules rules, Budget& budget,
                                               std::uint64_t states_max = kNoStatesMax);
 

@@ -11,8 +11,8 @@ namespace clio {
 /// The stages of deciding a model, cheapest first. Every stage except the last stops after a fixed number of steps, not after a timeout.
 enum class Stage : std::uint8_t {
   fast,    ///< Path::fast: decides the cases in which each read has only one possible source
-  guess,   ///< Path::guess: looks for a witness near the recorded times
-  trial,   ///< the first part of Path::search: a short run of the complete search, and longer guesses
+  guess,   ///< Path::guess: looks for a witness that roughly follows the recorded order
+  trial,   ///< the first part of Path::search: runs the complete search briefly, then guesses for longer
   search,  ///< the complete search, until a limit is reached
 };
 inline constexpr Stage kStages[] = {Stage::fast, Stage::guess, Stage::trial, Stage::search};
@@ -44,8 +44,8 @@ inline constexpr std::size_t kTinyHistoryMax = 16;
          (model.sees == Visibility::arbitrated_before || model.sees == Visibility::snapshot || model.sees == Visibility::prefix);
 }
 
-/// True if some compare-and-set has an unknown outcome. In a history without transactions, that is the only case in which a model that is
-/// defined on single operations and the corresponding transactional model can give different verdicts.
+/// True if some compare-and-set has an unknown outcome. Models differ in how they treat such an operation (Model::unknown_cas). For
+/// example, sequential consistency and its transactional counterpart may then disagree even on a history without transactions.
 [[nodiscard]] inline bool has_cas_of_unknown_outcome(const BaseRelations& relations) {
   const History& history = relations.history();
   for (std::size_t i = 0; relations.has_cas() && i < history.size(); ++i) {

@@ -13,12 +13,12 @@ namespace clio {
 /// Always true for a compare-and-set whose comparison failed.
 [[nodiscard]] bool has_several_sources(const BaseRelations& relations, OpId op);
 
-// A core, the set of operations that proves a violation, must be *closed*: it contains every write that its reads and compare-and-sets may
-// have observed (their *sources*). If values repeat, these sources include other compare-and-sets, so a single compare-and-set pulls in
-// most writes of its key. The following functions find a violation that is small enough to explain and validate.
+// A core must be *closed*: it must contain every possible source of its reads and compare-and-sets. If values repeat, a compare-and-set has
+// many possible sources, and some of those are compare-and-sets with sources of their own. The core then grows to include most writes of
+// the key. The following functions find a violation that is small enough to explain and validate.
 
-/// True if the closed core is too large for the validator and contains a compare-and-set with several sources. Always false for histories
-/// with transactions, and for models that use real time, because real time rules out most sources.
+/// True if closing `core` makes it too large for the validator, and the closed core contains a compare-and-set with several sources. Always
+/// false for histories with transactions. Also false for models that use real time, because real time rules out most sources.
 [[nodiscard]] bool inflated_by_cas(const History& history, const Model& model, std::span<const OpId> core);
 
 /// Searches the whole history for a closed core in which every read has one possible source. Returns nullopt if `decide` finds none.

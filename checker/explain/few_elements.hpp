@@ -7,7 +7,8 @@
 
 #include "checker/explain/explain.hpp"
 
-// Reduces a violation on sets or lists to the few elements that show it. Only projected() and blamed_elements() support transactions.
+// Reduces a violation on sets or lists to the few elements that show it. Of the functions here, only projected() and blamed_elements()
+// accept histories with transactions.
 namespace clio {
 
 /// Restricts a history to some operations and some elements. Operations on all other elements are dropped, and those elements are removed
@@ -20,7 +21,7 @@ struct Projection {
 /// Applies the projection to `history`. The result satisfies every model that `history` satisfies.
 [[nodiscard]] SubHistory projected(const History& history, const Projection& projection);
 
-/// Like projected(), but keeps the ids of `history` and marks all other operations as failed.
+/// Like projected(), but operations keep their ids: the operations outside the projection are marked as failed instead of being removed.
 /// Precondition: the projection's operations refer only to the projection's elements.
 [[nodiscard]] History projected_in_place(const History& history, const Projection& projection);
 
@@ -29,8 +30,9 @@ struct Projection {
 [[nodiscard]] Projection blamed_elements(const History& history, const Model& model, std::span<const OpId> core, const Decide& decide,
                                          Budget& budget);
 
-/// Shrinks `core` in place if the history is long and the core's reads contain many elements. If the reads of the shrunk core still contain
-/// many elements, returns a projected_in_place() history that the explanation should use instead. Otherwise returns nullopt.
+/// Shrinks `core` in place if its reads return many elements. Does nothing for a short history.
+/// If the shrunk core's reads still return too many elements, returns a copy of `history` without the irrelevant elements
+/// (projected_in_place()), for use in the explanation. Otherwise returns nullopt.
 [[nodiscard]] std::optional<History> with_few_elements(const History& history, const Model& model, std::vector<OpId>& core,
                                                        const Decide& decide, Budget& budget);
 

@@ -16,15 +16,15 @@ namespace clio {
 /// True if the model requires `a` to come before `b`, because of real time or session order.
 [[nodiscard]] bool must_precede(const History& history, const Model& model, OpId a, OpId b);
 
-/// Builds *prefixes* of a set of operations, in order to find the first wrong result ("answer"). A prefix is a weaker history in which only
-/// the first n results are checked. Results are ordered by response time, or by file order if the history has no times. Borrows the history
-/// and the model.
+/// Builds *prefixes* of a set of operations. A prefix is a weaker history in which only the first n results ("answers") are checked.
+/// find_first_wrong() uses prefixes to locate the result at which a violation begins. Results are ordered by response time, or by file
+/// order if the history has no times. Borrows the history and the model.
 class AnswerPrefixes {
  public:
   /// A callback that modifies an operation while prefix() copies it. The value ids in `row` already belong to `builder`.
   using Edit = std::function<void(OpId op, Operation& row, HistoryBuilder& builder)>;
 
-  /// Precondition: `operations` is sorted, includes every possible source of its reads (see Removal), and violates the model.
+  /// Precondition: `operations` is sorted, includes every possible source of its reads, and violates the model.
   AnswerPrefixes(const History& history, const Model& model, std::vector<OpId> operations);
 
   [[nodiscard]] const History& history() const { return *history_; }
@@ -55,8 +55,8 @@ struct FirstWrong {
   [[nodiscard]] bool found() const { return fitting + 1 == violated; }
 };
 
-/// Bisects until the first wrong result is found, the budget runs out, or `decide` gives up. `hint` is Finding::first_wrong, or kNoOp. For
-/// linearizability, the hint narrows the search range. For other models, the hint is only the first position that is tried.
+/// Searches for the first wrong result by bisection. Stops early if the budget runs out or `decide` gives up. `hint` is the operation that
+/// the engine blamed (Finding::first_wrong), or kNoOp. The search starts at the hint. For linearizability, the hint also narrows the range.
 [[nodiscard]] FirstWrong find_first_wrong(const AnswerPrefixes& prefixes, OpId hint, const Decide& decide, Budget& budget);
 
 /// Decides a history, using at most 1 / `share` of the time that is left in `budget`.

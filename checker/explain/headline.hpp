@@ -15,9 +15,9 @@ struct Headline {
   std::vector<OpId> operations;  ///< the operations that the text is about, including `blamed`; at most kShownOperationsMax
 };
 
-/// Returns a headline that states facts from the history: who read what, and what had been written or seen by then. The phrases "newer" and
-/// "by way of" are the exception: they depend on which write each read is assumed to have observed in `at`. If several reads could be
-/// blamed, the headline prefers `suspect`, which may be kNoOp.
+/// Summarises `contradiction`: who read what, and what had been written or seen by then. `at` contains the transactions of a core, with one
+/// source chosen for each read. The headline states recorded facts, but relies on the chosen sources when it calls a value newer or
+/// mentions dependencies. If several reads could be blamed, the headline prefers `suspect`, which may be kNoOp.
 [[nodiscard]] Headline headline_of(const Case& at, const Contradiction& contradiction, const Words& words, OpId suspect);
 
 }  // namespace clio

@@ -15,9 +15,9 @@ struct View {
   std::optional<std::size_t> read = {};  ///< the read's Case::Read::number
 };
 
-/// Finds a short contradiction in `at`, using only the reads that `view` selects. A Case is a violating set of transactions, with one
-/// possible source assigned to each read. The caller must fill in the contradiction's sources and its number of cases. Returns nullopt if
-/// there is no contradiction, the case is too large, or the budget runs out.
+/// Finds a short cycle of transactions that the model forbids, using only the reads that `view` selects. `at` contains the transactions of
+/// a core, with one source chosen for each read. The caller must fill in Contradiction::sources and Contradiction::cases. Returns nullopt
+/// if there is no such cycle, `at` is too large, or the budget runs out.
 [[nodiscard]] std::optional<Contradiction> contradiction_in(const Case& at, const View& view, Budget& budget);
 
 }  // namespace clio

@@ -26,17 +26,16 @@ class LikeliestSources {
   [[nodiscard]] const BaseRelations& relations() const { return relations_; }
   [[nodiscard]] const History& history() const { return relations_.history(); }
 
-  /// Returns the write that the reading most likely observed, which may be kInitialValue. The candidates are, in order of preference: the
-  /// write that the reading's version identifies, the latest write of the value that was called before the reading returned, and a later
-  /// write of the value. Returns kNoOp if the value was never written.
+  /// Returns the write that the reading most likely observed, which may be kInitialValue. Returns kNoOp if the value was never written.
+  /// Likelihood (likelihood.hpp) describes how the candidates are ranked.
   [[nodiscard]] OpId source(OpId reading, Among among = Among::all) const;
   /// The number of writes whose value matches the reading. The initial value counts as a write.
   [[nodiscard]] std::size_t count(OpId reading) const;
   /// Returns the first acknowledged write of another value that lies between `source` and the reading in real time, or kNoOp. A source that
   /// timed out is assumed to have taken effect immediately.
   [[nodiscard]] OpId overwriter(OpId source, OpId reading) const;
-  /// Returns a failed write that is a likelier source of the reading than source(), or kNoOp. The failed write must have the reading's
-  /// value and be later than source(). No other value may have been written or read between the failed write and the reading.
+  /// Detects a likely aborted read: returns a failed write that explains the reading's value better than source() does, or kNoOp.
+  /// Typically, the failed write is more recent than source(), and no other value has been written or read since it failed.
   [[nodiscard]] OpId failed_source(OpId reading) const;
 
  private:
@@ -50,16 +49,16 @@ struct LikeliestViolation {
   std::vector<OpId> as_writes;   ///< the compare-and-sets in `operations` that are treated as plain writes
 };
 
-/// Searches for a violation in which each reading has its likeliest source. Starts with `suspect` alone, and then adds more of the core's
-/// readings. Returns nullopt if the guessed sources reveal no violation within the budget. Precondition: the history has no transactions,
-/// and `suspect` is a reading of the core.
+/// Searches for a violation in which each reading has its likeliest source. It first considers only the reading `suspect`, and then adds
+/// more readings from `core`. Returns nullopt if the guessed sources reveal no violation within the budget.
+/// Precondition: the history has no transactions, and `suspect` is a reading of the core.
 [[nodiscard]] std::optional<LikeliestViolation> likeliest_violation(const LikeliestSources& sources, const Model& model,
                                                                     std::span<const OpId> core, OpId suspect, const Decide& decide,
                                                                     Budget& budget);
 
-/// Makes a counterexample with a stale read easier to understand. Shrinking keeps an arbitrary write that overwrote the read's value, or
-/// even a later write of the same value. This function replaces that write with two others: the read's likeliest source, and the first
-/// write that overwrote that source. Returns `shrunk` unchanged if the replacement does not produce a small counterexample.
+/// Makes a counterexample with a stale read easier to understand. The writes that shrinking keeps do prove the read stale, but may be far
+/// from the actual fault. This function replaces them with the read's likeliest source and the first write that overwrote that source.
+/// Returns `shrunk` unchanged if these writes do not produce a small counterexample.
 [[nodiscard]] Shrunk with_likeliest_writes(const History& history, const Model& model, Shrunk shrunk, const Decide& decide, Budget& budget);
 
 }  // namespace clio

@@ -8,9 +8,9 @@
 
 namespace clio {
 
-/// Explains a violation in a history of transactions on long lists. Such a core is large, because it contains the append of every element
-/// that its reads returned. `of_cycle` is the story of the core's cycle, if one was found. Returns nullopt if no story is found within the
-/// budget.
+/// Explains a violation in a history of transactions on long lists. Its `core` is usually large, because it contains the append of
+/// every element that was read. If the caller has already explained the violation by a dependency cycle, it passes that story as
+/// `of_cycle`, and the result builds on it. Returns nullopt if no story is found within the budget.
 [[nodiscard]] std::optional<Story> story_of_long_lists(const History& history, const Model& model, std::span<const OpId> core,
                                                        std::optional<Story> of_cycle, const Decide& decide, Budget& budget);
 

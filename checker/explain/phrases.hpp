@@ -16,7 +16,7 @@ namespace clio {
 /// "once", "twice", "3 times".
 [[nodiscard]] std::string how_often(std::size_t count);
 
-/// "1 write", "3 writes". The noun has a regular plural.
+/// Returns "1 write" or "3 writes". `noun` must form its plural with "s".
 [[nodiscard]] std::string how_many(std::size_t count, const std::string& noun);
 
 /// Formats the time from `begin` to a later `end`, rounded for display: "1.7 ms", "340 us", "12 s". `begin` and `end` are in units of

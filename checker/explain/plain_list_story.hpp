@@ -8,8 +8,8 @@
 
 namespace clio {
 
-/// Explains a violation of causal-convergent or a session guarantee on lists without transactions. Returns nullopt if the violation is not
-/// based on a cycle.
+/// Explains a violation on lists without transactions. `model` is causal-convergent or a session guarantee. Returns nullopt if the
+/// violation is not based on a cycle.
 [[nodiscard]] std::optional<Story> story_of_plain_lists(const History& history, const Model& model, std::span<const OpId> operations,
                                                         Budget& budget);
 

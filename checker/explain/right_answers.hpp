@@ -12,24 +12,24 @@ inline constexpr std::size_t kRightAnswersMax = 3;
 
 /// The results that an operation could have returned instead of its wrong result. For `cas` and `contains`, a result is true or false.
 struct RightAnswers {
-  std::vector<Value> fitting;    ///< consistent with the earlier results; the most similar to the wrong result first
+  std::vector<Value> fitting;    ///< consistent with all earlier results; sorted by similarity to the wrong result, closest first
   std::vector<Value> undecided;  ///< candidates that were neither confirmed nor refuted, sorted the same way
-  bool complete = false;         ///< true if no result outside these two lists is valid
-  /// For a PredicateObject, which cannot list results: some states in which the object rejects the operation. If `complete` is true, the
-  /// object cannot have been in any other state.
+  bool complete = false;         ///< true if every valid result is in `fitting` or `undecided`
+  /// Set only for a PredicateObject, which cannot list valid results. An explanation instead shows these states, in which the object
+  /// rejects the operation. If `complete` is true, the object cannot have been in any other state.
   std::vector<std::string> rejecting_states = {};
 };
 
-/// Returns the operation's result in the form that RightAnswers uses.
+/// Returns the operation's recorded result. For `cas` and `contains`, that is true or false. A set's elements are sorted.
 [[nodiscard]] Value answer_of(const History& history, OpId op);
 
-/// Finds valid results for `op`. It replaces the result of `op` with each candidate in turn, and checks `prefixes.prefix(count)`. Stops
-/// when it has found more than kRightAnswersMax, or when the budget runs out.
+/// Finds results that `op` could have returned. It guesses candidates, and tries each as the result of `op` in `prefixes.prefix(count)`,
+/// the history up to result number `count`. Stops when more than kRightAnswersMax candidates fit, or when the budget runs out.
 /// Precondition: that prefix violates the model and includes the result of `op`.
 [[nodiscard]] RightAnswers right_answers(const AnswerPrefixes& prefixes, std::size_t count, OpId op, const Decide& decide, Budget& budget);
 
-/// Returns unconfirmed candidates for the result of a user-defined operation: every result that the object produces for `op` while `decide`
-/// searches the prefix.
+/// Collects the candidates for right_answers() if `op` is user-defined. It checks `prefixes.prefix(count)` with `decide`, and records each
+/// result that the object computes for `op` along the way. It returns them in `undecided`, because they may not fit.
 [[nodiscard]] RightAnswers offered_answers(const AnswerPrefixes& prefixes, std::size_t count, OpId op, const Decide& decide,
                                            Budget& budget);
 

@@ -13,7 +13,7 @@ namespace clio {
 /// Formats a duration as "12.9s", which can be passed to a command-line option.
 [[nodiscard]] std::string typable_time(Time length, const TimeUnit& unit, Rounding rounding);
 
-/// Formats a duration as "12.8 s". It is rounded down, because most measured times are lower bounds.
+/// Formats a duration as "12.8 s". Rounds down, so that a measured lower bound is still a lower bound when displayed.
 [[nodiscard]] std::string measured_time(Time length, const TimeUnit& unit);
 
 }  // namespace clio

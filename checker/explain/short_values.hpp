@@ -13,8 +13,8 @@ namespace clio {
 /// more…aaaa"). Short values are unchanged.
 [[nodiscard]] Value shortened(const Value& value);
 
-/// Shortens the values that appear together in an explanation or a picture, keeping them distinguishable: if two values would look the
-/// same, each also shows the position where they differ.
+/// Shortens the values that appear together in an explanation or a picture. If two different values would have the same short form, their
+/// short forms also include the part where they first differ.
 class ShortValues {
  public:
   ShortValues() = default;

@@ -21,8 +21,8 @@ struct Story {
   std::vector<Edge> cycle = {};
   std::optional<Phenomenon> phenomenon = {};
   OpId blamed = kNoOp;
-  /// The operations to draw, in any order. If this is empty, tell() draws the whole counterexample if it is small, and otherwise the cycle
-  /// and `blamed`.
+  /// The operations to draw, in any order. If this is empty, tell() chooses them: all operations of a small counterexample, or the cycle
+  /// and `blamed` of a large one.
   std::vector<OpId> shown = {};
   std::vector<std::string> remarks = {};
 };

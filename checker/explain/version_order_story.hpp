@@ -15,18 +15,19 @@ namespace clio {
 /// if the history has neither. The story's `shown` operations prove that every model is violated.
 [[nodiscard]] std::optional<Story> story_of_contradictory_versions(const History& history);
 
-/// Like shrink(), but a read keeps only the sources that its version allows.
+/// Removes unnecessary operations from a core, as shrink() does. shrink() keeps every write of a value that was read. This function may
+/// remove such a write if the versions show that the read did not see it.
 [[nodiscard]] Shrunk shrink_by_versions(const History& history, const Model& model, std::vector<OpId> core, const Decide& decide,
                                         Budget& budget);
 
 /// Returns the headline for a cycle that contains a write-order or anti-dependency edge, and nullopt for other cycles.
 [[nodiscard]] std::optional<Headline> headline_by_versions(std::span<const Edge> cycle, const Words& words);
 
-/// Explains operations that contradict each other no matter where the updates without a version are placed.
+/// Explains a violation that involves updates without a version: every position for them in the version order violates the model.
 [[nodiscard]] Story story_of_unplaceable_updates(const History& history, std::span<const OpId> operations);
 
-/// For the model `eventual`: explains final reads that do not all return the update with the highest version. `core` is not linearizable in
-/// `view`.
+/// Explains a violation of `eventual` in which the final reads do not all return the update with the highest version. `eventual` is checked
+/// as linearizability of a modified history: `view` is that history, and `core` is the violation that was found in it.
 [[nodiscard]] Counterexample counterexample_of_final_versions(const BaseRelations& relations, const History& view, std::vector<OpId> core);
 
 }  // namespace clio

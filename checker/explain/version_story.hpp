@@ -8,12 +8,13 @@
 
 namespace clio {
 
-/// Explains the violation that `operations` prove, for objects whose reads can be traced to writes: registers, and lists and sets that are
-/// checked as transactions. Returns nullopt if there are too many ways to assign writes to the reads, or if the budget runs out.
+/// Explains the violation in `operations` by tracing each read to the write that it saw. Applies to registers, and also to lists and sets
+/// if they are checked as transactions. Returns nullopt if the reads have too many possible sources, or if the budget runs out.
 [[nodiscard]] std::optional<Story> story_of_versions(const History& history, const Model& model, std::span<const OpId> operations,
                                                      const Decide& decide, Budget& budget);
 
-/// Returns a changed_view() in which the compare-and-sets in `operations` are plain writes. Precondition: the history has no transactions.
+/// Turns the compare-and-sets in `operations` into plain writes, so that a counterexample need not include the writes that they expected.
+/// The result is a changed_view(): it borrows `history` and keeps its operation ids. Precondition: the history has no transactions.
 [[nodiscard]] History with_plain_writes(const History& history, std::span<const OpId> operations);
 
 }  // namespace clio

@@ -11,15 +11,15 @@ namespace clio {
 
 /// How a phrase fits into its sentence.
 struct Phrasing {
-  /// An operation that the sentence has already named. If the phrase is about the same process, it says "it". If the phrase is about the
-  /// same key, it omits the key.
+  /// An operation that the sentence has already named. The phrase avoids repeating it: the same process becomes "it", and the same key is
+  /// omitted.
   OpId after = kNoOp;
   bool past = false;   ///< "had read" instead of "read"
   bool newer = false;  ///< "the newer 7" instead of "7"; registers only
 };
 
-/// Phrases about reads and writes of registers, lists and sets. A phrase about a list or set names one element, never the whole value.
-/// Borrows its arguments.
+/// Builds phrases about reads and writes of registers, lists and sets. A phrase about a list or set names one element, never the whole
+/// value. Borrows its arguments.
 class VersionWords {
  public:
   VersionWords(const History& history, const Words& words) : history_(history), words_(words) {}
@@ -27,7 +27,7 @@ class VersionWords {
   /// The elements that a read of a list or set returned, or that a `contains` found.
   [[nodiscard]] Value::Array elements(OpId read) const;
   [[nodiscard]] bool shows(OpId read, const Value& element) const;
-  /// True if the read's result is what it would be immediately after the write.
+  /// True if the read's result matches the write. For example, the read returned the written value, or lacks the removed element.
   [[nodiscard]] bool agrees(OpId read, OpId write) const;
   /// Returns a read in `operations` that shows the append `first` before the append `second`, or shows `first` but not `second`. Returns
   /// kNoOp if there is none.
@@ -37,10 +37,10 @@ class VersionWords {
   [[nodiscard]] std::string who(OpId op) const { return words_.process(op) + words_.place(op); }
   /// " at n1 (line 7)".
   [[nodiscard]] std::string where(OpId op) const { return words_.where(op); }
-  /// "P2", "it", or "P2's compare-and-set".
+  /// The subject of a sentence about `op`: "P2", "it", or "P2's compare-and-set".
   [[nodiscard]] std::string subject(OpId op, Phrasing how = {}) const;
-  /// Describes what a read shows about a write: "read 6 from x", "found no value in x", "did not find 7 in l". For a register, `write` may
-  /// be kNoOp.
+  /// Describes the part of a read's result that concerns `write`: "read 6 from x", "found no value in x", "did not find 7 in l". For a
+  /// register, `write` may be kNoOp.
   [[nodiscard]] std::string answer(OpId read, OpId write, Phrasing how = {}) const;
   /// Like answer(), but as a whole clause: "P2 read 6 from x at n1 (line 7)".
   [[nodiscard]] std::string finding(OpId read, OpId write, Phrasing how = {}) const;

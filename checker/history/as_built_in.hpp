@@ -7,11 +7,9 @@
 
 namespace clio {
 
-/// If a user-defined object provably behaves like the built-in queue, stack or list, returns the history translated to that built-in
-/// object.
-/// Otherwise returns nullopt. Operations keep their ids, so findings about the result also apply to the original history. Cost: O(n). The
-/// proof runs the object on only a few short states. That is enough, because the object declares that it behaves the same on all longer
-/// states (UserObject::alike_from).
+/// If a user-defined object behaves like the built-in queue, stack or list, translates its history to that built-in object. Otherwise
+/// returns nullopt. Operations keep their ids, so findings about the translation also apply to the original. Cost: O(n).
+/// The object is recognised by running its operations on sample values (see UserObject::alike_from()).
 [[nodiscard]] std::optional<History> as_built_in(const History& history);
 
 /// Translates operations on a user-defined object to those of a queue, stack or list. An operation with a value argument inserts that

@@ -4,11 +4,10 @@
 
 #include "checker/history/history.hpp"
 
-// Builds partial histories that are only passed to an engine. They omit the annotations, because no verdict depends on them, and a
-// recording may have as many annotations as operations.
+// Helpers for building the sub-histories that are passed to engines. A *bare* header or history omits the annotations (records of faults
+// and other test events), which affect no verdict and can be as numerous as the operations.
 namespace clio {
 
-/// The history's header without its annotations.
 [[nodiscard]] Header bare_header(const History& history);
 
 /// Returns a new header for a history of registers. Only the time settings are copied from `history`.

@@ -8,8 +8,8 @@
 
 #include "checker/history/history.hpp"
 
-// Checks causal-convergent and the session guarantees on lists without transactions, directly as docs/semantics.md defines them. The engine
-// has its own faster implementation; this one is used by the validator, the verifier and the explanations.
+// Checks causal-convergent and the session guarantees on lists without transactions, directly as docs/semantics.md defines them. This
+// simple implementation is used to confirm and explain verdicts. The engine has its own faster one.
 namespace clio {
 
 /// Why one operation comes before another.
@@ -29,14 +29,14 @@ struct ListStep {
 struct ListFinding {
   OpId read = kNoOp;                 ///< a read that is wrong, if there is one
   std::vector<ListStep> cycle = {};  ///< the proof; empty if the read shows a duplicate, or an element that nobody appended
-  bool ambiguous = false;            ///< true if a read shows a value that was appended twice, which may hide a violation
+  bool ambiguous = false;            ///< true if a read shows a value that was appended twice; such a read is not fully checked
 
   [[nodiscard]] bool is_violation() const { return read != kNoOp; }
 };
 
-/// Checks that every read shows the appends that the model requires. A read must show an append if a path that matches the pattern `sees`
-/// leads from the append to the read. The pattern is "s", "rs", "sr" or "rsr", where s is a step of session order and r is a step of
-/// reads-from; "+" means any path.
+/// Checks that every read returns the appends that the model requires. `sees` describes the path from an append to a read that must return
+/// it. Each letter is one edge: s for session order, r for reads-from. So with "s" a read must return its process's earlier appends, and
+/// with "rs" the appends that its process has already read. `sees` is "s", "rs", "sr", "rsr", or "+" for any path.
 /// `spend` is called with the amount of work done, and may throw to abort the check.
 [[nodiscard]] ListFinding judge_plain_lists(const History& history, std::string_view sees, const std::function<void(std::size_t)>& spend);
 

@@ -15,7 +15,7 @@ namespace clio {
 /// "where" and "descending". An ok scan stores its rows in `value`, as an array of [key, value]. Keys are integers, ordered numerically, or
 /// strings, ordered bytewise. A key whose value is null does not count as a row.
 struct Scan {
-  /// Borrows the history. Precondition: the operation is a scan, or one of the reads that a scan was expanded to.
+  /// Borrows the history. Precondition: `op` is a scan, or one of the single-key reads that replace a scan (scans/expansion.hpp).
   Scan(const History& history, OpId op);
 
   const Value* from = nullptr;    ///< the inclusive lower bound; null if there is none
@@ -23,7 +23,7 @@ struct Scan {
   const Value* prefix = nullptr;  ///< a string with which the keys begin
   const Value* where = nullptr;   ///< a predicate on values; see matches()
   std::size_t limit = 0;          ///< the maximum number of rows; 0 for no limit
-  bool descending = false;        ///< if true, the limit keeps the highest keys; the range is unchanged
+  bool descending = false;        ///< if true, `limit` keeps the highest keys; `from` is still the lower bound
 
   [[nodiscard]] bool starts_after(const Value& key) const;
   [[nodiscard]] bool ends_before(const Value& key) const;
@@ -52,9 +52,11 @@ inline constexpr std::string_view kScansSpanKeys =
 
 /// Returns an error message if the request or the rows are malformed, and otherwise an empty string.
 [[nodiscard]] std::string wrong_scan(const History& history, OpId scan);
-/// Registers the keys and values of all rows, and the keys that have an initial value, with the builder of `history`.
+/// Adds to `builder` the keys and values that the scans returned, and the keys that have an initial value, so that they all get ids.
+/// `builder` is the builder of `history`.
 void name_scanned_keys(const History& history, HistoryBuilder& builder);
-/// Returns an error if it is ambiguous which keys the scans should have returned, for example because every key has an initial value.
+/// Returns an error if the history does not determine which keys the scans should have returned. For example, one initial value for all
+/// keys would mean that every possible key exists.
 [[nodiscard]] std::optional<InputError> ambiguity_of_scans(const History& history);
 
 }  // namespace clio

@@ -18,7 +18,6 @@ namespace clio {
   return kind != Kind::read && kind != Kind::contains && kind != Kind::scan && !only_reads_user_object(history, op);
 }
 
-/// True if the operation is a successful update.
 [[nodiscard]] inline bool has_updated(const History& history, OpId op) {
   return history.status(op) == Status::ok && tries_to_update(history, op) &&
          changes_its_key(history.kind(op), history.success(op), history.value(op) != kNull);

@@ -9,15 +9,15 @@
 
 namespace clio {
 
-/// Decides how to interpret a history's `initial` when it is a JSON object. Returns true if `initial` is one initial value for all keys,
-/// and false if it maps key names to initial values. The decision depends on the script that defines `object`. `initial` is one value in
-/// either of these cases:
-/// - The script rejects one of the fields of `initial` as an initial value.
-/// - The script accepts `initial` as a whole, but ignores the given initial value if that is one of the fields of `initial` or a string.
+/// Resolves an ambiguity: an `initial` such as {"a":1} may be one initial value for all keys (returns true), or may give the key "a" the
+/// value 1 (returns false). The function passes trial initial values to the script that defines `object`, and returns true in two cases:
+/// - The script rejects a field's value (here 1), so `initial` cannot be a map of keys.
+/// - The script accepts {"a":1}, but treats 1 and an arbitrary string as if no initial value were given. So it seems to expect an object.
 ///
-/// `key` must not be the name of a field. The result does not depend on the other keys, so it is the same for all parts of a history.
+/// `key` is the key on which the script is tried, and must not be the name of a field. The result does not depend on the other keys, so it
+/// is the same for all parts of a history.
 [[nodiscard]] inline bool is_initial_of_all_keys(const UserObject& object, const Value& initial, const Value& key) {
-  constexpr std::size_t kMembersMax = 64;  // a longer table is treated as a map of keys
+  constexpr std::size_t kMembersMax = 64;  // an `initial` with more fields is treated as a map of keys
   const bool has_script = object.source() != object.name();
   if (!has_script || std::get<Value::Array>(initial.data()).size() > 2 * kMembersMax) return false;
   const std::unique_ptr<UserObject::Server> server = object.serve();

@@ -13,7 +13,7 @@
 namespace clio {
 
 /// A user-defined object: a specification of what a single correct server does with each operation. A history of such an object
-/// (Object::user) names it in its header, and is checked like a history of a built-in object. It is safe to share between threads.
+/// (Object::user) names it in its header, and is checked like a history of a built-in object. Threads may share a UserObject.
 ///
 /// States are byte strings, and equal states must have equal bytes. The checker handles unknown outcomes, real time and sessions.
 class UserObject {
@@ -23,7 +23,7 @@ class UserObject {
     const Value& request;  ///< the request as a JSON object: {"op":"acquire","key":"backup"}
     const Value& process;
     const Value* answer = nullptr;  ///< the recorded result; null if any result is acceptable
-    bool doubted = false;           ///< if true, the server must not assume that a read-only operation leaves the state unchanged
+    bool doubted = false;           ///< if true, the server must not skip computing the next state, even for a read-only call
   };
 
   /// Runs the specification. Only one thread may use a server at a time. Any exception ends the check; a server throws UserObjectError if
@@ -40,11 +40,10 @@ class UserObject {
     [[nodiscard]] virtual std::vector<Value> answers(std::string_view state, const Call& call) = 0;
     /// Returns the key of the call, which identifies one of the history's independent objects.
     [[nodiscard]] virtual Value key_of(const Call& call);
-    /// Formats a state for display.
     [[nodiscard]] virtual std::string text_of(std::string_view state) = 0;
     /// The outcome of a deterministic call. The string views are valid until this thread next calls any server.
     struct Reply {
-      bool waits = false;         ///< true if the call cannot take effect in this state; the other members are then unset
+      bool waits = false;         ///< true if the call would block in this state; the other members are then unset
       std::string_view answer;    ///< encoded as in value_bytes.hpp; empty if the result has the same bytes as `state`
       bool in_any_order = false;  ///< true if the result is a list whose order does not matter; `answer` is then sorted
       std::string_view state;     ///< the state after the call
@@ -70,22 +69,22 @@ class UserObject {
   [[nodiscard]] virtual bool asks_who() const { return true; }
   [[nodiscard]] virtual std::unique_ptr<Server> serve() const = 0;
 
-  /// Lets as_built_in() recognise objects that behave like a built-in queue, stack or list. Such an object must be a *pure container*. A
-  /// pure container never inspects its values, the key or the process, so it behaves the same for any integer or string in `value`. An
-  /// operation may still raise an error for a value that it cannot handle.
+  /// Lets as_built_in() recognise objects that behave like a built-in queue, stack or list. Returns 0 unless the object is a *pure
+  /// container*: one that stores its values without inspecting them, and ignores the key and the process. It behaves the same for any
+  /// integer or string in `value`. An operation of a pure container may still raise an error for a value that it cannot handle.
   ///
-  /// Returns 0 if the object is not a pure container. Otherwise returns a length n such that the object's behaviour does not depend on the
-  /// length of a list in its state, once that list has at least n elements.
+  /// For a pure container, returns a length n such that the object treats all lists of n or more elements in its state alike. as_built_in()
+  /// then needs to test only short lists.
   [[nodiscard]] virtual std::size_t alike_from() const { return 0; }
   /// True if operations with this name only store and concatenate strings. Clio does not use it; it is declared only so that objects which
   /// override it still compile.
   [[nodiscard]] virtual bool only_joins(std::string_view /*operation*/) const { return false; }
-  /// True for the object definition `kafka` that is bundled with Clio, and for copies of it. Only the model `kafka` applies to such an
-  /// object. That model never calls the object's server.
+  /// True if this is Clio's bundled object definition `kafka`, or a copy of that definition. Such an object can be checked only against the
+  /// model `kafka`, which never calls the object's server.
   [[nodiscard]] virtual bool is_kafka() const { return false; }
 };
 
-/// Reports a bug in the object: it raised an error, ran for too long, or returned two different results for the same state.
+/// Thrown if a user-defined object has a bug: it raised an error, ran for too long, or returned two different results for the same state.
 class UserObjectError : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
@@ -99,7 +98,6 @@ void step(UserObject::Server& server, std::string_view state, const History& his
 /// Returns the operation as a Call. `number` is scratch storage for the result, so the Call is valid only as long as the history and
 /// `number` are. Precondition: the object is user-defined.
 [[nodiscard]] UserObject::Call call_of(const History& history, OpId op, Value& number);
-/// True if the operation is a call that its object declares to be read-only.
 [[nodiscard]] bool only_reads_user_object(const History& history, OpId op);
 /// Returns the name of a user-defined operation, such as "acquire", or the name of a built-in operation's Kind.
 [[nodiscard]] std::string_view operation_name(const History& history, OpId op);
@@ -114,8 +112,8 @@ class UserStates {
 
   /// Applies the operation. Returns false, and leaves the states unchanged, if the operation could not have returned its recorded result.
   [[nodiscard]] bool apply(OpId op);
-  /// Like apply(), but faster for long orders. It uses Server::reply() if possible, and skips calls that are already known to leave the
-  /// current state unchanged.
+  /// Like apply(), but faster for long sequences of operations. It uses Server::reply() if possible, and skips calls that are already known
+  /// to leave the current state unchanged.
   [[nodiscard]] bool apply_next(OpId op);
   [[nodiscard]] std::string text() const;
   [[nodiscard]] std::size_t bytes() const;

@@ -8,8 +8,8 @@
 
 #include "checker/history/value.hpp"
 
-/// A byte encoding of values that makes comparison cheap: equal values have equal bytes. As in Lua, an empty object equals an empty list,
-/// and an object with the fields 1 .. n equals a list of n elements.
+/// A byte encoding of values that makes comparison cheap: equal values have equal bytes. As in Lua, an empty object is encoded as an empty
+/// list, and an object with the fields 1 .. n as a list of n elements.
 ///
 /// - 0x80 + n, or 'h' and two bytes, or 'i' and eight bytes: an integer, in the shortest form that fits
 /// - 'u' and eight bytes: an integer above 2^63 - 1
@@ -19,13 +19,14 @@
 /// - '{', Sizes and the contents: a list, or an object's fields sorted by name, each name followed by its value
 /// - '(', Sizes and the contents: a Lua table that JSON cannot express, because it has both elements and fields, or keys that are not
 ///   strings
-/// - '&', Sizes and the contents: a table that appears several times in a state; later occurrences are 'r' and the offset of the '&'
+/// - '&', Sizes and the contents: the first occurrence of a table that appears several times in a state
+/// - 'r' and the offset of an earlier '&': a later occurrence of that table
 namespace clio::value_bytes {
 
 constexpr unsigned char kSmall = 0x80;  ///< a byte with this bit set encodes an integer below 0x80
 
 struct Sizes {
-  std::uint32_t list = 0, others = 0;
+  std::uint32_t list = 0, others = 0;  ///< a table's numbers of list elements and of other fields
 };
 
 void write(const Value& value, std::string& out);
@@ -33,9 +34,9 @@ void write_integer(std::int64_t integer, std::string& out);
 void write_number(double number, std::string& out);
 void write_text(std::string_view text, std::string& out);
 
-/// The put functions write to an existing buffer and return the new end. They write at most kHeadBytesMax bytes; the contents of a string
-/// or table must be written separately.
+/// The maximum number of bytes written by any put function below. This excludes the contents of a string or table.
 constexpr std::size_t kHeadBytesMax = 9;
+/// Like the other put functions, writes to the buffer at `out` and returns the new end.
 template <class T>
 char* put(char type, const T& plain, char* out) {
   *out = type;
@@ -51,7 +52,6 @@ inline char* put_integer(std::int64_t integer, char* out) {
 /// Decodes a value for display. All keys of tables become field names.
 [[nodiscard]] Value value_of(std::string_view bytes);
 
-/// Removes a T from the front of `bytes` and returns it.
 template <class T>
 [[nodiscard]] T take(std::string_view& bytes) {
   T plain;
@@ -70,7 +70,6 @@ template <class T>
 }
 /// Removes one complete value from the front of `bytes` and returns its encoding.
 [[nodiscard]] std::string_view take_value(std::string_view& bytes);
-/// Returns the encoded value if it is an integer, and otherwise nullopt.
 [[nodiscard]] inline std::optional<std::int64_t> integer_of(std::string_view bytes) {
   const char* first = bytes.data();
   std::int64_t integer = 0;

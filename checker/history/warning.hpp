@@ -19,8 +19,8 @@ struct Warning {
 /// The default code for a note that a file parser adds to the header.
 inline constexpr std::string_view kReaderNote = "reader-notes";
 
-/// Copies of the notes in Header::notes that have a specific code, together with their codes. The copies add no new text, so they are
-/// ignored when headers are compared.
+/// A copy of the notes in Header::notes, each paired with its code. Comparisons of headers ignore this copy, because they already compare
+/// the notes themselves.
 struct CodedNotes : std::vector<Warning> {
   friend bool operator==(const CodedNotes&, const CodedNotes&) { return true; }
 };

@@ -18,8 +18,7 @@ struct Batch {
   std::vector<std::pair<Offset, Value>> messages;
 };
 
-/// A parsed operation on the object `kafka`. The comment on a member names the Function that uses it. The member is empty in calls of other
-/// functions.
+/// A parsed operation on the object `kafka`. Most members belong to one Function, which their comment names, and are empty for the others.
 struct Call {
   enum class Function : std::uint8_t { send, poll, assign, crash };
   using Offsets = std::vector<std::pair<std::string, Offset>>;
@@ -31,12 +30,12 @@ struct Call {
   Value message = {};                 ///< send
   std::optional<Offset> offset = {};  ///< send, if it was acknowledged
 
-  std::optional<Offsets> asked = {};               ///< poll
+  std::optional<Offsets> asked = {};               ///< poll: the offset that it requested for each key
   std::optional<std::vector<Batch>> batches = {};  ///< poll; nullopt if the response was not recorded
 
   std::vector<std::string> keys = {};  ///< assign
-  bool rewinds = false;                ///< assign
-  Offsets committed = {};              ///< assign
+  bool rewinds = false;                ///< assign: true if the client seeks to the beginning of the keys
+  Offsets committed = {};              ///< assign: the committed offsets that it returned
 };
 
 /// Returns all operations in call order, including failed ones. Throws UserObjectError if an operation is malformed.

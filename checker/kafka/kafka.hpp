@@ -17,7 +17,7 @@ extern const Model kKafka;
 
 namespace kafka {
 
-/// The kinds of anomaly, called *faults* in this file. An anomaly that can cause another is listed before it.
+/// The kinds of anomaly. This file calls them *faults*; they are unrelated to injected faults. Causes are listed before their effects.
 enum class Fault : std::uint8_t {
   inconsistent_offsets,
   duplicate,
@@ -58,18 +58,18 @@ struct Report {
   std::string doubt;          ///< why a fault may have gone undetected; empty if the check was conclusive
 };
 
-/// True if the header names the bundled object definition `kafka`.
 [[nodiscard]] bool is_kafka(const Header& header);
 
-/// Finds all faults. Throws UserObjectError if an operation is malformed or the same message was sent to a key twice.
+/// Finds all anomalies in the history. Throws UserObjectError if an operation is malformed or the same message was sent to a key twice.
 /// Cost: O(n log n) in the operations and the messages that polls returned. Precondition: is_kafka(), or the history is empty.
 [[nodiscard]] Report examine(const BaseRelations& relations);
 
-/// Returns the reason why the model does not apply, or an empty string if it applies. Precondition: the model is kKafka, or is_kafka().
+/// Returns the reason why the model does not apply, or an empty string if it applies. Precondition: the model is kKafka, or the history
+/// satisfies is_kafka().
 [[nodiscard]] std::string not_applicable(const History& history, const Model& model);
 
-/// Returns the verdict, with the example of the first fault as its counterexample. Throws the same errors as examine(). Precondition: the
-/// model is kKafka, or is_kafka().
+/// Returns the verdict. Its counterexample shows the example of the first fault that examine() lists. Throws the same errors as examine().
+/// Precondition: the model is kKafka, or is_kafka().
 [[nodiscard]] Verdict decide(const BaseRelations& relations, const Model& model);
 
 }  // namespace kafka

@@ -20,7 +20,7 @@ struct Sighting {
 };
 
 struct Message {
-  OpId send = kNoOp;  ///< the message's send; a send that did not fail is preferred
+  OpId send = kNoOp;  ///< the operation that sent the message; a failed send only if all attempts failed
   std::optional<Sighting> first;
   bool polled = false, displaces = false, duplicated = false;
 };
@@ -31,12 +31,12 @@ struct Log {
   std::multimap<Offset, Sighting> unpolled;  ///< acknowledged messages that were not polled; removed once reported as lost
   std::optional<Sighting> highest_polled;
   Offset highest_final = -1;  ///< the highest offset that a final poll returned
-  /// Tracks the highest offset that can have been committed. Each entry is a poll that raised this limit, and the new limit. A blind poll
-  /// raises the limit to kOffsetMax.
+  /// An upper bound on the offsets that clients may have committed. There is one entry for each poll that raised the bound, with the
+  /// bound's new value. A blind poll raises it to kOffsetMax.
   std::vector<std::pair<OpId, Offset>> commits;
   bool blind = false;
 
-  /// The offset at which a client stopped making progress: the last of its final polls returned no message for any key.
+  /// A client that seems to have reached the end of the log: its last final poll requested the offset `asked`, and returned no messages.
   struct Stall {
     OpId assign = kNoOp, poll = kNoOp;
     Offset asked = 0;
@@ -46,9 +46,10 @@ struct Log {
 
 /// A client's position in one key's log.
 struct Position {
-  std::optional<Offset> next = {};  ///< the next offset to request; exact only while `blind_polls` equals Client::blind_polls
-  std::size_t blind_polls = 0;
-  OpId since = kNoOp;                    ///< the assign or poll from which `next` is known
+  /// The next offset to request. If `blind_polls` differs from Client::blind_polls, a blind poll may have advanced the client further.
+  std::optional<Offset> next = {};
+  std::size_t blind_polls = 0;           ///< the value of Client::blind_polls when `next` was set
+  OpId since = kNoOp;                    ///< the assign or poll that set `next`
   std::optional<Sighting> highest = {};  ///< the message with the highest offset that was polled since the key was assigned
   bool emptied = false;                  ///< true if a poll returned an empty list after `highest` was polled
 };
@@ -57,13 +58,15 @@ struct Client {
   std::map<std::string, Position> positions;
   std::vector<std::string> new_keys;  ///< the keys assigned since the client's last blind poll
   std::size_t blind_polls = 0;
-  OpId rewind = kNoOp;      ///< the assign operation after which the client's polls count as final reads
+  OpId rewind = kNoOp;      ///< the latest assign, if it seeks to offset 0; the polls after it count as final reads
   OpId empty_poll = kNoOp;  ///< the last poll with a recorded response, if it returned no message
   std::size_t blind_before_empty_poll = 0;
 
   struct Sent {
     Sighting sighting;
-    std::size_t assigns;  ///< Client::assigns at the time of the send, plus the later assigns that included the key
+    /// Maelstrom compares later sends with this one only while the key stays assigned to the client. This count equals Client::assigns
+    /// until an assign omits the key, and is lower from then on.
+    std::size_t assigns;
   };
   std::map<std::string, Sent> sent;  ///< the last acknowledged send by key
   std::size_t assigns = 0;

@@ -13,7 +13,7 @@ namespace clio {
 struct LeastStaleness {
   enum class Outcome : std::uint8_t {
     exact,      ///< `at_least` is the smallest bound that is satisfied
-    none,       ///< every bound is violated, because the problem is not stale reads
+    none,       ///< no bound is large enough, because staleness cannot explain the violation
     undecided,  ///< a limit was reached; `reason` says which
   };
   Outcome outcome = Outcome::undecided;

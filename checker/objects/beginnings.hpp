@@ -14,9 +14,9 @@
 
 namespace clio::objects {
 
-/// Assigns state ids to the possible contents of an append-only sequence. Two contents get the same state if the recorded reads cannot
-/// distinguish them. Each prefix ("beginning") of a read's result has its own state. All other contents share the state kUnread, because no
-/// further appends can turn them into the result of a read.
+/// Assigns state ids to the possible contents of an append-only sequence, merging contents that no recorded read can distinguish. For
+/// example, if the only read returned [1, 2], then its prefixes ("beginnings") [], [1] and [1, 2] each have their own state. All other
+/// contents share the state kUnread, because no further appends can turn them into the result of a read.
 ///
 /// A prefix is stored as its length and the range of sorted reads that start with it, so a state takes 12 bytes regardless of its contents.
 /// Cost of a step: O(length of the appended piece * log reads).
@@ -42,7 +42,7 @@ class Beginnings {
     const Beginning &part = states_[static_cast<std::uint32_t>(state)], &all = states_[static_cast<std::uint32_t>(whole)];
     return part.first <= all.first && all.first < part.end && part.length <= all.length;
   }
-  /// See ObjectSpace::compact().
+  /// Frees all states except `keep`, and returns the new id of `keep`. All earlier ids become invalid.
   [[nodiscard]] StateId compact(StateId keep) {
     const Beginning kept = states_[static_cast<std::uint32_t>(keep)];
     forget();
@@ -52,12 +52,12 @@ class Beginnings {
 
  private:
   struct Beginning {
-    std::uint32_t first, end, length;  // reads_[first .. end] begin with these `length` items
+    std::uint32_t first, end, length;  // the prefix is the first `length` items of each read in reads_[first .. end)
     friend bool operator==(const Beginning&, const Beginning&) = default;
     [[nodiscard]] std::uint64_t hash() const { return std::uint64_t{first} << 32 | length; }
   };
 
-  /// Any total order works. Byte order is used because many bytes can be compared at once.
+  /// Orders sequences by their bytes. Any total order would do, but this one can compare many bytes at once.
   static bool before(Sequence a, Sequence b) {
     static_assert(std::has_unique_object_representations_v<Item>);
     const auto bytes = [](Sequence items) { return std::string_view(reinterpret_cast<const char*>(items.data()), items.size_bytes()); };
@@ -75,7 +75,7 @@ class Beginnings {
   }
   void forget() {
     states_.clear();
-    states_.find_or_add({0, 0, 0});  // kUnread: no beginning has an empty range
+    states_.find_or_add({0, 0, 0});  // reserves kUnread; a real prefix never has an empty range of reads
   }
 
   std::vector<Sequence> reads_;

@@ -8,8 +8,8 @@
 
 namespace clio::objects {
 
-/// The values that never leave a queue or stack, according to the recorded results. Such a value blocks the values that are enqueued after
-/// it (or pushed before it), so the order of those values does not matter. Cost: O(operations on the key).
+/// The values that never leave a queue or stack, according to the recorded results. The values behind such a value (enqueued after it, or
+/// pushed before it) can never be taken either, so their order does not matter. Cost: O(operations on the key).
 class NeverTaken {
  public:
   NeverTaken(const BaseRelations& relations, KeyId key) {

@@ -9,8 +9,8 @@
 
 namespace clio {
 
-/// One result for each *open read*, which is a read whose result is left open, as in the input of `clio outcomes`. Each entry is an index
-/// into Read::candidates. In a *pattern*, some entries are the wildcard kAnyAnswer.
+/// An *open read* is a read whose result the user left unspecified, so that `clio outcomes` lists the possible results. This vector selects
+/// one result for each open read, as an index into Read::candidates. A *pattern* may also contain the wildcard kAnyAnswer.
 using ReadAnswers = std::vector<std::uint32_t>;
 inline constexpr std::uint32_t kAnyAnswer = ~std::uint32_t{0};
 

@@ -17,8 +17,8 @@ namespace clio {
 inline constexpr std::size_t kOpenReadsMax = 16;
 inline constexpr std::size_t kOutcomesMax = 1'000'000;
 
-/// A combination of results that a model forbids, whatever the other reads return. The pattern contains no unnecessary read, unless the
-/// time limit was reached.
+/// A forbidden combination of results for some of the open reads: the model is violated whatever the other reads return. The pattern is
+/// minimal, unless the time limit was reached.
 struct ForbiddenPattern {
   ReadAnswers answers;
   const Model* model = nullptr;
@@ -27,9 +27,11 @@ struct ForbiddenPattern {
 /// One model's verdict on each outcome.
 struct ModelOutcomes {
   const Model* model = nullptr;
-  std::vector<Answer> answers;         ///< by outcome; satisfied means allowed
-  std::vector<std::uint32_t> reasons;  ///< by forbidden outcome: the index of a matching pattern that this or a weaker model forbids
-  std::string why_unknown;             ///< empty if every outcome is decided
+  std::vector<Answer> answers;  ///< by outcome; satisfied means allowed
+  /// Why each forbidden outcome is forbidden, as an index into OutcomeTable::patterns. That pattern matches the outcome, and is forbidden
+  /// by this model or a weaker one.
+  std::vector<std::uint32_t> reasons;
+  std::string why_unknown;  ///< empty if every outcome is decided
 };
 
 struct OutcomeTable {
@@ -39,7 +41,7 @@ struct OutcomeTable {
 
 /// Decides every outcome under every model, as check() would. Outcomes that are not decided within `time` are unknown.
 /// Fails if a model does not apply; the error says which model and why.
-/// Precondition: the space is within kOpenReadsMax and kOutcomesMax. Cost: at worst one decision for each outcome and model.
+/// Precondition: `space` has at most kOpenReadsMax reads and kOutcomesMax outcomes. Cost: at worst one decision for each outcome and model.
 [[nodiscard]] Result<OutcomeTable, std::string> decide_outcomes(const OutcomeSpace& space, std::span<const Model* const> models,
                                                                 std::optional<std::chrono::nanoseconds> time = std::nullopt);
 

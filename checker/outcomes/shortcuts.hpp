@@ -13,7 +13,7 @@
 // from `space.history()`.
 namespace clio {
 
-/// Some of the open reads, by their positions in OutcomeSpace::reads().
+/// Some of the reads whose results are left open, by their positions in OutcomeSpace::reads().
 using ReadGroup = std::vector<std::size_t>;
 
 /// Splits the open reads into groups that can be checked independently: the model allows an outcome if and only if it allows the results of
@@ -23,7 +23,8 @@ using ReadGroup = std::vector<std::size_t>;
 /// True if the model's witness is an order of single operations in which each read returns the latest write, as for sequential consistency.
 [[nodiscard]] bool has_serial_witness(const History& history, const Model& model);
 
-/// Calls `allow` with each outcome that results from moving the open reads to other legal places in the witness.
+/// Derives more allowed outcomes from one witness. Moves the open reads to other legal positions in the witness, where they may return
+/// other values, and calls `allow` with each resulting outcome.
 /// Precondition: has_serial_witness(), and `witness` proves the model for some outcome.
 void move_reads(const OutcomeSpace& space, const BaseRelations& relations, const Model& model, std::span<const OpId> witness,
                 const std::function<void(std::size_t outcome)>& allow);

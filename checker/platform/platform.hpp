@@ -29,12 +29,12 @@ void set_program_name(const char* name);
 
 // Memory
 
-/// Makes the allocator return its free memory to the system. A search that reaches its limit leaves a fragmented heap, and the next search
-/// would allocate more on top of that heap. Takes up to a few milliseconds. POSIX: does nothing.
+/// Makes the allocator return its free memory to the system. Without this call, a search that reaches its limit leaves a fragmented heap
+/// behind, and the next search's memory comes on top of it. Takes up to a few milliseconds. POSIX: does nothing.
 void give_back_memory();
 /// Makes the allocator return every large block to the system as soon as it is freed. Otherwise the tables that a search has outgrown stay
-/// resident, which increases memory use by as much as 50%. This affects the whole process, so library code must not call it. POSIX: does
-/// nothing.
+/// resident, which increases memory use by as much as 50%. The setting affects the whole process, so library code must not call this
+/// function. POSIX: does nothing.
 void give_back_large_blocks_at_once();
 
 /// Returns a private, writable, zero-filled mapping, or null with errno set. Linux reserves no swap space for it.
@@ -74,9 +74,9 @@ struct Resident {
 /// Increases a pipe's capacity, so that its writer blocks less often. POSIX: does nothing.
 void enlarge_pipe(int pipe);
 
-// Child processes. These are safe between fork() and exec().
+// Child processes. The functions below are safe to call between fork() and exec().
 
-/// Like pipe() and socket(), but the descriptors are close-on-exec. POSIX needs a second system call for that.
+/// These wrap pipe() and socket(), and make the new descriptors close-on-exec. POSIX: sets that flag in a second system call.
 [[nodiscard]] int open_pipe(int (&ends)[2]);
 [[nodiscard]] int open_socket(int family, int type);
 /// Closes all descriptors but the three standard ones.
@@ -88,12 +88,13 @@ void signal_when_parent_dies(int number);
 void adopt_orphans();
 /// Kills the remaining children of this process, and the orphans that they leave, until there are none. POSIX: does nothing.
 void kill_children();
-/// Waits for one of the `blocked` signals, but may return earlier. Returns true if the signal is SIGTERM, or if `parent` has died.
+/// Waits until one of the signals in `blocked` arrives, but may also return without a signal. Returns true if the signal is SIGTERM, or if
+/// `parent` has died.
 /// Precondition: signal_when_parent_dies(SIGTERM) was called. POSIX: polls instead of waiting.
 [[nodiscard]] bool wait_until_told_to_end(const sigset_t& blocked, pid_t parent);
 
-/// Returns the monotonic clock in seconds, for signal handlers. On Linux this makes a real system call. The C library would read the time
-/// stamp counter instead, and that instruction traps while the simulator is running a step.
+/// Returns the monotonic clock in seconds, for signal handlers. On Linux it bypasses the C library, because the library reads the CPU's
+/// time stamp counter, which traps while the simulator is running a step.
 [[nodiscard]] std::int64_t monotonic_seconds();
 
 }  // namespace clio::platform

@@ -21,21 +21,21 @@ struct Miss {
 /// Selects which misses are expanded to reads. The misses of a scan that is marked final are always expanded.
 struct Misses {
   bool all = false;
-  std::vector<Miss> some = {};  ///< sorted; may also contain keys that were returned
-  std::vector<OpId> part = {};  ///< if not empty, only these operations are expanded and the rest are omitted; sorted
+  std::vector<Miss> some = {};  ///< the misses to expand if `all` is false, sorted; an entry is ignored if the scan did return that key
+  std::vector<OpId> part = {};  ///< sorted; if not empty, the expanded history contains only these operations
 };
 
 /// How the reads that replace a scan are grouped.
 enum class Reading : std::uint8_t {
   at_once,     ///< all reads are in one transaction; a scan outside a transaction gets a new one
   key_by_key,  ///< each read is a separate operation with the scan's times
-  twice,       ///< like key_by_key, and then all reads are repeated
+  twice,       ///< like key_by_key, but in two passes; if both passes read the same writes, the scan saw a single state
 };
 
 /// Replaces scans with reads: one read for each row, and a read of null for each miss (docs/semantics.md, "Scans").
 ///
-/// If the scan has a predicate, a missed key may have had any value that does not match. The miss then reads null from a *shadow* key. Each
-/// write of the real key also writes the shadow: the same value if it matches the predicate, and otherwise null.
+/// A scan with a predicate also omits keys whose values do not match, so a miss does not imply that the key was null. Such a miss reads
+/// null from a *shadow* key instead. The shadow is a copy of the real key in which every non-matching value is written as null.
 /// Lifetime: the expander and its expansions borrow the history. Precondition: the history has scans.
 class Expander {
  public:
@@ -54,9 +54,12 @@ class Expander {
   /// their ids. Cost: linear in the result and the keys.
   [[nodiscard]] SubHistory expand(Reading reading, const Misses& misses) const;
 
-  /// Adds the misses that `read-committed` must check, because they cannot be explained as reads of the initial value. A miss is added if
-  /// its key exists initially, is written by the scan's transaction, or is written by a transaction that the scan's transaction may already
-  /// have read from. Returns false if expanding these misses would add more than `most` operations.
+  /// Adds to `misses` each miss that could violate `read-committed`. That model normally lets a scan miss a key, because the scan may have
+  /// seen the key before its first write. So a miss is added only if its key:
+  /// - has an initial value,
+  /// - is written by the scan's own transaction, or
+  /// - is written by a transaction from which the scan's transaction may already have read.
+  /// Returns false if expanding these misses would add more than `most` operations.
   [[nodiscard]] bool add_misses_of_seen_writes(Misses& misses, std::size_t most) const;
 
  private:
@@ -68,16 +71,17 @@ class Expander {
   const History& history_;
   Ranges ranges_;
   std::uint64_t covered_ = 0;
-  std::uint64_t shadow_writes_ = 0;          // an upper bound, with all misses
-  std::vector<std::uint64_t> writes_below_;  // by rank: the number of writes to all lower keys
+  std::uint64_t shadow_writes_ = 0;          // an upper bound on the writes to shadow keys if all misses are expanded
+  std::vector<std::uint64_t> writes_below_;  // by position in key order: the number of writes to all lower keys
   // A guessed version for each operation, which helps the engines to guess sources. If this is empty, the recorded versions are used.
   std::vector<std::int64_t> versions_;
 };
 
-/// Expands the scans to reads, for code that only computes statistics or warnings. If there are many misses, only the misses of scans that
-/// are marked final become reads.
+/// Expands the scans to reads, for code that only computes statistics or warnings. Every returned row becomes a read. So does every miss,
+/// unless there are many; then only the misses of scans that are marked final do.
 [[nodiscard]] SubHistory with_reads(const History& history);
-/// True if at least one scan is ok, but no key or value in the history matches any scan's request. `reads` must be with_reads(history).
+/// Detects scans that test nothing, probably by mistake. True if the history has ok scans, but nothing in it matches the range and
+/// predicate of any of them. Always false if there are too many misses to expand. `reads` must be with_reads(history).
 [[nodiscard]] bool can_match_nothing(const History& history, const History& reads);
 
 }  // namespace clio::scans

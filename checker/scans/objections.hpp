@@ -9,12 +9,12 @@
 
 namespace clio::scans {
 
-/// For each ok write, a list of the reads and scans that contradict its value, indexed by the write's OpId. A read is listed if it may
-/// follow the write in real time, and its result would be wrong if the key still had the written value. Each list ends at the point where
-/// real time proves that the value was overwritten.
+/// For each ok write, the reads and scans that *object* to it: their results would be wrong if the key still had the written value. Indexed
+/// by the write's OpId. A list omits reads that precede the write in real time, and reads that began after the value was certainly
+/// overwritten.
 using Objections = std::vector<std::vector<OpId>>;
 
-/// `transactions` contains the first operation of each ok transaction, sorted by call. Throws LimitReached.
+/// Computes the Objections. `transactions` must contain the first operation of each ok transaction, sorted by call. Throws LimitReached.
 [[nodiscard]] Objections objections_to_writes(const BaseRelations& relations, const Ranges& ranges, std::span<const OpId> transactions,
                                               Budget& budget);
 

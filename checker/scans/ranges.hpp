@@ -17,7 +17,8 @@ using Rank = std::uint32_t;
 /// A key that a scan returned, with its value.
 using RankedRow = std::pair<Rank, ValueId>;
 
-/// The keys that a scan has read. The range is empty unless the scan is ok, and ends at the last row if the scan reached its limit.
+/// The range of keys that a scan covered. If the scan reached its row limit, the range stops at the last returned row. A scan that failed
+/// or timed out has an empty range.
 struct Range {
   OpId scan{};
   Rank begin = 0, end = 0;

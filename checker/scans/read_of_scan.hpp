@@ -22,7 +22,7 @@ namespace clio {
   return is_read_of_scan(history, op) && history.value(op) == kNull;
 }
 
-/// True if both operations are reads of the same scan, so that neither precedes the other.
+/// True if both operations are reads of the same scan. Neither of two such reads precedes the other.
 [[nodiscard]] inline bool are_of_one_scan(const History& history, OpId a, OpId b) {
   return is_read_of_scan(history, a) && history.id_in_file(a) == history.id_in_file(b);
 }
@@ -31,7 +31,7 @@ namespace clio {
 /// auxiliary key for a scan's predicate; see Expander).
 [[nodiscard]] inline bool are_one_write(const History& history, OpId a, OpId b) { return history.id_in_file(a) == history.id_in_file(b); }
 
-/// Returns a unique name for a shadow key, which is displayed as `name`.
+/// Returns a unique name for a shadow key (see Expander). The key is displayed as `name`, the name of the real key.
 [[nodiscard]] inline Value shadow_name(const Value& name, std::size_t number) {
   return Value::object({{"shadow of", name}, {"number", static_cast<std::int64_t>(number)}});
 }
@@ -40,10 +40,10 @@ namespace clio {
   const Value* const known = name.member("shadow of");
   return known != nullptr ? *known : name;
 }
-const Value& name_in_file(const Value&& name) = delete;  // the result may be the argument
+const Value& name_in_file(const Value&& name) = delete;  // rejects temporaries, because the result may refer to the argument
 
-/// Returns the value that the client wrote. For a write to a shadow key, the stored value is null instead if the client's value does not
-/// match the predicate.
+/// Returns the value that the client wrote. This differs from History::value() only for a shadow key, which stores null in place of a value
+/// that does not match the predicate.
 [[nodiscard]] inline ValueId value_in_file(const History& history, OpId op) {
   const bool may_differ = history.kind(op) == Kind::write && history.expected(op) != kNull;
   return may_differ && history.key_name(history.key(op)).member("shadow of") != nullptr ? history.expected(op) : history.value(op);

@@ -12,15 +12,16 @@ namespace clio::scans {
 /// The method for checking a history with scans. Only tests use methods other than `automatic`.
 enum class Method : std::uint8_t {
   automatic,       ///< try to find an order that respects real time; if that fails, expand the scans to reads
-  near_obstacles,  ///< like automatic, but treat the history as long, and make each neighbourhood() tiny
-  by_reads,        ///< expand the scans to reads; if there are few misses (keys that a scan did not return), add them all at once
-  in_rounds,       ///< add the misses in several rounds, even if there are few
+  near_obstacles,  ///< like automatic, but always try neighbourhood() before expanding; automatic does so only for long histories
+  by_reads,        ///< always expand the scans to reads; if only a few keys are absent from the results, add their reads all at once
+  in_rounds,       ///< like by_reads, but always add the reads of absent keys gradually, over several rounds
 };
 
 /// Implements check() for a history that has scans. The verdicts are in the order of `models`.
 ///
-/// In a counterexample, a scan counts only as reads of the keys that the explanation is about. If the ranges cover many keys, the verdict
-/// may be unknown for models that do not use snapshots. `read-committed`, `adya-read-committed` and `eventual` do not have this limitation.
+/// A counterexample treats a scan as reading only the keys that the explanation mentions.
+/// A verdict may be unknown if the scans' ranges contain too many keys to expand to reads. The number of keys is not a problem for
+/// `read-committed`, `adya-read-committed`, `eventual`, or models that use snapshots.
 [[nodiscard]] std::vector<Verdict> decide(const History& history, std::span<const Model* const> models, const CheckOptions& options,
                                           Method method = Method::automatic);
 

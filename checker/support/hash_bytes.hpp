@@ -3,7 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#define XXH_INLINE_ALL  // nothing to link
+#define XXH_INLINE_ALL  // makes xxHash header-only, so no library has to be linked
 #include <xxhash.h>
 
 namespace clio {

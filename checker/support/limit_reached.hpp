@@ -8,12 +8,13 @@ namespace clio {
 /// work catches it and gets the reason from the budget. Engines return unknown instead of throwing.
 struct LimitReached {};
 
-/// Throws LimitReached if the budget has run out. Use it for steps of up to a few microseconds. A null budget has no limits.
+/// Throws LimitReached if the budget has run out. Use it in loops whose iterations take at most a few microseconds. A null budget has no
+/// limits.
 inline void stop_if_spent(Budget* budget) {
   if (budget != nullptr && budget->spent()) throw LimitReached{};
 }
 
-/// Like stop_if_spent(), but reads the clock on every call. Use it for longer steps.
+/// Like stop_if_spent(), but reads the clock on every call. Use it in loops with slower iterations.
 inline void stop_if_spent_now(Budget* budget) {
   if (budget != nullptr && budget->spent_now()) throw LimitReached{};
 }

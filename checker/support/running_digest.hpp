@@ -9,8 +9,8 @@
 
 namespace clio {
 
-/// The digest (XXH3, 64 bits) of bytes that arrive in chunks. It does not depend on the chunk boundaries, and may be stored. It protects
-/// against mixed-up files, not against forgery.
+/// The digest (XXH3, 64 bits) of bytes that arrive in chunks. It does not depend on the chunk boundaries, and is safe to store in files. It
+/// detects that one file was mistaken for another, but not deliberate forgery.
 class RunningDigest {
  public:
   RunningDigest() { XXH3_64bits_reset(&state_); }

@@ -17,7 +17,6 @@ namespace clio::textbook {
   return (*history.header().typed.steps)[index(history.id_in_file(op))];
 }
 
-/// The operations in the order of the schedule.
 [[nodiscard]] std::vector<OpId> in_step_order(const History& history, std::vector<OpId> operations);
 
 /// The steps of the transactions that commit, in the order of the schedule.

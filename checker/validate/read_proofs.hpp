@@ -8,8 +8,9 @@
 #include "checker/history/history.hpp"
 #include "checker/validate/validate.hpp"
 
-// Validates the evidence for the models `regular` and `eventual`, which check each read separately. Each of these models is defined as
-// linearizability of a modified history, and the evidence is checked against that modified history.
+// Validates the evidence for the models `regular` and `eventual`, which check each read separately. Both are defined as linearizability of
+// a modified history, and the evidence is checked against that history. For example, `regular` requires that the updates together with any
+// one read are linearizable.
 namespace clio::validate {
 
 /// `count` additions of the same delta.
@@ -18,8 +19,9 @@ struct Addend {
   std::uint32_t count = 0;
 };
 
-/// A proof that the history is linearizable if it is reduced to one read and all updates. The read takes effect at `instant`. It sees all
-/// updates that have returned by then, and some that are still in progress. For a set or list, the read's result shows which ones.
+/// A proof that one read and all updates together are linearizable; the other reads are ignored. The read takes effect at `instant`. It
+/// sees all updates that have returned by then, and may see some that are in progress. A set or list needs neither `source` nor `addends`,
+/// because the result shows which updates the read saw.
 struct ReadProof {
   OpId read{};
   Time instant = 0;
@@ -52,8 +54,8 @@ class ReadProofs {
 /// True if all ok operations in `reads` returned the same value. Sets are compared regardless of the order of their elements.
 [[nodiscard]] bool reads_agree(const History& history, std::span<const OpId> reads);
 
-/// Confirms that a counter's read returned an impossible result, no matter which of the concurrent additions it saw. Works for any number
-/// of additions.
+/// Confirms that a read of a counter is wrong: no choice of concurrent additions produces its result. Unlike validate_counterexample(), it
+/// can handle long histories. Returns `too_large` if there are too many possible sums to try.
 [[nodiscard]] Confirmation confirm_impossible_sum(const History& history, OpId read);
 
 /// True if the read `earlier` precedes the read `later`, and the counter moved in an impossible direction: it decreased although no

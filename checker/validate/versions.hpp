@@ -10,11 +10,11 @@
 #include "checker/history/history.hpp"
 #include "checker/models/catalogue.hpp"
 
-// The validator's checks for Header::version_order.
+// The validator's checks for histories in which the store's version numbers order the writes (Header::version_order).
 namespace clio::validate {
 
-/// Checks an order of one key's operations against their versions. Call write() for each write in that order, and after each write call
-/// read() for each read that returned it.
+/// Checks an order of one key's operations against their versions. Pass the writes to write() in that order. After each write, pass the
+/// reads that returned its value to read().
 class VersionTrack {
  public:
   /// write() and read() return false if the version contradicts the order so far. `version` comes from versions::of_update() or
@@ -27,7 +27,7 @@ class VersionTrack {
   static constexpr std::int64_t kNone = std::numeric_limits<std::int64_t>::min();
   std::int64_t reached_ = kNone;  // the highest version so far
   std::int64_t lowest_ = kNone;   // the lowest version that a reader of the current write may have
-  std::int64_t shared_ = kNone;   // the version that further writes may share
+  std::int64_t shared_ = kNone;   // a version that the next write may repeat (several writes can have the same version), or kNone
   bool has_version_ = false;      // true if the current write has a version
 };
 

@@ -12,9 +12,9 @@ namespace clio {
 /// An order that explains the reads of one process. It contains the writes that the process has seen; all other writes may follow it.
 struct ProcessView {
   ProcessId process{};
-  /// Selects one of two forms. If true, `order` also contains all ok operations of the process in session order, and each read returns the
-  /// last preceding write of its key. If false, `order` contains only writes, and no read returns an older write than the model requires it
-  /// to see.
+  /// If true, `order` includes the process's ok operations in session order, and each read returns the last preceding write of its key.
+  /// If false, `order` contains only writes. The model determines which writes a read must see, and none of those may come later in `order`
+  /// than the read's source.
   bool serial = true;
   std::vector<OpId> order;
   std::vector<OpId> reads;  ///< the ok reads and compare-and-sets that `order` explains, in session order

@@ -10,21 +10,21 @@
 // what the history means, so the engines and the validator share them.
 namespace clio::versions {
 
-/// True for a write, a delete, and a compare-and-set unless its comparison is known to have failed.
+/// True for a write or a delete. Also true for a compare-and-set, unless its comparison is known to have failed.
 [[nodiscard]] inline bool is_update(const History& history, OpId op) {
   return history.kind(op) != Kind::read && (history.kind(op) != Kind::cas || history.status(op) != Status::ok || history.success(op));
 }
 
-/// Returns the version that orders an update among the updates of its key. Returns nullopt for a timed-out update, and for a delete that
-/// reports version 0.
+/// Returns the update's version, which determines its position among the updates of its key. Returns nullopt for a timed-out update, and
+/// for a delete that reports version 0.
 [[nodiscard]] inline std::optional<std::int64_t> of_update(const History& history, OpId op) {
   if (history.status(op) != Status::ok || !is_update(history, op)) return std::nullopt;
   const std::optional<std::int64_t> version = history.version(op);
   return version == 0 && history.kind(op) == Kind::erase ? std::nullopt : version;
 }
 
-/// Returns the version up to which a read or a compare-and-set saw the updates of its key. Returns nullopt for a "not found" result with
-/// version 0, because that result may follow any delete.
+/// Returns the version of the state that a read or compare-and-set observed, or nullopt if that is not known. For example, "not found" with
+/// version 0 is ambiguous: the read may have seen the initial state, or the state after any delete.
 [[nodiscard]] inline std::optional<std::int64_t> of_read(const History& history, OpId op) {
   const std::optional<std::int64_t> version = history.version(op);
   if (!version || history.status(op) != Status::ok) return std::nullopt;
@@ -39,9 +39,9 @@ namespace clio::versions {
 /// identify a read's source.
 [[nodiscard]] inline bool orders_writes(const Model& model) { return model.judged != Judged::registers; }
 
-/// True if a violation of the model remains a violation whichever hidden writes exist. A *hidden* write has no version, and lies between a
-/// read and the update that the read's version identifies. For the other models, hidden writes matter, because the verdict depends on which
-/// process or transaction wrote the value that a read saw.
+/// A write is *hidden* if it has no version and repeats the value of an earlier write that has one. A read that seems to have observed the
+/// earlier write may really have observed the hidden one. Returns true if a search for violations may ignore this possibility. Hidden
+/// writes matter only if the model depends on which process or transaction wrote the value that a read saw.
 [[nodiscard]] inline bool ignores_hidden_writes(const Model& model, const History& history) {
   const Visibility sees = model.sees;
   return (sees == Visibility::arbitrated_before && orders_writes(model)) || sees == Visibility::snapshot || sees == Visibility::prefix ||

@@ -21,16 +21,17 @@ class IndexedWrites {
     OpId op;
   };
 
-  /// `is_final` is indexed by operation, and is true for a transaction's last write of each key. Other writes are not indexed.
+  /// `is_final` is indexed by operation, and marks each transaction's last write of each key. Only the marked writes are stored.
   IndexedWrites(const BaseRelations& relations, const std::vector<bool>& is_final);
 
-  /// The updates with the highest version that is at most `version`. There are several only if they share that version.
+  /// Returns the key's newest update whose version is at most `version`. Returns several updates if they have the same version.
   [[nodiscard]] std::span<const Versioned> latest(KeyId key, std::int64_t version) const;
   /// Returns the first pair of updates that have the same key and version but different values, or {kNoOp, kNoOp}.
   [[nodiscard]] std::pair<OpId, OpId> first_conflict() const;
 
-  /// Calls `visit(write)` for each update that a read with this version may have observed, until `visit` returns false. The updates with a
-  /// version come first. Updates without a version are visited only if no update has exactly the read's version.
+  /// Calls `visit(write)` for each update that `read` may have observed, until `visit` returns false. `version` is the version that the
+  /// read reported. The updates with a version come first. Updates without a version are visited only if no update has exactly the read's
+  /// version.
   template <class Visit>
   void each_candidate(OpId read, std::int64_t version, Visit visit) const {
     const auto fits = [&](CellId cell) { return (cell == relations_->read_cell(read)) != relations_->reads_other(read); };

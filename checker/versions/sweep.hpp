@@ -37,14 +37,15 @@ class Sweep {
   /// True if the read or compare-and-set can have observed the state after the first `writes` entries of chain_.
   [[nodiscard]] bool observes(OpId read, std::size_t writes) const;
   [[nodiscard]] std::size_t writes_up_to(std::int64_t version) const;
-  /// Returns 2i for the chain's i-th write, and 2i + 1 for a read of that write. Returns 0 if no position at or above `lowest` is possible.
+  /// Returns the operation's position in the order: 2i for the i-th write in chain_, and 2i + 1 for a read of that write. Returns 0 if no
+  /// position at or above `lowest` is possible.
   [[nodiscard]] std::size_t position_of(const Entry& operation, std::size_t lowest) const;
 
   const BaseRelations& relations_;
   const History& history_;
   Budget& budget_;
-  std::vector<Entry> chain_;       // the effective writes, by version
-  std::vector<Entry> operations_;  // all effective operations, by call; place_operations() replaces versions by positions
+  std::vector<Entry> chain_;       // the writes that took effect, sorted by version
+  std::vector<Entry> operations_;  // the operations that took effect, by call time; place_operations() reuses `version` for their positions
   std::vector<Floor> of_process_;
 };
 

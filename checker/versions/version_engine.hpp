@@ -14,10 +14,10 @@ class Engine {
   /// Decides the model. With Path::fast, returns unknown instead of searching for sources. Precondition: the model is not defined on a
   /// transformed history (its `change` is Change::none).
   [[nodiscard]] Finding decide(const Model& model, Budget& budget, Path path = Path::automatic);
-  /// Returns satisfied if a Sweep finds a linearization, and otherwise unknown. Precondition: the history is timed, and has no
-  /// transactions.
+  /// Returns satisfied if ordering the operations by version (class Sweep) yields a linearization, and otherwise unknown. Precondition: the
+  /// history is timed, and has no transactions.
   [[nodiscard]] Finding guess_linearization(Budget& budget) const;
-  /// Decides the model `regular`. The core of a violation is not linearizable, and contains at most one read.
+  /// Decides the model `regular`. If it is violated, the core is a non-linearizable set of operations with at most one read.
   [[nodiscard]] Finding decide_regular(Budget& budget);
   /// Decides whether each read has a possible source that was called before the read returned, as `eventual` requires.
   [[nodiscard]] Finding decide_sources_in_time();
@@ -27,7 +27,8 @@ class Engine {
   [[nodiscard]] Finding decide_by_theory(const Model& model, Budget& budget, Path path);
 
   const BaseRelations& relations_;
-  TransactionalEngine writing_, expecting_;  // one for each interpretation of a timed-out compare-and-set
+  /// `writing_` treats a timed-out compare-and-set as a plain write. `expecting_` treats it as a compare-and-set that matched.
+  TransactionalEngine writing_, expecting_;
 };
 
 }  // namespace clio::versions

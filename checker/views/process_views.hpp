@@ -10,8 +10,8 @@
 
 namespace clio {
 
-/// The maximum work for building *views* (the order in which each process saw the operations), measured as the number of orders times the
-/// number of operations. Each order costs one pass over the history.
+/// Limits the work of building *views*, which are the orders in which the processes saw the operations. For a history of n operations, Clio
+/// tries at most kViewStepsMax / n orders.
 inline constexpr std::size_t kViewStepsMax = 50'000'000;
 
 /// Evidence that a model holds: the order in which each process saw the operations.
@@ -25,16 +25,18 @@ struct ProcessViews {
 /// True for causal, weak-causal, causal-convergent, pram and the session guarantees.
 [[nodiscard]] bool has_views(const Model& model);
 
-/// Returns the views that prove a satisfied verdict, checked by the validator. `others` are verdicts on the same history, whose witnesses
-/// may make a new search unnecessary. Views exist only for registers without transactions. Precondition: has_views(*verdict.model).
+/// Returns the views that prove a satisfied verdict, checked by the validator. `others` are other verdicts on the same history; their
+/// witnesses are reused if possible, to avoid a new search. Views exist only for registers without transactions. Precondition:
+/// has_views(*verdict.model).
 /// Cost: O(n) for each process, plus a second check of the model if a read has several possible sources.
 [[nodiscard]] ProcessViews process_views(const BaseRelations& relations, const Verdict& verdict, std::span<const Verdict> others = {},
                                          const Limits& limits = {}, std::size_t steps_max = kViewStepsMax);
 
 inline constexpr const char* kOnlyForRegisters = "only possible for registers without transactions";
 
-/// Validates a satisfied finding for a model that has no single global order. It builds views from the finding's `sources` and checks them.
-/// Returns the reason if validation was skipped, and otherwise an empty string. If the validation fails, that is an internal error.
+/// Double-checks a satisfied verdict of a model in which each process has its own order. It builds the views from `sources`, the write that
+/// each read saw, and validates the views. Returns why the check was skipped, or an empty string if it ran. An invalid view is a bug in
+/// Clio, and causes an assertion failure.
 [[nodiscard]] std::string validate_by_views(const BaseRelations& relations, const Model& model, std::span<const OpId> sources,
                                             const Limits& limits, std::size_t steps_max);
 

@@ -9,11 +9,11 @@
 
 namespace clio {
 
-/// Builds the *view* of each process, an order of operations that explains its reads, from `witness.sources` and `witness.agreed`. If
-/// possible, a view is a serial order that includes the process's reads. Otherwise the view orders only the writes; for weak-causal, it
-/// explains as many reads as a single order can. The result is empty if `attempts_max` attempts are not enough. Precondition: the sources
-/// satisfy the model. Throws LimitReached.
-/// Cost: O(n) for each attempt at an order, and O(n * processes) in the worst case.
+/// Builds the *view* of each process: an order of operations that explains the process's reads. The inputs are `witness.sources` and
+/// `witness.agreed`. Views are serial if possible (see ProcessView::serial). For weak-causal, a process gets several views if one order
+/// cannot explain all its reads.
+/// Each view takes one or more attempts. Returns an empty vector if `attempts_max` attempts in total are not enough.
+/// Precondition: the sources satisfy the model. Cost: O(n) for each attempt, and O(n * processes) in the worst case. Throws LimitReached.
 [[nodiscard]] std::vector<ProcessView> build_views(const BaseRelations& relations, const Model& model, const ViewWitness& witness,
                                                    std::size_t attempts_max, Budget& budget);
 

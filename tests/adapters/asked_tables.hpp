@@ -26,7 +26,7 @@ inline TableAnswer answer_to(const std::string& table, ReadOptions options = {},
   return answer;
 }
 
-/// Returns the read options for these values of --columns and --object.
+/// Returns the read options for `--columns MAPPING --object OBJECT`.
 inline ReadOptions typed_options(const std::string& mapping, const std::string& object = "") {
   return {.columns = typed_mapping(mapping), .object = object.empty() ? nullptr : object_at(object).value()};
 }

@@ -11,7 +11,7 @@
 
 namespace clio::test {
 
-/// Parses `text` in the format with this id. Returns the history, or the first error.
+/// Parses `text` as a history in `format`, which is a format's id. Returns the history, or the first error.
 inline Result<History, std::string> read_in(std::string_view format, std::string text, const ReadOptions& options = {}) {
   const std::size_t size = text.size();
   text.append(kPaddingBytes, '"');
@@ -33,7 +33,7 @@ inline std::string error_in(std::string_view format, const std::string& text, co
   return history ? "no error" : history.error();
 }
 
-/// Returns the history written in this format. Anything that the format cannot represent is omitted.
+/// Converts the history to text in `format`. Anything that the format cannot represent is omitted.
 inline std::string text_in(std::string_view format, const History& history) {
   std::ostringstream out;
   static_cast<void>(format_named(format)->write(history, out, {.lossy = true}));

@@ -12,8 +12,8 @@
 // Random runs of 15 to 300 operations, and a simple exact search for a valid order. Both work on integers and do not use the checker.
 namespace clio::oracle {
 
-/// One operation. The value 0 stands for null. `Kind::call` is the operation `swap` of the test's Lua object, which stores `argument` and
-/// returns the old value.
+/// One operation. The value 0 stands for null. In runs of Object::user, `Kind::call` means a swap, which stores `argument` and returns the
+/// old value.
 struct RunStep {
   Kind kind = Kind::read;
   std::size_t key = 0;
@@ -42,13 +42,12 @@ struct LongRun {
 /// out, and some results are corrupted afterwards.
 [[nodiscard]] LongRun long_run(Object object, std::uint64_t seed);
 
-/// The run in the native format.
 [[nodiscard]] std::string native_text(const LongRun& run);
 [[nodiscard]] History history_of(const LongRun& run);
 
-/// True if some total order of the operations produces the run's results under `model`. Uses a depth-first search whose only optimisation
-/// is to skip states that it has already visited. Gives up and returns nullopt after `states_max` states. Precondition: in `model`, a read
-/// sees every operation that is ordered before it.
+/// True if some total order of the operations produces the run's results under `model`. Uses a plain depth-first search that skips visited
+/// states. Gives up and returns nullopt after `states_max` states. Precondition: `model` requires each read to see all operations that
+/// precede it in the order.
 [[nodiscard]] std::optional<bool> has_order(const LongRun& run, const Model& model, std::size_t states_max);
 
 }  // namespace clio::oracle

@@ -10,9 +10,9 @@ namespace clio::oracle {
 /// The workload of a randomly generated store with asynchronous replication.
 struct ReplicaWorkload {
   Object object = Object::register_;
-  bool growing = false;  ///< for sets: generate only adds and reads of the whole set
-  /// The name of a Lua object to use instead of `object`: an object that ships with Clio, or the Lua version of a built-in object. The name
-  /// "tally" selects a counter.
+  bool growing = false;  ///< for sets: if true, the only operations are `add` and reading the whole set
+  /// If not empty, the history is generated for `object` and then converted to the Lua object with this name. The name is either that of a
+  /// script that ships with Clio (such as "tally", a counter), or that of a built-in object, which selects its Lua equivalent.
   std::string_view script = {};
   std::size_t steps_min = 5, steps_max = 10;
 };

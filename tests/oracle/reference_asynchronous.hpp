@@ -20,10 +20,10 @@ __extension__ using Wide = __int128;
 /// bounded-staleness or eventual.
 [[nodiscard]] std::optional<bool> asynchronous_verdict(const History& history, const Model& model);
 
-/// True if `operations` (sorted) violate the model on their own. A read counts as a final read if it is one in the whole history.
+/// True if the sub-history of `operations` (sorted) violates the model. The whole history determines which reads are final reads.
 [[nodiscard]] bool part_violates(const History& history, std::span<const OpId> operations, const Model& model);
 
-/// Returns the reads that are marked final and also meet the definition of a final read, sorted.
+/// Returns the final reads, sorted. A mark in the history is not enough: the read must also meet the definition in docs/semantics.md.
 [[nodiscard]] std::vector<OpId> final_by_definition(const History& history);
 
 /// Returns the smallest bound for which `bounded-staleness` holds, or nullopt if there is none. Precondition: the model `regular` applies.

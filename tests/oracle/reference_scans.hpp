@@ -15,13 +15,13 @@ namespace clio::oracle {
 struct ScannedKey {
   KeyId key{};
   ValueId value = kNull;
-  std::vector<ValueId> any_but = {};  ///< if not empty, the scan saw some value other than these, and `value` is ignored
+  std::vector<ValueId> any_but = {};  ///< if not empty, the scan shows only that the key had none of these values; `value` is then ignored
 };
 [[nodiscard]] std::vector<ScannedKey> keys_scanned_by(const History& history, OpId scan);
 
-/// True if the history satisfies the model; nullopt if the model does not apply. For models that are defined by an order or by snapshots,
-/// each scan is evaluated on the state of all keys at once. Precondition: if any scan has a predicate, the model is a transactional model,
-/// `linearizable` or `sequential`.
+/// True if the history satisfies the model; nullopt if the model does not apply. Under models with one serial order or with snapshots, a
+/// scan reads all keys atomically. Precondition: if any scan has a predicate, the model is a transactional model, `linearizable` or
+/// `sequential`.
 [[nodiscard]] std::optional<bool> verdict_with_scans(const History& history, const Model& model);
 
 }  // namespace clio::oracle

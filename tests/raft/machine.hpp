@@ -20,8 +20,8 @@ enum Answer : Number { kDone = 1, kRefused, kInDoubt };
 /// membership.
 struct Entry {
   Number term = 0, client = 0, sequence = 0, operation = kNothing, key = 0, expected = 0, value = 0;
-  /// Version 2 of this program expresses kAppend as a write with this flag set; such a write keeps the earlier values. Version 1 ignores
-  /// the flag.
+  /// If nonzero, the write appends to the key's values instead of replacing them. The flag is for testing upgrades: version 2 of this
+  /// program (Options::version) encodes kAppend with it, and version 1 ignores it.
   Number keeps = 0;
 
   static Entry from(Reader& in) {
@@ -68,7 +68,7 @@ struct Machine {
     Number sequence = 0, result = 0;
   };
   Number index = 0, term = 0, digest = 0;  ///< index and term of the last applied entry; hash of all updates that were applied
-  Number finalized = 0;                    ///< nonzero once the upgrade is finalized, so that version 2's formats may be used
+  Number finalized = 0;                    ///< nonzero once the upgrade to version 2 is final, which permits the new formats
   Members members;
   std::map<Number, Numbers> values;  ///< by key
   std::map<Number, Session> sessions;
@@ -97,8 +97,8 @@ struct Machine {
     finalized = 1;
   }
 
-  /// Serializes the state. The `packed` format of program version 2 stores the differences between consecutive values. Version 1 ignores
-  /// the flag that marks this format.
+  /// Serializes the state. If `packed` is true, each value is stored as the difference from the previous value. Only version 2 of this
+  /// program understands that format; version 1 misreads it as unpacked.
   [[nodiscard]] Numbers numbers(bool packed) const {
     Numbers all{index, term, digest, finalized, packed, members.changes, members.bits};
     all.insert(all.end(), members.lives.begin(), members.lives.end());

@@ -15,7 +15,7 @@ using Numbers = std::vector<Number>;
 
 inline constexpr Number kNobody = -1;
 
-/// Combines `hash` and `with` into a 40-bit hash.
+/// Combines the two arguments into a 40-bit hash.
 inline Number mixed(Number hash, Number with) {
   std::uint64_t bits = (static_cast<std::uint64_t>(hash) + 1) * 0x9e3779b97f4a7c15 ^ static_cast<std::uint64_t>(with);
   bits = (bits ^ bits >> 31) * 0xbf58476d1ce4e5b9;
@@ -49,7 +49,7 @@ inline Numbers numbers_of(const std::string& text) {
   return numbers;
 }
 
-/// Returns the numbers of a message one by one, and zeros after its end.
+/// Reads the numbers of a message in order. After the last number, next() returns 0.
 struct Reader {
   Numbers numbers;
   std::size_t at = 0;

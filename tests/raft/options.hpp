@@ -25,7 +25,7 @@ inline Options options;
 inline bool planted(std::string_view bug) { return options.bugs.contains(bug); }
 inline bool planted_in_v2(std::string_view bug) { return options.version == 2 && planted(bug); }
 
-/// Logs a failed assertion but does not abort, so that Clio has to detect the bug from the history.
+/// If `holds` is false, logs a failed assertion. It does not abort, so that Clio has to detect the bug from the history.
 inline void check(bool holds, const char* what) {
   static std::set<std::string> logged;
   if (!holds && logged.insert(what).second) say("assertion failed: %s", what);

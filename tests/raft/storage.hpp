@@ -41,7 +41,7 @@ class Storage {
   [[nodiscard]] Number base() const { return base_; }
   [[nodiscard]] Number last() const { return base_ + static_cast<Number>(entries_.size()); }
   [[nodiscard]] const Entry& at(Number index) const { return entries_[index - base_ - 1]; }
-  /// Returns kNobody if `index` is outside the log.
+  /// Returns the term of the entry at `index`, or kNobody if `index` is outside the log.
   [[nodiscard]] Number term_at(Number index) const {
     return index == base_ ? base_term_ : index < base_ || index > last() ? kNobody : at(index).term;
   }
@@ -88,7 +88,8 @@ class Storage {
     return {reinterpret_cast<const char*>(&record), sizeof record};
   }
 
-  /// The founding nodes store their initial state as a snapshot, so a node that joins later learns the membership from that snapshot.
+  /// Initializes an empty data directory. If the node is an initial member, this also writes a first snapshot, from which new nodes later
+  /// learn the membership.
   void begin_life() {
     life = options.founders > 0 ? kFirstLife : kFirstLife + 1 + random_number();
     // Bug: a node whose directory was wiped keeps its old identity.

@@ -8,7 +8,7 @@
 
 namespace clio::test {
 
-/// A row of the table EXPECTED.tsv in the directory `root`. `options` are command-line options.
+/// A row of `root`/EXPECTED.tsv. `holds` is the expected verdict when `file` is checked against `model` with the command-line `options`.
 struct ExpectedRow {
   std::string root, file, model, holds, options;
 };

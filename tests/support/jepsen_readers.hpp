@@ -7,7 +7,7 @@
 
 namespace clio::test {
 
-/// Reads `text` with and without the fast path for plain events. Describes how the histories or errors differ; empty if they are equal.
+/// Parses a Jepsen history with and without the fast path PlainEventReader. Returns how the results differ, or an empty string.
 [[nodiscard]] std::string difference_without_plain_events(std::string_view text, edn::Syntax syntax);
 
 }  // namespace clio::test

@@ -12,7 +12,7 @@ struct LaggingStore {
     primary,  ///< one node serves all requests, so the history is linearizable
     sticky,   ///< reads may be stale, but never older than what the client has seen, so the history is sequentially consistent
     causal,   ///< every node accepts writes, and applies other nodes' writes later; satisfies the model `causal` (registers only)
-    lww,      ///< like `causal`, but the last write wins; satisfies the model `causal-convergent` (registers only)
+    lww,      ///< like `causal`, with last-writer-wins for conflicts; satisfies the model `causal-convergent` (registers only)
   };
   Replication replication = Replication::sticky;
   Object object = Object::register_;  ///< a register (with compare-and-sets), counter, set, queue or list
@@ -22,8 +22,8 @@ struct LaggingStore {
   int timeouts = 2;       ///< the percentage of operations that time out; half of those take effect
   bool timed = true;      ///< if false, the history has no times and is in call order
   bool versions = false;  ///< true if responses have `node` and `version`
-  int skew = 0;           ///< the maximum error of each client's clock, measured in operations
-  bool planted = false;   ///< for registers: late in the run, two writes of one process are read in the wrong order
+  int skew = 0;           ///< the maximum error of each client's clock, in the same unit as `lag`
+  bool planted = false;   ///< for registers: if true, late in the run a reader sees two writes of one process in reverse order
   std::uint64_t seed = 1;
 };
 

@@ -9,7 +9,6 @@ namespace clio::test {
 [[nodiscard]] std::string source_dir();
 [[nodiscard]] std::string binary_dir();
 
-/// The path of the program `clio`.
 [[nodiscard]] std::string clio_program();
 
 /// The path of a build of `clio` that has a bug planted in a protocol (tests/testing/gate/CMakeLists.txt).

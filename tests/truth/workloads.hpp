@@ -9,15 +9,15 @@
 
 namespace clio::truth {
 
-/// How the updates of an execution are interpreted. The store replicates updates without looking at their values, so the same execution can
-/// be turned into a history of any workload. In such a history, a read returns the state that results from applying, in the store's order,
-/// the updates that the serving replica had applied.
+/// The kind of history to generate from an execution. The store replicates updates without looking at their values, so a test can decide
+/// afterwards what each update wrote. The result of a read is then recomputed by replaying the updates that its replica had applied, in the
+/// store's order.
 enum class Workload : std::uint8_t {
   unique_values,
   create_and_delete,  ///< half of the updates delete the key
   flag,               ///< updates write one of two values
   status,             ///< updates write one of four values
-  sets,               ///< an update adds a new element, or removes the element that its session added last
+  sets,               ///< each update either adds a new element, or removes the element that its session most recently added
   lists,
   transactions  ///< each transaction reads two keys; an update transaction then writes unique values to both
 };
@@ -28,29 +28,29 @@ struct Write {
   std::size_t key = 0;
   std::int64_t member = 0;  ///< 0 for a register
   std::int64_t value = 0;
-  std::size_t version = 0;  ///< set for a write that a read observes
+  std::size_t version = 0;  ///< the update's Event::version; set only in Access::Read::shown
 };
 
 /// The reads and writes that an event performs in a given workload. The reads happen before the writes.
 struct Access {
   struct Read {
     std::size_t key = 0;
-    /// The writes that the read observes, in the store's order: the newest applied write of the register, or of each element of a set or
-    /// list.
+    /// The writes that determine the read's result, in the store's order. For a register, this is the newest write that the replica had
+    /// applied. For a set or list, it is the newest applied write of each element.
     std::vector<Write> shown = {};
   };
   std::vector<Read> reads = {};
   std::vector<Write> writes = {};
   Events sources = {};  ///< the updates that this event's reads observe
-  Events missed = {};   ///< the updates that the replica had not applied, and that would have changed what a read observes
+  Events missed = {};   ///< the updates that this event's reads would have observed if the replica had applied them
 };
 
 /// Returns one Access for each event of the execution.
 [[nodiscard]] std::vector<Access> accesses_of(const Execution& execution, Workload workload, std::size_t keys);
 
-/// Returns the history that the clients saw, without the store's internal information. `with_versions` adds the version of each
-/// acknowledged update and of each value read, and sets Header::version_order. The empty store has version 1, as in etcd. Version 0 would
-/// be ambiguous, because a read with version 0 could have observed any delete.
+/// Returns the history that the clients saw, without the store's internal information. If `with_versions` is true, each ok operation has a
+/// version, and Header::version_order is set. Versions start at 1 for the empty store, as in etcd. Version 0 is avoided because a read with
+/// that version could have observed either the initial state or any delete.
 [[nodiscard]] History history_of(const Execution& execution, Workload workload, const std::vector<Access>& accesses,
                                  bool with_versions = false);
 

@@ -7,10 +7,9 @@
 
 namespace clio {
 
-/// Decides whether a read of version 0 in a dbcop file observed the initial value or a write of 0. dbcop assumes the write if any
-/// transaction, committed or not, writes 0 to that key. That write may appear later in the file than the read, so the reader parses the
-/// text a second time if take_surprises() returns true. Key ids are the same in both passes, because they are assigned in order of first
-/// appearance.
+/// In a dbcop file, a read of version 0 can mean two things. If any transaction (even an aborted one) writes 0 to the key, the read
+/// observed that write. Otherwise it observed the initial value. This class tracks which case applies to each key. The write may appear
+/// later in the file than the read, so the file may have to be parsed twice. Both passes must give each key the same KeyId.
 class VersionZero {
  public:
   void write(KeyId key) {
@@ -21,8 +20,8 @@ class VersionZero {
     if (!holds(written_, key)) mark(read_, key);
     return !holds(written_, key);
   }
-  /// True if a second pass is needed: a read was treated as a read of the initial value, but a write of 0 to its key appeared later. Also
-  /// prepares for that pass: forgets the reads seen so far, but remembers the writes.
+  /// True if the text must be parsed a second time, because a key's first write of 0 appeared after a read of version 0. Also prepares for
+  /// the second pass: this object forgets the reads that it has seen, but remembers the writes.
   [[nodiscard]] bool take_surprises() {
     read_.clear();
     return std::exchange(surprised_, false);

@@ -12,9 +12,9 @@ namespace clio::elle {
 /// Clio's and Elle's interpretations of a file of Jepsen events.
 struct Readings {
   History history;
-  /// The history as Elle would read it. Set only if Elle infers more from the file than Clio does, which happens in two ways. Elle takes
-  /// real time from the order of the events, even if their :time contradicts that order. Elle also trusts the lists that an :info
-  /// transaction claims to have read; in `as_elle`, such a transaction therefore commits, after all other events.
+  /// The history as Elle would read it. Set only if Elle infers more from the file than Clio does. There are two such cases:
+  /// - Elle takes real time from the order of the events, even if their :time contradicts that order.
+  /// - Elle trusts the lists that an :info transaction read. To imitate this, `as_elle` treats the transaction as :ok, completing last.
   std::optional<HistoryOrErrors> as_elle;
 };
 

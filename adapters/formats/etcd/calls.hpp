@@ -10,9 +10,9 @@
 
 namespace clio::etcd {
 
-/// Converts the requests to a history, and adds `notes` to its header. `chosen` is the object that the user selected. If `chosen` is null
-/// or is the Lua object `etcd` that ships with Clio, the shipped object `etcd-mvcc` is used instead. If the object's script has no
-/// `snapshot` operation, the history omits the data that only `etcd-mvcc` checks, and a note says so.
+/// Converts the requests to a history, and adds `notes` to its header. `chosen` is the Lua object that the user selected. If it is null or
+/// Clio's `etcd` object, the history uses Clio's `etcd-mvcc` object instead. Versions, compactions and reads at old revisions are checked
+/// only if the object defines an operation named `snapshot`. Otherwise they are omitted, with a note.
 [[nodiscard]] HistoryOrErrors history_of(std::span<const Request> requests, const std::shared_ptr<const UserObject>& chosen,
                                          std::vector<std::string> notes, const std::vector<Warning>& coded_notes = {});
 

@@ -12,7 +12,7 @@ namespace clio {
 /// Reads a report that has one file per client as a single history. If `options.file` is the report's directory, a note lists the files in
 /// that directory that Clio does not check.
 [[nodiscard]] HistoryOrErrors read_etcd_folder(std::span<const SessionFile> files, const ReadOptions& options);
-/// True for a file name such as client-7.json. Reports without a directory per client use such names.
+/// True for a file name such as client-7.json, which some reports use instead of a directory per client.
 [[nodiscard]] bool is_etcd_client_file(std::string_view name);
 
 }  // namespace clio

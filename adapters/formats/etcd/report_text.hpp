@@ -10,7 +10,6 @@
 
 namespace clio::etcd {
 
-/// The contents of the files in a report of etcd's robustness tests.
 struct Report {
   std::vector<Request> requests;
   std::set<std::string> unknown_members;  ///< fields that Clio does not know and that were always empty

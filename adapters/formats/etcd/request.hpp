@@ -8,7 +8,7 @@
 
 #include "checker/history/history.hpp"
 
-/// The requests in a report of etcd's robustness tests, as etcd defines them in tests/robustness/model/types.go.
+/// The types in this file mirror those of etcd's robustness tests (tests/robustness/model/types.go in etcd's repository).
 namespace clio::etcd {
 
 using Revision = std::int64_t;
@@ -25,7 +25,7 @@ struct Entry {
   std::string key;
   Value value;  ///< a string, or its hash if the string is long
   Revision modified = 0;
-  std::int64_t version = 0;  ///< 0 in reports from before 2025
+  std::int64_t version = 0;  ///< etcd's version of the key; always 0 in reports from before 2025
 };
 
 /// The result of a range request, or of one step of a transaction.
@@ -35,8 +35,8 @@ struct Found {
   std::int64_t deleted = 0;
 };
 
-/// True if the request was keys-only and the response really omits the values. For a single key, etcd's own test model returns the value
-/// even in a keys-only request.
+/// True if the response contains keys without their values. Checking `range.keys_only` is not enough: for a single key, etcd's test model
+/// returns the value anyway.
 [[nodiscard]] inline bool shows_only_keys(const Range& range, const Found& found) {
   return range.keys_only && (!range.to.empty() || found.entries.empty() || found.entries.front().value == Value(""));
 }
@@ -44,7 +44,7 @@ struct Found {
 struct Condition {
   std::string key;
   Revision modified = 0;
-  std::int64_t version = 0;  ///< if positive, the condition compares the version instead of `modified`
+  std::int64_t version = 0;  ///< the key's expected version; if it is positive, `modified` is ignored
 };
 
 struct Step {

@@ -13,19 +13,19 @@
 
 namespace clio::etcd {
 
-/// Deduces facts about revisions from the responses in a report of etcd's robustness tests. The facts hold in every order of the requests
-/// that is consistent with all responses, even if that order violates real time. Borrows the requests.
+/// Speeds up the check of an etcd report by deducing from the responses which request may have created which revision. The deductions do
+/// not rely on real time: they hold in every order of the requests that explains all responses. Borrows the requests.
 class Revisions {
  public:
   explicit Revisions(std::span<const Request> requests);
 
-  /// For a transaction or lease revocation that got no response, returns the revisions that it may have created, in ascending order. The
-  /// request affects the verdict only if it created one of these revisions. Returns nullopt if there are too many candidates, or if the
-  /// request may affect the verdict in another way.
+  /// `request` is a transaction or lease revocation that got no response. Returns the revisions that it may have created, in ascending
+  /// order, so that the checker need not try it at any other revision. Returns nullopt if the revisions cannot be deduced, or if there are
+  /// too many candidates.
   [[nodiscard]] std::optional<std::vector<Revision>> creatable_by(const Request& request) const;
   /// True if some response contains the value that the put writes.
   [[nodiscard]] bool is_shown(const Step& put) const { return shown_.contains({put.key, put.value}); }
-  /// Returns a lower bound on the time at which a linearizable store reached the revision.
+  /// Returns a time before which the store cannot have reached this revision, assuming that the store is linearizable.
   [[nodiscard]] Time not_reached_before(Revision revision) const;
 
  private:
@@ -39,17 +39,18 @@ class Revisions {
   [[nodiscard]] bool branch_may_create(std::span<const Step> steps, Revision revision) const;
   [[nodiscard]] bool may_hold(const Condition& condition, Revision revision) const;
 
-  std::map<Write, std::set<const Request*>> writers_;  // the requests that may have put this value
+  std::map<Write, std::set<const Request*>> writers_;  // for each key and value, the requests that may have put it
   std::set<Write> shown_;
-  std::set<std::int64_t> maybe_missing_leases_;  // leases of puts that were persisted with an unknown result
-  std::map<const Request*, Revision> created_;   // the revision that a request is known to have created
-  std::set<Revision> claimed_;                   // the revisions in created_
-  std::vector<Revision> unclaimed_;              // the revisions that no request is known to have created, ascending
-  // puts_[key][revision of a put] is the last revision at which the key is known to still have that put's value.
+  // The leases used by puts whose responses were lost. Such a put may have failed because its lease no longer existed.
+  std::set<std::int64_t> maybe_missing_leases_;
+  std::map<const Request*, Revision> created_;  // the revision that a request is known to have created
+  std::set<Revision> claimed_;                  // the revisions in created_
+  std::vector<Revision> unclaimed_;             // the revisions that no request is known to have created, ascending
+  // puts_[key][m] == r means that the key was put at revision m, and is known to be unchanged up to revision r.
   std::map<std::string, std::map<Revision, Revision>> puts_;
   std::map<Revision, std::set<std::string>> keys_put_;
-  /// The results of not_reached_before(), by revision. Let R be the first response that reports this revision or a higher one. The stored
-  /// time is the latest call time of any request that returned before R.
+  /// The results of not_reached_before(), by revision. A request that returned an older revision must have run before the store reached
+  /// this one. So each entry is the latest call time among the requests that returned before any response reported this revision or higher.
   std::map<Revision, Time> latest_call_;
 };
 

@@ -10,8 +10,7 @@
 
 namespace clio {
 
-/// The two linearizability checkers whose input files begin with the name of an object, such as "# queue", followed by one operation per
-/// line.
+/// fastlin and fptlin are linearizability checkers. Their files have a header such as "# queue", followed by one operation per line.
 enum class IntervalTool : std::uint8_t { fastlin, fptlin };
 
 /// Maps the operations in a fastlin or fptlin file to Clio's objects. Queues and stacks are built in. A set becomes one boolean register
@@ -41,13 +40,11 @@ class IntervalObject {
   std::optional<Type> type_;
 };
 
-/// Parses the start time and the end time of an operation.
 [[nodiscard]] std::string take_interval(LineCursor& cursor, Operation& row);
 
-/// Adjusts the times so that an operation that ends at time t precedes an operation that starts at t. Both tools assume this, whereas a
-/// History treats equal times as concurrent. Does nothing if no end time equals a start time. Otherwise, triples all times and adds a note
-/// to the header. Each original time t thus becomes three times: the first for operations that end at t, the second for operations that
-/// both start and end at t, and the third for operations that start at t.
+/// Makes an operation that ends at time t precede an operation that starts at t, as fastlin and fptlin assume. A History would treat the
+/// two operations as concurrent. If the file has such a tie, adds a note to the header and triples all times: an end at t becomes 3t, an
+/// operation of zero duration moves to 3t + 1, and a start becomes 3t + 2.
 void put_ends_before_starts(std::vector<Operation>& rows, Header& header);
 
 }  // namespace clio

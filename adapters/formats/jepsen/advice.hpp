@@ -27,12 +27,12 @@ inline constexpr std::string_view kOwnObjectOption =
 [[nodiscard]] std::optional<InputError> writes_that_may_add(const Log& log, const Form& form, std::string_view text, edn::Lexer& lexer,
                                                             const ReadOptions& options);
 
-/// Returns an error if the file has only reads and one of them returns 0 or []. Such a file is ambiguous: that result would be a violation
-/// for a register, but is the initial value of a counter or a collection.
+/// Detects a file whose data type cannot be inferred. Returns an error if the file has only reads and one of them returns 0 or []. That
+/// result would be a violation for a register, but is the initial value of a counter or a collection.
 [[nodiscard]] std::optional<InputError> reads_that_may_be_initial(const Log& log, const Form& form, std::string_view text,
                                                                   edn::Lexer& lexer, const ReadOptions& options);
 
-/// Finds a read that returned nil after a write to its key had completed. Clio treats that as a violation, but Knossos does not.
+/// Finds a read that returned nil although a write to its key had completed earlier. Clio treats that as a violation, but Knossos does not.
 class NilReads {
  public:
   /// Records an operation on a register. Operations may be passed in any order.
@@ -46,7 +46,7 @@ class NilReads {
     Time written = kNever;                             ///< the earliest response time of an ok write
     Time nil_read = std::numeric_limits<Time>::min();  ///< the latest call time of an ok read of nil
     std::uint32_t line = 0;                            ///< the line of that read
-    bool emptied = false;                              ///< some operation may have written nil
+    bool emptied = false;                              ///< some operation may have written nil, so a read of nil is not suspicious
   };
   std::vector<Key> keys_;
 };

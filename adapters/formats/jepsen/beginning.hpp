@@ -6,8 +6,8 @@
 
 namespace clio::jepsen {
 
-/// Clues to a file's format, taken from the fields of the EDN or JSON maps in its first few kilobytes. The order of the fields is ignored,
-/// and so are words that merely occur inside the clients' data.
+/// Clues for detecting a file's format, taken from the EDN or JSON maps in its first few kilobytes. The fields of a map may be in any
+/// order. Words inside the values that clients read or wrote are ignored.
 struct Beginning {
   bool events = false;     ///< there are maps with a Jepsen :type, or with other fields specific to Jepsen events
   bool maelstrom = false;  ///< there is a Maelstrom error or a :broadcast

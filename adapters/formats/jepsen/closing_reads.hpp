@@ -12,7 +12,8 @@ namespace clio::jepsen {
 /// O(n log n) if the history ends with reads, otherwise O(n).
 void mark_closing_reads(Log& log, const Form& form, std::string_view text, edn::Lexer& lexer, Header& header);
 
-/// True if mark_closing_reads() might mark reads when this history is written to a file and read back.
+/// For code that writes a history to a Jepsen file. True if mark_closing_reads() might mistake the history's last reads for final reads
+/// when the file is read back. The writer must then add an explicit `:final?` field.
 [[nodiscard]] bool may_seem_to_close(const History& history);
 
 }  // namespace clio::jepsen

@@ -7,10 +7,10 @@
 
 namespace clio::jepsen {
 
-/// Replaces every :drain (Jepsen's operation that empties a queue) with one dequeue, or pop, for each element that it returned. If another
-/// operation completed during a drain, the interleaving is unknown, so the elements may have been removed in any order. A drain that
-/// crashed is assumed to have removed the elements that it returned, and possibly any others. Call this before hand_out_times(). Cost:
-/// linear; does nothing if there is no drain.
+/// Replaces each :drain (Jepsen's operation that empties a queue) with one dequeue, or pop for a stack, per returned element. The dequeues
+/// run in the order of the elements, unless another operation completed during the drain, in which case they are concurrent. A crashed
+/// drain may have removed elements without reporting them, so it also produces dequeues with unknown outcomes. Call this before
+/// hand_out_times(). Cost: linear.
 void expand_drains(Log& log, std::string_view text, edn::Lexer& lexer);
 
 }  // namespace clio::jepsen

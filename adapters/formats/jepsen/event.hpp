@@ -43,7 +43,7 @@ enum class Type : std::uint8_t { invoke, ok, fail, info };
 /// Looks up a type by its name without the colon.
 [[nodiscard]] std::optional<Type> type_named(std::string_view name);
 
-/// The meaning of an operation's :error, based on Maelstrom's names for its error codes.
+/// The meaning of an operation's :error. Clio recognises Maelstrom's error names and codes.
 enum class Error : std::uint8_t { none, indefinite, mismatch, missing_key };
 
 [[nodiscard]] Error error_named(std::string_view name);
@@ -53,7 +53,7 @@ enum class Error : std::uint8_t { none, indefinite, mismatch, missing_key };
 struct Span {
   std::uint64_t begin = 0;
   std::uint32_t size = 0;
-  std::uint32_t second = 0;  ///< for a vector [KEY VALUE] of two scalars, the offset of VALUE; 0 if it was not recorded
+  std::uint32_t second = 0;  ///< if the form is a pair [KEY VALUE] of scalars, the offset of VALUE from `begin`; 0 if unknown
   [[nodiscard]] bool absent() const { return size == 0; }
   [[nodiscard]] std::string_view of(std::string_view text) const { return text.substr(begin, size); }
 };
@@ -63,15 +63,15 @@ struct Event {
   std::size_t line = 0;  ///< the line at which the event begins
   std::optional<Type> type;
   std::optional<std::int64_t> process;  ///< set if the process is a number
-  std::string who;                      ///< the name of the process without its colon, or empty
+  std::string who;                      ///< set if the process is a name, such as :nemesis; stored without the colon
   std::optional<std::int64_t> time, index;
   Function function = Function::none;
   Error error = Error::none;
-  bool error_is_code = false;  ///< :error is a numeric code, so `error` is valid only if the file is from Maelstrom
+  bool error_is_code = false;  ///< true if :error is a number; Clio knows only Maelstrom's codes, so ignore `error` in other files
   bool has_error = false;
   std::optional<bool> final;    ///< :final?
   Span name, key, value, node;  ///< the positions of :f, :key, :value and :node
-  std::string trouble;          ///< the error message for an invalid :type or :f; reported only for a client's event
+  std::string trouble;          ///< an error message if the event is malformed; reported only for client events
 };
 
 }  // namespace clio::jepsen

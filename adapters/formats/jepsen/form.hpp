@@ -26,11 +26,11 @@ struct Form {
 
 /// Infers the Form of a file. The operation names (:f) determine the data type. If the names are ambiguous (add and read fit both a counter
 /// and a set), the result of the first read decides.
-/// Values are treated as [KEY VALUE] tuples if every argument has that shape and queries (reads, dequeues and so on) are invoked with [KEY
-/// nil]. If the file has no queries, the keys must also be numbers or names. Returns an error if only some queries have a key.
+/// The file uses Keys::tuples if updates are invoked with [KEY VALUE], and operations without an argument (such as read and dequeue) with
+/// [KEY nil]. If the file has only [KEY VALUE] updates, every KEY must also be a number or a name.
+/// Returns an error if some reads have a key and others do not.
 [[nodiscard]] Result<Form, InputError> find_form(const Log& log, std::string_view text, edn::Lexer& lexer, Dialect dialect);
 
-/// True if the current token opens a vector or a list.
 [[nodiscard]] bool opens_list(const edn::Lexer& lexer);
 
 /// Splits a [KEY VALUE] tuple into its two elements. Returns false if the value is not a tuple.

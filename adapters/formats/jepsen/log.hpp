@@ -23,24 +23,24 @@ enum class Outcome : std::uint8_t { open, ok, fail, info };
 /// A client operation, built from its invocation and its completion. Either event may be missing from the file.
 struct Recorded {
   enum class By : std::uint8_t { number, name, nobody };
-  std::int64_t process = 0;  ///< the process number, an index into Log::names, or a unique number if the event has no process
+  std::int64_t process = 0;  ///< depending on `by`: the process number, an index into Log::names, or a generated unique number
   By by = By::number;
   bool called = true;    ///< false if the file has no invocation; `asked` is then the completion's value
-  bool element = false;  ///< `answered` is one of several values that a drain returned
+  bool element = false;  ///< true for a dequeue or pop made from a :drain (drains.hpp); `answered` is then the removed element
   bool repeats = false;  ///< `answered` is the same text as `asked`
   bool final = false;    ///< true for a final read; applies only to reads and dequeues
   Function function = Function::none;
   Outcome outcome = Outcome::open;
   Error error = Error::none;
   bool error_is_code = false, has_error = false;
-  std::uint32_t line = 0, line_completed = 0;    ///< the lines at which the two events begin
-  std::uint32_t called_at = 0, returned_at = 0;  ///< 1-based positions among the file's events; 0 means before all of them
-  Time call = 0, response = 0;                   ///< :time of the two events; hand_out_times() replaces them with the history's times
+  std::uint32_t line = 0, line_completed = 0;    ///< the lines at which the invocation and the completion begin
+  std::uint32_t called_at = 0, returned_at = 0;  ///< the 1-based positions of the invocation and the completion; 0 is the file's start
+  Time call = 0, response = 0;                   ///< :time of the invocation and the completion; hand_out_times() adjusts both
   Span name, key;                                ///< :f and :key of the invocation
-  Span asked, answered;                          ///< :value of the two events
+  Span asked, answered;                          ///< :value of the invocation and the completion
 };
 
-/// An extra field of an event, which is either an additional argument or the field :result. Only user-defined objects use such fields.
+/// A non-standard field of an event. Only user-defined objects use these fields, as additional arguments or as the :result.
 struct FurtherMember {
   std::uint32_t position = 0;  ///< the event's position among the file's events
   std::string name;
@@ -53,7 +53,7 @@ struct Log {
   std::vector<std::string> names;      ///< the names of the processes that have a name instead of a number
   std::size_t events = 0;              ///< the number of client events
   std::size_t events_timed = 0;        ///< the number of client events with a :time
-  std::size_t minus_ones = 0;          ///< the number of client events whose :time is -1
+  std::size_t minus_ones = 0;          ///< the number of client events whose :time is -1, which means unknown
   Time earliest = kNever, latest = 0;  ///< the range of :time over client events, if any has one
   bool called = true;                  ///< if false, no operation has an invocation, so real time is unknown
   bool sorted = true;                  ///< the events appear in time order
@@ -62,12 +62,12 @@ struct Log {
   bool drained = false;                ///< drains were expanded into several operations (drains.hpp)
   bool says_final = false;             ///< some event states whether it is a final read
   bool indexed = false;                ///< some event has an :index
-  /// Set if the times have a fractional part, or if their field has a name other than :time, such as time_ms.
+  /// The unit of the times (from a field name such as time_ms) and their number of decimal places. Unset if :time contains integers.
   std::optional<TimeUnit> time_unit;
-  Nemesis nemesis;                     ///< the actions of the nemesis
+  Nemesis nemesis;
   std::vector<std::string> notes;      ///< notes to copy to the history's header
   std::vector<FurtherMember> members;  ///< sorted by position
-  CodedNotes coded_notes = {};         ///< as in Header
+  CodedNotes coded_notes = {};         ///< the notes that have a warning code; their texts are also in `notes`
   // Only the deprecated read_log() fills these two.
   std::vector<Annotation> annotations = {};
   bool processes = true;  ///< false if no event has a process
@@ -75,19 +75,18 @@ struct Log {
   [[nodiscard]] bool timed() const { return events != 0 && events == events_timed; }
 };
 
-/// Builds operations from events, using events/pairing.hpp to pair them.
-///
-/// A process has at most one running operation. A process's first completions may have no invocations, for example if the file begins in
-/// the middle of a run or contains only completions. If events have no process, a completion is paired with the only running operation or,
-/// if several are running, with the one whose contents match. Events of the process :nemesis become annotations of the history instead of
-/// operations. So do the events of any other process that has a name instead of a number and performs no client operations.
+/// Builds operations by pairing invocations with completions (events/pairing.hpp). A process has at most one running operation.
+/// - A process may begin with completions that have no invocations, for example if the file starts in the middle of a run.
+/// - A completion without a process belongs to the only running operation. If several are running, :f and :value select one.
+/// - Events of :nemesis become annotations of the history. Any other process that has a name instead of a number also counts as a nemesis,
+///   unless it performs client operations.
 class LogBuilder {
  public:
   /// The spans of the events refer to `text`, which must be UTF-8 and must outlive the builder.
   LogBuilder(std::string_view text, edn::Syntax syntax, std::size_t errors_max) : text_(text), syntax_(syntax), errors_max_(errors_max) {}
 
   void take(const Event& event);
-  void pass() { ++position_; }  ///< skips an event, such as a malformed one
+  void pass() { ++position_; }  ///< counts an event without adding it, for example a malformed one
   void error(std::size_t line, std::string message) { errors_.push_back({line, std::move(message)}); }
   [[nodiscard]] std::size_t error_count() const { return errors_.size(); }
   [[nodiscard]] bool full() const { return errors_max_ != 0 && errors_.size() >= errors_max_; }
@@ -96,7 +95,7 @@ class LogBuilder {
   /// Returns the log, or the errors sorted by line. The builder cannot be used afterwards.
   [[nodiscard]] Result<Log, std::vector<InputError>> finish() &&;
 
-  [[nodiscard]] std::string field_text(std::string_view name) const;  ///< :name or "name"
+  [[nodiscard]] std::string field_text(std::string_view name) const;  ///< formats a field name for messages: :name in EDN, "name" in JSON
 
  private:
   struct Process {
@@ -138,7 +137,7 @@ class LogBuilder {
   events::ByProcess numbered_{kRules}, named_{kRules};
   events::ByContent without_process_{kRules};
   std::set<std::pair<Recorded::By, std::int64_t>> draining_;     ///< processes that record a drain as individual dequeues
-  std::map<std::string, std::size_t, std::less<>> not_clients_;  ///< process names treated as a nemesis, each with a line
+  std::map<std::string, std::size_t, std::less<>> not_clients_;  ///< the processes treated as a nemesis, with their first lines
 };
 
 }  // namespace clio::jepsen

@@ -38,11 +38,11 @@ class PlainEventReader {
   bool read_members(std::size_t at, Words& words);
   Function function(std::string_view name, Words& words);
 
-  std::string_view text_;  ///< ends with a closing brace, which terminates every token except a quoted string
+  std::string_view text_;  ///< cut to end with '}', so that scanning a token needs no bounds check (except in a quoted string)
   edn::Syntax syntax_;
   Event event_;  ///< fields that this reader does not parse stay empty
   std::size_t end_ = 0;
-  std::vector<std::pair<std::string_view, Function>> functions_;  ///< a cache of the first :f names in the text
+  std::vector<std::pair<std::string_view, Function>> functions_;  ///< caches the meanings of the first few distinct :f names
 };
 
 }  // namespace clio::jepsen

@@ -9,12 +9,11 @@
 
 namespace clio::jepsen {
 
-/// Reads a vector, list or plain sequence of event maps, and pairs invocations with completions. Precondition: less than 4 GiB of events.
-/// On failure, returns at most `options.errors_max` errors (0 means all). These errors are reported: the first syntax error; fields that
-/// are repeated, missing or of the wrong type; and completions that match no invocation.
-/// A field whose name Jepsen does not use is still read if `options.columns` gives it a meaning, or if its name has only one possible
-/// meaning. Other fields are ignored and listed in the log's notes. `plain` enables the fast path (plain_event.hpp), which tests compare
-/// with the slow path.
+/// Reads a vector, list or plain sequence of event maps, and pairs invocations with completions. A non-standard field is ignored with a
+/// note, unless `options.columns` maps it or its name is an unambiguous synonym of a standard field.
+/// Unpaired completions are errors, and so are repeated, missing and mistyped fields. Returns at most `options.errors_max` errors (0 means
+/// all), and stops at the first syntax error.
+/// Tests set `plain` to false to disable the fast path (plain_event.hpp). Precondition: less than 4 GiB of events.
 [[nodiscard]] Result<Log, std::vector<InputError>> read_maps(std::string_view text, edn::Syntax syntax, const ReadOptions& options,
                                                              bool plain = true);
 

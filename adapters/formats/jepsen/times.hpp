@@ -8,22 +8,24 @@
 
 namespace clio::jepsen {
 
-/// Assigns call and response times that preserve the order of the events. Events are ordered by :time, and ties by position in the file. A
-/// History treats equal times as concurrent, so an invocation that follows a response with the same time is moved later. Any events that
-/// must stay after that invocation are moved too. All other events keep their times.
+/// Assigns call and response times that preserve the order of the events: by :time, and then by position in the file. Most events keep
+/// their :time. But if a response and the next invocation have the same time, a History would treat them as concurrent. The invocation is
+/// then moved later, which may push later events forward too. `moved` is raised to the largest shift.
 ///
-/// If any event has no time (Jepsen writes -1), or all times are equal, positions in the file are used as times. In that case the function
-/// returns the reason, for Header::order_for_times; otherwise it returns an empty string. `field` is the name of the time field, for use in
-/// messages. `moved` is increased to the largest amount by which a time was moved. Precondition: the file has invocations (log.called).
+/// If some :time is missing or -1, or all are equal, the events' positions in the file are used as times instead. Returns the reason for
+/// this fallback (for Header::order_for_times), or an empty string if :time was usable. `field` is the name of the time field, for use in
+/// that reason.
+/// Precondition: the file has invocations (log.called).
 [[nodiscard]] std::string hand_out_times(Log& log, const std::string& field, Time& moved);
 [[nodiscard, deprecated("pass `moved`")]] inline std::string hand_out_times(Log& log, const std::string& field) {
   Time moved = 0;
   return hand_out_times(log, field, moved);
 }
 
-/// The reader guesses that the times in a file are nanoseconds. This function double-checks that guess if the options contain a duration
-/// with a unit, such as 500ms. Mistaking microseconds for nanoseconds would make that duration 1000 times too long. If the guess is
-/// doubtful, marks the unit as unknown; if it is merely plausible, adds a note. Call this before settle_times().
+/// Checks Clio's assumption that the file's times are nanoseconds, if an option has a duration such as 500ms. If the times were really
+/// microseconds, 500ms would act like 500s. Call this before settle_times().
+/// - If the times do not look like nanoseconds, marks the unit as unknown.
+/// - If they look like nanoseconds but are not Unix timestamps, adds a note about the assumption.
 void vet_guessed_unit(Log& log, const ReadOptions& options);
 
 /// Calls hand_out_times(), and fills in the header's time fields, the nemesis annotations and the log's notes.

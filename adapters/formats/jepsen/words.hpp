@@ -21,7 +21,7 @@ class Words {
   [[nodiscard]] Function function(std::string_view word);
   [[nodiscard]] std::optional<Type> type(std::string_view word) const;
   /// True if this event must be skipped because of `--columns ignore=OPERATION`. Also counts the skipped event. `name` is the event's :f as
-  /// written in the file. Operations that Clio knows are never skipped, because they access the data.
+  /// written in the file. The option has no effect on operations that Clio knows, such as write, because the check needs them.
   [[nodiscard]] bool skips(std::string_view name, const Event& event);
   /// Returns the note about the skipped operations. Its text is empty if there are none.
   [[nodiscard]] Warning skipped() const;
@@ -29,11 +29,12 @@ class Words {
   [[nodiscard]] std::string without_effect() const;
   /// Returns the meaning of a field whose name is not one of Jepsen's.
   [[nodiscard]] std::optional<names::Field> field(std::string_view word);
-  /// Records that `word` in the file was treated as a synonym for Clio's own name `clio`, without a mapping in --columns.
+  /// Records a guess: the file's `word` means the standard name passed as `clio`. report() lists these guesses.
   void note_meaning(std::string_view clio, std::string_view word) const;
-  /// Cancels note_meaning() for a word whose meaning is not the same in every event.
+  /// Withdraws the guess for the field name `word`, so that report() omits it. Call this if an event has two fields with the same meaning,
+  /// and the other field takes precedence.
   void doubt(std::string_view word);
-  /// Reports the recorded synonyms to the caller through ReadOptions::read_as.
+  /// Writes the guessed synonyms to ReadOptions::read_as, as a --columns mapping that the user can pass to make the guesses explicit.
   void report(const ReadOptions& options) const;
 
  private:
@@ -44,9 +45,9 @@ class Words {
     std::size_t invocations = 0, completions = 0;
   };
   std::map<std::string, Skipped> skipped_;
-  /// The synonyms from note_meaning(), as pairs of Clio's name and the word in the file. doubt() clears the first string of a pair.
+  /// Pairs of a standard name and its synonym in the file. The standard name is empty if doubt() was called for the synonym.
   mutable std::vector<std::pair<std::string, std::string>> meanings_;
-  std::map<std::string, Function, std::less<>> functions_;  ///< a cache of lookups
+  std::map<std::string, Function, std::less<>> functions_;
   std::map<std::string, std::optional<names::Field>, std::less<>> fields_;
 };
 

@@ -12,12 +12,12 @@ namespace clio::jepsen {
 /// 3<TAB>:invoke<TAB>:cas<TAB>[1 3]. A logger's prefix may precede it.
 struct EventLine {
   std::string_view before;  ///< the logger's prefix; empty in a history.txt
-  Event event;              ///< `line`, `time` and `index` are not set; its spans are offsets into the parsed line
+  Event event;              ///< the event's spans are offsets into the parsed line; its `line`, `time` and `index` are not set
   bool cut_short = false;   ///< the last word reaches the end of the line, so it may be truncated
 };
 
-/// Parses a line, or returns nullopt if it is not an event. Spaces may replace the tabs, as in text copied from a terminal, provided that
-/// the type starts with a colon (:ok).
+/// Parses a line, or returns nullopt if it is not an event. Also accepts spaces instead of tabs, as in text copied from a terminal,
+/// provided that the event's type starts with a colon (:ok).
 [[nodiscard]] std::optional<EventLine> event_line(std::string_view line);
 
 /// Returns an error message if the line comes from Jepsen's logger and is a malformed event. Otherwise returns an empty string.

@@ -14,7 +14,7 @@ namespace clio {
 /// The operations in a program's log, converted to JSON.
 struct Printed {
   std::string json;             ///< has the same line numbers as the log, so that errors refer to the right line
-  std::string before;           ///< the text that precedes the log's first operation on the same line, such as a date and a level
+  std::string before;           ///< the prefix of the first line with an operation, such as a date and a level
   std::size_t others = 0;       ///< the number of lines without an operation
   std::size_t first_other = 0;  ///< the first such line, 1-based
   std::size_t first_pairs = 0;  ///< the first line with an operation written as name=value pairs, or 0
@@ -30,7 +30,7 @@ enum class LogNotation : std::uint8_t {
 /// Detects the notation from the first line that contains a process and an operation.
 [[nodiscard]] LogNotation notation_of_log(std::string_view beginning, const names::Names& names);
 
-/// Converts the objects in a log to JSON. Returns nullopt if the log uses another notation. Cost: O(text).
+/// Converts a log in LogNotation::objects to JSON. Returns nullopt for any other text. Cost: O(text).
 [[nodiscard]] std::optional<Printed> json_of_printed(std::string_view text);
 
 /// Adds a note if text before the operations was ignored, and another note if lines were skipped.

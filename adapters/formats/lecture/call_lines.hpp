@@ -14,8 +14,8 @@ struct CallLine {
   std::size_t answered_in;  ///< the line of the response, or 0 if there is none
 };
 
-/// Returns the operations, keyed by the line number of their calls. The line number of each response is also a key; its CallLine has an
-/// empty `row`. Returns an empty map if the text has no response line.
+/// Pairs the call lines with their response lines. The map is keyed by line number. A call line maps to its operation, and a response line
+/// maps to a CallLine with an empty `row`. The map is empty if the text has no response line.
 [[nodiscard]] std::map<std::size_t, CallLine> call_lines(std::string_view text);
 
 }  // namespace clio::lecture

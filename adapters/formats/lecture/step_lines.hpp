@@ -9,8 +9,8 @@
 
 namespace clio::lecture {
 
-/// True if the text looks like a top-to-bottom list of steps rather than a diagram. In such a list, most lines begin with a client and an
-/// operation. If the steps are not numbered and their indentation shows time, the text is a diagram.
+/// True if the text is a top-to-bottom list of steps: most lines begin with a client and an operation. Unnumbered lines whose operations
+/// are indented by different amounts form a diagram, not a list.
 [[nodiscard]] bool lists_steps(std::string_view text);
 
 /// Reads the steps of a bug report, such as "1. Client A: put x 1 -> OK", into a diagram. A step's line number serves as its time.

@@ -12,10 +12,9 @@
 
 namespace clio::native {
 
-/// Reads lines of Clio's native format for a user-defined object, which may have any operations and fields. Every field other than the
-/// times, the status and the result is an argument. `node` is an argument only if the object's script may read it. The operation's result
-/// is in the field `result`. As with built-in objects, the result may instead be in `value` for read, dequeue and pop, and in `success` for
-/// contains and cas.
+/// Reads lines of Clio's native format for a user-defined object, which may have any operations and fields. An operation's result is in the
+/// field `result` or, if that is missing, in the field named by answer_member(), such as `value` for a read. The other fields are passed to
+/// the object's script as arguments, except for the process, the times and the status. `node` is passed only if the script might use it.
 class CallLineReader {
  public:
   explicit CallLineReader(std::shared_ptr<const UserObject> object);
@@ -30,7 +29,9 @@ class CallLineReader {
                  std::vector<std::string>& errors);
 
   bool reads_node_;
-  std::vector<std::string_view> hidden_;  ///< fields that the script reads, but that are reserved by the format
+  /// The reserved field names, such as "status", that the script tries to read. The script never receives these fields, so a line that has
+  /// one is reported as an error.
+  std::vector<std::string_view> hidden_;
   CallRows rows_;
 };
 

@@ -8,8 +8,8 @@
 
 namespace clio::recording {
 
-/// A map for integer ids that are added in increasing order, as recorders generate them. A lookup is O(1) if the ids from the wanted one to
-/// the newest are consecutive, and otherwise uses binary search. Pointers to entries are valid until the next add().
+/// A map for integer ids that are added in increasing order, as recorders generate them. A lookup is O(1) if the ids have no gaps, and at
+/// worst a binary search. Pointers to entries are valid until the next add().
 template <class Entry>
 class RisingIds {
  public:

@@ -35,7 +35,6 @@ bool take_label(LineCursor& cursor);
 /// step.
 [[nodiscard]] std::optional<Step> take_head(LineCursor& cursor);
 
-/// Parses a whole step, or returns an error message.
 [[nodiscard]] Result<Step, std::string> take_step(LineCursor& cursor);
 
 }  // namespace clio::schedule

@@ -14,19 +14,22 @@
 
 namespace clio::along_times {
 
-/// A state of the search for a serial order. It represents the transactions that have been placed in the order so far. `version` selects a
-/// version of the Trail, which stores the position of each session and the state of each key.
+/// A state of the search: a prefix of a serial order. A transaction is *placed* once it is in this prefix. Its *window* is the interval in
+/// which it probably took effect (timetable.hpp). The Trail stores the details of the state under `version`: how far each session has
+/// advanced and what each key contains.
 struct State {
   Trail::Version version = 0;
-  std::uint32_t left = 0;    ///< transactions still to be placed
-  std::int32_t clock = 0;    ///< the highest Window::early among the updates placed so far
-  std::uint32_t family = 0;  ///< a group id, inherited from the parent state; equal for states with a recent common ancestor
-  bool on_time = true;       ///< true if no unplaced transaction has a window that ends before `clock`
-  std::int64_t paid = 0;     ///< the part of `cost` that the successors of this state inherit
-  std::int64_t cost = 0;
+  std::uint32_t left = 0;  ///< transactions still to be placed
+  std::int32_t clock = 0;  ///< the time that the order has reached: the latest start of a placed update's window
+  /// States with the same `family` descend from the same recent state. The search periodically discards all families except that of the
+  /// cheapest state, so that old alternatives do not accumulate.
+  std::uint32_t family = 0;
+  bool on_time = true;      ///< false if an unplaced transaction is overdue: its window ends before `clock`
+  std::int64_t paid = 0;    ///< the part of `cost` that carries over to the successors of this state
+  std::int64_t cost = 0;    ///< a penalty for straying from the Timetable; the search prefers cheap states
   std::uint64_t hash = 0;   ///< hash of the updates placed and of the states of the keys
-  std::uint64_t waits = 0;  ///< a bit for each read-only transaction that a session is waiting to place
-  std::uint64_t used = 0;   ///< a bit for each placed transaction of unknown outcome whose window is near the current layer
+  std::uint64_t waits = 0;  ///< a bit for each read-only transaction that blocks its session, because its result does not fit yet
+  std::uint64_t used = 0;   ///< a bit for each recent transaction of unknown outcome that has been placed
 
   /// True if this state can be extended in every way that `other` can, so that `other` can be discarded. A hash or bit collision may make
   /// the search miss an order, but never makes it return an invalid order.
@@ -35,7 +38,7 @@ struct State {
   }
 };
 
-/// A successor state that has not been stored in the trail yet. Its `state.version` is still the version of its parent.
+/// A candidate for the next state. Moves::accept() stores it in the trail; until then, `state.version` is the version of its parent.
 struct Offer {
   State state;
   std::uint32_t changes, changes_end;
@@ -43,15 +46,15 @@ struct Offer {
 
 enum class Punctuality : std::uint8_t {
   strict,  ///< an update must wait for all transactions whose windows end before its own window begins
-  loose,   ///< an update may overtake those transactions, at a higher cost
+  loose,   ///< an update may ignore the order of the windows, at a higher cost
 };
 
-/// Generates the successors of a search state, guided by a timetable. Each move places one update, followed by every read-only transaction
-/// that now has its recorded result. Lifetime: borrows the history, the units and the budget.
+/// Generates the successors of a search state, guided by a timetable. Each move places one update. It then places every read-only
+/// transaction whose recorded result matches the new state. Lifetime: borrows the history, the units and the budget.
 class Moves {
  public:
-  /// The sessions that the search currently considers. A session is included if the timetable says that it has started or will start soon,
-  /// and at least one search state has not yet placed all its transactions.
+  /// The sessions that the search currently considers. A session enters the scope shortly before its first window, and leaves once it is
+  /// finished in every search state.
   struct Scope {
     std::vector<std::uint32_t> lanes;
     std::size_t begun = 0;
@@ -62,14 +65,16 @@ class Moves {
   [[nodiscard]] State first() const { return {.left = required_}; }
   [[nodiscard]] std::int32_t update_count() const { return updates_; }
 
-  /// Begins a layer, which is the set of states that have placed `layer` updates. A higher `level` looks further ahead in the timetable.
-  /// Invalidates all earlier offers.
+  /// Begins a layer, which is the set of states that have placed `layer` updates. The higher `level` is, the further the moves look ahead
+  /// in the timetable. Invalidates all earlier offers.
   void begin_layer(std::int32_t layer, std::int32_t level, Punctuality punctuality);
-  /// Appends the successors of `state`. Those that place an update go to `by_update`, and those that place a transaction of unknown outcome
-  /// go to `by_unknown`, unless it is null. Returns true, without appending anything, if `state` is a complete order.
+  /// Generates the successors of `state`. A successor that places an update is appended to `by_update`. A successor that places a
+  /// transaction of unknown outcome is appended to `by_unknown`, unless that is null. If `state` is already a complete order, appends
+  /// nothing and returns true.
   [[nodiscard]] bool expand(State& state, std::vector<Offer>& by_update, std::vector<Offer>* by_unknown);
   [[nodiscard]] State accept(const Offer& offer);
-  /// Returns how far this layer has advanced: one of its states has placed every transaction whose window ends before the returned time.
+  /// Returns how far this layer has advanced in the timetable: for the most advanced state, the earliest end of a window among the next
+  /// transactions of the sessions in scope.
   [[nodiscard]] std::int32_t placed_until() const { return placed_until_; }
 
   [[nodiscard]] const Scope& scope() const { return scope_; }
@@ -90,16 +95,16 @@ class Moves {
   struct Item {
     OrderUnits::Unit unit;
     Window window;
-    std::uint64_t waits = 0;  // State::waits of a session that has reached this item
+    std::uint64_t waits = 0;  // the bits to set in State::waits while this item is next in its session
   };
   /// A sequence of items: either a session, or a single transaction of unknown outcome. The trail has one slot per lane, which stores the
-  /// lane's next item, followed by one slot per key.
+  /// index of the lane's next item, followed by one slot per key.
   struct Lane {
     std::uint32_t begin, end;
-    std::uint32_t session = kNoLane, after = 0;  // as in OrderUnits::Optional
+    std::uint32_t session = kNoLane, after = 0;  // unknown outcome: can be placed only once lane `session` has reached item `after`
     bool spare = false;                          // true if the order may omit this lane
     std::uint64_t used = 0;                      // for a spare lane, its bit in State::used
-    std::uint64_t open_in = 0;                   // the last round (see rounds_) in which some state had not finished this lane
+    std::uint64_t open_in = 0;                   // the last layer (counted by rounds_) in which some state still had items left here
   };
 
   void mark_observations();
@@ -119,10 +124,10 @@ class Moves {
   std::vector<std::unique_ptr<ObjectSpace>> spaces_;  // by key
   std::vector<Item> items_;
   std::vector<Lane> lanes_;
-  std::vector<std::uint32_t> needed_, spares_;  // lanes, sorted by the start of their first window
+  std::vector<std::uint32_t> needed_, spares_;  // the required and the spare lanes, each sorted by the start of their first window
   std::uint32_t required_ = 0;
   std::int32_t updates_ = 0;
-  bool grows_ = false;  // true if objects only grow, so a read can never be placed once the object has grown past its result
+  bool grows_ = false;  // lists, or counters that only increase: once a value exceeds a read's result, that read can never be placed
   std::uint64_t work_of_step_ = 1, work_ = 0;
   Trail trail_{{}};
 
@@ -131,7 +136,7 @@ class Moves {
   std::int32_t layer_ = 0, reach_ = 0, placed_until_ = 0;
   Punctuality punctuality_ = Punctuality::strict;
   Scope scope_;
-  std::size_t known_lanes_ = 0;  // the number of lanes of the scope that are not new in this layer
+  std::size_t known_lanes_ = 0;  // the size of scope_.lanes before begin_layer() added new lanes
   std::span<const std::uint32_t> near_;
   std::vector<Trail::Change> changes_;
 

@@ -11,15 +11,16 @@
 
 namespace clio::along_times {
 
-/// The interval in which a transaction probably took effect. Time is counted in *updates*, which are the ok transactions that are not
-/// read-only.
+/// The interval in which a transaction probably took effect. Time is measured as the number of *updates* that have taken effect so far.
+/// Here, an update is an ok transaction that is not read-only.
 struct Window {
   std::int32_t early = 0;  ///< probably at least this many updates came before it
   std::int32_t late = 0;   ///< probably at most this many updates came before it
   bool expected = false;   ///< true if the outcome is unknown, but the transaction probably took effect
 };
 
-/// A guess of when the transactions of OrderUnits took effect. A wrong guess slows the search down, but never changes a verdict.
+/// A guess of when the transactions took effect, with one Window for each entry of OrderUnits::units and OrderUnits::optionals. A wrong
+/// guess slows the search down, but never changes a verdict.
 struct Timetable {
   std::vector<Window> units, optionals;
 };
@@ -31,8 +32,8 @@ enum class Hint : std::uint8_t {
   times,          ///< call and return times, or the order of the file if there are none
 };
 
-/// Returns `nullopt` if the history does not provide the hint. Hint::times is always available. Cost: O(n log n); `effort` limits the
-/// search for a linearization.
+/// Builds a timetable from the information that `hint` selects. Returns `nullopt` if the history does not have that information, which
+/// never happens for Hint::times. Cost: O(n log n); `effort` limits the search for a linearization.
 [[nodiscard]] std::optional<Timetable> timetable(const BaseRelations& relations, const OrderUnits& units, Hint hint, Effort effort,
                                                  Budget& budget);
 

@@ -38,12 +38,13 @@ class Trail {
     }
     return version;
   }
-  /// Undoes the tentative changes and loads `version`. Returns the number of changes between the two versions.
+  /// Undoes the tentative changes and loads `version`. Returns the number of changes between it and the previously loaded version.
   std::size_t load(Version version) {
     undo_to(0);
     std::size_t undone = 0;
     redo_.clear();
-    for (Version to = version; loaded_ != to;) {  // a version is newer than its parent
+    // A parent has a lower number than its child, so step back from the higher version until the two meet.
+    for (Version to = version; loaded_ != to;) {
       if (loaded_ > to) {
         slots_[nodes_[loaded_].change.slot] = nodes_[loaded_].change.before;
         loaded_ = nodes_[loaded_].parent;

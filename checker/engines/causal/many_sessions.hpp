@@ -6,12 +6,12 @@
 
 namespace clio::causal {
 
-/// judge_session_by_session() is tried first if a history has at least this many sessions. That is common for services that record one
-/// session per request.
+/// With at least this many sessions, judge() in theory.hpp tries judge_session_by_session() first. Services that record one session per
+/// request often reach this number.
 inline constexpr std::uint32_t kManySessions = 512;
 
-/// A variant of judge() that is fast if the causal past of each session contains few events of other sessions. Returns the same result as
-/// judge(), or `nullopt` if the causal pasts are too large. Memory: O(events).
+/// Checks the chosen sources of the reads against the model, and returns the same result as judge() in theory.hpp. It is fast if each
+/// session's causal past contains few events of other sessions, and returns `nullopt` if these pasts are too large. Memory: O(events).
 [[nodiscard]] std::optional<Ruling> judge_session_by_session(const Events& events, const Model& model, Budget& budget, Wanted wanted);
 
 }  // namespace clio::causal

@@ -17,7 +17,7 @@ namespace clio::causal {
 /// write, or reads another write that depends on it. Every change is recorded in `undo`. Lifetime: borrows `candidates` and `undo`.
 class Replicas {
  public:
-  /// `sources` gives each operation an initial source, which execute() overwrites.
+  /// `sources` is the initial value of sources(), indexed by operation. execute() overwrites the entry of the operation that it runs.
   Replicas(const Candidates& candidates, Replication replication, Sources sources, UndoLog& undo);
 
   /// Delivers the write `source` to the replica of the operation's session, and then runs the operation there.
@@ -29,13 +29,13 @@ class Replicas {
   [[nodiscard]] OpId held_for(OpId op) { return held(history_.process(op), history_.key(op)); }
   /// True if `write` would replace the current write of its key if it arrived at the replica now.
   [[nodiscard]] bool wins(ProcessId replica, OpId write);
-  /// Returns the executed writes that may match the read, oldest first. The list starts at the first write for which wins() is true at the
-  /// read's replica.
+  /// Returns the executed writes that could be the read's source, oldest first. Leading writes are skipped if they can no longer replace
+  /// the current write at the read's replica (see wins()).
   [[nodiscard]] std::span<const OpId> writes_for(OpId read);
   /// Returns the operation's logical timestamp, which is greater for operations that ran later.
   [[nodiscard]] std::uint32_t stamp(OpId op) const { return op == kInitialValue ? 0 : stamp_[index(op)]; }
-  /// Looks up the server node that handled `op` in the recorded history, and returns the stamp of the write that this node last returned
-  /// for the key of `op`. Returns 0 if there is no such write.
+  /// A hint for guessing the source of `op`, based on the real server (node) that handled it. Returns the stamp() of the write that this
+  /// server last returned for the same key, or 0 if there is none.
   [[nodiscard]] std::uint32_t stamp_at_node(OpId op);
 
   [[nodiscard]] const Sources& sources() const { return sources_; }
@@ -46,11 +46,11 @@ class Replicas {
  private:
   /// The tables of a replica's state. Every entry is initially 0.
   enum class Table : std::uint8_t {
-    held,     ///< by key: the replica's current write, plus 1
+    held,     ///< by key: the id of the write that the replica currently stores, plus 1
     prefix,   ///< by session: how many of its operations have arrived, excluding those of unknown outcome
     unknown,  ///< by write of unknown outcome: whether it has arrived
-    cursor,   ///< by log: all writes before this position have arrived
-    node,     ///< by key, for a recorded node: the stamp of the write that the node last returned
+    cursor,   ///< by index in logs_: a position in that Log, before which all writes have arrived
+    node,     ///< by key, for a real server instead of a replica: the result of stamp_at_node()
   };
   /// The operations that a replica has applied most recently.
   struct Recent {

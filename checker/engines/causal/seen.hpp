@@ -25,8 +25,8 @@ class Seen {
   /// `depth` reads-from edges in a row. Returns false, leaving the past incomplete, if it has collected more than `most` events.
   bool add(Event e, std::uint32_t depth, std::size_t most);
 
-  /// A range of consecutive events of one session, or a single side event, which precedes no other event of its session (see events.hpp).
-  /// stretches() lists them in the order in which they were found.
+  /// A part of the causal past: either consecutive events of one session, or a single *side event* (a write of unknown outcome; see
+  /// events.hpp). stretches() lists the parts in the order in which they were found.
   struct Stretch {
     Event from, to;
     std::uint32_t depth;
@@ -34,8 +34,8 @@ class Seen {
   [[nodiscard]] const std::vector<Stretch>& stretches() const { return stretches_; }
   [[nodiscard]] std::size_t size() const { return size_; }
 
-  /// Returns the collected events, with sessions and keys renumbered, and sets `session` to its new number. If a read's source was not
-  /// collected, that source is set to kUndecided. Precondition: some events of `session` were collected.
+  /// Returns the collected events as a separate, smaller Events object. Sessions and keys are renumbered, and `session` is updated to
+  /// match. A read whose source was not collected gets the source kUndecided. Precondition: some events of `session` were collected.
   [[nodiscard]] Events events(std::uint32_t& session);
 
  private:
@@ -44,8 +44,8 @@ class Seen {
   void enter(Event e, std::uint32_t depth);
 
   const Events* events_;
-  std::vector<Event> end_;                  // by session: the end of its collected events, or kNothing
-  std::vector<std::uint32_t> side_number_;  // by side event: its index in sides_ after numbering, or kNothing
+  std::vector<Event> end_;                  // by session: one past its last collected event, or kNothing
+  std::vector<std::uint32_t> side_number_;  // by side event: kNothing if not collected; events() stores its index in sides_ here
   std::vector<std::uint32_t> sessions_;     // the sessions with collected events
   std::vector<Event> sides_;
   std::vector<Stretch> stretches_;

@@ -16,10 +16,13 @@
 
 namespace clio::linearizable {
 
-/// A search for a linearization that applies one operation at a time and calls the object's specification as rarely as possible. It is
-/// complete, but gives up if it would use most of the remaining memory. At most 64 * kWords operations may be in progress at once.
-/// A *layer* is the moment just before an operation *leaves* the search, usually because it returns. Each operation in progress occupies a
-/// *slot* (see timeline.hpp). eager.cpp describes the rules of the search.
+/// Searches for a linearization by applying one operation at a time. It is designed to make few calls to the object's specification. It
+/// finds a linearization if one exists, unless it runs short of memory and gives up. eager.cpp describes its rules.
+///
+/// - An *item* is an operation's index in ObjectProblem::items.
+/// - An operation *leaves* the search when it returns or can no longer matter. These moments divide the history into *layers*.
+/// - Each operation in progress occupies a *slot*, which is one of the 64 * kWords bits of a mask.
+/// - A *move* either applies an operation or advances to the next layer.
 template <std::size_t kWords>
 class Eager {
  public:
@@ -27,8 +30,8 @@ class Eager {
 
   /// Continues the search for about `steps` steps. A step is one call of the object's specification.
   Search run(std::uint64_t steps);
-  /// Continues the search until it has taken `steps` steps in total, plus a few extra steps for each layer that it has reached. Gives up if
-  /// the search uses more than `bytes` of memory.
+  /// Like run(), but `steps` limits the total number of steps since the search began. The limit rises slightly with each layer reached.
+  /// Gives up if the search uses more than `bytes` of memory.
   Search run_within(std::uint64_t steps, std::size_t bytes);
   /// True if the search gave up and freed its memory. From then on, run() returns Search::paused.
   [[nodiscard]] bool gave_up() const { return given_up_; }
@@ -44,7 +47,7 @@ class Eager {
 
   struct Config {
     Slots needs;  ///< the operations in progress that must still take effect
-    Slots used;   ///< the operations in progress that have changed the state
+    Slots used;   ///< the operations in progress, of known outcome, that have changed the state
     Slots spent;  ///< the operations of unknown outcome that have changed the state
     StateId state{};
     std::uint32_t layer = 0;
@@ -52,19 +55,19 @@ class Eager {
   struct Node {
     Config config;
     std::uint32_t parent, item;  ///< the previous node and the item applied; `item` is kNothing for a move to the next layer
-    std::uint32_t alike_before;  ///< the previous node with the same layer, state and `used`
-    std::uint32_t below;         ///< the next node of the same layer that has moves left
-    std::uint32_t move = 0;      ///< the next move to try, or kNothing
+    std::uint32_t alike_before;  ///< the previous node whose Config has the same `layer`, `state` and `used`
+    std::uint32_t below;         ///< the node below this one on its layer's stack (Layer::waiting)
+    std::uint32_t move = 0;      ///< the number of the next move to try from this node, or kNothing
   };
   struct Open {
     std::uint32_t item, slot;
   };
-  /// The range in open_ of a layer's operations with a known outcome. Read-only operations come first, then updates. Each group is sorted
-  /// by the layer at which its operations leave.
+  /// A layer's operations of known outcome are in open_: the read-only ones in [observers, changers), the updates in [changers, end). Each
+  /// range is sorted by the layer at which its operations leave.
   struct Layer {
     std::size_t observers, changers, end;
     std::uint32_t unknown;             ///< the number of operations in unknown_ that have been called
-    std::uint32_t waiting = kNothing;  ///< the last node that has moves left
+    std::uint32_t waiting = kNothing;  ///< the top of the stack of this layer's nodes that have moves left to try
   };
 
   [[nodiscard]] std::span<const Open> part(std::size_t begin, std::size_t end) const { return {open_.data() + begin, end - begin}; }
@@ -92,15 +95,15 @@ class Eager {
   std::unique_ptr<ObjectSpace> space_;
   const Growth growth_;
   bool guessing_, given_up_ = false;
-  // By item: the layer at which the item leaves. For an item of unknown outcome, the entry is instead the slot of the previous equivalent
-  // item.
+  // By item. If the item's outcome is known, this is the layer at which it leaves. Otherwise it is the slot of the previous item of unknown
+  // outcome that made the same request, or kNothing.
   std::vector<std::uint32_t> rank_;
   std::vector<Open> open_, unknown_;
   std::vector<Layer> layers_;  // the layers entered so far
   std::vector<Node> nodes_;
-  std::vector<std::uint32_t> table_;    // hash table of the last node for each layer, state and `used`
-  std::vector<std::uint32_t> put_off_;  // nodes postponed because their state has outgrown a later result (growth.hpp)
-  std::uint32_t first_ = 0, last_ = 0;  // the range of layers that may have waiting nodes
+  std::vector<std::uint32_t> table_;    // hash table of the newest node for each layer, state and Config::used
+  std::vector<std::uint32_t> put_off_;  // nodes to try last, because Growth suggests that they are dead ends
+  std::uint32_t first_ = 0, last_ = 0;  // the range of layers that may have nodes with moves left to try
   std::uint32_t last_layer_ = 0, found_ = kNothing;
   std::uint64_t steps_ = 0, advanced_at_ = 0, accounted_at_ = 0, turns_ = 0;
 };

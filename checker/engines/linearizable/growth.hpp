@@ -10,10 +10,10 @@
 
 namespace clio::linearizable {
 
-/// Detects whether the results of a user-defined object grow over time, as sums, offsets, revisions and logs do. It examines the results of
-/// the most frequent request, and compares either the whole results or one field that they all have. If the results grow, a search state is
-/// probably a dead end once the object has grown past the result of a later operation. This guess only changes the order in which a search
-/// visits states.
+/// Detects whether the results of a user-defined object grow over time, as sums, offsets and logs do. If so, the search can recognise
+/// likely dead ends: a state whose sum is already 10 is unlikely to explain a later result of 7. This guess only changes the order in which
+/// states are visited. The class looks for growth in the results of the most frequent request (an operation with its arguments), or in an
+/// integer field of those results.
 class Growth {
  public:
   static constexpr std::uint32_t kNoItem = ~std::uint32_t{0};
@@ -24,8 +24,8 @@ class Growth {
   [[nodiscard]] bool seen() const { return !heights_.empty(); }
   /// The field of the results that grows. Empty if the results grow as a whole.
   [[nodiscard]] std::string_view member() const { return member_; }
-  /// Skips the first `called` items (operations) in call order, and returns the remaining item with the lowest result. Returns kNoItem if
-  /// no remaining item has a result of the kind that grows. Precondition: seen().
+  /// Skips the first `called` items (operations) in call order, and returns the remaining item with the lowest result, or kNoItem. Only the
+  /// results that were found to grow are compared. Precondition: seen().
   [[nodiscard]] std::uint32_t lowest_from(std::uint32_t called) const { return lowest_[called]; }
   /// Returns whichever of the two items has the lower result. `known` may be kNoItem. Precondition: seen().
   [[nodiscard]] std::uint32_t lower(std::uint32_t known, std::uint32_t item) const {
@@ -39,7 +39,7 @@ class Growth {
 
   std::string_view member_;
   std::vector<std::int64_t> heights_;  // by item: the number that it returned, or the size of the string or list
-  std::vector<std::uint32_t> lowest_;  // by position among the calls
+  std::vector<std::uint32_t> lowest_;  // the results of lowest_from(), indexed by its argument
 };
 
 }  // namespace clio::linearizable

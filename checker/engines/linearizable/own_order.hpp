@@ -17,15 +17,15 @@ namespace clio::linearizable {
   return !relations.gaps() && (!header.only_real_time || header.keeps_update_order);
 }
 
-/// True if real time fails to imply some process's own order on this key.
+/// True if some process has two operations on this key that real time alone does not keep in their own order.
 [[nodiscard]] bool own_order_matters(const BaseRelations& relations, KeyId key);
 
-/// Returns a changed_view() whose times are adjusted so that real time implies each process's own order. If the view is linearizable then
-/// so is the history, but the converse does not hold.
+/// Returns a view of the history (changed_view()) whose times are adjusted so that real time implies each process's own order. If the view
+/// is linearizable then so is the history, but the converse does not hold.
 [[nodiscard]] History with_own_order_in_times(const BaseRelations& relations);
 
-/// `by_real_time` contains a linearization that respects only real time. Returns either a linearization that also respects each process's
-/// own order, or a violation. If `effort` is set, it gives up after a number of steps that is linear in the history's size.
+/// Reorders the linearization in `by_real_time` so that it respects each process's own order as well as real time. Returns a violation if
+/// that is impossible. If `effort` is set, the search gives up after a number of steps that is linear in the history's size.
 [[nodiscard]] Finding keep_own_order(const BaseRelations& relations, Finding by_real_time, Budget& budget, std::optional<Effort> effort);
 
 }  // namespace clio::linearizable

@@ -11,8 +11,9 @@ namespace clio::linearizable {
 /// Cost: O(n k) without backtracking, if each operation overlaps k others. Memory: O(n * processes).
 [[nodiscard]] Finding own_order_of_values(const BaseRelations& relations, std::span<const OpId> by_real_time, Budget& budget);
 
-/// Like own_order_of_values(), for a queue with repeated values or unknown outcomes, where the search must also match each dequeue with an
-/// enqueue. Never returns violated. `likely` gives the approximate time of each operation.
+/// Searches for a linearization of one queue that respects each process's order. The search also chooses which enqueue each dequeue belongs
+/// to, so it accepts histories with repeated values and unknown outcomes. Never returns violated. `likely` gives the approximate time of
+/// each operation.
 [[nodiscard]] Finding own_order_of_pairs(const BaseRelations& relations, std::span<const std::uint32_t> likely, Budget& budget);
 
 }  // namespace clio::linearizable

@@ -7,7 +7,7 @@
 
 namespace clio::sequential {
 
-/// Looks for dequeues that are close together and violate first-in first-out order. Returns a core that proves the violation, or `nullopt`.
+/// Looks for a violation of first-in first-out order, comparing only a few dequeues at a time. Returns a core that proves it, or `nullopt`.
 /// Precondition: a history of queues without transactions. Cost: linear in the operations on the key.
 [[nodiscard]] std::optional<std::vector<OpId>> contradicting_dequeues(const BaseRelations& relations, KeyId key);
 

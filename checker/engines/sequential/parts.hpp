@@ -12,14 +12,14 @@ namespace clio::sequential {
 /// Decides sequential or cache consistency by splitting the history into independent parts. Each stage checks only the parts that the
 /// earlier stages left undecided.
 ///
-/// For cache consistency, each key is a part. For sequential consistency, the parts are the groups that independent_keys() returns. Parts
-/// are checked on as many threads as the budget allows, and the result does not depend on the number of threads. Lifetime: borrows
-/// `relations`.
+/// For cache consistency, each key is a part. For sequential consistency, the parts are groups of keys that can be ordered independently
+/// (independent_keys()). Parts are checked on as many threads as the budget allows, and the result does not depend on the number of
+/// threads. Lifetime: borrows `relations`.
 class Parts {
  public:
   Parts(const BaseRelations& relations, Scope scope, UnknownCas unknown_cas = UnknownCas::found_expected);
 
-  /// Both functions check the parts that are still undecided. Precondition: every earlier call to either function returned unknown.
+  /// decide() and decide_by_general_search() check the parts that are still undecided. Precondition: all earlier calls returned unknown.
   [[nodiscard]] Finding decide(Stage stage, Budget& budget);
   [[nodiscard]] Finding decide_by_general_search(Budget& budget);
 

@@ -16,24 +16,24 @@ namespace clio::transactional {
 /// Converts the order of transactions in `ruling` to the form of Finding::witness.
 [[nodiscard]] std::vector<OpId> witness_of(const Transactions& transactions, const Ruling& ruling);
 
-/// True if the file's order is a poor substitute for time, so that Guesses::time() should be used. That is the case if the history has no
-/// times, enough reads have only one possible source, and more than a few of those reads appear in the file before their sources.
+/// True if Guesses::time() should be used to guess the order of the transactions. That is the case if the history has no times, and the
+/// file's order is misleading because reads often appear before their only possible source.
 [[nodiscard]] bool needs_guess_of_time(const Accesses& accesses);
 
-/// Caches the guessed orders that all models of a history share. If the caller's budget runs out during a guess, nothing is cached, and the
-/// next call tries again. Thread-safe. Lifetime: borrows `relations`.
+/// Guesses orders of a history's transactions, and caches them so that the checks of all models can share them. If the caller's budget runs
+/// out during a guess, nothing is cached, and the next call tries again. Thread-safe. Lifetime: borrows `relations`.
 class Guesses {
  public:
   explicit Guesses(const BaseRelations& relations) : relations_(&relations) {}
 
-  /// Returns an order of the transactions that class Likelihood can use in place of recorded times. The order explains the reads that have
-  /// only one possible source. Empty if no order is found in a linear number of steps. Precondition: `certain` assigns no source to the
-  /// other reads.
+  /// Guesses the order in which the transactions ran, for Likelihood to use in place of recorded times. Empty if no order is found in a
+  /// linear number of steps. Precondition: `certain` assigns a source only to the reads that have a single possible source.
   [[nodiscard]] std::span<const OpId> time(const Transactions& certain, Budget& budget);
   /// Stores the result for time(), so that time() need not compute it. Precondition: `order` is the serial order that time() would find.
   void set_time(std::vector<OpId> order);
 
-  /// Returns satisfied if a serial order near the recorded times is found, otherwise `nullopt`. Precondition: the model ignores real time.
+  /// Looks for a serial order that roughly follows the recorded times. Returns satisfied if it finds one, otherwise `nullopt`.
+  /// Precondition: the model ignores real time.
   [[nodiscard]] std::optional<Finding> along_times(const Model& model, Budget& budget);
 
  private:

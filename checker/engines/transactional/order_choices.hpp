@@ -13,8 +13,8 @@
 
 namespace clio::transactional {
 
-/// Records which of two transactions comes first if both write the same key or set element. It contains only the pairs that the search for
-/// an order has had to decide so far. Lifetime: borrows the budget.
+/// The decisions of a search for an order. Each decision orders a pair of transactions that write the same key or set element. A pair is
+/// added only when the search needs to decide it. Lifetime: borrows the budget.
 class OrderChoices {
  public:
   struct Choice {
@@ -30,8 +30,7 @@ class OrderChoices {
   /// Records that the choices in `together` cannot all hold. Returns the choices that were added or reversed to avoid that combination.
   /// Returns `nullopt` if no consistent choices remain or a limit of the budget was reached.
   [[nodiscard]] std::optional<std::vector<Choice>> rule_out(std::vector<Choice> together);
-  /// Explains why rule_out() returned `nullopt`: returns the indexes, from 0, of calls to rule_out() that together leave no consistent
-  /// choices.
+  /// After rule_out() has returned `nullopt`, returns the calls to rule_out() that caused the contradiction. Calls are numbered from 0.
   [[nodiscard]] std::vector<std::size_t> refutation() const;
 
  private:
@@ -48,7 +47,7 @@ class OrderChoices {
   std::vector<RuledOut> ruled_out_;
   std::vector<std::vector<int>> clauses_;  // one for each entry of ruled_out_
   std::size_t number_ = 0, kept_ = 128;
-  std::vector<Choice> choices_;  // by variable; variables are numbered from 1
+  std::vector<Choice> choices_;  // the choice that each SAT variable stands for; variable 1 is at index 0
   std::unordered_map<std::uint64_t, int> variable_;
   std::unordered_map<Node, std::vector<Node>> before_;
 };

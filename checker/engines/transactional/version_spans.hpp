@@ -9,18 +9,18 @@ namespace clio::transactional {
 
 class Transactions;
 
-/// The order of a register's writes under Header::version_order, for one assignment of a source to each read.
+/// Derives the order of a register's writes from the store's versions (Header::version_order), once each read has been given a source.
 ///
-/// A write's *span* is the range from its own version to the highest version of a read that observed it. For a write without a version,
-/// the span is the range of its readers' versions, if they have any. Spans must not overlap, and their order is the order of the writes.
-/// Cost: O(n log n).
+/// A write's *span* is the range of versions during which the register certainly contained that write. For example, a write with version 3
+/// that was read at version 5 has the span 3 to 5. A write without a version gets its span from its readers alone. In a valid history no
+/// spans overlap, and their order is the order of the writes. Cost: O(n log n).
 class VersionSpans {
  public:
   struct Span {
     std::int64_t first, last;
     Place place;
-    std::uint32_t node;          ///< a Node, or kFromInitial
-    OpId first_read, last_read;  ///< the reads whose versions are `first` and `last`; kNoOp for the write's own version
+    std::uint32_t node;          ///< the write's transaction (a Node), or kFromInitial for the initial value
+    OpId first_read, last_read;  ///< the reads that set `first` and `last`; kNoOp if the write's own version set that bound
   };
 
   explicit VersionSpans(const Transactions& transactions);
@@ -33,7 +33,8 @@ class VersionSpans {
   /// For a write without a version, returns the read whose version determines its span. Returns kNoOp for other writes.
   [[nodiscard]] OpId placing_read(std::uint32_t node, Place place) const;
 
-  /// Calls visit(earlier, later, place) for writes with adjacent versions. Writes that share a version are not ordered.
+  /// Calls visit(earlier, later, place) for each pair of writes of one key (`place`) with adjacent versions. Writes that share a version
+  /// are not ordered.
   template <class Visit>
   void each_step(Visit visit) const {
     for (std::size_t i = 1, previous = 0, current = 0; i < spans_.size(); ++i) {

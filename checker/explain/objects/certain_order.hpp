@@ -11,7 +11,8 @@
 
 namespace clio {
 
-/// The beginning or end of an operation. Comparing two moments is meaningful only if they are in the same lane (see CertainOrder::lane).
+/// The beginning or end of an operation. Comparing two moments is meaningful only if they are in the same *lane*. Real time has a single
+/// lane; session order has one lane for each process.
 struct Moment {
   std::size_t lane = 0;
   Time time = 0;
@@ -29,10 +30,10 @@ class CertainOrder {
   [[nodiscard]] const History& history() const { return history_; }
   [[nodiscard]] bool before(OpId a, OpId b) const;
   [[nodiscard]] bool by_time() const { return model_.extends == Base::real_time; }
-  /// Operations are ordered only within a lane. Real time has a single lane; session order has one lane for each process.
+  /// Returns the lane of `op` (see Moment). Operations in different lanes are never ordered.
   [[nodiscard]] std::size_t lane(OpId op) const { return by_time() ? 0 : index(history_.process(op)); }
   [[nodiscard]] Moment begin(OpId op) const;
-  /// An operation that was not acknowledged never ends.
+  /// Returns the moment at which `op` ends. If `op` was not acknowledged, that moment is later than all others in its lane.
   [[nodiscard]] Moment end(OpId op) const;
 
  private:
@@ -62,7 +63,6 @@ class Timeline {
 
   /// The part of by_end() that is in the lane of `op`.
   [[nodiscard]] std::span<const OpId> in_lane_of(OpId op) const { return part_in(by_end_, order_->lane(op)); }
-  /// The part of by_begin() that is in the lane of `op`.
   [[nodiscard]] std::span<const OpId> by_begin_in_lane_of(OpId op) const { return part_in(by_begin_, order_->lane(op)); }
   /// The operations that end before `moment`, as a part of by_end().
   [[nodiscard]] std::span<const OpId> before(const Moment& moment) const;
@@ -83,8 +83,8 @@ class Timeline {
   std::vector<OpId> by_begin_, by_end_, failed_;
 };
 
-/// Returns the last 8 operations, or all of them if there are fewer. If the input is sorted by end, only these are worth comparing with a
-/// later operation.
+/// Returns the last 8 operations, or all of them if there are fewer. Callers use it to compare a read with only its nearest predecessors,
+/// which bounds the cost.
 [[nodiscard]] inline std::span<const OpId> last_few(std::span<const OpId> operations) {
   constexpr std::size_t kFew = 8;
   return operations.last(std::min(operations.size(), kFew));

@@ -8,7 +8,7 @@
 
 namespace clio {
 
-/// The additions and reads of one counter, and the range of values that each read may return. Borrows the order.
+/// The additions and reads of one counter, and the range of values that each read may return. Borrows its CertainOrder.
 class CounterLedger {
  public:
   struct Range {
@@ -25,14 +25,14 @@ class CounterLedger {
   [[nodiscard]] WideSum start() const { return start_; }
   /// The delta of an addition, or the result of a read.
   [[nodiscard]] WideSum number(OpId op) const;
-  /// Returns 1 if the counter never decreases, -1 if it only decreases, and 0 if it has both positive and negative additions.
+  /// Returns 1 if no addition is negative, -1 if there are negative additions but no positive ones, and 0 if both signs occur.
   [[nodiscard]] int direction() const { return lowered_.back() == 0 ? 1 : raised_.back() == 0 ? -1 : 0; }
 
   /// Returns the range of valid results. The read must include the additions that precede it, and may include concurrent additions.
   /// Cost: O(log n).
   [[nodiscard]] Range range(OpId read) const;
-  /// Returns an earlier read that proves that `read` is stale: the earlier result plus the additions between the two reads is higher than
-  /// the result of `read` (or lower, if the counter only decreases). Returns kNoOp if no such read is found. O(log n).
+  /// Returns an earlier read that proves that `read` is stale, or kNoOp if none is found. For example, if an earlier read returned 5 and
+  /// then 2 was added, `read` must return at least 7. The rule is mirrored for a counter that only decreases. Cost: O(log n).
   [[nodiscard]] OpId read_ahead_of(OpId read) const;
   /// Returns the acknowledged additions that came after the read `earlier` and before the read `later`. O(n).
   [[nodiscard]] std::vector<OpId> between(OpId earlier, OpId later) const;
@@ -46,11 +46,12 @@ class CounterLedger {
   const CertainOrder& order_;
   Timeline additions_, reads_;
   WideSum start_ = 0;
-  // Prefix sums of the additions. The first three vectors are in by_begin() order, and the other two in by_end() order. The `lowered`
-  // vectors sum only the negative deltas.
+  // Prefix sums over additions_.by_begin(): `raised_` sums the positive deltas, `lowered_` the negative ones, and `acknowledged_` those of
+  // ok additions. The `_by_end_` variants are sums over additions_.by_end().
   std::vector<WideSum> raised_{0}, lowered_{0}, acknowledged_{0}, raised_by_end_{0}, lowered_by_end_{0};
-  // Entry i describes the reads up to reads_.by_end()[i] that are in the same lane. `highest_` is the read with the highest sum, and
-  // `most_ahead_` is the read that was furthest ahead of the acknowledged additions.
+  // For read_ahead_of(). Entry i is the best of the reads up to reads_.by_end()[i]; under session order, only that process's reads count.
+  // In `highest_`, the best read has the highest result. In `most_ahead_`, it is the furthest above acknowledged_until(read).
+  // Both comparisons are reversed for a counter that only decreases.
   std::vector<OpId> highest_, most_ahead_;
 };
 

@@ -18,12 +18,12 @@ struct ListRead {
 /// The first position in a read's result whose element cannot be matched with any append.
 struct Misfit {
   std::size_t place = 0;  ///< the 0-based position; equals the number of elements if the read ends too early
-  OpId overdue = kNoOp;   ///< an acknowledged append that must precede every append that could match here, or kNoOp
+  OpId overdue = kNoOp;   ///< of the acknowledged appends not yet matched, the one that returned first; may be kNoOp
   OpId twin = kNoOp;      ///< the append that was matched with the previous occurrence of the same value, or kNoOp
 };
 
-/// Something for first_misfit() to ignore, in order to test a hypothesis: that `append` was lost, or that the element at index `place` is
-/// an extra one.
+/// Tells first_misfit() to ignore one append, or the read's element at index `place`. This tests a guess that the append was lost, or that
+/// the element is spurious: the guess fits if the rest of the read matches.
 struct LeftOut {
   OpId append = kNoOp;
   std::optional<std::size_t> place = std::nullopt;

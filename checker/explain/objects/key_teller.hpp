@@ -27,8 +27,7 @@ struct ViolatedKey {
   Budget& budget;
 };
 
-// Each function explains a violation on one type of object. It returns nullopt if the violation is not an anomaly that is typical of that
-// type.
+// Each function explains a violation on one type of object. It returns nullopt if it does not recognise the anomaly.
 [[nodiscard]] std::optional<Story> story_of_set(const ViolatedKey& key);
 [[nodiscard]] std::optional<Story> story_of_list(const ViolatedKey& key);   ///< also for texts
 [[nodiscard]] std::optional<Story> story_of_queue(const ViolatedKey& key);  ///< also for stacks
@@ -76,24 +75,25 @@ class KeyTeller {
   [[nodiscard]] std::string in_order(OpId a, OpId b) const;
   /// "1, 2, 3 and 17 more".
   [[nodiscard]] std::string some_of(std::span<const Value> values) const;
-  /// Returns a note that says where an update was last seen. `seen` is the last read that shows the update, and `missing` is a read that
-  /// misses it.
+  /// Returns a note about a lost update, such as "That update was last seen by P2 at n1 (line 7)." `seen` is the last read whose result
+  /// includes the update, and `missing` is a read whose result does not.
   [[nodiscard]] std::string last_sight(OpId seen, OpId missing) const;
 
   // Proofs.
   /// Formats the steps as one sentence per line.
   [[nodiscard]] static std::string as_steps(const std::vector<std::string>& steps);
-  /// Returns a cycle of two edges: `a` precedes `b` for the reason `fact`, but the results require `b` to come first for the reason
-  /// `because`. Returns an empty vector unless both operations are in the core.
+  /// Returns a cycle of two edges: `a` precedes `b` in the history, but the results require a `relation` edge from `b` to `a`. `fact`
+  /// labels the first edge, and `because` the second. Returns an empty vector unless both operations are in the core.
   [[nodiscard]] std::vector<Edge> against_order(OpId a, OpId b, const std::string& fact, Relation relation,
                                                 const std::string& because) const;
-  /// Returns the cycle in which the results require each operation to precede the other. Empty unless both are in the core.
+  /// Returns a cycle of two write-order edges: from `a` to `b`, and back. Returns an empty vector unless both operations are in the core.
   [[nodiscard]] std::vector<Edge> each_first(OpId a, OpId b, const std::string& a_because, const std::string& b_because) const;
 
   // Stories. The parameter `finding` is the first clause of the sentence: "P2 dequeued 7 (line 9)".
   /// Explains a read that returned a value that appears in no update.
   [[nodiscard]] Story from_nobody(OpId read, const std::string& finding) const;
-  /// Explains a read whose `sources` all failed or came after the read. The anomaly is an aborted read, a future read or a thin-air read.
+  /// Explains a read that has no valid source. `sources` are the updates that wrote its value. Each must have failed (an aborted read) or
+  /// come after the read (a future read). If `sources` is empty, the anomaly is a thin-air read.
   [[nodiscard]] Story without_source(OpId read, const std::string& finding, const Timeline& sources) const;
 
   const History& history_;

@@ -11,8 +11,8 @@
 
 namespace clio {
 
-/// Tracks the puts and takes of each value in one queue or stack. A *put* is an enqueue or a push; a *take* is a dequeue or a pop. Every
-/// anomaly that this class reports is real, even with repeated values and timeouts, but it does not find every anomaly.
+/// Tracks the puts and takes of each value in one queue or stack. A *put* is an enqueue or a push; a *take* is a dequeue or a pop. This
+/// class may miss anomalies, but it reports no false ones, even if values repeat or operations time out.
 /// Borrows its arguments. Throws LimitReached if the budget runs out.
 class QueueLedger {
  public:
@@ -26,7 +26,7 @@ class QueueLedger {
     OpId skipped{};            ///< the put of the value that the take should have returned
     OpId source = kNoOp;       ///< the put of the value that it returned instead; kNoOp if the take returned no value
     std::size_t missing = 1;   ///< the number of values that should already have been taken, but were not
-    bool taken_later = false;  ///< true if a later take returns the value, so no timed-out take can have removed it
+    bool taken_later = false;  ///< true if a later take returns the skipped value, which proves that it was still present
   };
 
   /// The operations must be on one key. Cost: O(n log n).
@@ -37,17 +37,18 @@ class QueueLedger {
   [[nodiscard]] const Timeline& takes() const { return takes_; }
   [[nodiscard]] const Timeline& timed_out_takes() const { return timed_out_; }
 
-  /// Returns the first dequeue or pop that removes a value more often than the value can have been inserted, or kNoOp.
+  /// Returns the first take that brings the number of takes of its value above the number of puts that may have happened by then, or kNoOp.
   [[nodiscard]] OpId first_surplus() const;
   [[nodiscard]] OpId first_surplus(const Copies& copies) const;
+  /// Returns the first take that skipped a value, or nullopt.
   /// Cost: O(n log n) under real time. Under session order, O(n log n) for each process that takes values.
   [[nodiscard]] std::optional<Skip> first_skip() const;
-  /// Returns the acknowledged puts in order, if they prove that the queue or stack was never empty in between: each value was put while an
-  /// earlier value was still present. Returns an empty vector if the container may have been empty, a value repeats, or a take timed out.
-  /// Precondition: order.by_time().
+  /// Tries to prove that the queue or stack was never empty between the first put and the last. The proof is the list of acknowledged puts,
+  /// in order of return: each put after the first returned while an earlier value was still present. Returns an empty vector if there is no
+  /// such proof. It also gives up if a value repeats or a take timed out. Precondition: order.by_time().
   [[nodiscard]] std::vector<OpId> unbroken_run() const;
-  /// True if a copy of the value that `put` inserted was never removed, although a dequeue returned a later value, or a later dequeue or
-  /// pop found the container empty.
+  /// True if a copy of the value of `put` was never taken, although it should have been. The evidence is either a later take that found the
+  /// container empty, or a dequeue that returned a value that was enqueued later.
   [[nodiscard]] bool left_behind(OpId put) const;
 
  private:

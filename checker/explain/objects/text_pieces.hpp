@@ -14,7 +14,7 @@ namespace clio {
 class TextPieces {
  public:
   struct Split {
-    std::size_t ways = 0;         ///< the number of ways to split the text; 2 means two or more
+    std::size_t ways = 0;         ///< the number of ways to split the text into pieces, capped at 2
     std::vector<ValueId> pieces;  ///< set only if `ways` is 1
     std::size_t reached = 0;      ///< the length of the longest prefix that consists of pieces
   };

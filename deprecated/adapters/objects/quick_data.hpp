@@ -63,7 +63,7 @@ struct Row {
 struct Table {
   Row<Datum> list;             ///< the elements at the keys 1, 2, ...
   Row<Member> members;         ///< sorted by name
-  std::uint32_t in_state = 0;  ///< 1 if it was read or written as part of a state, else 0
+  std::uint32_t in_state = 0;  ///< 1 if the table was deserialized from, or serialized into, a state; else 0
   bool unordered = false;
 
   /// Returns nil if there is no such field.
@@ -95,8 +95,8 @@ class [[deprecated("use Value and value_bytes.hpp")]] Heap {
     write(state_, Part::state, 0, bytes_);
     return bytes_;
   }
-  /// Serializes an operation's result, sorting it if it is marked as unordered. The bytes remain valid until the next call. An empty return
-  /// value means that the result has the same bytes as the state.
+  /// Serializes an operation's result, and sorts it if it is a list that is marked as unordered. The bytes remain valid until the next
+  /// call. An empty return value means that the result has the same bytes as the state.
   [[nodiscard]] std::string_view tell(const Datum& answer) {
     answer_.clear();
     write(answer, Part::answer, 0, answer_);
@@ -202,7 +202,7 @@ class [[deprecated("use Value and value_bytes.hpp")]] Heap {
     return Datum(made);
   }
   static void write(const Datum& datum, Part part, int depth, std::string& out) {
-    constexpr double kWholeMax = 9007199254740992.0;  // above 2^53, different integers round to the same double
+    constexpr double kWholeMax = 9007199254740992.0;  // 2^53; above it, different integers can round to the same double
     switch (datum.type) {
       case Datum::nil:
       case Datum::null: return value_bytes::write(Value(), out);

@@ -19,7 +19,7 @@ namespace clio::jepsen {
 /// The input of a checker: a file's operations and elle-cli's options.
 struct CheckerInput {
   const Log& log;
-  std::string_view text;  ///< the text that the spans of `log` refer to
+  std::string_view text;  ///< the file's contents, into which each Span of `log` points
   edn::Syntax syntax;
   std::size_t group_size = 0;                ///< long-fork: the number of keys in each read
   bool negative_balances = false;            ///< bank: true if negative balances are allowed
@@ -42,24 +42,25 @@ struct CheckerResult {
   std::string explanation;  ///< the reason why :valid? is not true
 };
 
-/// Thrown if the history breaks an assumption of the checker. Jepsen's checker throws in that case too, and elle-cli prints `unknown`.
+/// Thrown if the history breaks an assumption of the checker. For such a history, Jepsen's own checker throws and elle-cli prints
+/// `unknown`.
 class Unjudgeable : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
 };
 
-/// The result of set-full for one element. The pointers point into the log.
+/// The result of Jepsen's set-full checker for one element of the set. The pointers point into CheckerInput::log.
 struct SetElement {
   enum class Fate : std::uint8_t { stable, lost, never_read, never_added };
   Value value;
   Fate fate = Fate::never_added;
   std::int64_t latency_ms = 0;             ///< the time from `known` until the element became stable or lost
   const Recorded* add = nullptr;           ///< the last add of the element
-  const Recorded* known = nullptr;         ///< of the ok operations that added or returned the element, the first to complete
-  const Recorded* last_present = nullptr;  ///< the last-called read that returned the element
-  const Recorded* last_absent = nullptr;   ///< the last-called read that did not return the element
-  const Recorded* repeated_in = nullptr;   ///< a read that returned the element `most_shown` times; null without duplicates
-  std::size_t most_shown = 0;
+  const Recorded* known = nullptr;         ///< the ok add or read that first proved the element to be in the set
+  const Recorded* last_present = nullptr;  ///< the latest read (by call time) that returned the element
+  const Recorded* last_absent = nullptr;   ///< the latest read (by call time) that did not return the element
+  const Recorded* repeated_in = nullptr;   ///< the read with the most copies of the element; null if no read has duplicates
+  std::size_t most_shown = 0;              ///< the largest number of copies of the element in one read
 };
 /// Returns the result for each element: first the added elements, in the order of their adds, then the elements that were read but never
 /// added.
@@ -77,7 +78,7 @@ struct SetElement {
 [[nodiscard]] CheckerResult check_counter(const CheckerInput& input);
 /// Checks that each read has only known accounts, the correct total and no negative balance.
 [[nodiscard]] CheckerResult check_bank(const CheckerInput& input);
-/// Checks that, for any two reads of the same keys, one of them sees all the writes that the other sees.
+/// Checks that no two reads of the same keys disagree on the order of writes: one of the two must see every write that the other sees.
 [[nodiscard]] CheckerResult check_long_fork(const CheckerInput& input);
 
 }  // namespace clio::jepsen

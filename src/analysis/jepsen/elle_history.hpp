@@ -7,22 +7,22 @@ namespace clio {
 
 // Transformations for the cases in which elle-cli's checkers interpret a history differently from Clio.
 
-/// Interprets registers as Elle does: if a value was read but never written, it comes from a write that is not in the file, such as a row
-/// that was loaded before the test. This function adds one such write per key and value, with an unknown outcome and no time constraint.
-/// Lost updates on such rows remain violations, and so do transactions that contradict themselves. If a value was seen only by transactions
-/// that consist of a single read, those reads are dropped instead, because Elle learns nothing from them.
+/// Adds a write for each key and value that was read but never written. Elle assumes that such a value was written outside the history, for
+/// example before the test. The added write has an unknown outcome and no time constraint. It does not hide lost updates, or transactions
+/// that contradict themselves. If the value appears only in transactions that consist of a single read, no write is added and those
+/// transactions are dropped, because Elle learns nothing from them.
 [[nodiscard]] History with_unseen_writes(History registers);
 
-/// Interprets lists as Elle does: if a transaction appends to a list and then reads it, the read shows where the appends are in the list.
-/// Clio's models that are weaker than snapshot isolation do not make this inference, so this function adds a copy of the read outside the
-/// transaction. The added reads have no meaningful times. Precondition: none of the requested models needs real time.
+/// If a transaction appends to a list and then reads the list, this function adds a copy of the read as a separate transaction. Elle infers
+/// the order of appends from the original read, but Clio's models below snapshot isolation can infer it only from the copy.
+/// Precondition: none of the requested models needs real time, because the copies have no meaningful times.
 [[nodiscard]] History with_own_appends_read(History lists);
 
-/// Returns the history on which Clio checks the isolation level "read uncommitted". It keeps the appends, and adds one read per list that
-/// shows the order in which the transactions appended. As in Elle, the longest read determines that order. The result has a cycle of reads
-/// and writes if and only if the original has a cycle of writes (G0).
-/// If some read contains an element twice, the result consists of only that read and the appends to its key. Operations on registers are
-/// all dropped, because they do not reveal the order of writes. Precondition: !appends_twice(history).
+/// Prepares a history for checking kReadUncommitted. The result violates Adya's PL-2 if and only if the original has a write cycle (G0).
+/// It contains the appends, plus one read per list that shows their order. As in Elle, that order comes from the list's longest read.
+/// Register operations are dropped, because they do not reveal the order of writes.
+/// Exception: if a read contains an element twice, the result has only that read and the appends to its key.
+/// Precondition: !appends_twice(history).
 [[nodiscard]] History write_orders_alone(const History& history);
 
 /// True if some value is appended to one list twice, ignoring failed transactions. A read of that value does not show which append it saw.
@@ -35,12 +35,12 @@ namespace clio {
 /// register value that was written twice are ignored, because they may have seen different versions.
 [[nodiscard]] bool has_lost_update(const History& history);
 
-/// Converts Knossos's mutex, which any process may release, to a register. Acquiring is a compare-and-set from free to held, and releasing
-/// is the opposite. All locks are treated as one lock. Precondition: a history of mutexes.
+/// Converts Knossos's mutex, which any process may release, to a register. An acquire becomes a compare-and-set from free to held, and a
+/// release becomes one from held to free. All locks are treated as one lock. Precondition: a history of mutexes.
 [[nodiscard]] History mutex_as_register(const History& mutexes);
 
-/// Records which kinds of dependency exist between the transactions of a history. If none exists, Elle reports `unknown`, because nothing
-/// was tested.
+/// Records which kinds of dependency exist between the transactions of a history. If none exists, Elle reports `unknown`, because the
+/// history then tests nothing.
 class ElleDependencies {
  public:
   explicit ElleDependencies(const History& history);

@@ -9,27 +9,26 @@
 
 namespace clio {
 
-/// Read uncommitted (Adya's PL-1). Clio checks it by applying the definition of read committed (PL-2) to the result of
-/// write_orders_alone(), so use it only on such a history.
+/// Read uncommitted (Adya's PL-1). Use it only on a history that write_orders_alone() returned: Clio checks this model by running the read
+/// committed (PL-2) check on that reduced history.
 extern const Model kReadUncommitted;
 
-/// A consistency model as Elle defines it, expressed through at most two of Clio's own models, which this file calls *rows*. Elle's model
-/// is satisfied if `holds_with` is satisfied, and violated if `violated_with` is violated. If Clio has exactly this model, both pointers
-/// point to it. `violated_with` may be null.
+/// One of Elle's consistency models, which Clio decides by checking a stronger and a weaker model of its own. If the stronger model
+/// `holds_with` is satisfied, so is Elle's model. If the weaker model `violated_with` is violated, so is Elle's model. The two pointers are
+/// equal if Clio has an exact equivalent. `violated_with` may be null. The names in this file call Clio's models *rows*.
 struct ElleModel {
   std::string_view name;
   const Model* holds_with;
   const Model* violated_with;
-  /// False if Elle's model ignores session order although the two Clio models require it. They are then checked on the result of
-  /// without_sessions().
+  /// False if Elle's model ignores session order. In that case, Clio applies without_sessions() to the history before checking it.
   bool sessions = true;
 };
 
-/// True if Elle forbids lost updates under this model, although `violated_with` allows them.
+/// True if Elle forbids lost updates under this model, although the weaker Clio model `model.violated_with` allows them.
 [[nodiscard]] bool forbids_lost_updates(const ElleModel& model);
 
-/// Returns an entry for each model name that the option --consistency-models accepts. If Elle and Clio use a name for different models,
-/// Elle's model comes first.
+/// Returns an entry for each name that --consistency-models accepts. If a name has different meanings in Elle and in Clio, the entry with
+/// Elle's meaning comes first.
 [[nodiscard]] std::vector<ElleModel> elle_models();
 /// Removes the model "read uncommitted" if the list has any other model, because every other model implies it.
 [[nodiscard]] std::vector<ElleModel> without_implied_weakest(std::vector<ElleModel> models);

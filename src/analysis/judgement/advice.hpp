@@ -13,7 +13,7 @@ namespace clio {
 
 /// The models whose verdict on a history is unknown, and the limits that stopped their searches.
 struct OpenModels {
-  std::vector<const Model*> models;  ///< excludes models that do not apply; empty after an interrupt
+  std::vector<const Model*> models;  ///< omits models that cannot check this history; empty if the check was interrupted
   std::optional<double> seconds;     ///< the time limit, if some search reached it
   std::optional<std::uint64_t> mib;  ///< the memory limit for search tables, if some search reached it
   bool out_of_memory = false;        ///< true if some search used all the memory available to the process
@@ -28,11 +28,12 @@ struct OpenModels {
 /// What a user can do about the models whose verdict is unknown.
 struct Advice {
   std::vector<const Model*> models;
-  std::vector<std::string> hard;  ///< the result of why_hard()
+  std::vector<std::string> hard;  ///< why these models are slow to decide (see why_hard())
   std::string command;            ///< a command line with higher limits; empty if they would not help or no command line is known
 };
 
-/// Returns `nullopt` if no model is undecided, or if there is no advice to give.
+/// Returns advice on the undecided models, or `nullopt` if there are no such models or no advice. `command` is the command line to suggest
+/// for a longer search.
 [[nodiscard]] std::optional<Advice> advice_on(const History& history, std::span<const Verdict> verdicts, const std::string& command);
 
 }  // namespace clio

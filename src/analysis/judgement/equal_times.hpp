@@ -6,7 +6,8 @@
 
 namespace clio {
 
-/// Warns if a violation depends on the order of two lines of one process that have the same times. Sorting a log may have swapped them.
+/// Warns if the violation may exist only because the user sorted the file after recording it. Sorting can swap two operations of one
+/// process that have identical times, so the function warns if swapping such a pair removes the violation.
 [[nodiscard]] std::optional<Warning> warning_on_equal_times(const History& history, const Verdict& verdict);
 
 }  // namespace clio

@@ -10,8 +10,8 @@
 
 namespace clio {
 
-/// The user's options for joining files. The value `unsaid` means that the option was not passed. Joining then fails if the right value
-/// cannot be determined from the files.
+/// Options for joining several files into one history. `unsaid` means that the option was not passed. Clio then infers the value from the
+/// files, and reports an error if it cannot.
 struct JoinOptions {
   /// Whether a process name that appears in several files denotes one client, or a different client in each file.
   enum class Processes : std::uint8_t { unsaid, shared, per_file } processes = Processes::unsaid;
@@ -19,9 +19,9 @@ struct JoinOptions {
   enum class Times : std::uint8_t { unsaid, shared, none } times = Times::unsaid;
 };
 
-/// Reads the files, joins their operations into one history and checks it. Operations are numbered across the files in the given order, and
-/// proofs end with the file and line of each operation. If `places` is not null, it receives the file and line of every operation. The
-/// judgement contains an error if the files cannot be joined without guessing.
+/// Reads the files, joins their operations into one history and checks it. The judgement contains an error if the files cannot be joined
+/// without guessing. Operations are numbered consecutively across the files, in the order of `paths`, and a proof ends with the files and
+/// lines of its operations. If `places` is not null, it receives the file and line of every operation.
 [[nodiscard]] Judgement judge_joined(const std::vector<std::string>& paths, const Format* format, const ReadOptions& reading,
                                      const JoinOptions& options, const Question& question, FilePlaces* places = nullptr);
 

@@ -14,11 +14,13 @@ namespace clio {
 /// before its source was called.
 [[nodiscard]] bool has_a_clock(const History& history);
 
-/// Returns the note for a verdict that is, or may be, satisfied only because of a read from the future. Otherwise returns an empty string.
+/// Returns a note such as "only with a read from the future" if the model is satisfied only because reads from the future are allowed, or
+/// if Clio could not rule that out. Otherwise returns an empty string.
 [[nodiscard]] std::string_view future_read_note(const Verdict& verdict);
 
-/// Warns about verdicts that rely on reads from the future. If the user selected the models (`named`) and they include all four session
-/// guarantees, also warns that each guarantee was checked separately.
+/// Warns about verdicts that rely on reads from the future. `named` is true if the user selected the models.
+/// A further warning appears if the user selected all four session guarantees, but no model that implies causal-convergent. It says that
+/// each guarantee is checked separately, with its own write order.
 [[nodiscard]] std::vector<Warning> warnings_on_leniency(std::span<const Verdict> verdicts, bool named);
 [[nodiscard]] bool is_about_leniency(const Warning& warning);
 

@@ -21,9 +21,11 @@ struct TimeSpan {
 
 /// Detects files that are checked separately but look like parts of one run, such as one log per client.
 ///
-/// Two files match if they have the same directory or extension, the same object type, and a key in common. In addition, one of these must
-/// hold: they have no process name in common, each has a single process, or they overlap in wall-clock time. Files that list their expected
-/// verdicts are ignored. Each file is compared only with the last few files before it.
+/// Two files look like parts of one run if all of these conditions hold:
+/// - They have the same object type and a key in common.
+/// - They are in the same directory or have the same extension.
+/// - They share no process name, or each has a single process, or they overlap in wall-clock time.
+/// Files that list their expected verdicts are ignored. Each file is compared only with the last few files before it.
 class PartsOfARun {
  public:
   /// Returns a warning if this file seems to belong to the same run as an earlier file.

@@ -5,9 +5,8 @@
 
 namespace clio {
 
-/// True if `counterexample`, which was found for another model, also explains why the history violates `model`. That requires that its
-/// operations prove the violation, and that the subset drawn in its picture violates `model` too. Returns false if a short search cannot
-/// confirm both.
+/// True if a report can reuse another model's counterexample for `model`. A short search must confirm two things: the whole counterexample
+/// violates `model`, and so does the part that the report draws (Counterexample::shown).
 [[nodiscard]] bool also_shows(const History& history, const Counterexample& counterexample, const Model& model);
 
 }  // namespace clio

@@ -12,13 +12,12 @@ struct TimeScale {
   bool local = false;  ///< true if the times are dates without a UTC offset
 };
 
-/// Determines the factor by which the parser scaled the times in `text`, the file from which `history` was read.
+/// Returns the factor by which the parser scaled the times in `text`, the file from which `history` was read. Clio needs this factor to
+/// compare the times of two files, because parsers scale fractional times up to integers. Dates become nanoseconds (power 9).
 ///
-/// Parsers preserve the order of a file's times, but not their values. They scale fractions up to integers, and some parsers shift a time
-/// to break a tie. The times of two files can be compared only if no time was shifted and both scales are known. To find the scale, this
-/// function compares each operation's time with the numbers on its line. For dates, TimeScale::power is 9, because they are read as
-/// nanoseconds.
-/// Returns `nullopt` unless one power fits all operations. Precondition: the history is timed and not empty.
+/// The function compares each operation's time with the numbers on its line. It returns `nullopt` if no single factor fits all operations,
+/// for example because the parser shifted a time to break a tie. The file's times then cannot be compared with those of another file.
+/// Precondition: the history is timed and not empty.
 [[nodiscard]] std::optional<TimeScale> time_scale_of(const History& history, std::string_view text);
 
 }  // namespace clio

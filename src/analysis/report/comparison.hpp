@@ -14,7 +14,7 @@ enum class Implies : std::uint8_t {
   always,
   unless_touching,  ///< always, unless a process calls an operation at the instant when its previous operation returns
   no,               ///< an example disproves the implication
-  unknown,          ///< Clio has neither a rule nor an example
+  unknown,          ///< Clio can neither derive the implication nor disprove it
 };
 
 /// A history that one model allows and another does not.
@@ -22,7 +22,8 @@ struct SeparatingHistory {
   std::string text;  ///< the history in lecture notation (adapters/formats/lecture/README.md)
   History history;
   Counterexample violation;
-  std::string smallest_among;  ///< the class of histories that was searched for a shorter example, without success; may be empty
+  /// If not empty, no shorter example exists among the histories that this text describes, such as "plain reads and writes on two keys".
+  std::string smallest_among;
 };
 
 /// One direction of a comparison between two models: whether `from` implies `to`.

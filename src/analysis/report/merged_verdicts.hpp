@@ -18,7 +18,7 @@ struct MergedVerdicts {
 
 struct MergeOptions {
   bool proof = false;             ///< include the steps of each violation in the text
-  bool refuses_untested = false;  ///< see Question::refuses_untested
+  bool refuses_untested = false;  ///< report unknown for a model if the history lacks the operations needed to test it
 };
 
 /// Merges the results of shards. Each entry of `files` is a path and that file's contents, the output of `clio check --shard`. Returns an

@@ -12,21 +12,20 @@
 
 namespace clio {
 
-/// The maximum number of lines for a violation, unless the user requested its proof or all the arrows of its cycle.
+/// The maximum number of lines in the text of a violation. ViolationForm::proof and Arrows::always can make the text longer.
 inline constexpr std::size_t kViolationLinesMax = 20;
 
-/// Whether the picture of a violation shows the cycle.
+/// Whether the picture of a violation draws the edges of the counterexample's cycle as arrows.
 enum class Arrows : std::uint8_t { never, if_they_fit, always };
 
-/// Options for formatting a violation.
 struct ViolationForm {
   Palette palette = Palette();
   std::size_t width = 100;  ///< in columns, including the indent
   Arrows arrows = Arrows::never;
   bool proof = false;                  ///< add the chain of reasons and all operations of the counterexample
   const FilePlaces* places = nullptr;  ///< set if the history was joined from several files; borrowed
-  bool folder = false;                 ///< the history was read from several files, and a line number does not identify the file
-  bool offers_proof = true;            ///< true if the running command accepts the option --proof
+  bool folder = false;                 ///< true if the history is a directory of files, so a line number alone is ambiguous
+  bool offers_proof = true;            ///< true if the current clio command has the option --proof
 };
 
 /// Returns a line such as "linearizable is violated: stale read; also violated: cache", indented by two spaces and ending with a newline.

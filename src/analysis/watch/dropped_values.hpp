@@ -13,7 +13,7 @@ namespace clio::watch {
 /// that was never dropped, but never misses one that was.
 class DroppedValues {
  public:
-  /// The filter's size is a power of two, at least 8 bytes. It is allocated when the first value is added.
+  /// The filter's size is `bytes_max` rounded down to a power of two, but at least 8 bytes. The first add() allocates it.
   explicit DroppedValues(std::size_t bytes_max);
 
   void add(const History& history, KeyId key, ValueId value);

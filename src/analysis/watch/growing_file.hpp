@@ -24,17 +24,18 @@ class GrowingFile {
   /// `nothing` means that no new data arrived before the timeout. `ended` means that a pipe was closed and no more data will arrive.
   /// Standard input reports `ended` at the end of its data, even if it is redirected from a file.
   enum class State : std::uint8_t { data, nothing, ended };
-  /// Reads the available data, at most about 256 KiB, into `piece`, which is valid until the next call. Returns an error if the file was
-  /// truncated or the last bytes read have changed. At the end of the data, also returns an error if another file has replaced this file.
+  /// Reads the available data, at most about 256 KiB, into `piece`, which is valid until the next call. Returns an error if someone has
+  /// truncated the file or overwritten the bytes that were read last. If another file has taken over the path, an error is returned once
+  /// the old file has been read to its end.
   [[nodiscard]] Result<State, std::string> read(std::string_view& piece, std::chrono::milliseconds timeout);
-  /// Reads `bytes` bytes and checks that they have this digest. Precondition: nothing was read yet.
+  /// Skips the first `bytes` bytes to resume from a checkpoint. Fails unless they have this digest. Precondition: nothing was read yet.
   [[nodiscard]] Result<bool, std::string> skip(std::uint64_t bytes, std::string_view digest);
   /// The number of bytes that are available but not read yet. Always 0 for a pipe.
   [[nodiscard]] std::uint64_t bytes_behind() const;
   /// The digest of all bytes read, up to the end of the last complete line.
   [[nodiscard]] const std::string& digest_of_lines() const { return digest_of_lines_; }
-  /// Returns an error if the file no longer begins with the bytes that were read. To find out, it rereads all those bytes if the file was
-  /// modified after it was opened. Setting `stop` ends the rereading early.
+  /// Returns an error if the file no longer begins with the bytes that were read. If the file was modified after it was opened, this
+  /// requires rereading all those bytes. If `stop` becomes true meanwhile, the function gives up and returns `nullopt`.
   [[nodiscard]] std::optional<std::string> rewritten(const std::atomic<bool>& stop) const;
 
  private:
@@ -44,7 +45,7 @@ class GrowingFile {
   [[nodiscard]] std::optional<std::string> tail_changed() const;
   [[nodiscard]] std::optional<std::string> replaced() const;
 
-  RunningDigest digest_;  ///< digest of all bytes read
+  RunningDigest digest_;
   std::string digest_of_lines_;
   std::string path_;  ///< the path of a regular file that is being followed; empty for standard input and pipes
   std::string tail_;  ///< the last bytes read from that file

@@ -6,9 +6,9 @@
 
 namespace clio::watch {
 
-/// Returns which operations of a linearizable register history must be kept. Dropping the others cannot change the verdict, however the
-/// history continues. The history may continue with operations called at `horizon` or later, and with the completions of the `open`
-/// operations. An operation is open if it is still running, or if its result has not been checked yet.
+/// Marks the operations of a linearizable register history that a future verdict may depend on. The others can be dropped safely, provided
+/// that no operation added later has a call time before `horizon`. `open` marks the operations that are still running or whose results have
+/// not been checked yet.
 /// Precondition: the history is timed and has no transactions. Cost: O(n log n).
 [[nodiscard]] std::vector<bool> needed_later(const History& history, const std::vector<bool>& open, Time horizon);
 

@@ -23,8 +23,8 @@ class RecordedText {
   /// Adds a line, without its line break, and returns true if it is an invocation. `number` is its line number in the recording, from 1.
   /// For an invocation, `operation` is the operation's id in the recording.
   bool add(std::string_view line, std::uint32_t number, std::uint32_t operation);
-  /// Like add(), for a last line that has no line break. A killed recorder may leave a truncated line, which does not count as an
-  /// operation.
+  /// Like add(), for a last line that has no line break, which a killed recorder may have truncated. A truncated line is stored, but does
+  /// not count as an invocation.
   bool add_last(std::string_view line, std::uint32_t number, std::uint32_t operation);
 
   [[nodiscard]] std::size_t lines() const { return lines_.size(); }
@@ -45,20 +45,17 @@ class RecordedText {
   [[nodiscard]] std::size_t invocation(std::size_t operation) const { return invocations_[operation]; }
   [[nodiscard]] std::optional<std::size_t> completion(std::size_t operation) const;
   [[nodiscard]] bool running(std::size_t operation) const { return !completion(operation); }
-  /// The operation that a line completes.
+  /// If the line is a completion, returns its operation. Otherwise returns `nullopt`.
   [[nodiscard]] std::optional<std::size_t> completed_by(std::size_t line) const;
-  /// The id of an operation in the whole recording.
   [[nodiscard]] std::uint32_t id_in_recording(std::size_t operation) const { return lines_[invocations_[operation]].operation; }
 
-  /// The size of an operation's lines in bytes.
   [[nodiscard]] std::size_t bytes_of(std::size_t operation) const;
   /// Completes an operation at `time` with an unknown outcome. This replaces its completion if it already has one.
   void make_unknown(std::size_t operation, Time time);
 
-  /// Returns a copy with only the marked operations, plus the lines that belong to no operation, such as the header. The copy reserves as
-  /// much capacity as the original text needs.
+  /// Returns a copy with only the marked operations, plus the lines that belong to no operation, such as the header. The copy reserves
+  /// enough capacity to grow back to the size of the original.
   [[nodiscard]] RecordedText part(const std::vector<bool>& operations) const;
-  /// Copies an operation from another text.
   void add_operation(const RecordedText& other, std::size_t operation);
   /// Merges all lines of `some` with the first `lines` lines of `all`, sorted by line number.
   [[nodiscard]] static RecordedText joined(const RecordedText& some, const RecordedText& all, std::size_t lines);
@@ -67,7 +64,7 @@ class RecordedText {
   struct Line {
     std::size_t begin = 0;
     std::uint32_t operation = kNone;  ///< for an invocation, the id in the recording
-    std::uint32_t other = kNone;      ///< the position of the matching completion or invocation
+    std::uint32_t other = kNone;      ///< the index in `lines_` of the matching completion or invocation
   };
   struct Event;
   [[nodiscard]] static Event event_of(std::string_view line);
@@ -77,8 +74,8 @@ class RecordedText {
   std::string text_ = std::string(kPaddingBytes, '\0');  ///< the parser needs the padding after the last line
   std::vector<Line> lines_;
   std::vector<std::uint32_t> numbers_;
-  std::vector<std::uint32_t> invocations_;  ///< by operation: the position of its line
-  events::ById ids_;                        ///< the same positions, by the id that the line contains
+  std::vector<std::uint32_t> invocations_;  ///< for each operation, the index of its invocation in `lines_`
+  events::ById ids_;                        ///< maps the id written in an invocation line to that line's index in `lines_`
 };
 
 }  // namespace clio::watch

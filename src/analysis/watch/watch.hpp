@@ -25,21 +25,21 @@ namespace clio::watch {
 struct Settings {
   std::vector<const Model*> models;              ///< each must satisfy can_watch()
   bool keep_going = false;                       ///< continue after a violation, treating the offending result as unknown
-  std::size_t text_max = std::size_t{64} << 20;  ///< maximum bytes of lines kept; total memory use is a multiple of this
-  std::size_t late_operations = 1000;            ///< an invocation may be listed after this many later-called operations
-  Limits limits;                                 ///< the limits for each check
-  std::shared_ptr<const UserObject> object;      ///< the object under test; if null, the header determines it
+  std::size_t text_max = std::size_t{64} << 20;  ///< memory limit for the stored lines, in bytes; total use is a multiple of this
+  /// Tolerance for recordings that are not sorted by call time: an invocation may be out of order by up to this many operations.
+  std::size_t late_operations = 1000;
+  Limits limits;                             ///< the limits for each check
+  std::shared_ptr<const UserObject> object;  ///< the object under test; if null, the recording's header determines it
 };
 
 /// True if a violation of the model can be certain before the recording ends.
 [[nodiscard]] bool can_watch(const Model& model);
 
-/// The current status of a model.
 struct Standing {
   const Model* model = nullptr;
   std::uint64_t violations = 0;
   std::uint64_t unknown_from = 0;  ///< the line at which the verdict became unknown; 0 if that has not happened
-  std::string why;                 ///< the reason for `unknown_from`
+  std::string why;                 ///< why the verdict became unknown
   bool judged = true;              ///< false once Clio has stopped looking for violations of this model
 
   [[nodiscard]] Answer answer() const {
@@ -65,7 +65,7 @@ enum class Backlog : std::uint8_t { none, some };
 ///
 /// The class keeps the lines that may still affect a verdict, and runs check() on them. Each verdict is therefore either the verdict of
 /// check() on the whole recording, or unknown. Lines are dropped when no later operation can depend on them (see needed_later()).
-/// Lines are also dropped when the memory limit is reached. If a model's verdict may depend on those lines, the model can no longer be
+/// The memory limit may also force the class to drop lines that a model's verdict could depend on. That model can then no longer be
 /// reported as satisfied, but violations among the remaining lines are still certain (see close()).
 /// The operation at which a violation is reported does not depend on how the input was split into pieces.
 class Watch {
@@ -73,26 +73,25 @@ class Watch {
   explicit Watch(Settings settings);
 
   void feed(std::string_view piece);
-  /// True if enough new input has accumulated to make a call to judge() worthwhile, even if more input is waiting to be fed. An earlier
-  /// call would mostly recheck old lines.
+  /// True if it is time to call judge(), even if more input is waiting. Calling judge() sooner would mostly recheck old lines.
   [[nodiscard]] bool due() const;
   [[nodiscard]] bool anything_new() const { return text_.lines() > judged_lines_; }
 
-  /// Returns the violations that have become certain since the last call, in line order. Without keep_going, it stops at the first line
-  /// with a violation. Returns an error if the recording is invalid. With Backlog::some, it postpones checking recent results, because an
-  /// invocation that has not been fed yet could explain them.
+  /// Returns the violations that have become certain since the last call, in line order, or an error if the recording is invalid. Unless
+  /// Settings::keep_going is set, checking stops at the first line with a violation. With Backlog::some, recent results are not checked
+  /// yet, because an invocation that is still to be fed could explain them.
   [[nodiscard]] Result<std::vector<Violation>, InputError> judge(Backlog backlog = Backlog::none);
   /// Like judge(), for the end of the recording. A recording without operations gets the verdict unknown.
   [[nodiscard]] Result<std::vector<Violation>, InputError> finish();
   /// Makes every model unknown from the next line on, because the rest of the recording will not be checked.
   void abandon(const std::string& why);
-  /// Sets a model's verdict to unknown if the recording does not test the model, because it lacks the kinds of operation that could reveal
-  /// a violation. Call this after finish().
+  /// Changes the verdict to unknown for each model that the recording did not really test. A model is untested if the recording has none of
+  /// the operations that could reveal a violation. Call this after finish().
   void doubt_untested();
-  /// Returns the first Need (a requirement for a meaningful test) that applies to all models and that the recording does not meet, or null.
-  /// Call this after doubt_untested().
+  /// Returns the first requirement for a meaningful test that the recording does not meet, such as "some read returned a value", or null.
+  /// Only requirements that all models share are considered. Call this after doubt_untested().
   [[nodiscard]] const Need* lack() const { return gaps_.first(); }
-  /// Describes the part of a truncated last line that finish() skipped. Empty if nothing was skipped.
+  /// Returns a message such as "line 9 is truncated and was skipped" if finish() skipped the last line. Otherwise the result is empty.
   [[nodiscard]] const std::string& cut_off() const { return cut_off_; }
 
   [[nodiscard]] std::span<const Standing> standings() const { return standings_; }
@@ -101,8 +100,8 @@ class Watch {
   [[nodiscard]] std::size_t operations_held() const { return text_.operations(); }
   /// The number of bytes of the recording that were consumed, counting only complete lines.
   [[nodiscard]] std::uint64_t position() const { return position_; }
-  /// After resume(), returns the digest that was passed to save(). Empty for checkpoints from earlier versions of Clio, which have no
-  /// digest.
+  /// After resume(), returns the checkpoint's digest of the recording (see save()). Empty for checkpoints from earlier versions of Clio,
+  /// which have no digest.
   [[nodiscard]] const std::string& saved_digest() const { return saved_digest_; }
 
   /// Writes a checkpoint from which a later run can resume at position(). `digest` identifies the recording up to that position.
@@ -115,10 +114,12 @@ class Watch {
  private:
   /// The state of the recording when a check began.
   struct Moment {
-    std::size_t lines = 0;                      ///< the number of lines of text_ that are checked
-    Time next_call;                             ///< a lower bound on all future call times; results before it can be checked
-    bool ended = false;                         ///< true if the recording has ended
-    std::unordered_set<std::uint64_t> written;  ///< written (key, value) pairs; set only at the end, if a model is violated
+    std::size_t lines = 0;  ///< the number of lines of text_ that are checked
+    Time next_call;         ///< a lower bound on future call times; only earlier responses can be checked yet
+    bool ended = false;     ///< true if the recording has ended
+    /// The (key, value) pairs that the stored lines write. They show whether a read's value is written later or never. Set only if the
+    /// recording has ended and a model is violated.
+    std::unordered_set<std::uint64_t> written;
   };
 
   void add_line(std::string_view line);
@@ -128,7 +129,7 @@ class Watch {
   [[nodiscard]] std::optional<InputError> refusal(const History& history) const;
   static void make_unknown(Standing& standing, std::uint64_t line, std::string why);
 
-  // Selecting the operations that can already be checked, and checking them.
+  // This group of functions selects the operations that can already be checked, and checks them.
   [[nodiscard]] static bool answer_open(const History& history, OpId op, const Moment& moment);
   [[nodiscard]] std::vector<bool> left_out(const BaseRelations& relations, const Moment& moment, const Model& model) const;
   [[nodiscard]] std::vector<Verdict> verdicts(const History& history, const Moment& moment, std::span<const Model* const> models) const;
@@ -150,22 +151,22 @@ class Watch {
   Settings settings_;
   std::vector<Standing> standings_;
   std::string saved_digest_, cut_off_;
-  Gaps gaps_;                                        ///< accumulated over all checks
+  Gaps gaps_;                                        ///< what the recording so far is missing for a meaningful test
   std::string partial_;                              ///< an incomplete last line
   RecordedText text_;                                ///< the lines kept in memory
   std::size_t judged_lines_ = 0, judged_bytes_ = 0;  ///< the part of text_ that was checked
   std::uint64_t tidied_at_ = 0;                      ///< position_ when memory was last released
   std::uint64_t lines_ = 0, operations_ = 0, position_ = 0;
   Time horizon_ = std::numeric_limits<Time>::min();  ///< operations called before this time may have been dropped
-  bool ends_dropped_ = false;                        ///< a long-running operation was dropped, so its result cannot be checked
-  /// Whether the memory limit forced Clio to drop operations that may affect a verdict. The first flag is for linearizable, and the second
-  /// is for the other models.
+  bool ends_dropped_ = false;                        ///< true if a running operation was dropped, so its result cannot be checked
+  /// True once the memory limit has forced Clio to drop operations that a verdict may depend on. `real_time_limited_` is for linearizable,
+  /// and `others_limited_` is for the other models.
   bool real_time_limited_ = false, others_limited_ = false;
-  DroppedValues dropped_;  ///< the values written by those dropped operations
-  /// Lines that no verdict needs any more. They are kept to explain reads of values that were overwritten long ago.
+  DroppedValues dropped_;  ///< the values of the writes that were dropped because of the memory limit
+  /// A copy of text_ from before some operations were dropped. It serves only to explain reads of values that were overwritten long ago.
   struct Archived {
     RecordedText text;
-    std::vector<bool> gone;  ///< marks the operations of `text` that this entry archives; the others are in text_ or in a later entry
+    std::vector<bool> gone;  ///< for each operation of `text`, true if it was dropped right after this copy was made
   };
   std::deque<Archived> archive_;
   bool archive_whole_ = true;

@@ -96,7 +96,7 @@ typedef struct clio_reading {
   const clio_object *object;
   const char *format;
   const char *staleness;     /* the bound for bounded-staleness; default: the bound in the history */
-  const char *settled_after; /* for eventual: a read is final if it began at least this long after its key's last successful update ended */
+  const char *settled_after; /* for eventual: reads count as final if they begin this long or more after the key's last ok update ends */
 } clio_reading;
 
 /* Like clio_load_file and clio_load_text, but with the options in `reading`, which may be NULL. */

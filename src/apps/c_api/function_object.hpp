@@ -8,7 +8,6 @@
 
 namespace clio {
 
-/// Returns a user-defined object that is implemented by the caller's callbacks.
 [[nodiscard]] std::shared_ptr<const UserObject> function_object(std::string name, const clio_object_functions& functions);
 
 }  // namespace clio

@@ -6,14 +6,13 @@
 
 namespace clio {
 
-/// The run that `clio record` is to execute. The inherited member `test` contains all settings, including the settings generated from the
-/// seed.
+/// The run that the user asked `clio record` to execute. Settings generated from the seed are already filled in (see Order::test).
 struct AskedRun : Order {
   ScenarioStory story = {};                            ///< the name and the expected results from the scenario file
   std::optional<std::vector<store::Step>> steps = {};  ///< set only for a step-by-step run
   run::Scenario usual = {};                            ///< the settings before the command line changed them
-  std::vector<std::string> warnings = {};              ///< warnings about options that have no effect
-  std::vector<Warning> remarks = {};                   ///< warnings from generating the random faults of `--faults swarm`
+  std::vector<std::string> warnings = {};              ///< warnings that an option has no effect on this run
+  std::vector<Warning> remarks = {};                   ///< warnings that arose while `--faults swarm` generated its random faults
   std::string order_file = {};                         ///< the file passed with --order (see ordered_run()); otherwise empty
 };
 

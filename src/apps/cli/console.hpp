@@ -4,8 +4,7 @@
 
 namespace clio {
 
-/// Output streams that write unprintable characters unchanged, without escaping them. These streams are used for file contents and Clio's
-/// own terminal control sequences.
+/// The output streams without the filter that escapes unprintable characters. Use them for file contents and terminal control sequences.
 struct RawConsole {
   std::ostream& out;
   std::ostream& err;

@@ -12,8 +12,8 @@ namespace clio {
 /// listed, because every model implies it. Throws UsageError for a name that is unknown or not supported.
 [[nodiscard]] std::vector<ElleModel> elle_models_named(const std::string& list);
 
-/// Throws UsageError unless each anomaly in the comma-separated list is forbidden by one of the models. Clio has no separate search for
-/// anomalies, so it detects an anomaly only if the anomaly violates one of the models.
+/// Throws UsageError if Clio could miss one of the comma-separated `anomalies`. Clio detects an anomaly only as a violation of a model, so
+/// each anomaly must be forbidden by one of `models`.
 void require_ruled_out(const std::string& anomalies, std::span<const ElleModel> models);
 
 }  // namespace clio

@@ -13,9 +13,9 @@
 
 namespace clio {
 
-/// The parameters of `clio explore`.
 struct ExploreRequest {
-  store::RunConfig config;  ///< a result of for_run_by_hand(); must have a session for each client in `bounds`
+  /// The store's configuration. It must come from for_run_by_hand(), and have a session for each client in `bounds`.
+  store::RunConfig config;
   store::Bounds bounds;
   std::vector<const Model*> models;
 };
@@ -29,7 +29,7 @@ struct FailingSchedule {
   ScenarioFile scenario;  ///< the schedule as a scenario file, whose expected results are those of the replay
   std::string what;       ///< the failure, such as "linearizable is violated"
   std::vector<std::string> story;
-  std::string broken, stuck;  ///< HandRun's descriptions of the violated invariant and of the clients that wait for ever
+  std::string broken, stuck;  ///< `broken` describes a violated invariant; `stuck` lists the clients that wait for ever
   History history;
   std::vector<Verdict> verdicts;  ///< one for each model of the request
 };

@@ -12,7 +12,7 @@ enum class Derived { page, graph, junit, certificate, svg, tikz, charts, drawing
 
 /// How messages refer to a kind of derived file, and the file names that are usual for that kind.
 struct DerivedNames {
-  std::string_view title;                        ///< "an HTML page"
+  std::string_view title;                        ///< the kind's name in messages, such as "an HTML page"
   std::string_view example;                      ///< "report.html"
   std::span<const std::string_view> extensions;  ///< ".html"
 };

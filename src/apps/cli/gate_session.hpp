@@ -18,7 +18,7 @@ namespace clio {
 /// Adds --shrink to a command that runs a gate (a test campaign, as in `clio gate`).
 void add_shrink_option(CLI::App& command, std::optional<int>& seconds);
 
-/// Overrides the configuration with --timeout, --memory and --shrink. The gate stops checking histories once `out_of_time` is set.
+/// Applies --timeout, --memory and --shrink to `config`. Also makes the gate stop checking histories once `out_of_time` becomes true.
 void apply_limits(const Limits& limits, std::optional<int> shrink_seconds, const std::atomic<bool>& out_of_time, gate::Config& config);
 
 /// Connects a running gate to the terminal: shows the gate's progress, and stops the gate on a signal. Pass options() to the gate. Create
@@ -30,8 +30,7 @@ class GateSession {
 
   [[nodiscard]] gate::GateOptions options(const std::filesystem::path& out, unsigned jobs);
 
-  /// Returns what the gate's report needs in order to suggest running the gate again: the command line `command`, and the time that the
-  /// gate has spent so far on calibration and on runs.
+  /// Returns `command` together with the time spent so far on calibration and runs. The report uses them to suggest how to rerun the gate.
   [[nodiscard]] gate::Rerun rerun(std::string command);
 
  private:

@@ -10,7 +10,7 @@
 
 namespace clio {
 
-/// Splits the type name of a command-line option such as "push|pull|poll" into its choices. Empty if the name is not a list of choices.
+/// Returns the values that an option accepts, given its placeholder in --help, such as "push|pull|poll". Empty if `type` has no '|'.
 [[nodiscard]] std::vector<std::string_view> words_of_type(std::string_view type);
 
 /// Applies an option's value to `config`. Throws UsageError for a bad value: "--reads is "quorm"; did you mean quorum?".

@@ -11,8 +11,8 @@
 
 namespace clio {
 
-/// Prints each verdict as soon as it is known, so that a slow search for one model does not delay the other verdicts for hours. Printing
-/// begins once the check has run for longer than `patience`.
+/// Prints each verdict as soon as it is known, so that a slow search for one model does not delay the other verdicts for hours. Nothing is
+/// printed until the check has run for the time `patience` (a constructor argument).
 class LiveVerdicts {
  public:
   /// `print` is called by one thread at a time.
@@ -21,7 +21,7 @@ class LiveVerdicts {
   LiveVerdicts(const LiveVerdicts&) = delete;
   LiveVerdicts& operator=(const LiveVerdicts&) = delete;
 
-  /// The callback for Question::decided.
+  /// Receives each verdict as soon as it is known. Install it as the callback Question::decided.
   void decided(const Judgement& judgement, const Verdict& verdict);
   /// Stops printing, and returns the verdicts that were already printed.
   [[nodiscard]] std::vector<Told> end();

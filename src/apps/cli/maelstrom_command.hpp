@@ -8,7 +8,7 @@
 
 namespace clio {
 
-/// Describes `clio maelstrom` for the help, the manual page and the completion scripts.
+/// Registers `clio maelstrom`, so that it appears in the help, the manual page and the completion scripts.
 [[nodiscard]] std::unique_ptr<Command> add_maelstrom(CLI::App& program);
 
 /// Runs `clio maelstrom WORDS`. Unlike the other commands, it has Maelstrom's syntax and Maelstrom's exit statuses.

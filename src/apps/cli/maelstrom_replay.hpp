@@ -8,14 +8,13 @@
 // Helpers for replaying a run of `clio maelstrom`. Except for options_for_any_seed(), they hide passwords in the nodes' arguments.
 namespace clio::maelstrom::cli {
 
-/// Returns the shell command that replays the run. `scenario` may be empty.
+/// Returns the shell command that replays the run. If `scenario` is not empty, the command passes that file with --scenario.
 [[nodiscard]] std::string replay_command(const Request& request, const Test& test, const std::filesystem::path& scenario);
 
 /// Returns the request's options, quoted for the shell. The seed, runtime and scenario are omitted. Passwords are not hidden.
 [[nodiscard]] std::string options_for_any_seed(const Request& request);
 
-/// Writes the extra files that `clio debug` needs into `folder`. They are the same files that `clio gate` saves for a run. Throws
-/// UnwritableStore.
+/// Writes configuration.json and meta.json into `folder` for `clio debug`, as `clio gate` does for a run. Throws UnwritableStore.
 void store_for_debugging(const Request& request, std::uint64_t seed, const std::filesystem::path& folder);
 
 /// Returns a few indented lines that list the first operations and faults in chronological order.

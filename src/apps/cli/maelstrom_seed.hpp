@@ -23,7 +23,7 @@ class NoRun : public std::runtime_error {
 };
 
 [[nodiscard]] int status_of(const Run& run, const Analysis& analysis);
-/// Returns Maelstrom's results map, followed by the final line that scripts search for, such as "Everything looks good!".
+/// Returns the end of the output: Maelstrom's results in EDN, then the line that scripts search for, such as "Everything looks good!".
 [[nodiscard]] std::string last_lines(const Analysis& analysis);
 /// Describes the test (program, seeds, faults, arguments, simulated or real time), followed by warnings about the options.
 [[nodiscard]] std::string first_lines(const Request& request, std::uint64_t seed, std::size_t count);
@@ -31,17 +31,17 @@ class NoRun : public std::runtime_error {
 struct Screen {
   std::ostream& out;
   bool coloured = false;
-  /// Standard error if both output streams are terminals, and otherwise null. On a terminal, the long results map scrolls the findings out
-  /// of view, so a short summary is printed to this stream after the map.
+  /// Points to stderr if both stdout and stderr are terminals, and is null otherwise. On a terminal, the long EDN results scroll the
+  /// findings out of view, so a short summary is printed to this stream afterwards.
   std::ostream* terminal = nullptr;
   std::ostream* progress = nullptr;  ///< where progress is shown: standard error
 };
 
-/// The run of `clio maelstrom` for one seed, and the directory that stores the run's files. Output is copied to jepsen.log in that
-/// directory. The methods throw NoRun and UnwritableStore.
+/// Represents the run of `clio maelstrom` for one seed. The run's files are stored in a directory, and its output is copied to jepsen.log
+/// there. The methods may throw NoRun or UnwritableStore.
 class SeedRun {
  public:
-  /// Executes and checks the run. Prints only its progress and the output of the --log options. `request` must outlive this object.
+  /// Executes and checks the run, printing nothing but progress and the output of the --log options. `request` must outlive this object.
   SeedRun(const Request& request, std::uint64_t seed, std::filesystem::path folder, Screen screen);
   /// Loads a run that another process has stored in `folder`. `record` is the result that the process reported.
   SeedRun(const Request& request, std::uint64_t seed, std::filesystem::path folder, Screen screen, const run::RunRecord& record);
@@ -65,8 +65,7 @@ class SeedRun {
   Screen screen_;
   std::ofstream log_;
   std::ostream nowhere_{nullptr};
-  /// The stream for normal output. It discards the output if another Clio process started this run, because such a run prints only the
-  /// output of the --log options.
+  /// The stream for normal output. If another Clio process started this run, that output is discarded and only --log output is printed.
   std::ostream& out_ = request_.into.empty() ? screen_.out : nowhere_;
   JudgedRun whole_;
 };

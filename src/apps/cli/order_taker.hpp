@@ -12,14 +12,15 @@ namespace clio {
 /// request for a run (src/testing/record/order.hpp).
 /// A snapshot is a process that has stopped in the middle of a run. It forks a child process (a branch) to continue the run, and waits for
 /// the branch to exit. A branch may become a snapshot itself, so the snapshots form a chain. The newest snapshot receives the next order.
-/// If the requested run differs from the snapshot's run before the point at which the snapshot was taken, the snapshot exits, and the
-/// previous snapshot receives the order.
+/// A snapshot can execute an order only if the requested run begins with the events that the snapshot has already executed. Otherwise the
+/// snapshot exits, and the previous snapshot receives the order.
 class OrderTaker {
  public:
   /// `asked` must outlive this object, which overwrites it with each new order.
   explicit OrderTaker(AskedRun& asked) : asked_(asked) {}
 
-  /// Implements ClientRunHooks::at_moment. If the call takes a snapshot, it returns once in each forked branch, and never in the snapshot.
+  /// Takes a snapshot if it is likely to save time. Returns the time at which to call this function next (see ClientRunHooks::at_moment).
+  /// If a snapshot is taken, this process becomes the snapshot and never returns from the call. The call returns in each branch instead.
   [[nodiscard]] std::optional<run::Time> at_moment(tracer::Snapshots& snapshots, std::optional<run::Time> now);
 
  private:

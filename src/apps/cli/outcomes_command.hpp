@@ -4,7 +4,6 @@
 
 namespace clio {
 
-/// Adds `clio outcomes` to the program, like the functions in command.hpp.
 [[nodiscard]] std::unique_ptr<Command> add_outcomes(CLI::App& program);
 
 }  // namespace clio

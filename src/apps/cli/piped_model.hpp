@@ -9,8 +9,7 @@
 
 namespace clio {
 
-/// The prefix of an `--object` value such as "pipe:3,4", which selects a user-defined object (a model of the data type) that is implemented
-/// by the process that started Clio.
+/// The prefix in `--object pipe:3,4`. It means that the parent process implements the user-defined object, and answers Clio through pipes.
 inline constexpr std::string_view kPipedModel = "pipe:";
 
 /// Returns a user-defined object that Clio queries through two inherited file descriptors (docs/formats/model-pipe.md). `descriptors` is

@@ -6,7 +6,6 @@
 
 namespace clio {
 
-/// Adds `clio playground` to the program.
 [[nodiscard]] std::unique_ptr<Command> add_playground(CLI::App& program);
 
 }  // namespace clio

@@ -11,7 +11,7 @@ namespace clio {
 /// output keeps its meaning. Newlines and tabs pass unchanged. Colour codes pass if `coloured` is true.
 class PrintableBuffer final : public std::streambuf {
  public:
-  /// Both arguments must outlive the buffer.
+  /// `out` receives the filtered text. Both `out` and `coloured` must outlive this object.
   PrintableBuffer(std::ostream& out, const bool& coloured) : out_(out), coloured_(coloured) {}
   ~PrintableBuffer() override;
   PrintableBuffer(const PrintableBuffer&) = delete;

@@ -9,8 +9,8 @@ namespace clio {
 
 // Digests that `clio check --merge` uses to verify that all shards checked the same history.
 
-/// Returns the digest of a file's bytes, or of all files below a directory. Returns an empty string after an error, and for a pipe, because
-/// a pipe cannot be read twice.
+/// Returns the digest of a file's bytes, or of all files below a directory. Returns an empty string if reading fails, or if `path` is a
+/// pipe, which cannot be read twice.
 [[nodiscard]] std::string digest_of_content(const std::string& path);
 
 /// Returns the digest of everything that affects how the history is read: the options, the selected part of the history (`slice`), and the

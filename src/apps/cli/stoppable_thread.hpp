@@ -18,10 +18,10 @@ class StoppableThread {
   StoppableThread(const StoppableThread&) = delete;
   StoppableThread& operator=(const StoppableThread&) = delete;
 
-  /// May be called only once.
+  /// Starts the thread, which runs `work`. Call this at most once.
   void start(std::function<void()> work) { thread_ = std::thread(std::move(work)); }
 
-  /// Called by `work` to sleep. Returns false immediately if the thread is being stopped.
+  /// For use in `work`: sleeps for `time` and returns true. If stop() is or has been called, wakes at once and returns false.
   bool sleep(std::chrono::milliseconds time) {
     std::unique_lock lock(mutex_);
     return !stopped_.wait_for(lock, time, [this] { return stopping_; });

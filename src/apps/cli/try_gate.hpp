@@ -13,8 +13,7 @@ namespace clio {
 /// The names of the gate's two fault sets.
 inline constexpr const char *kWithoutFaults = "no faults", *kWithFaults = "faults";
 
-/// The options of `clio try` that are written to the gate file, except those in api::Api. If an option is empty, the gate's default
-/// applies.
+/// The settings that `clio try` writes to the gate file, apart from the store's API (api::Api). Empty settings keep their defaults.
 struct TriedGate {
   ServersToRun servers;
   std::string nodes, runtime, liveness;

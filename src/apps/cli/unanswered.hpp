@@ -9,9 +9,9 @@
 
 namespace clio {
 
-/// If most operations did not succeed, or no update succeeded, returns the lines of a warning that the run tested little. Otherwise the
-/// result is empty. The first line is a summary, and the other lines list the most frequent reasons why operations did not succeed. Each
-/// reason passes through `without_secrets` before it is truncated.
+/// Returns a warning if most operations did not succeed, or if no update did. Otherwise returns an empty list. The first line is a summary,
+/// and the other lines give the most frequent reasons for failure. `without_secrets` must hide the passwords in a reason; it is called
+/// before the reason is truncated.
 [[nodiscard]] std::vector<std::string> unanswered_warning(const ClientRunResult& run, const History& history,
                                                           const std::function<std::string(std::string)>& without_secrets);
 

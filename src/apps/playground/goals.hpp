@@ -21,11 +21,10 @@ namespace clio {
 /// - two-proposals: two clients have proposed different values.
 /// - both-answered: two clients that proposed different values have received their responses.
 /// - duel: two Paxos proposers have outbid each other's ballots up to round 4, and nothing is decided.
-/// - adopted: a proposer has sent an accept message with a value that clients proposed only at other nodes, which shows that the proposer
-///   adopted that value.
+/// - adopted: a proposer has adopted another node's value, that is, it sent an accept message with a value that no client proposed to it.
 class ExerciseGoals {
  public:
-  /// Call this after each step of the run.
+  /// Records the goals that the run has now reached. Call this after each step.
   void watch(const store::HandRun& run);
   /// Returns the names of the goals reached so far, in alphabetical order.
   [[nodiscard]] std::vector<std::string> reached() const { return {reached_.begin(), reached_.end()}; }

@@ -11,16 +11,16 @@
 
 namespace clio {
 
-/// The state of the store as the playground shows it, at one position in a step-by-step run or in a simulated run (story.hpp). store.hpp
-/// describes the JSON form.
+/// The state of the store as the playground shows it. `position` says how far the run has progressed: it counts the steps of a step-by-step
+/// run, or the displayed events ("moments", story.hpp) of a simulated run. store.hpp describes the JSON form.
 struct Scene {
-  /// The steps that the user can take next, as text. Each is keyed by its first word, as in "crash": "crash n0".
+  /// The steps that the user can take next, as a JSON object that maps the kind of step to its text: {"crash": "crash n0"}.
   using Steps = nlohmann::ordered_json;
 
   struct Node {
     bool up = true, isolated = false;
     std::vector<store::Fact> facts = {};         ///< the state to display; if the node is down, its state before the crash
-    std::vector<store::Fact> facts_before = {};  ///< the facts at the previous position
+    std::vector<store::Fact> facts_before = {};  ///< the state that was displayed at the previous position
     Steps steps = Steps::object();
   };
   struct Message {
@@ -31,12 +31,12 @@ struct Scene {
   };
   struct Client {
     std::optional<std::size_t> waits = {};  ///< the pending operation, as an index into `run.operations`
-    store::Node at = store::kNobody;        ///< the node that received its latest request
+    store::Node at = store::kNobody;        ///< the node to which the client sent its latest request
     Steps steps = Steps::object();
   };
 
   std::size_t position = 0;
-  std::vector<std::string> story;  ///< one sentence for each moment of the run, including the moments after `position`
+  std::vector<std::string> story;  ///< one sentence for each step or moment of the whole run, even those after `position`
   std::vector<Node> nodes;
   std::vector<Message> messages;
   std::vector<Client> clients;

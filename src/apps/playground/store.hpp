@@ -10,8 +10,8 @@ namespace clio {
 ///     {"scenario": {...}, "position": 12}
 ///
 /// `scenario` is the content of a file for `clio record --scenario`. If the scenario has `steps`, it describes a step-by-step run, and
-/// `position` is the number of steps taken. Otherwise the run is simulated and presented as a story (story.hpp), and `position` is a moment
-/// in that story. Without `position`, the result shows the end of the run.
+/// `position` is the number of steps taken. Otherwise the run is simulated, and `position` counts its interesting events, which are called
+/// moments (story.hpp). Without `position`, the result shows the end of the run.
 ///
 ///     {"problem": {"message": "..."}}                    or
 ///     {"position": 12, "length": 40, "byHand": true,
@@ -25,8 +25,8 @@ namespace clio {
 ///      "next": "deliver prepare n0 n1", "broken": "...", "stuck": "...", "reached": ["two-values", ...],
 ///      "history": "...", "page": ...}
 ///
-/// - Each `steps` field contains the possible steps, keyed by their first word. A client's steps have one entry for each replica, and the
-///   manager has the step "wait". A story has no steps.
+/// - Each `steps` field contains the steps that the user can take next, keyed by their first word. A request such as "read" is an array
+///   with one step per target replica. The step "wait" is listed under the membership manager's node. A simulated run offers no steps.
 /// - `facts` is a node's state, as pairs of a name and a value. A node that is down keeps the facts from before its crash.
 /// - `changed` lists the facts that changed in the last moment. `next` is the default next step (HandRun::next()).
 /// - `broken` is present only if an invariant is violated, and `stuck` only if some client would wait for ever.

@@ -9,14 +9,14 @@
 
 namespace clio {
 
-/// The story of a simulated run: only those episodes of the run (timeline.hpp) that matter to a student. These are called the story's
-/// moments. The story begins just before the first operation or fault.
+/// Retells a simulated run for a student. The run consists of episodes, such as a node handling one message (timeline.hpp). The story shows
+/// only the interesting episodes, which are called *moments*. It begins just before the first operation or fault.
 class StoreStory {
  public:
   /// After this many moments, the story includes only operations and faults.
   static constexpr std::size_t kMomentsInDetail = 150;
 
-  /// Throws the same exceptions as timeline_of().
+  /// Simulates the run. Throws std::length_error if it has more than RunTimeline::kStepsMax steps.
   explicit StoreStory(const store::RunConfig& config);
 
   [[nodiscard]] std::size_t length() const { return sentences_.size(); }
@@ -26,7 +26,7 @@ class StoreStory {
  private:
   [[nodiscard]] const run::TraceEvent* event_of(std::size_t episode) const;
   [[nodiscard]] bool is(std::size_t episode, run::TraceEvent::What what) const;
-  /// Selects the episodes that become moments of the story, and fills `shown_`.
+  /// Returns, for each episode, whether it becomes a moment of the story. Also fills `shown_`.
   [[nodiscard]] std::vector<bool> choose();
   void tell(const std::vector<bool>& chosen);
   [[nodiscard]] std::string sentence(std::size_t episode) const;
@@ -36,7 +36,7 @@ class StoreStory {
   store::RunConfig config_;
   RunTimeline timeline_;
   std::vector<bool> shown_;        ///< for each message, whether the story shows it
-  std::vector<std::size_t> over_;  ///< for each position, the number of completed episodes
+  std::vector<std::size_t> over_;  ///< `over_[n]` is the number of episodes that have ended after n moments
   std::vector<std::string> sentences_;
 };
 

@@ -11,8 +11,8 @@
 
 namespace clio {
 
-/// A simulated run, split into episodes. An episode is either a step of a node with all its effects, or an event that happens outside the
-/// nodes.
+/// A simulated run, split into *episodes*. In most episodes, one node handles one input, such as a message or a timer, and produces all its
+/// effects. The other episodes are events outside the nodes, such as the loss of a message.
 struct RunTimeline {
   static constexpr std::size_t kNone = std::numeric_limits<std::size_t>::max();
   /// The maximum number of steps that the nodes may take. timeline_of() rejects a longer run.
@@ -23,8 +23,8 @@ struct RunTimeline {
     std::uint64_t number = 0;
     std::string name, gist;
     bool membership = false;    ///< true for a heartbeat to the membership manager, and for the manager's response
-    std::size_t sent = 0;       ///< the episode in which it was sent
-    std::size_t ended = kNone;  ///< the episode in which its last copy arrives or is lost
+    std::size_t sent = 0;       ///< the index of the episode that sends the message
+    std::size_t ended = kNone;  ///< the index of the episode in which the message's last copy arrives or is lost
   };
   struct Episode {
     std::size_t event = kNone;  ///< the event in `run.trace` that caused the episode; kNone for a timer
@@ -33,7 +33,7 @@ struct RunTimeline {
     store::Node node = store::kNobody;  ///< the node that takes the step
     std::size_t message = kNone;        ///< the message that arrives or is lost
     std::vector<std::size_t> sent = {};
-    bool answers = false;                                ///< true if the node sends a client a final response
+    bool answers = false;                                ///< true if the node sends a final response to a client
     bool leads = false;                                  ///< true if the node begins to serve as primary or leader
     std::optional<store::Version> view = {};             ///< the membership view that the node installs, if any
     std::optional<std::vector<store::Fact>> facts = {};  ///< the node's displayed state, if the step changed it

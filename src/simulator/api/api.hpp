@@ -23,7 +23,7 @@ enum class Meaning : std::uint8_t {
   missing,       ///< the key has no value
   swapped,       ///< the compare-and-set has succeeded
   mismatch,      ///< the compare-and-set found a different value
-  rejected,      ///< the outcome is unknown; the rule only marks the response as expected
+  rejected,      ///< an expected error: the outcome is unknown, as if no rule matched, but Clio does not warn about it
   unknown        ///< the outcome is unknown, even if another rule also matches
 };
 inline constexpr std::array kMeanings{Meaning::acknowledged, Meaning::value,    Meaning::missing, Meaning::swapped,
@@ -45,8 +45,8 @@ struct Api {
 /// The environment variable that passes the Api, as JSON, to the built-in client.
 inline constexpr const char* kApiVariable = "CLIO_API";
 
-/// Whether api_in() requires rules for Meaning::acknowledged and Meaning::value. These rules are optional until Clio has learnt them from
-/// sample responses (learning.hpp).
+/// Selects whether api_in() rejects an Api that has no rules for recognising a successful read or update. Pass `optional` if Clio has yet
+/// to learn the rules from sample responses (learning.hpp).
 enum class Rules : std::uint8_t { required, optional };
 /// Reads and validates the field `api` of a subject (a store under test) in a gate file. Throws WrongMember.
 [[nodiscard]] Api api_in(Members members, Rules rules = Rules::required);

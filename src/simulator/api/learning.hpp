@@ -8,9 +8,9 @@
 
 namespace clio::api {
 
-/// Explains to the user why learn_rules() could not infer the response rules, and what to do about it.
+/// The error of learn_rules(): a message for the user that explains why the rules could not be inferred, and what to do about it.
 struct Question {
-  std::string text;           ///< several lines that quote the responses and name the option that resolves the ambiguity
+  std::string text;           ///< the message; it quotes the responses and says which option resolves the ambiguity
   bool has_read_back = true;  ///< false if none of the written values could be read back
 };
 

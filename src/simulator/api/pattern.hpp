@@ -17,37 +17,37 @@ struct Token {
   std::int64_t value = 0;  ///< in the result of masked(), the actual value that this {value} or {value64} token stands for
 
   [[nodiscard]] bool is_value() const { return text == "{value}" || text == "{value64}"; }
-  /// True for numbers, ids, addresses and timestamps.
+  /// True if the token contains a digit and is not a placeholder. Examples are numbers, ids, addresses and timestamps.
   [[nodiscard]] bool has_digit() const { return !text.starts_with('{') && text.find_first_of("0123456789") != std::string::npos; }
   [[nodiscard]] bool is_positive_number() const;
 };
 using Tokens = std::vector<Token>;
 
 [[nodiscard]] Tokens tokens_of(std::string_view pattern);
-/// Splits a response into tokens, and replaces the key and every value that the client may have written with placeholders.
+/// Splits a response into tokens. Replaces `key`, and each value that the client may have written, with a placeholder such as {value}.
 [[nodiscard]] Tokens masked(std::string_view response, const std::string& key);
 [[nodiscard]] std::string text_of(const Tokens& tokens);
 /// Shortens a long pattern for display. Keeps the first token (for HTTP, the status code) and the text around {value}.
 [[nodiscard]] std::string abbreviated(const std::string& pattern);
 
-/// Returns the name of the field whose value is `tokens[place]`. That name is the nearest preceding word, or "number" if there is no such
-/// word.
+/// Returns the name of the field that `tokens[place]` belongs to, such as "term" for the 7 in `"term": 7`. The name is the nearest
+/// preceding word, or "number" if there is none.
 [[nodiscard]] std::string field_of(const Tokens& tokens, std::size_t place);
-/// True if `tokens[place]` is the value of a field such as "leader". Like a number, such a token may vary between responses.
+/// True if `tokens[place]` names a node, because it is the value of a field such as "leader". Such a token may vary between responses.
 [[nodiscard]] bool is_node_name(const Tokens& tokens, std::size_t place);
-/// Returns a wildcard to replace the token if it probably varies between responses, as a Raft term or a timestamp does. This is judged by
-/// the token's field name and format. Returns "" for other tokens.
+/// Guesses from its field name and format whether a token varies between responses, as a Raft term or a timestamp does. If so, returns the
+/// wildcard that should replace the token ({number} or {word}). Otherwise returns "".
 [[nodiscard]] std::string usual_wildcard(const Tokens& tokens, std::size_t place);
 /// True if the response contains a word such as "error" or "queued". A JSON field such as `"error": null` does not count.
 [[nodiscard]] bool has_error_word(const Tokens& response);
 
-/// Matches a response against a pattern. Returns nullopt if it does not match. Otherwise returns the value matched by {value}, or 0 if the
-/// pattern has no {value}. If `written` is not 0, {value} matches only `written`.
+/// Matches a response against a pattern, and returns nullopt if it does not match. For a match, returns the number that {value} matched, or
+/// 0 if the pattern has no {value}. To make {value} match only the value that the request wrote, pass that value as `written`.
 [[nodiscard]] std::optional<std::int64_t> match(const Tokens& pattern, const Tokens& response, std::int64_t written = 0);
 /// True if the response could still match after more tokens have arrived.
 [[nodiscard]] bool is_beginning_of(const Tokens& pattern, const Tokens& response);
-/// If the response differs from the pattern only in numbers and node names, returns the indices of those tokens. Otherwise returns an empty
-/// list.
+/// Detects a near match, in which only numbers or node names differ from the pattern. Returns the indices of the differing tokens, or an
+/// empty list if this is not a near match.
 [[nodiscard]] std::vector<std::size_t> other_numbers(const Tokens& pattern, const Tokens& response);
 
 }  // namespace clio::api

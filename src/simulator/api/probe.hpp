@@ -18,10 +18,10 @@ struct Observation {
   Response response = {};
   std::chrono::milliseconds took{0};  ///< the time until the last byte of the response arrived
   bool is_warm_up = false;
-  bool key_is_new = true;        ///< no write of the key has been sent before
+  bool key_is_new = true;        ///< true if no write of the key was sent before this request
   std::int64_t first_value = 0;  ///< the first value successfully written to the key before this request; 0 if none
   std::int64_t last_value = 0;   ///< the last value successfully written to the key before this request; 0 if none
-  Effect effect = Effect::none;  ///< for a write or compare-and-set: how soon a read at any node returned the written value
+  Effect effect = Effect::none;  ///< for an update: whether its value became readable at once, late or never
 };
 
 /// Collects sample responses: writes unique values to a healthy cluster and reads them back from every node. It begins with a warm-up,

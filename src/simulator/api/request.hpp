@@ -10,7 +10,7 @@
 
 namespace clio::api {
 
-/// The value v is sent as kValueBase + v, because a nine-digit number is easy to distinguish from versions and status codes in a response.
+/// The client adds this offset to each value that it writes, because nine digits are easy to distinguish from versions and status codes.
 inline constexpr std::int64_t kValueBase = 731'000'000;
 inline constexpr std::int64_t kValueMax = 8'999'999;
 
@@ -23,7 +23,7 @@ struct Request {
 
 [[nodiscard]] std::string base64_of(std::string_view bytes);
 [[nodiscard]] const std::string& template_for(const Api& api, Kind kind);
-/// Validates the request template for `kind`. Returns nullopt if it is valid, or else a description of what was expected.
+/// Returns nullopt if the request template for `kind` is valid. Otherwise returns what was expected, such as "a template with {key}".
 [[nodiscard]] std::optional<std::string> lack_of_template(const Api& api, Kind kind);
 /// Returns the bytes to send to `address`, or nullopt if the protocol cannot encode the key (for example, Protocol::lines cannot encode a
 /// key that contains a space).

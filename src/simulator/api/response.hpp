@@ -31,8 +31,8 @@ struct Response {
 
 /// Parses the bytes received so far. `is_closed` is true if the server closed the connection after sending them.
 ///
-/// For HTTP, Response::text consists of the status code, any unusual headers in parentheses, and the body. A JSON body is normalised: its
-/// fields are sorted and its whitespace is removed.
+/// For HTTP, Response::text consists of the status code, the headers in parentheses, and the body. Headers that web frameworks add by
+/// themselves are omitted. A JSON body is normalised: its fields are sorted and its whitespace is removed.
 [[nodiscard]] Response parse_response(Protocol protocol, std::string_view bytes, bool is_closed);
 
 /// A callback that returns how long to wait for more data before the lines received so far count as the complete response.

@@ -14,11 +14,10 @@ namespace clio::api {
 struct Interpretation {
   std::optional<Meaning> meaning = {};  ///< nullopt if no rule matches
   std::int64_t value = 0;               ///< set only for Meaning::value
-  /// The response, written as a rule pattern. Set only if the response might mean success: it matches no rule, but does not look like an
-  /// error either.
+  /// If the response matches no rule but might mean success, this is a pattern that Clio can suggest as a new rule. Otherwise it is empty.
   std::string unmatched = {};
-  /// If the response would match a rule except for its numbers or node names, this is the name of a field that differs. It is "{value}" if
-  /// the response contains an empty value, or a value that no client wrote.
+  /// Says why the response narrowly missed a rule; empty if it did not. Usually this is the name of a field, such as "term", whose number
+  /// or node name differs from the rule. It is "{value}" if a read returned an empty value, or a value that no client wrote.
   std::string changed_field = {};
 };
 
@@ -31,8 +30,8 @@ class RuleSet {
   explicit RuleSet(const Api& api);
 
   [[nodiscard]] Interpretation interpret(const Request& request, const Response& response) const;
-  /// Returns how long to wait for more data (see Silence in response.hpp). A response is complete at the end of a line, unless some rule
-  /// expects more text.
+  /// Returns how long to wait for more data (see Silence in response.hpp). There is a wait if the text so far is the beginning of a longer
+  /// response that would match a rule. There is also a short wait if the text matches no rule and does not end with a complete line.
   [[nodiscard]] std::chrono::milliseconds silence_after(const Request& request, const Response& so_far) const;
 
  private:

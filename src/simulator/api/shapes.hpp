@@ -17,9 +17,11 @@ struct Shape {
   [[nodiscard]] std::string text() const { return text_of(pattern); }
 };
 
-/// Groups the received responses into shapes, which contain pointers to the observations. A field becomes a wildcard if its name or format
-/// suggests that it varies, if it has at least four different values, if it has a different constant value on each node, or if
-/// `varying_fields` lists it. For reads, the shape's {value} marks the position that most often contains the key's latest value.
+/// Groups the received responses into shapes; Shape::seen borrows the observations. A read's response may contain both the current value
+/// and older ones. The pattern then has {value} at the position that most often contained the last value written.
+/// A field of the response becomes a wildcard in any of these cases:
+/// - Its name or format suggests that it varies, or `varying_fields` lists it.
+/// - It has at least four different values, or each node has its own constant value for it, as with a node id.
 [[nodiscard]] std::vector<Shape> shapes_of(Protocol protocol, const std::vector<const Observation*>& observations,
                                            const std::vector<std::string>& varying_fields);
 

@@ -11,7 +11,7 @@ namespace clio {
 /// Detects responses that are valid in the client protocol, but that the checker could not interpret for the run's type of object.
 class AnswerCheck {
  public:
-  /// `script` defines the type of object under test, and is borrowed. It is null for plain registers.
+  /// `script` (borrowed) defines the type of object under test; it is null for plain registers. `built_in` is false for a user's type.
   AnswerCheck(const UserObject* script, bool built_in) : script_(script), built_in_(built_in) {}
 
   /// Returns an error message, or an empty string if the response is usable. Precondition: the response's status is ok.

@@ -8,8 +8,8 @@
 
 namespace clio {
 
-/// Splits a client's standard error into lines. It buffers the last lines until Clio knows whether the client works. If the client command
-/// is broken, the user therefore sees its error message only once, and not once per session.
+/// Splits a client's standard error into lines, and withholds the last lines until Clio knows whether the client works. The purpose is to
+/// show the error message of a broken client command only once, rather than once per session.
 class ClientErrors {
  public:
   static constexpr std::size_t kHeldBackMax = 20;  ///< lines

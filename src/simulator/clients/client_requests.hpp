@@ -13,7 +13,7 @@ namespace clio {
 /// What a response proves about the store: nothing, that the store responds, or that it accepts updates.
 enum class Service : std::uint8_t {
   none,
-  /// A valid response that changed nothing: a read, a cas that did not match, or a rejected request for a lock that a client may hold.
+  /// The store responded, but nothing changed: a read, a cas mismatch, or a rejected request for a lock that some client may be holding.
   answer,
   update
 };
@@ -22,7 +22,7 @@ enum class Service : std::uint8_t {
 /// unless the scenario lists them. In this class, `place` is the index of a session.
 class ClientRequests {
  public:
-  /// All references are borrowed. `values_after` is an offset that is added to each planned value that is written to a register.
+  /// All references are borrowed. `values_after` is added to each planned value before the value is written to a register.
   ClientRequests(ClientSessions& sessions, const run::Scenario& config, const ClientRunHooks& hooks, std::int64_t values_after);
 
   /// Returns the request for a planned operation, or `nullopt` if the object does not allow that operation now. If the object's script
@@ -30,20 +30,19 @@ class ClientRequests {
   [[nodiscard]] std::optional<ClientRequestLine> planned(run::Call& call);
   /// Returns the request with which the session reads a key. For some objects, such as a queue, that request also changes the key's state.
   [[nodiscard]] std::optional<ClientRequestLine> read(std::size_t place, std::size_t key);
-  /// Returns the next request of a session that is trying to complete an update. The request writes a value that is new to the history.
-  /// Returns `nullopt` if the object's script chooses an operation that is not an update. After a cas mismatch, the session first reads the
-  /// key of that cas and then retries the update there; this function then sets `key` to that key.
+  /// Returns the next request of a session that is trying to complete an update. Usually the request writes a value that was never written
+  /// before. After a cas mismatch, the session first reads the key and then tries again; `key` is then set to the key of the failed cas.
+  /// Returns `nullopt` if the object's script chooses an operation that is not an update.
   [[nodiscard]] std::optional<ClientRequestLine> toward_update(std::size_t place, std::size_t& key, std::int64_t value);
-  /// Returns the indices of the keys that the request may change. If the request uses a key name other than k0, k1, ..., the argument `key`
-  /// is returned as that key's index.
+  /// Returns the indices of the keys that the request may change. `key` is the fallback index for a key name that the run does not know.
   [[nodiscard]] std::vector<std::size_t> updated_keys(const ClientRequestLine& request, std::size_t key) const;
-  /// Call this for each response. Updates the value that the session last saw at the key.
+  /// Call this for each response. Remembers the value that the session saw at the key, and returns what the response proves.
   Service answered(std::size_t place, std::size_t key, const ClientRequestLine& request, const ClientAnswerLine& answer);
 
  private:
   struct Draws {
-    run::Random choices;      ///< the random choices of the object's script and of transactions
-    std::int64_t values = 0;  ///< the number of values passed to the object's script
+    run::Random choices;      ///< the random generator for the object's script and for the steps of transactions
+    std::int64_t values = 0;  ///< a counter that supplies a new value for each generated request
   };
 
   struct Mismatch {
@@ -64,15 +63,16 @@ class ClientRequests {
   const ClientRunHooks& hooks_;
   std::int64_t values_after_;
   bool is_lock_;
-  /// Final reads use a separate random stream, so they are the same whether the planned requests are generated or listed in a scenario.
+  /// Final reads have their own random stream, so they are the same whether the planned requests are generated or listed in a scenario.
   Draws of_plan_, of_final_reads_;
-  std::int64_t given_max_ = 0;  ///< the largest number in the requests that a scenario lists
+  std::int64_t given_max_ = 0;  ///< the largest number in the requests that the scenario lists; toward_update() writes larger ones
   bool seeks_update_ = false;
-  std::map<std::size_t, Mismatch> mismatches_;  ///< by session; recorded only once `seeks_update_` is set
+  std::map<std::size_t, Mismatch> mismatches_;  ///< by session, the failed cas that toward_update() will retry
   std::int64_t holders_ = 0;                    ///< an upper bound on the number of lock holders
 };
 
-/// True if a working store must always accept updates of this object. False for user-defined objects, and for a lock, which may be held.
+/// True if a working store must always accept updates of this object. False for user-defined objects, and for a lock, because a store
+/// rightly rejects requests for a lock that is already held.
 [[nodiscard]] bool always_takes_updates(const std::string& object);
 
 /// Wraps the request in a transaction with one step. Precondition: the request is not for a plain register.

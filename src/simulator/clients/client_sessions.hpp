@@ -23,8 +23,8 @@ class ClientSessions {
   /// The pause before a failed request is retried.
   static constexpr run::Time kRetryAfter = 100 * run::kMillisecond;
 
-  /// All references are borrowed. Notes and the number of started processes are stored in `result`. `probes` selects which of a client's
-  /// output lines count as a response to probe().
+  /// All references are borrowed. `result` receives messages about problems with clients (note()), and the number of processes started.
+  /// `probes` selects which of a client's output lines count as a response to probe().
   ClientSessions(Runtime& runtime, const run::Scenario& config, const std::string& command, const ClientRunHooks& hooks,
                  ClientRunResult& result, SessionClient::Accepts probes);
 
@@ -34,7 +34,7 @@ class ClientSessions {
   /// The inverse of name_of_key(). Returns `nullopt` if no key of the run has this name.
   [[nodiscard]] std::optional<std::size_t> key_named(const Value& name) const;
   [[nodiscard]] std::size_t name(std::size_t place) const { return sessions_[place]->name; }
-  /// Returns the home nodes of the session's client: the nodes that the placeholder {port} in the client's command points it to.
+  /// Returns the home nodes of the session's client, which are the nodes whose ports replace {port} in the client's command.
   [[nodiscard]] run::NodeSet homes(std::size_t place) const { return hooks_.homes_of ? hooks_.homes_of(name(place)) : run::NodeSet(); }
   /// Returns an unused session name.
   [[nodiscard]] std::size_t new_name() { return next_name_++; }
@@ -44,9 +44,9 @@ class ClientSessions {
   /// The timer that the session uses to wait between requests.
   [[nodiscard]] Alarm& alarm(std::size_t place) { return sessions_[place]->alarm; }
 
-  /// Sends a probe, which is a request that is not recorded in the history. For a register, the probe is a read of the key; for other
-  /// objects, it is the request "ready". Starts a client if none is running, and retries with new clients until Scenario::liveness has
-  /// passed since the time `since`. If no client responds, the run is aborted and `then` is not called.
+  /// Tests whether the session's client works, and passes the response to `then`. Starts a client if none is running. The test request is
+  /// not recorded in the history: it is a read of `key` for a register, and "ready" for other objects. Retries with new clients for up to
+  /// Scenario::liveness, counted from the time `since`. If no client responds, the run is aborted and `then` is not called.
   void probe(std::size_t place, std::size_t key, run::Time since, std::function<void(const ClientAnswerLine&)> then);
   /// Calls `then` as soon as the session has a working client. This keeps the client's start-up time out of the operations' durations.
   void when_ready(std::size_t place, std::size_t key, std::function<void()> then);
@@ -67,7 +67,7 @@ class ClientSessions {
 
   void note(std::string text);
   void note(std::size_t place, const std::string& text) { note("session " + std::to_string(name(place)) + ": " + text); }
-  /// Reports that the run cannot continue. Only the first reason is kept.
+  /// Call this if the run cannot continue. If it is called several times, only the first reason is kept.
   void give_up(std::string why);
   [[nodiscard]] const std::optional<std::string>& failure() const { return failure_; }
 
@@ -76,7 +76,7 @@ class ClientSessions {
     SessionClient client;
     Alarm alarm;
     std::size_t name;
-    std::vector<Value> seen;  ///< by key, with an extra entry for a key that is not in the history
+    std::vector<Value> seen;  ///< indexed by key; has one extra entry, because ClosingWrites may update a key outside the workload
   };
 
   [[nodiscard]] std::unique_ptr<Session> new_session(std::size_t place);

@@ -10,25 +10,28 @@
 
 namespace clio {
 
-/// Decides which reads are sent at the end of a run with clients (the "closing reads"). Each session reads each key once, and retries the
-/// read if the key was updated and has no successful final read yet. A queue is drained first. After the faults, the store must serve a
-/// read of each updated key, and respond to each session, within Scenario::liveness. In this class, `place` is the index of a session.
+/// Decides which reads the clients send at the end of a run (the closing reads). Each session reads each key; a queue is drained first. If
+/// the servers have recovered, the history marks these reads as final, and the reads of an updated key are retried until one succeeds
+/// or a retry limit is reached.
+///
+/// The reads also test availability. Within Scenario::liveness after the faults, the store must serve a read of each updated key and
+/// respond to each session. In this class, `place` is the index of a session.
 class ClosingReads {
  public:
   struct Read {
     ClientRequestLine request;
-    bool final = false;  ///< whether the history marks the read as final
+    bool final = false;
   };
 
   /// `replicas` is the number of distinct nodes that should respond for each key. If it is 0, one response is enough.
   ClosingReads(ClientRequests& requests, const run::Scenario& config, std::size_t replicas);
 
-  /// Reports that the run may add up to `count` more updates. The total limits how many dequeues are sent to drain a queue.
+  /// Call this if the run may send `count` more updates. Allows `count` more dequeues for draining, in case the updates are enqueues.
   void allow_updates(std::size_t count) { dequeues_max_ += count; }
-  /// Reports that an update of the key was acknowledged.
+  /// Call this when an update of the key has been acknowledged.
   void updated(std::size_t key) { keys_[key].updated = true; }
-  /// Schedules the first reads for `when`. If `marks_final` is false, the history does not mark the reads as final, and only
-  /// await_answers() causes retries.
+  /// Schedules the first reads for `when`. `marks_final` says whether the history marks them as final reads. Reads that are not final are
+  /// retried only after a call to await_answers().
   void begin(run::Time when, bool marks_final) { last_answer_ = when, marks_final_ = marks_final; }
   /// Schedules another pass for `when`, in which each session reads each key `reads[key]` times.
   void repeat(run::Time when, const std::vector<int>& reads);
@@ -39,25 +42,25 @@ class ClosingReads {
   [[nodiscard]] std::vector<std::size_t> unreadable_keys() const;
   /// True if the store may just be slow: every closing read had an unknown outcome, and none of them ended immediately with an error.
   [[nodiscard]] bool seems_slow() const;
-  /// Reports that a closing read of the key did not succeed. `error` contains its status and reason.
+  /// Call this when a closing read of the key has not succeeded. `error` contains the read's status and reason.
   void failed(std::size_t key, std::string error, run::Time took);
   [[nodiscard]] const std::string& last_error(std::size_t key) const { return keys_[key].last_error; }
-  /// True if await_answers() was called and all closing reads of the session had an unknown outcome, neither `ok` nor `fail`.
+  /// True if the store has not responded to any closing read of the session, not even with `fail`. Always false before await_answers().
   [[nodiscard]] bool is_silent(std::size_t place) const { return awaited_until_ && sessions_[place].asked && !sessions_[place].heard; }
-  /// Reports that a closing read of the session returned `ok` or `fail`.
+  /// Call this when a closing read of the session has returned `ok` or `fail`.
   void heard(std::size_t place) { sessions_[place].heard = true; }
 
-  /// Returns the session's next read of the key, or `nullopt` if no further read is needed. `tries` counts its attempts so far.
+  /// Returns the session's next read of the key, or `nullopt` if none is needed. `tries` counts the session's earlier reads of the key.
   [[nodiscard]] std::optional<Read> next(run::Time now, std::size_t place, std::size_t key, int tries);
-  /// Reports that a final read succeeded.
+  /// Call this when a final read has succeeded.
   void read(run::Time now, std::size_t place, std::size_t key, const std::optional<Value>& node);
-  /// Reports a successful dequeue while a queue is being drained. `value` is null if the queue was empty. Returns true if the session's
-  /// count of tries should be reset.
+  /// Call this when a dequeue that drains a queue has succeeded. `value` is null if the queue was empty. Returns true while the limit on
+  /// dequeues is not exceeded. The caller then resets `tries` (see next()), so that successful dequeues do not use up the retries.
   [[nodiscard]] bool dequeued(run::Time now, std::size_t key, const Value& value);
-  /// Finds the updated key whose final reads were served by the fewest distinct nodes. Returns that number if it is less than `replicas`.
+  /// Counts the distinct nodes that served final reads of each updated key. Returns the lowest count if it is less than `replicas`.
   [[nodiscard]] std::optional<std::size_t> too_few_nodes() const;
   [[nodiscard]] bool lacks_answer(std::size_t key) const { return keys_[key].updated && !keys_[key].answered; }
-  /// True if the session's last response for the key is from an earlier pass.
+  /// True if the session has read the key in an earlier pass (see repeat()), but not yet in the current pass.
   [[nodiscard]] bool is_outdated(std::size_t place, std::size_t key) const { return keys_[key].outdated.contains(place); }
   [[nodiscard]] bool awaits_answer(std::size_t place, std::size_t key) const {
     return lacks_answer(key) || is_silent(place) || is_outdated(place, key);
@@ -70,7 +73,7 @@ class ClosingReads {
     std::vector<Value> nodes;           ///< the nodes that served a final read
     std::string last_error;
     int reads = 1;  ///< the minimum number of reads per session in this pass
-    /// The sessions whose latest read of the key was in this pass (`readers`), or in an earlier pass (`outdated`).
+    /// The sessions that have read the key in this pass (`readers`), and those that have read it only in earlier passes (`outdated`).
     std::set<std::size_t> readers, outdated;
   };
 
@@ -87,7 +90,7 @@ class ClosingReads {
   std::size_t replicas_;
   std::size_t dequeues_max_;  ///< limits the draining, because a broken queue may never become empty
   std::size_t dequeues_ = 0;
-  run::Time silence_max_;      ///< reads are no longer retried after this long without a response
+  run::Time silence_max_;      ///< how long to keep retrying reads while no response arrives
   run::Time last_answer_ = 0;  ///< the time of the last response or, if there is none, the time at which the first read was due
   std::optional<run::Time> awaited_until_;
   bool marks_final_ = false;

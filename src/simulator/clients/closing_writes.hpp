@@ -15,17 +15,18 @@ namespace clio {
 /// Scenario::liveness expires.
 class ClosingWrites {
  public:
-  /// All references are borrowed. This object must outlive the sessions. The updates write values greater than `value_max`.
+  /// All references are borrowed. This object must outlive the sessions. The updates will write only values greater than `value_max`.
   ClosingWrites(ClientSessions& sessions, ClientRequests& requests, const run::Scenario& config, std::int64_t value_max);
 
   [[nodiscard]] bool finished() const { return succeeded_ || std::ranges::count(is_asking_, true) == 0; }
-  /// True if an update was attempted. False if the object has no update operation.
+  /// True if any update was attempted. No update is attempted if the object has no update operation.
   [[nodiscard]] bool asked() const { return !last_failure_.empty() || succeeded_ || turn_ > 0; }
   [[nodiscard]] bool succeeded() const { return succeeded_; }
-  /// True if even a correct store might reject all updates of the run's keys. For example, a lock stays held if its holder has died, and a
-  /// decided value cannot be changed.
+  /// True if the check passes even without a successful update, because the store may have been right to reject the updates. For example, a
+  /// lock stays held if its holder has died, and a decided value cannot be changed. If the run's keys reject updates, the check also tries
+  /// an unused key, and passes if that key accepts one.
   [[nodiscard]] bool is_excused() const { return is_excused_ || new_key_took_one_; }
-  /// Describes the last update request and its outcome.
+  /// Describes the last update request and its outcome, for the error message if no update succeeds.
   [[nodiscard]] const std::string& last_failure() const { return last_failure_; }
   /// Makes all sessions try another update. succeeded() then ignores the updates that were sent earlier.
   void ask_anew();

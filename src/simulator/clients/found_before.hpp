@@ -13,7 +13,6 @@ namespace clio {
 /// The values that the sessions read from the store before the run. Usually an earlier run left them there.
 class FoundBefore {
  public:
-  /// Records that a session has read `value` from the key.
   void add(std::size_t key, const Value& value);
 
   /// Returns the disputed keys. A key is disputed if sessions read different values from it, because the replicas have not converged.
@@ -31,14 +30,12 @@ class FoundBefore {
   [[nodiscard]] std::vector<std::pair<std::size_t, Value>> foreign() const;
   /// Whether any session found a value at the key.
   [[nodiscard]] bool held_something(std::size_t key) const;
-  /// Whether any session could read the key.
+  /// True if some session has read the key successfully, even if the key was empty.
   [[nodiscard]] bool was_read(std::size_t key) const { return values_.contains(key); }
 
-  /// Returns an offset n to add to the values that this run writes, such that no earlier run has written any value from n + 1 to n +
-  /// `writes`. The offset is 0 if the store contains no integers, and otherwise a multiple of 100000. It stays within 31 bits as long as
-  /// there is room.
-  /// The guarantee assumes that the store keeps acknowledged writes, and that runs have fewer than 100000 writes. A longer run uses a
-  /// larger range, and in rare cases shares a few values with the next run.
+  /// Returns an offset to add to the values that this run writes (1 to `writes`), so that they differ from the values of earlier runs. The
+  /// offset is 0 if the store contains no integers, and otherwise a multiple of 100000. If possible, it keeps the values within 31 bits.
+  /// Values can still repeat if the store has lost acknowledged writes or, rarely, if an earlier run had 100000 writes or more.
   [[nodiscard]] std::int64_t fresh_after(std::size_t writes) const;
 
  private:

@@ -13,7 +13,7 @@ struct KeyObject {
   std::shared_ptr<const UserObject> script;
   std::unique_ptr<ObjectWorkload> workload;
   bool built_in = false;
-  std::string name;  ///< for the history's header; empty if Clio does not know the object by name
+  std::string name;  ///< the type's name for the history's header; empty if Clio does not know the type by name
 };
 
 /// Throws UsageError if the object does not exist, or if the scenario has requests that the object does not support.

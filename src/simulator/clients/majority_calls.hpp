@@ -51,16 +51,16 @@ class MajorityCalls {
 
   [[nodiscard]] run::NodeSet minority() const { return minority_; }
   [[nodiscard]] bool served() const { return served_; }
-  /// True if the majority did not accept an update although it should have. A client is ignored if its home node (the node that it was
-  /// configured with) is in the minority, because it may not know any other node.
+  /// True if the check failed: the majority should have accepted an update, but did not. Failures of clients that are configured with a
+  /// node of the minority do not count, because those clients may not know any other node.
   [[nodiscard]] bool stalled() const { return !served_ && reaches_ && !(may_refuse() && answered_); }
 
  private:
   /// True if a correct store may reject updates of this object. In that case, any valid response shows that the majority is serving.
   [[nodiscard]] bool may_refuse() const { return !always_takes_updates(config_.workload.object); }
 
-  /// The updates write values above this number. Exceeding the plan's values is not enough, because objects other than registers do not
-  /// take their values from the plan.
+  /// The updates write values above both this number and `value_max`, so that the values are new. Exceeding `value_max` is not enough,
+  /// because objects other than registers also write values that are not in the plan.
   static constexpr std::int64_t kValuesAfter = 1'000'000;
 
   const ClientSessions& sessions_;
@@ -70,7 +70,9 @@ class MajorityCalls {
   const run::Time until_;
   std::int64_t value_;
   bool served_ = false, answered_ = false;
-  bool reaches_ = false;  ///< true if a client of the majority sent a request in the second half of the timeout
+  /// True if a client configured only with nodes of the majority was still trying in the second half of the timeout. Otherwise the majority
+  /// had no fair chance to serve an update, and the check cannot fail.
+  bool reaches_ = false;
 };
 
 }  // namespace clio

@@ -17,7 +17,7 @@ namespace clio {
 /// omitting reads cannot create a violation.
 class OpeningReads {
  public:
-  /// True if the initial values of the registers can affect the run's results. Otherwise the reads only need to get some response.
+  /// True if the run will read registers, so that checking it requires their initial values. Otherwise opening reads only test the clients.
   [[nodiscard]] static bool need_values(const run::Scenario& config, const run::Plan& plan, const ClientRunHooks& hooks);
 
   /// Sends the first reads. `sessions` and `config` are borrowed. If a key cannot be read, calls ClientSessions::give_up().

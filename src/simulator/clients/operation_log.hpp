@@ -22,7 +22,7 @@ class OperationLog {
   /// before sending the request. Precondition: the session's previous operation ended before the current time.
   [[nodiscard]] std::uint64_t invoke(std::size_t session, const ClientRequestLine& request);
   void mark_final(std::size_t session);
-  /// Call this after reading the response.
+  /// Records the outcome of the session's operation. Call this after reading the response.
   void complete(std::size_t session, const ClientRequestLine& request, const ClientAnswerLine& answer);
   /// Records the operations that are still in flight as unknown.
   void close();

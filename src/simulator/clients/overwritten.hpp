@@ -14,13 +14,13 @@ class FoundBefore;
 
 /// The keys that a run is about to write and that may contain someone else's data.
 struct Overwritten {
-  std::vector<std::string> foreign;   ///< keys with a value that Clio never writes, each formatted like k0 ("Alice")
+  std::vector<std::string> foreign;   ///< keys with a value that Clio never writes, each with that value: k0 ("Alice")
   std::vector<std::string> unread;    ///< keys that could not be read
   std::vector<std::string> integers;  ///< keys with an integer that may come from an earlier run, or from someone else
 
   [[nodiscard]] bool is_alarming() const { return !foreign.empty() || !unread.empty(); }
   [[nodiscard]] bool empty() const { return !is_alarming() && integers.empty(); }
-  /// Returns one warning about the keys in `foreign` and one about the keys in `unread`. An empty list gets no warning.
+  /// Returns a warning about the keys in `foreign`, if there are any, and another about the keys in `unread`, if there are any.
   [[nodiscard]] std::vector<Warning> warnings() const;
   /// Returns a sentence about the keys in `integers`, or an empty string if that list is empty.
   [[nodiscard]] std::string note() const;

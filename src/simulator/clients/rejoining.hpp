@@ -7,13 +7,13 @@
 
 namespace clio {
 
-/// A run whose servers have accepted an update again after the faults. All references are borrowed.
+/// Gives need_each_node() access to a run whose servers have recovered from the faults and accept updates. All references are borrowed.
 struct RecoveredRun {
   Runtime& runtime;
   ClosingWrites& writes;
   const run::Scenario& config;
-  const std::function<void(run::NodeSet)>& pause;           ///< as in ClientRunHooks
-  const std::function<run::Node(run::NodeSet)>& leader_of;  ///< as in ClientRunHooks
+  const std::function<void(run::NodeSet)>& pause;           ///< pauses the given nodes and resumes all others
+  const std::function<run::Node(run::NodeSet)>& leader_of;  ///< returns the most likely leader among these nodes
   /// Continues the run until the given condition is true. Returns false if the run cannot continue.
   std::function<bool(const std::function<bool()>&)> waits_for;
 };

@@ -10,8 +10,8 @@
 
 namespace clio {
 
-/// Writes the trace of a run with clients (docs/formats/trace.md). Adds the information that is known only at the end of the run: the
-/// findings, the log lines that they quote, and the nodes that received each operation. `hidden` masks the passwords in a text.
+/// Writes the trace of a run with clients (docs/formats/trace.md), including the information that is known only at the end of the run: the
+/// findings, the log lines that they quote, and the nodes that received each operation. `hidden` must mask the passwords in a text.
 void write_server_trace(std::ostream& out, const ClientRunResult& made, const std::vector<run::Finding>& findings,
                         const std::function<std::string(const std::string&)>& hidden);
 

@@ -39,15 +39,16 @@ class SessionClient {
 
   /// Assigns an id to the request and sends it. `then` is called once, asynchronously. Precondition: the client is running and idle.
   void ask(ClientRequestLine request, run::Time timeout, Accepts accepts, std::function<void(const Reply&)> then);
-  /// The request in flight, or else the last one.
+  /// Returns the request in flight or, if there is none, the most recent request.
   [[nodiscard]] const ClientRequestLine& request() const { return request_; }
-  /// answered() returns the client's last response line. contacts() returns the nodes that the client contacted for the last request.
+  /// Returns the client's last response line.
   [[nodiscard]] const std::string& answered() const { return answered_; }
+  /// Returns the nodes that the client contacted for the last request.
   [[nodiscard]] const run::Contacts& contacts() const { return contacts_; }
 
   /// Stops buffering the client's standard error. Without this call, standard error is buffered until the client's first response.
   void show_errors() { errors_.pass_on(); }
-  /// Closes the client's input, which tells the client to exit. Afterwards, no callback other than `said` is called.
+  /// Closes the client's input as a signal for the client to exit. From then on, only the callback `said` is still called.
   void dismiss();
   void kill();
 

@@ -10,8 +10,9 @@
 
 namespace clio::run {
 
-/// Injects a fault into a node just after the node has received a response. Like the class Rounds, it does so by adding ordinary faults to
-/// the run's schedule, so a scenario file can list and replay them. All times are relative to the start of the fault schedule.
+/// Injects a fault into a node just after the node has received a response. For example, a node is paused after it learns that it holds a
+/// lock, but before it uses the lock. The faults are added to the run's schedule, so a scenario file can replay them. Times count from the
+/// start of that schedule.
 class AnswerFaults {
  public:
   /// Borrows the first three arguments. Precondition: `scenario.faults.swarm` and `scenario.faults.focus` are set.
@@ -37,8 +38,7 @@ class AnswerFaults {
   std::map<Sort, std::size_t> packets_;
   std::map<std::pair<Node, Node>, std::size_t> last_sizes_;  ///< the size of the last packet on each link
   std::size_t all_packets_ = 0;
-  /// The sum of the weights of all packet classes seen so far; a class is hit by faults in proportion to its weight.
-  double all_weights_ = 0;
+  double all_weights_ = 0;  ///< the total weight of the Sorts seen so far; a Sort triggers faults in proportion to its weight
   Time rests_until_;
 };
 

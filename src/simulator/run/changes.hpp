@@ -7,7 +7,7 @@
 
 namespace clio::run {
 
-/// In a fault list, these names enable the membership changes and the version changes that a server file defines.
+/// In a run's list of faults, these two names enable the membership changes and the version changes that the server file defines.
 inline constexpr const char *kMembersName = "members", *kVersionsName = "versions";
 
 /// A cluster's current members and versions, and the rules for changing them.
@@ -21,8 +21,8 @@ struct Changes {
       return members.why_not(fault.node(), fault.kind == Fault::Kind::add);
     return fault.kind == Fault::Kind::finalize || fault.moves_version() ? versions.why_not(fault.kind, fault.node()) : "";
   }
-  /// True if `name` in a fault list refers to membership or version changes. If the server file defines no such changes, it may use the
-  /// name for a user-defined fault instead.
+  /// True if `name` is "members" or "versions", and the server file defines that kind of change. Without such a definition, the name is
+  /// free for a user-defined fault.
   [[nodiscard]] bool are_named(std::string_view name) const {
     return (name == kMembersName && !members.nodes().empty()) || (name == kVersionsName && !versions.nodes().empty());
   }

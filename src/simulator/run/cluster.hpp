@@ -24,8 +24,8 @@ struct Role {
 using Roles = std::vector<Role>;
 
 [[nodiscard]] std::size_t nodes_in(const Roles& roles);
-/// Returns a name such as "volume-2". The node number just after the last real node stands for the clients, and is named "clients". This
-/// pseudo-node lets a partition separate a single server from its clients.
+/// Returns a node's name, such as "volume-2". If there are roles, the index after the last node gives "clients". Partitions use this
+/// pseudo-node to disconnect a server from all clients.
 [[nodiscard]] std::string node_name(Node node, const Roles& roles);
 
 /// Divides the nodes of a run into one group per role, or into a single group if there are no roles. Borrows the roles.

@@ -19,7 +19,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Coverage, runs, quiet_runs, oper
                                                 simulated_runs, whole_upgrades, unchecked, late, finally, fail_on, calibration, sites,
                                                 unmatched, changed_fields)
 
-/// Returns the contents of a file such as tested.json.
+/// Formats `coverage` as JSON, for writing to a file such as tested.json.
 [[nodiscard]] inline std::string json_text(const Coverage& coverage) {
   return nlohmann::json(coverage).dump(1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
 }

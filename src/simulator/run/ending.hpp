@@ -10,8 +10,8 @@ namespace clio::run {
 /// Describes how a process terminated.
 struct Ending {
   enum class Kind : std::uint8_t {
-    exited,   ///< with the status `number`
-    killed,   ///< by the signal `number`
+    exited,   ///< the process exited, and `number` is its exit status
+    killed,   ///< a signal killed the process, and `number` is that signal
     stopped,  ///< by Clio
     lost      ///< it could not be started, or its supervising process was killed; see `why`
   };

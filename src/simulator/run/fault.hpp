@@ -14,8 +14,8 @@ namespace clio::run {
 enum class Cut : std::uint8_t {
   symmetric,  ///< messages between Fault::side and the other nodes are lost in both directions
   one_way,    ///< messages from `side` to the other nodes are lost
-  bridge,     ///< like symmetric, but the fault's node still reaches all nodes
-  ring,       ///< each node reaches only its nearest neighbours in a ring: just enough of them to form a majority
+  bridge,     ///< like symmetric, but Fault::node() still reaches all nodes
+  ring,       ///< the nodes form a ring, and each node reaches just enough of its neighbours to form a majority
   flapping    ///< like symmetric, but switched on and off periodically
 };
 
@@ -30,7 +30,7 @@ struct Fault {
     replace,      ///< a crash after which the disk is empty
     leave,        ///< the node asks to leave the cluster, and asks to rejoin at `until`
     join,         ///< the node starts as a spare and requests to join at `at` (never generated from a seed)
-    hold,         ///< packets from the node to the nodes in `side` are delayed by `amount`, or until the fault ends if `amount` is 0
+    hold,         ///< the node's packets to the nodes in `side` are delayed by `amount`; 0 delays them until the fault ends
     reset,        ///< the node's connections are reset at `at`; if `side` is set, only its connections to those nodes
     clock,        ///< the node's wall clock is ahead by `amount`, which may be negative
     loss,         ///< the fraction `ratio` of the messages between nodes is lost
@@ -39,14 +39,14 @@ struct Fault {
     io_error,     ///< some of the node's writes and syncs fail
     full,         ///< the node's files cannot grow
     command,      ///< the user's command `name` runs for the node, and is undone at `until`
-    round,        ///< only the nodes in `side` can communicate; other packets are queued, and later delivered `amount` apart
+    round,        ///< only the nodes in `side` can communicate; their queued packets are delivered at intervals of `amount`
     restart,      ///< the node receives SIGTERM, and is restarted at `until`
     stall,        ///< the node's first disk sync after time `at` lasts for `amount`
-    add,          ///< the user's command makes the node a member
-    remove,       ///< the user's command removes the node from the members
+    add,          ///< runs the user's command that adds the node to the cluster
+    remove,       ///< runs the user's command that removes the node from the cluster
     upgrade,      ///< a restart with the next version
     rollback,     ///< a restart with the previous version
-    finalize,     ///< the user's command makes an upgrade final
+    finalize,     ///< runs the user's command that makes an upgrade final
     threads       ///< a thread of the node that reaches a site (a code location) is paused there until the fault ends
   };
   /// A sorted list of (sender, receiver) pairs.
@@ -57,19 +57,19 @@ struct Fault {
   std::vector<Node> nodes = {};  ///< the affected nodes; for a partition, the bridge node
   NodeSet side = {};             ///< one side of a partition, the connected nodes of a round, or the peers for `hold` and `reset`
   Cut cut = Cut::symmetric;
-  Time amount = 0;     ///< the delay for `clog` and `hold`, the time per step for `slow`, or the period of a flapping partition
+  Time amount = 0;     ///< the delay for `clog` and `hold`, a `slow` node's time per processing step, or the period of Cut::flapping
   bool torn = false;   ///< for a crash: the write in progress is only partly persisted
   Links blocked = {};  ///< for a partition of Maelstrom nodes: the blocked links, which replace `side` and `cut`
   double ratio = 0;
-  bool kill = false;     ///< for a crash while the `disk` fault is enabled: kill the node instead of cutting its power, so no data is lost
-  bool in_sync = false;  ///< for a crash: delay it until the node is syncing a file, but by at most longest_wait()
-  bool sector = false;   ///< for `corrupt`: a whole sector is damaged instead of a bit
-  bool with_clients = false;  ///< for a partition: each client is on the same side as the node that it was configured with
+  bool kill = false;          ///< for a crash: only the process is killed, so unsynced data survives even if power failures are enabled
+  bool in_sync = false;       ///< for a crash: the crash waits until the node is syncing a file, but no longer than longest_wait()
+  bool sector = false;        ///< for `corrupt`: a whole sector is damaged instead of a bit
+  bool with_clients = false;  ///< for a partition: each client is on the same side as the node that it is configured to use
   std::string name = {};      ///< the name of the user's command or, for `threads`, of the binary that contains the site
   NodeSet other_side = {};    ///< for a partition: the nodes that are disconnected from `side`; empty means all other nodes
-  bool connects = false;      ///< for a round: connection handshakes are not delayed
-  /// For a `hold` fault with `amount` 0: delay only the packets that were already in flight when the fault began, and later packets on the
-  /// same connections. Packets on other connections are not delayed, so they overtake the delayed packets.
+  bool connects = false;      ///< for a round: connection handshakes get through even between disconnected nodes
+  /// For a `hold` fault with `amount` 0: if true, only the packets that are in flight when the fault begins are delayed. Later packets
+  /// overtake them, except on the same connection, where the order is preserved.
   bool overtaken = false;
   std::uint64_t address = 0;  ///< for `threads`: the address of the site in the binary
   std::uint32_t skip = 0;     ///< for `threads`: how many times threads pass the site before one is paused
@@ -82,7 +82,7 @@ struct Fault {
   [[nodiscard]] bool moves_version() const { return kind == Kind::upgrade || kind == Kind::rollback; }
   [[nodiscard]] bool holds_thread() const { return kind == Kind::threads; }
   [[nodiscard]] bool is_of_disk() const;
-  /// Returns how long a crash with `in_sync` waits for a sync at most.
+  /// Returns the maximum time for which a crash with `in_sync` waits for the node to begin a sync.
   [[nodiscard]] Time longest_wait() const { return amount > 0 ? amount : (until - at) / 2; }
   friend bool operator==(const Fault&, const Fault&) = default;
 
@@ -114,17 +114,17 @@ struct HeldThread {
 [[nodiscard]] std::string_view name_of(Cut cut);
 /// Returns the name of the fault's kind, or the name of its command.
 [[nodiscard]] std::string name_of(const Fault& fault);
-/// Returns the name that reports use for this fault as a cause of a failure. That is "members" or "versions" for a membership or version
-/// change, and the fault's own name otherwise.
+/// Groups related faults for reports. Returns "members" for a membership change, "versions" for a version change, or else name_of(fault).
 [[nodiscard]] std::string family_of(const Fault& fault);
 /// Describes a fault for traces: "partition (one-way) {n0,n1} from 120000 to 270000".
 [[nodiscard]] std::string text_of(const Fault& fault, const Roles& roles = {});
-/// Describes a fault for annotations, without its times: "crash of n0".
+/// Describes a fault for a history's annotations, without its times: "crash of n0".
 [[nodiscard]] std::string label_of(const Fault& fault, const Roles& roles = {});
 /// Describes a fault for users: "crash of n0 from 191 ms to 422 ms".
 [[nodiscard]] std::string fault_in_words(const Fault& fault, const Roles& roles = {});
 
-/// Returns the nodes that a fault targets. For a round or a partition, these are the nodes that certainly cannot reach a majority.
+/// Returns the nodes that the fault affects, which are usually Fault::nodes. For a round, they are the nodes outside `side`. For a
+/// partition, they are the nodes that are certainly disconnected from a majority.
 [[nodiscard]] std::vector<Node> nodes_hit(const Fault& fault, std::size_t nodes);
 
 /// Returns the links that must be blocked to isolate `node`.

@@ -13,7 +13,7 @@ namespace clio::run {
 /// Counts the faults of one kind and their effects. A fault that lasts for the whole run, such as loss, is counted once per run.
 struct FaultEffect {
   std::uint64_t came = 0, had_effect = 0;
-  std::uint64_t amount = 0;  ///< the number of affected messages or nodes; for "disk", the number of lost bytes
+  std::uint64_t amount = 0;  ///< the total number of affected messages or nodes; for power failures, the total number of lost bytes
 
   void count(std::uint64_t its_amount) { ++came, had_effect += its_amount > 0 ? 1 : 0, amount += its_amount; }
   friend bool operator==(const FaultEffect&, const FaultEffect&) = default;
@@ -33,7 +33,7 @@ inline void add_asked(const std::vector<Fault::Kind>& kinds, FaultEffects& effec
 struct Contacts {
   NodeSet asked, heard;
   Node last_heard = kNobody;
-  Time last_sent_at = 0;  ///< when `last_heard` last sent data
+  Time last_sent_at = 0;  ///< when the node `last_heard` last sent data to the client
   NodeSet behind = {};    ///< the nodes that a node in `asked` contacted during the operation, directly or through other nodes
 };
 

@@ -16,7 +16,7 @@ class FaultRunner {
   /// The interface through which faults affect messages.
   class Links {
    public:
-    /// Borrows the fault until it ends.
+    /// Starts applying the fault to messages. The caller must keep `fault` alive until the fault ends.
     virtual void begin(const Fault& fault) = 0;
     virtual void end(const Fault& fault) = 0;
     /// Stops the faults that affect individual messages at random, such as message loss.
@@ -35,7 +35,7 @@ class FaultRunner {
   /// The interface through which faults affect nodes.
   class Nodes {
    public:
-    /// True if a fault that is due can begin. Otherwise the fault is skipped.
+    /// Called when a fault is due to begin. If this returns false, the fault is skipped.
     virtual bool allows(const Fault& /*fault*/) { return true; }
     /// Called before a fault begins or ends.
     virtual void announce(const Fault& fault, bool begins) = 0;
@@ -46,7 +46,7 @@ class FaultRunner {
     /// Makes each processing step of the node take the duration `step`, or restores normal speed if `step` is 0. The default implementation
     /// pauses the node instead, because a real process cannot be slowed down.
     virtual void set_slow(Node node, Time step) { set_paused(node, step != 0); }
-    /// The following faults are optional. They are never generated for nodes that do not support them.
+    // The remaining functions are optional. Clio generates only the faults that the nodes support.
     virtual void set_member(Node /*node*/, bool /*member*/) {}
     virtual void reset_connections(Node /*node*/, NodeSet /*only_to*/) {}
     virtual void move_clock(Node /*node*/, Time /*by*/) {}
@@ -66,11 +66,11 @@ class FaultRunner {
 
   /// Returns the schedule, including the faults from add(). The addresses of its faults are stable.
   [[nodiscard]] const std::deque<Fault>& schedule() const { return schedule_; }
-  /// Returns the schedule sorted by time. Omits the faults that were skipped, and the faults from add() that have not begun yet.
+  /// Returns the schedule sorted by time. Omits the faults that Nodes::allows() rejected, and those from add() that have not begun.
   [[nodiscard]] std::vector<Fault> as_run() const;
-  /// Replaces the schedule with one that differs only in future events. Precondition: add() has not been called.
+  /// Replaces the schedule during a run. Preconditions: the two schedules differ only in future events, and add() has not been called.
   void reschedule(const std::vector<Fault>& schedule);
-  /// A skipped fault counts as both begun and ended.
+  /// True if the fault at index `number` of schedule() has begun. A fault that Nodes::allows() rejected counts as both begun and ended.
   [[nodiscard]] bool has_begun(std::size_t number) const { return begun_[number] || left_out_.contains(number); }
   [[nodiscard]] bool has_ended(std::size_t number) const { return has_begun(number) && !active_[number]; }
   /// Appends a fault to the schedule, and returns its index.
@@ -84,7 +84,6 @@ class FaultRunner {
   /// Ends all faults permanently, including the random per-message faults.
   void heal();
   [[nodiscard]] bool healed() const { return healed_; }
-  /// Returns the effects of the faults so far.
   [[nodiscard]] FaultEffects effects() const;
 
  private:

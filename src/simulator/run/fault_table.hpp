@@ -17,12 +17,12 @@ namespace clio::run {
 using FaultSubjects = std::uint8_t;
 inline constexpr FaultSubjects kOfStore = 1, kOfServers = 2, kOfNodes = 4;  ///< the included store, the user's servers, and Maelstrom nodes
 
-/// A numeric parameter in Faults that a fault list can set, as in "loss=0.05".
+/// A numeric member of struct Faults. Users can set it in a fault list (the value of --faults), as in "loss=0.05".
 struct FaultMember {
   std::string name;
   std::variant<Time Faults::*, double Faults::*, std::uint32_t Faults::*> field;
   FaultSubjects subjects = kOfStore | kOfServers;
-  /// True if the parameter applies to the whole run; it then takes effect even if the scenario lists its faults explicitly.
+  /// True if the parameter applies to the whole run, as `loss` does. An explicit fault schedule overrides only the other parameters.
   bool lasts = false;
 };
 
@@ -30,47 +30,47 @@ struct FaultType {
   enum class Hits : std::uint8_t { node, links, disk };
   enum class InRealTime : std::uint8_t { never, by_name, in_all };
 
-  /// The parameters of a recurring fault. In a fault list, `every` and `length` are named NAME_every and NAME_for.
+  /// The parameters of a recurring fault: how often it occurs and how long it lasts, as in the fault list "crash_every=2s,crash_for=1s".
   struct Pace {
     Time Faults::*every = nullptr;
     Time Faults::*length = nullptr;  ///< null if the fault has no duration
     Time Faults::*amount = nullptr;  ///< becomes Fault::amount
-    std::uint64_t stream = 0;        ///< the fault's own random stream, so that enabling it does not change other faults
+    std::uint64_t stream = 0;        ///< the id of this fault's random stream; separate streams keep the faults independent
   };
   /// The parameters of a per-message fault. In a fault list, NAME=0.05 sets the fraction of messages that are affected.
   struct Chance {
     double Faults::*ratio = nullptr;
     double of_worlds = 0;              ///< the fraction of a swarm's fault profiles that include the fault
-    std::int64_t least = 0, most = 0;  ///< the range of the ratio in those profiles, in thousandths
+    std::int64_t least = 0, most = 0;  ///< the range from which a fault profile chooses `ratio`, in thousandths
   };
   /// The nouns that reports use when they count this fault, as in "3 lost messages".
   struct Words {
     std::string_view one = {}, several = {};  ///< singular and plural; the defaults are the fault's name, and that name with an s
-    bool by_amount = false;                   ///< if true, reports count the affected items instead of the fault's occurrences
+    bool by_amount = false;                   ///< if true, reports count the affected messages, not how often the fault occurred
   };
 
   std::string_view name;
   std::string_view about;                ///< the description in the manual; empty if the name is not valid in fault lists
-  std::optional<Fault::Kind> kind = {};  ///< the Fault::Kind that represents it in a fault schedule
-  FaultSubjects scheduled = 0;           ///< the kinds of system under test whose fault schedules may contain it
+  std::optional<Fault::Kind> kind = {};  ///< the Fault::Kind that represents this fault in a schedule
+  FaultSubjects scheduled = 0;           ///< the kinds of system under test whose schedules may contain this fault
   Hits hits = Hits::node;
   Pace pace = {};
   Chance chance = {};
-  std::vector<FaultMember> members = {};  ///< fault_table() adds the parameters of `pace` and `chance`
+  std::vector<FaultMember> members = {};  ///< the fault's parameters; fault_table() adds those from `pace` and `chance`
 
-  /// In a fault list, the bare name of a fault is shorthand for some parameter settings. These members give the settings for each kind of
-  /// system under test. `nullopt` means that the system does not support the fault.
+  /// A fault's name without parameters is shorthand: in a fault list, "stall" means "stall_every=4s,stall_for=3s". These members give the
+  /// expansion for each kind of system under test. `nullopt` means that the system does not support the fault.
   std::optional<std::string_view> in_store = {}, in_servers = {}, in_nodes = {};
-  InRealTime real_time = InRealTime::never;  ///< whether it can be injected into servers that run outside the simulator
-  /// True if it must be enabled by name, because only some servers are designed to survive it; `all` and `swarm` omit it.
+  InRealTime real_time = InRealTime::never;  ///< whether this fault can be injected into servers that run outside the simulator
+  /// True if the fault lists `all` and `swarm` omit this fault, because only some servers are designed to survive it. Users must name it.
   bool by_name = false;
   bool needs_manager = false;  ///< true if the included store supports it only in protocols with a membership manager
-  int nemesis = 0;             ///< its position in Maelstrom's --nemesis, from 1; 0 if it has none
+  int nemesis = 0;             ///< its position in the list of faults that `--nemesis` accepts for Maelstrom, from 1; 0 if not listed
   Words words = {};
-  /// True if the fault was added in a later release, so that existing server files may already use its name for a user-defined fault. `all`
-  /// does not include such a fault.
+  /// True if older releases of Clio did not have this fault. Existing server files may use its name for a fault of their own, so the name
+  /// is not reserved. The fault list `all` omits such a fault.
   bool is_late = false;
-  std::string_view family = {};  ///< for a membership or version change, the name that enables it in fault lists
+  std::string_view family = {};  ///< "members" or "versions" for a membership or version change; fault lists enable it by that name
 
   [[nodiscard]] const std::optional<std::string_view>& stands_for(FaultSubjects subject) const {
     return subject == kOfStore ? in_store : subject == kOfServers ? in_servers : in_nodes;

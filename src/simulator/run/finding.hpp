@@ -18,13 +18,13 @@ enum class Grade : std::uint8_t {
   passed,
   known,             ///< the run failed, but only with known failures that the gate's configuration lists
   violated,          ///< the history violates a consistency model that the system under test guarantees
-  invariant_broken,  ///< the protocol's own assertion failed
+  invariant_broken,  ///< an assertion in a protocol of the included store failed
   assertion_failed,  ///< a server reported a failed assertion
   server_exited,     ///< a server that was started for the run exited unexpectedly
   invalid,           ///< `clio maelstrom test` finds the run invalid
   not_available,     ///< some requests got no response after the faults had healed
   undecided,         ///< the checker reached a limit before it had a verdict on some model
-  nothing_done,      ///< no operation succeeded, or only reads did
+  nothing_done,      ///< no operation succeeded, or all successful operations were reads
   not_the_same,      ///< the same seed produced a different run
   cut_short,         ///< the run reached its time limit or a limit of the simulator
   not_run,           ///< the command failed, or produced no readable output
@@ -39,11 +39,11 @@ struct LogQuote {
   std::string text;
 };
 
-/// One failure found in a run. Two findings are the same failure if they have the same grade and `code`. The code is derived from `ending`,
-/// `frames` and `fatal_line`, with the numbers and ids in that line masked.
+/// One failure found in a run. Two findings are the same failure if they have the same grade and `code`. For a crash, the code is built
+/// from `ending`, `frames` and `fatal_line`; numbers and ids in `fatal_line` are masked.
 struct Finding {
-  /// The operations that shrinking must not remove. Otherwise a shrunk run could fail for a trivial reason. For example, a cas on its own
-  /// never succeeds, and neither does a write that is sent before the first election.
+  /// Selects which operations shrinking must keep, so that the shrunk run does not fail for a trivial reason. For example, the failure "no
+  /// operation succeeded" would otherwise shrink to a single request that is sent before the cluster has a leader.
   enum class Keeps : std::uint8_t {
     nothing,
     its_call,  ///< the single operation in `calls`, with its time and outcome
@@ -55,26 +55,28 @@ struct Finding {
   std::string what = {};                ///< one sentence, without its full stop
   std::string output = {};              ///< the last output lines of the failed program, made printable
   std::optional<Ending> ending = {};    ///< set if a server exited
-  std::string model = {};               ///< the id of the model whose verdict this is, if any
+  std::string model = {};               ///< if the finding is a checker's verdict, the id of the consistency model
   std::string remark = {};              ///< a sentence that helps to interpret the finding
   std::vector<std::size_t> calls = {};  ///< the operations concerned, as indices into RunRecord::invoked
   std::optional<Time> at = {};          ///< when the failure occurred; `nullopt` if unknown, or if it occurred after the faults
   Keeps keeps = Keeps::nothing;
-  /// For a violation: the ids of the anomalies that count as the same failure in another run. If the list is empty, any anomaly counts.
+  /// When Clio searches for a run that reproduces this violation, it accepts only these anomalies (ids). If empty, it accepts any anomaly.
   std::vector<std::string> anomalies = {};
-  /// The failure as the log describes it, with its code location; the configuration's `known` entries are matched against this text.
+  /// The log's description of the failure, with its code location. The gate matches its `known` entries against this text.
   std::string line = {};
   bool ends_run = false;  ///< true if the finding ended the run early
-  /// Later findings with the same `code` but a different `line`; the failure counts as known only if `known` entries match these too.
+  /// Later findings with the same `code` but a different `line`. A gate suppresses the failure only if `known` entries match all of them.
   std::vector<Finding> repeats = {};
-  std::string fatal_line = {};  ///< the program's error message, made printable; if the program exited, its last error lines; may be empty
-  /// The stack trace, innermost frame first; frames in Python packages and frames of earlier exceptions come last.
+  /// The program's error message (after an exit, its last error lines), with control characters escaped. May be empty.
+  std::string fatal_line = {};
+  /// The stack trace, innermost frame first. Secondary frames follow it: those inside installed Python packages, and those of other errors
+  /// that the program logged just before it exited.
   std::vector<Frame> frames = {};
   /// If a server exited: `fatal_line` as Clio 0.6 computed it, so that `known` entries written for that version still match.
   std::string released_line = {};
-  bool follows_another = false;  ///< true if this is not the run's first finding, so a run that stops early would miss it
+  bool follows_another = false;  ///< true if the run had an earlier finding; a rerun must then continue past its first failure
   bool is_assertion = false;     ///< for Grade::invalid: true if an assertion failed in a node
-  /// For Grade::invalid: if this finding repeats the finding about a node's exit, the `code` of that other finding.
+  /// A Maelstrom node's crash is reported twice: as a crash, and as Grade::invalid. The second finding stores the first one's `code` here.
   std::string echo_of = {};
   std::vector<LogQuote> quotes = {};  ///< the log lines that `what` quotes; write_record() does not store them
 
@@ -94,7 +96,8 @@ struct Finding {
 inline constexpr const char* kFailedCheck = "finally: ";
 /// The finding code for a run that ended before its first operation.
 inline constexpr const char* kNotBegun = "not-begun";
-/// The finding code for a run in which some node did not rejoin the cluster: updates stopped when a minority of the nodes was paused.
+/// The finding code for a node that did not rejoin the cluster after the faults (Scenario::rejoin). To detect this, Clio pauses different
+/// minorities in turn. The remaining nodes can then commit an update only if all of them have rejoined.
 inline constexpr const char* kNotBack = "a node has not come back";
 /// The code of the warning that a swarm's calibration received no response.
 inline constexpr const char* kSurveyUnanswered = "survey-unanswered";

@@ -9,7 +9,7 @@ namespace clio::run {
 struct Frame {
   std::string function = {};  ///< empty if the name is unknown
   /// The source location, such as "store.c:12". Without debug information, this is the binary's file name. If the function name is unknown
-  /// too, it includes an offset: "libx.so+0x1f".
+  /// too, an offset follows the file name: "libx.so+0x1f".
   std::string place = {};
 
   /// Returns `place` without its line number or offset.

@@ -13,7 +13,7 @@ namespace clio::run {
 /// Microseconds. Absolute times count from the start of a run (simulator) or from an arbitrary point of a monotonic clock (TCP runtime).
 using Time = std::int64_t;
 inline constexpr Time kMillisecond = 1000, kSecond = 1'000'000;
-/// A time earlier than any other, even on a clock that starts below 0. Intervals can be added to it without overflow.
+/// A time that is earlier than every real time, including negative times. Adding an interval to it does not overflow.
 inline constexpr Time kLongAgo = std::numeric_limits<Time>::min() / 4;
 
 /// Identifies a node: a replica or the membership manager. Nodes are numbered consecutively from 0, and a run has at most 64.
@@ -99,7 +99,6 @@ class NodeSet {
   std::uint64_t bits_ = 0;
 };
 
-/// Returns the smallest number that is more than half of `nodes`.
 [[nodiscard]] constexpr std::size_t majority(std::size_t nodes) { return nodes / 2 + 1; }
 
 }  // namespace clio::run

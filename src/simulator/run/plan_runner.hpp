@@ -19,11 +19,12 @@ class PlanRunner {
     /// Must arrange for next() to be called at time `at`.
     virtual void call_next_at(Session session, Time at) = 0;
     virtual void begin_planned(Time now, Session session, const Call& call) = 0;
-    /// Called when the session has finished its plan. May begin an unplanned operation, and returns true if it did.
+    /// Called when the session has finished its plan. May begin an extra operation that is not in the plan, and returns true if it did.
     [[nodiscard]] virtual bool begin_unplanned(Time /*now*/, Session /*session*/) { return false; }
     /// Called when all plans are finished. Must end the faults and then call healed(), immediately or later.
     virtual void heal(Time now) = 0;
-    /// Begins a final read, or returns false if the session is done with this key. `tries` counts the session's reads of the key so far.
+    /// Must either begin a final read and return true, or return false if the session is done with this key. `tries` counts the session's
+    /// reads of the key so far.
     [[nodiscard]] virtual bool begin_final_read(Time now, Session session, Key key, int tries) = 0;
     /// Called when all sessions of the plan have ended.
     virtual void all_ended(Time /*now*/) {}
@@ -43,12 +44,12 @@ class PlanRunner {
   /// `call.at` is in the future.
   void add(Time now, const Call& call);
   void next(Time now, Session session);
-  /// Reports that the session's operation has ended. Its next operation begins at least `pause` later, and never exactly at `now`.
+  /// Call this when the session's operation has ended. Schedules its next operation at least `pause` later, and always later than `now`.
   void completed(Time now, Session session, Time pause = 0);
   /// Ends the session, so that it sends no more requests.
   void abandon(Time now, Session session);
-  /// Call this instead of healed() to let all sessions continue with unplanned operations. When those operations have finished, the runner
-  /// calls Sessions::heal() again.
+  /// Call this instead of healed() to let the sessions send unplanned operations before their final reads. When the unplanned operations
+  /// have finished, the runner calls Sessions::heal() again.
   void go_on(Time now);
   void healed(Time now);
   /// Makes all sessions repeat their final reads, starting at `at`. Precondition: finished().
@@ -66,7 +67,7 @@ class PlanRunner {
   struct Position {
     std::vector<const Call*> calls;  ///< the operations that have not begun, in reverse order
     std::size_t begun = 0;
-    std::optional<Time> idle_since;  ///< `nullopt` during a planned operation
+    std::optional<Time> idle_since;  ///< when the session became idle; `nullopt` during a planned operation
     Key key = 0;
     int tries = 0;
     bool is_over = false;  ///< true if the session's plan is finished

@@ -20,7 +20,8 @@
 
 namespace clio::run {
 
-/// The :stable-latencies that Maelstrom reports for the broadcast and g-set workloads, summed over the runs that report them.
+/// How long values take to become visible to all reads (Maelstrom's :stable-latencies, for broadcast and g-set). `median_ms` and
+/// `greatest_ms` add up the medians and the maxima of `runs` runs; mean() turns such a sum into an average.
 struct StableLatencies {
   std::uint64_t runs = 0, median_ms = 0, greatest_ms = 0;
   [[nodiscard]] double mean(std::uint64_t sum) const { return static_cast<double>(sum) / static_cast<double>(runs); }
@@ -34,7 +35,6 @@ struct Figures {
   StableLatencies stable = {};
   std::vector<std::int64_t> latencies = {};  ///< of successful operations, in microseconds
 
-  /// Counts an operation.
   void add(Status status) { ++operations, ++(status == Status::ok ? ok : status == Status::fail ? failed : unknown); }
   [[nodiscard]] double availability() const { return operations == 0 ? 0 : static_cast<double>(ok) / static_cast<double>(operations); }
 };
@@ -44,15 +44,16 @@ struct RunRecord {
   std::vector<Invoked> invoked = {};    ///< in the order in which they began
   std::vector<Fault> schedule = {};     ///< the injected faults; together with `invoked`, they reproduce the run
   std::optional<Choices> choices = {};  ///< the values used for the server file's `choices`; `nullopt` if it has none
-  /// The time at which the remaining faults were healed because all operations had finished.
+  /// When all remaining faults were healed, which is usually when the planned operations finished. Set only for the included store.
   Time healed_at = std::numeric_limits<Time>::max();
   std::vector<Finding> findings = {};  ///< the failures that the subject itself detected, the most informative first
   std::vector<Warning> remarks = {};
   std::vector<RoundAccount> rounds = {};
   std::vector<HeldThread> held = {};  ///< the paused threads, in the order in which they were paused
   Observed observed = {};
-  std::vector<Contacts> contacts = {};  ///< by operation id; filled only in traced runs of simulated servers
-  /// Hashes of the kinds of line that the servers logged; see pattern_hash() and NumberedLines::marks().
+  std::vector<Contacts> contacts = {};  ///< the nodes involved in each operation, by id; only for traced runs of simulated servers
+  /// Hashes for comparing the logs of runs. There is one for each kind of line that the servers logged (pattern_hash()). Further hashes
+  /// record whether all nodes logged the same text about a numbered item, such as "applied slot 11" (NumberedLines::marks()).
   std::vector<std::uint64_t> log_patterns = {};
 
   std::shared_ptr<const History> history = {};  ///< null if the run has no history that the checkers can read
@@ -65,7 +66,7 @@ struct RunRecord {
   [[nodiscard]] static RunRecord unfinished(Grade grade, std::string what) {
     return {.findings = {{.grade = grade, .what = std::move(what)}}};
   }
-  /// `told` is a result of read_record(). Copies from it the fields that a record file stores, and keeps the other fields.
+  /// Merges in a record that read_record() returned. Copies the fields that write_record() stores, and leaves the other fields unchanged.
   void take_course_from(RunRecord told);
   /// Returns the finding that explains why the run is unfinished, or null. An unfinished run may still have a partial history and findings.
   [[nodiscard]] const Finding* why_unfinished() const;

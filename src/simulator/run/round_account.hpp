@@ -38,8 +38,8 @@ struct RoundAccount {
 [[nodiscard]] std::vector<std::string> rounds_in_words(std::span<const RoundAccount> rounds, std::span<const Fault> schedule,
                                                        const Roles& roles);
 
-/// Returns the sorted indices of the few rounds that are nearest to the times in `moments`, or of the last few rounds if `moments` is
-/// empty.
+/// Selects a few rounds for a report, and returns their sorted indices. Selects the rounds nearest to the times in `moments`, or the last
+/// rounds if `moments` is empty.
 [[nodiscard]] std::vector<std::uint64_t> rounds_near(std::span<const RoundAccount> rounds, std::span<const Time> moments);
 
 }  // namespace clio::run

@@ -15,22 +15,22 @@ class RoundChanges {
   /// The current and former leaders, which are the preferred targets.
   struct Leaders {
     Node present = kNobody;
-    NodeSet all = {};  ///< includes the nodes that may still believe that they are the leader
+    NodeSet all = {};  ///< the current leader, and the former leaders that may not know that they were replaced
   };
 
   /// Borrows its arguments. The code that executes the faults must keep `changes` up to date.
   RoundChanges(const Scenario& scenario, const Changes& changes, RoundFaults& faults);
 
-  /// Call this while all nodes are disconnected. `progress` is the fraction of the run's rounds that are over.
+  /// May inject a user-defined fault, a version change or a restart. Call this while all nodes are disconnected. `progress` is the fraction
+  /// of the run's rounds that are over.
   void between_rounds(Time now, const Leaders& leaders, double progress);
-  /// Call this while the nodes of `side` can communicate.
+  /// May inject a user-defined fault or a stalled sync, or finalize an upgrade. Call this while the nodes of `side` can communicate.
   void in_round(Time now, const Leaders& leaders, NodeSet side);
-  /// Call this right after crashing the node.
+  /// May change the version that the node runs when it restarts. Call this right after crashing the node.
   void after_crash(Time now, Node node);
 
-  /// Randomly decides whether to plan a few membership changes, each for a different node. Returns true if it planned any, which is rare.
-  /// Set `can_succeed` if the connected nodes are able to commit a change. The plan then usually begins by retrying the earlier changes
-  /// whose outcome is unknown.
+  /// Occasionally plans a few membership changes, each for a different node, and returns true if it did. Pass true for `can_succeed` if the
+  /// connected nodes can commit a change. In that case, the plan usually begins by retrying earlier changes whose outcome is unknown.
   bool plan_members(bool can_succeed);
   /// Starts the next planned membership change. Returns its node, or kNobody if no change is left.
   Node change_members(Time now, Node leader);
@@ -55,7 +55,7 @@ class RoundChanges {
   RoundFaults& faults_;
   Random random_;
   bool lingers_ = true;          ///< true while the cluster should stay on mixed versions; see Versions::some_move()
-  NodeSet to_repeat_, changed_;  ///< in the current plan: the nodes whose change is to be retried, and the nodes already changed
+  NodeSet to_repeat_, changed_;  ///< the nodes whose unconfirmed change will be retried; the nodes changed since plan_members()
   std::size_t changes_left_ = 0;
   std::map<std::string, Time> undone_at_;  ///< for each user-defined fault, the time at which it is undone
 };

@@ -10,8 +10,8 @@
 
 namespace clio::run {
 
-/// Adds the faults that make up rounds (rounds.hpp) to a fault schedule that is already running. Each change takes effect one microsecond
-/// after the call that requests it. This delay makes the run identical to the replay of a scenario that lists the same faults.
+/// Adds the faults that make up rounds (rounds.hpp) to a fault schedule that is already running. Each change is scheduled for one
+/// microsecond after the call, so that it runs as a separate event, just as it will when the run is replayed from its list of faults.
 class RoundFaults {
  public:
   /// Must arrange for FaultRunner::begin() or end() to be called for fault `number` at the future time `at`.
@@ -20,22 +20,22 @@ class RoundFaults {
   /// Borrows the first three arguments. let_talk() may be called only if `scenario.faults.rounds` is set.
   RoundFaults(const Scenario& scenario, const Membership& members, FaultRunner& runner, Due due);
 
-  /// True if the run has healed all faults.
   [[nodiscard]] bool healed() const { return runner_.healed(); }
 
-  /// From now on, only the nodes in `side` and the nodes that are exempt from faults can communicate. Their queued packets are delivered at
-  /// intervals of `gap`.
+  /// Begins a round in which only the nodes in `side` can communicate. Nodes that are exempt from faults are always added to `side`.
+  /// Packets that were queued between the connected nodes are delivered at intervals of `gap`.
   void let_talk(Time now, NodeSet side, Time gap = 0);
-  /// Delays the packets from `from` to `to` until release_one() or the next let_talk(). Both nodes must be among those that the last
-  /// let_talk() connected.
+  /// Delays the packets from node `from` to node `to`, until release_one() or let_talk() is called. Both nodes must be connected in the
+  /// current round. For `overtaken`, see Fault::overtaken.
   void hold(Time now, Node from, Node to, bool overtaken);
   /// Ends the most recent hold() that is still in effect. Returns false if there is none.
   bool release_one(Time now);
   [[nodiscard]] bool holds_any() const { return !holds_.empty(); }
   void reset(Time now, Node one, Node other);
-  /// Crashes the node. Does nothing and returns false if the node is already down, or if too many other nodes are still down or recovering.
+  /// Crashes the node and returns true. Returns false without a crash if the node is already down, or if too many other nodes are still
+  /// down or recovering.
   bool crash(Time now, Node node, Random& random);
-  /// Like crash(), for any other fault that takes its node down.
+  /// Injects a fault that takes its node down, such as a graceful restart. Returns false in the same cases as crash().
   bool stop(Time now, Fault fault);
   /// Injects a fault that ends after `length`, independently of the rounds.
   void run_for(Time now, Time length, Fault fault);

@@ -8,15 +8,16 @@
 
 namespace clio::run {
 
-/// The parameters of one run's rounds (rounds.hpp). A probability applies to each round, unless its comment says otherwise.
-/// round_odds.cpp generates the values, and gives the reason for each range.
+/// The parameters of one run's rounds (rounds.hpp). round_odds.cpp generates the values and explains them. Each probability is that of the
+/// event in its comment, and applies once per round unless the comment names another unit, such as "per link".
 struct RoundOdds {
-  /// The number of rounds, if the rounds decide when clients send requests; if the clients follow a plan, rounds continue until it ends.
+  /// The number of rounds. Ignored if the clients follow a fixed plan; the rounds then continue until that plan ends.
   std::size_t rounds = 1;
   Time time_scale = kSecond;  ///< about as long as a failover takes
   Time round_trip = 0;        ///< the round-trip time between two nodes
-  Time release_gap = 0;       ///< the interval at which queued packets are delivered once their link opens
-  /// The maximum length of a normal round, as a multiple of the steps (packets and syncs) that one commit takes without faults.
+  Time release_gap = 0;       ///< the time between the deliveries of two queued packets, once their link has opened
+  /// Limits the length of a normal round, which is measured in packets and disk syncs. For example, 2 allows twice as many of them as a
+  /// commit needs when there are no faults.
   double commits_per_round = 1;
 
   // The choice of the side, which is the set of nodes that can communicate. By default, each round connects a new set of nodes that is just
@@ -38,9 +39,9 @@ struct RoundOdds {
 
   // Links.
   double reset_probability = 0;      ///< per pair of nodes: their connections are reset, and queued packets are lost
-  double late_link_probability = 0;  ///< per link: the link opens a few steps after the round begins
+  double late_link_probability = 0;  ///< per link: the link stays blocked for the first few packets or disk syncs of the round
   double overtake_probability = 0;   ///< per link that opens late: newer connections and datagrams overtake the delayed packets
-  bool handshakes_pass = false;      ///< connections can be opened even between disconnected nodes
+  bool handshakes_pass = false;      ///< if true, connections can be opened even between disconnected nodes
 
   // Clients.
   double burst_probability = 0;               ///< some clients send requests between rounds, while all nodes are disconnected
@@ -50,7 +51,7 @@ struct RoundOdds {
   double long_round_probability = 0;
 
   // Commands and changes (round_changes.hpp).
-  double command_probability = 0;  ///< per user-defined fault
+  double command_probability = 0;  ///< per user-defined fault: the fault is injected
   double restart_probability = 0;
   double stall_probability = 0;
   double member_change_probability = 0;
@@ -63,7 +64,7 @@ struct RoundOdds {
   friend bool operator==(const RoundOdds&, const RoundOdds&) = default;
 };
 
-/// The constraints on the generated RoundOdds.
+/// The inputs from which draw_round_odds() generates a RoundOdds.
 struct RoundBounds {
   Time time_scale = kSecond;
   Time round_trip_min = 0;                       ///< the round-trip time of the undisturbed network

@@ -11,7 +11,7 @@ class RoundSides {
  public:
   /// The constraints on the set that bare_majority() returns.
   struct Wish {
-    bool too_few = false;      ///< omit one node, so that the side is not a majority, provided that at least two nodes remain
+    bool too_few = false;      ///< if true, choose one node fewer than a majority, unless that leaves fewer than two nodes
     Node with = kNobody;       ///< include this node, even if it is not a member
     Node without = kNobody;    ///< exclude this node, if enough others remain
     NodeSet no_members = {};   ///< treat these nodes as non-members, and choose a majority of the others
@@ -24,19 +24,19 @@ class RoundSides {
 
   /// Chooses the side of a normal round.
   [[nodiscard]] NodeSet draw(NodeSet previous, Node leader);
-  /// Returns a set that contains just enough nodes of each role to be a majority of that role. For a role with one or two nodes, a majority
-  /// would be the whole role, so one of its nodes is sometimes omitted. The result is never empty.
+  /// Returns a random, smallest possible majority of each role, such as 3 of 5 nodes. If a role has only one or two nodes, one is sometimes
+  /// omitted, so that these nodes also get disconnected. The result is never empty.
   [[nodiscard]] NodeSet bare_majority(const Wish& wish);
 
-  // After a membership change, two disjoint sets of nodes must never both be able to serve requests. To test this, one round connects a
-  // majority of the newest member set, including the leader. A later round connects a "rival": a majority of another recent member set,
-  // disjoint from the first.
+  // The next two functions look for a split brain after a membership change, using two rounds. The first round connects a majority of the
+  // new members. The second connects a "rival": a majority of an earlier or unconfirmed member set, with no node from the first round. If
+  // the nodes serve requests in both rounds, the cluster has a split brain.
 
-  /// Chooses the side of the first of these rounds: a majority of the newest member set, including the leader. Returns `nullopt` if the
-  /// members have not changed, and occasionally at random.
+  /// Chooses the side of the first round: a majority of the newest member set, including the leader. Returns `nullopt` if the members have
+  /// not changed, and sometimes at random.
   [[nodiscard]] std::optional<NodeSet> after_change(Node leader);
-  /// Chooses the side of the later round: a rival of the side that last served a request. Returns `nullopt` if no rival is found, and
-  /// occasionally at random.
+  /// Chooses the side of the second round: a rival of the side that last served a request. Returns `nullopt` if no rival is found, and
+  /// sometimes at random.
   [[nodiscard]] std::optional<NodeSet> rival();
   void note_change() { have_members_changed_ = true; }
   void note_served(NodeSet side) { last_served_ = side; }

@@ -12,16 +12,16 @@
 
 namespace clio::run {
 
-/// An adversary that divides a run into rounds (docs/swarm.md). In each round, only some nodes (the "side") can communicate, for a limited
-/// number of steps. The adversary works by adding ordinary faults and operations to the run, so a scenario that lists them can be replayed
-/// without it. All times are relative to the start of the fault schedule.
+/// An adversary that divides a run into rounds (docs/swarm.md). In each round, only some nodes (the "side") can communicate. A round lasts
+/// a limited number of steps, where a step is a received packet or a disk sync. The adversary only adds ordinary faults and operations, so
+/// the run can be replayed from a list of those alone. All times are relative to the start of the fault schedule.
 class Rounds {
  public:
   struct Hooks {
     RoundFaults::Due due;
     RoundClients::Send send;
     std::function<void(Time at)> wake_at;       ///< must schedule wake() for `at`, replacing any earlier request
-    std::function<void(Time faults_end)> over;  ///< reports that no more operations or faults will be added
+    std::function<void(Time faults_end)> over;  ///< called once Rounds will add no more operations or faults
   };
 
   /// Borrows all arguments except the hooks. Precondition: `scenario.faults.rounds` is set.
@@ -29,27 +29,27 @@ class Rounds {
 
   void start(Time now);
   void wake(Time now);
-  /// Reports a step: the node has received a packet other than a heartbeat, or is about to finish a disk sync.
+  /// Call this for each step, that is, when the node has received a packet other than a heartbeat, or is about to finish a disk sync.
   void stepped(Time now, Node node, bool is_sync);
-  /// Reports that the node has become the leader. `is_logged` is true if the node logged this, and false if only the traffic shows it.
+  /// Call this when the node has become the leader. `is_logged` is true if the node logged this, and false if only the traffic shows it.
   void leads(Time now, Node node, bool is_logged);
-  /// See RoundClients::ended().
+  /// Call this when a client's operation has ended. `heard` are the nodes that responded to it.
   void call_ended(Time now, const Call& call, bool succeeded, NodeSet heard);
-  /// Reports that the command that adds or removes the node has finished.
+  /// Call this when the command that adds or removes the node has finished.
   void change_ended(Time now, Node node);
 
  private:
   using Phase = void (Rounds::*)(Time now);
-  /// The event that ends a wait before its timeout.
+  /// The event that the current phase is waiting for; see wait().
   enum class Awaited : std::uint8_t {
     nothing,
-    first_vote,    ///< a sync by `head_start_`, which is probably its vote for itself
+    first_vote,    ///< a disk sync by the first candidate (`head_start_`), as a sign that it has voted for itself
     election,      ///< a new leader within the side, or the round's last step
     steps,         ///< the round's last step
     updates,       ///< successful updates in a round without faults
     new_leader,    ///< during the tour (see `tour_`): the election of the next leader
     reads,         ///< during the tour: the reads of all keys
-    change_taken,  ///< during a membership change: a sync by the leader, or the end of the change's command
+    change_taken,  ///< a sign that a membership change has reached the leader: the leader syncs its disk, or the command ends
     change_ended,
   };
   struct StepCounts {
@@ -58,14 +58,14 @@ class Rounds {
   struct Progress {
     std::size_t rounds = 0;
     std::size_t rounds_without_update = 0;
-    std::size_t failed_calm_rounds = 0;  ///< counts only consecutive failures
+    std::size_t failed_calm_rounds = 0;  ///< the number of consecutive rounds without faults in which no update succeeded
   };
   /// Counts what happens in a calm round, which is a round without faults.
   struct Calm {
     std::size_t updates = 0;
     StepCounts steps;  ///< counted from the round's first successful update
   };
-  /// The current round. Its parameters are generated when the nodes of its side are connected.
+  /// The parameters and state of the current round. open_links() generates them anew for each round.
   struct Round {
     bool ends_in_crash = false, ends_at_update = false;
     bool has_load = false;  ///< clients send requests continuously once there is a leader
@@ -73,7 +73,7 @@ class Rounds {
     Time idle_timeout = 0;  ///< the round ends after this long without a step
 
     std::size_t steps_left = 0;
-    std::size_t extra_steps_left = 0;  ///< by how many more steps the round may be extended so that its crash happens during a sync
+    std::size_t extra_steps_left = 0;  ///< how many steps the round may run past its end, to crash a node during a disk sync
     std::size_t steps_until_late_link = 0;
     Time last_link_opened = 0;
     bool has_elected = false, has_served = false;
@@ -139,10 +139,10 @@ class Rounds {
   bool are_leaders_logged_ = false;
   Node last_stepped_ = kNobody;
   Calm calm_;
-  std::optional<StepCounts> commit_steps_;  ///< the steps that a commit takes among the smallest majority; measured in a calm round
+  std::optional<StepCounts> commit_steps_;  ///< how many steps a bare majority needs for one commit; estimated in a calm round
 
   // The adversary's choices.
-  NodeSet side_;  ///< the nodes that can communicate, or those of the previous round while all nodes are disconnected; never empty
+  NodeSet side_;  ///< the nodes that can communicate; keeps its value between rounds, and is never empty
   bool must_side_serve_ = false;
   bool changes_followers_ = false;  ///< true if the next side should contain the new leader, but few of the nodes that voted for it
   Node head_start_ = kNobody;       ///< the node that runs before the others, so that it becomes the first candidate

@@ -10,8 +10,8 @@ namespace clio::run {
 
 inline constexpr Time kAlways = std::numeric_limits<Time>::max();
 
-/// Returns a copy of the scenario with only the settings that can affect the cluster's start-up; all others are reset. A setting that this
-/// function does not know is kept. That may prevent two runs from sharing a start-up, but never makes a run reuse the wrong one.
+/// Returns a copy of the scenario in which the settings that cannot affect the cluster's start-up are reset. Two runs can share a start-up
+/// if their copies are equal. If you add such a setting to Scenario, reset it here, or fewer runs will share a start-up.
 [[nodiscard]] Scenario what_the_start_uses(const Scenario& scenario);
 
 /// True if the scenario may have disk faults or power failures, so that the simulator must track which data has been synced.

@@ -26,8 +26,8 @@ struct Reseed {
   friend bool operator==(const Reseed&, const Reseed&) = default;
 };
 
-/// Makes a run use the fault profile that is generated from `world_seed`, but stop after `rounds` rounds. Shrinking uses this to find a
-/// shorter failing run.
+/// Makes a run stop after `rounds` rounds (rounds.hpp), with the faults and workload that a swarm generates from `world_seed`. Shrinking
+/// uses this to find a shorter failing run.
 struct FewerRounds {
   std::uint64_t world_seed = 0;
   std::size_t rounds = 0;
@@ -39,15 +39,15 @@ struct FewerRounds {
 struct Scenario {
   std::uint64_t seed = 1;
   std::size_t nodes = 3;
-  Roles roles = {};  ///< either empty, or with `nodes` nodes in total
+  Roles roles = {};  ///< if not empty, the node counts of the roles must add up to `nodes`
   Workload workload = {};
-  Faults faults = {};                   ///< the per-message, clock and disk faults, and the parameters for generating the schedule
+  Faults faults = {};                   ///< the settings for message, clock and disk faults, and for generating `schedule`
   Time duration = 1500 * kMillisecond;  ///< faults end at this time, or earlier if all operations have finished
   Time deadline = 400 * kMillisecond;   ///< a client abandons an operation after this long
   Time settle = 200 * kMillisecond;     ///< the pause between the end of the plan and the final reads
   Time liveness = 5 * kSecond;          ///< after the faults have ended, all requests must get a response within this time
   bool majority_serves = false;  ///< if true, check that a majority accepts an update within `liveness` while a minority is partitioned
-  bool rejoin = false;           ///< if true, check at the end that updates succeed while different minorities are paused in turn
+  bool rejoin = false;           ///< if true, check at the end that every node has rejoined the cluster (docs/assertions.md)
 
   std::optional<Plan> plan = {};                    ///< if not set, generated from the seed and `workload`
   std::optional<std::vector<Fault>> schedule = {};  ///< sorted by time; if not set, generated from the seed and `faults`
@@ -59,7 +59,7 @@ struct Scenario {
   std::optional<Reseed> reseed = {};
   std::optional<FewerRounds> fewer_rounds = {};
   Date date = kUsualDate;                 ///< the wall-clock time at which simulated servers and clients start
-  std::optional<std::size_t> cores = {};  ///< the cores per simulated host; 0 means one core, as in Clio 0.6; see cores_of_hosts()
+  std::optional<std::size_t> cores = {};  ///< the cores per host, if not the default; 0 selects one core and the timing of Clio 0.6
 
   bool trace = false;  ///< whether to record a trace; this does not affect the run
 
@@ -67,9 +67,8 @@ struct Scenario {
   [[nodiscard]] bool plays_rounds() const { return faults.rounds && !schedule; }
   [[nodiscard]] bool calls_on_demand() const { return plays_rounds() && workload.on_demand && !plan; }
   [[nodiscard]] std::uint64_t seed_of_start() const { return start_seed.value_or(seed); }
-  /// Returns the number of cores per host. By default, two out of three cluster starts get one core, because more cores slow down the Go
-  /// and Java runtimes. The other cluster starts, and all runs with the `threads` fault, get three cores, because race conditions need
-  /// several cores.
+  /// Returns the number of cores per simulated host. Race conditions need several cores, but more cores slow down Go and Java. So the
+  /// default is one core. It is three cores for every third seed_of_start(), and for every run with the `threads` fault.
   [[nodiscard]] std::size_t cores_of_hosts() const { return cores.value_or(faults.preempts != 0 || seed_of_start() % 3 == 1 ? 3 : 1); }
   friend bool operator==(const Scenario&, const Scenario&) = default;
 };

@@ -15,8 +15,8 @@ namespace clio::run {
 
 /// True if the log line contains a common phrase by which a node announces that it has become the leader.
 [[nodiscard]] bool claims_lead(std::string_view line);
-/// True if the log line announces that its node is no longer the leader. `claim` is the earlier line that announced the leadership. If
-/// `line` contains a node's name, `claim` must contain the same name; otherwise `line` is about another node.
+/// True if the log line says that the node that logged it is no longer the leader. A line about another node does not count, as when n1
+/// logs "n2 stepped down". The node's own name is taken from `claim`, its earlier line such as "n1 became leader".
 [[nodiscard]] bool gives_up_lead(std::string_view line, std::string_view claim);
 
 /// Infers the leader from the traffic. A leader sends requests, receives responses from a majority, and immediately sends more. A candidate
@@ -26,9 +26,9 @@ class FollowedNode {
   /// `quorum` is the number of nodes that must respond, including the leader.
   explicit FollowedNode(std::size_t quorum) : quorum_(quorum) {}
 
-  /// Call this for each packet. Returns true for the first packet that identifies its sender as the leader, and false for all later
-  /// packets, because a follower that responds to several requests at once would also look like a leader. `is_late` marks a packet that was
-  /// sent before the current round; such a packet is not used as evidence.
+  /// Call this for each packet. Returns true if the packet reveals that `from` is the leader. Returns true at most once, because a busy
+  /// follower could later be mistaken for a leader. Set `is_late` if the packet was sent before the current round (rounds.hpp) began. Such
+  /// a packet is not used as evidence.
   [[nodiscard]] bool shows_leader(Node from, Node to, Time now, bool is_late);
 
  private:
@@ -44,8 +44,8 @@ class FollowedNode {
   bool is_found_ = false;
 };
 
-/// Distinguishes heartbeats from other packets. A packet counts as a heartbeat if it has the same size as the previous packet on its
-/// connection. Most responses also have a constant size, so a response counts as a heartbeat only if its request was a heartbeat.
+/// Detects heartbeats: is_news() returns false for a heartbeat, and true for any other packet. A packet counts as a heartbeat if it has the
+/// same size as the previous packet on its connection, unless it is the response to a packet that was not a heartbeat.
 class IdleTraffic {
  public:
   [[nodiscard]] bool is_news(const Arrival& arrival);

@@ -36,9 +36,9 @@ class Versions {
 
   /// Returns the reason why this upgrade, rollback or finalize is not allowed now, or an empty string if it is. A finalize needs no `node`.
   [[nodiscard]] std::string_view why_not(Fault::Kind kind, Node node = kNobody) const;
-  /// Chooses an allowed upgrade or rollback of the node, if there is one. If `lingers` is set, the function tries to keep the nodes on
-  /// different versions: it also chooses rollbacks, and it upgrades the last node on the old version only if that upgrade could still be
-  /// rolled back.
+  /// Chooses an allowed version change for the node, if there is one. Normally this is an upgrade. Set `lingers` to keep the cluster on
+  /// mixed versions: the result may then be a rollback, and the last node on the old version is upgraded only if it can be rolled back
+  /// later.
   [[nodiscard]] std::optional<Fault::Kind> some_move(Node node, bool lingers, Random& random) const;
 
   /// Begins a change, and returns the node's new version or the version being finalized. Precondition: the change is allowed.
@@ -53,7 +53,7 @@ class Versions {
 
   Rules rules_;
   std::array<std::size_t, kNodesMax> next_{}, last_started_{};
-  std::size_t lowest_ = 0;  ///< no node is rolled back below this version, because Clio has tried to finalize it
+  std::size_t lowest_ = 0;  ///< the newest version that Clio has tried to finalize; no node may be rolled back below it
   std::size_t finalized_ = 0;
   bool have_been_mixed_ = false;
   bool have_been_newest_ = false;

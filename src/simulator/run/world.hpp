@@ -12,7 +12,7 @@
 
 namespace clio::run {
 
-/// Names of settings, as `clio record` spells them.
+/// Names of a run's settings, spelt like the options of `clio record` without the leading dashes.
 using SettingNames = std::set<std::string, std::less<>>;
 
 /// The settings that a swarm may vary, in addition to the faults.
@@ -20,36 +20,39 @@ inline constexpr std::string_view kDrawnSettings[] = {"clients", "ops",         
                                                       "skew",    "rotate-keys", "think",         "bursts",     "duration",
                                                       "settle",  "liveness",    "opening-reads", "on-demand",  "rejoin"};
 
-/// How a fault profile distributes updates over the keys. Violations of some models almost never appear if clients share a few keys.
+/// How a fault profile distributes updates over the keys. Usually all clients share a few keys. The other shapes reveal violations that
+/// shared keys can hide.
 enum class Shape : std::uint8_t {
   usual,
-  one_writer,  ///< each key has one writer, so a stale read cannot be mistaken for a read of another client's write
-  many_keys    ///< almost every update has its own key, so a lost update is not hidden by a later update
+  /// Each key has one writer, so the order of its writes is known and a stale read can be recognised. With several writers, a stale read
+  /// may return another client's value, and the checker often cannot tell that this value is the older one.
+  one_writer,
+  many_keys  ///< almost every update has its own key, so a lost update is not hidden by a later update
 };
 
-/// The maximum number of keys in a fault profile for servers, unless the user sets the number. Shape::many_keys uses kManyKeys instead.
+/// Unless the user sets `keys`, a fault profile for servers has at most kDrawnKeysMax keys. Shape::many_keys uses at least kManyKeys.
 inline constexpr std::size_t kDrawnKeysMax = 64, kManyKeys = 300;
 
-/// Generates the faults and the workload from the scenario's seed. Settings that are listed in `fixed` keep their values.
-/// `scenario.faults.swarm` is kept, so a second call generates the same faults. Runs with the same Scenario::start_seed start their
-/// clusters identically.
-/// Preconditions: the faults have a swarm with a time scale. If `shape` is not `usual`, `fixed` must not contain "keys". All runs that
-/// share a cluster start must use the same shape.
+/// Generates the scenario's faults and workload from its seed. The settings listed in `fixed` keep their values. A second call generates
+/// the same faults. Settings that affect the cluster's start-up are generated from Scenario::seed_of_start(), so runs can share a start-up.
+/// Preconditions: `scenario.faults.swarm` is set and has a time scale. If `shape` is not `usual`, `fixed` must not contain "keys". All runs
+/// that share a start-up must use the same shape.
 void draw_world(Scenario& scenario, const SettingNames& fixed, Shape shape = Shape::usual, std::int64_t operations_max = 300);
 
-/// Returns fault settings that enable every kind of fault in the swarm, each at its default rate.
+/// Returns fault settings that enable all of the swarm's kinds of fault at once, with default values for parameters that are not fixed.
 [[nodiscard]] Faults all_faults_of(const Swarm& swarm);
 [[nodiscard]] inline bool has_power_failures(const Faults& faults) {
   return faults.crash_every > 0 && faults.forgets != 0 && faults.kills < 1;
 }
-/// Adds an entry to `effects` for each kind of fault that may occur in this run, or in another fault profile of its swarm. Kinds whose
-/// occurrences are not counted get no entry. If `managed` is false, the faults that need a membership manager get no entry either.
+/// Adds an empty entry to `effects` for each enabled kind of fault, so that reports can show which faults never occurred. In a swarm, this
+/// covers the faults of all profiles. Skips whole-run faults such as delay (lasting_kinds()). If `managed` is false, it also skips the
+/// faults that need a membership manager, such as `leave`.
 void add_asked(const Scenario& scenario, bool managed, FaultEffects& effects);
-/// Returns the names of the enabled faults that apply to the whole run, such as delay, and whose occurrences are therefore not counted.
+/// Returns the names of the enabled faults that have no occurrences to count, because they apply to the whole run. An example is delay.
 [[nodiscard]] std::vector<std::string_view> lasting_kinds(const Faults& faults);
 
-/// Returns a copy with only the faults that apply to the whole run, such as delay. These take effect even if a scenario lists its other
-/// faults explicitly.
+/// Returns a copy of `faults` that keeps only the whole-run faults, such as delay. These are the faults that a run still needs when it
+/// replays an explicit fault schedule.
 [[nodiscard]] Faults lasting_faults(const Faults& faults);
 
 }  // namespace clio::run

@@ -33,7 +33,7 @@ class Alarm {
   }
 
   Runtime& runtime_;
-  std::shared_ptr<std::uint64_t> newest_ = std::make_shared<std::uint64_t>(0);  ///< shared with callbacks that outlive the alarm
+  std::shared_ptr<std::uint64_t> newest_ = std::make_shared<std::uint64_t>(0);  ///< the number of the only callback that may still run
 };
 
 }  // namespace clio

@@ -23,7 +23,7 @@ class Capture {
 
   /// Records a packet that has arrived. Times are in microseconds on the runtime's clock.
   void add(const tracer::Packet& packet, run::Time at);
-  /// Sets the time at which the history of client operations begins. The file's timestamps show this time as midnight.
+  /// Sets the time at which the history begins. All timestamps in the file are shifted so that the history begins at midnight.
   void begin_history(run::Time at) { began_ = at; }
   /// True if the capture has reached kBytesMax. Later packets are not recorded.
   [[nodiscard]] bool is_full() const { return bytes_ >= kBytesMax; }
@@ -43,7 +43,7 @@ class Capture {
   void add_segment(const Flow& flow, run::Time at, std::uint8_t flags, std::string_view bytes = {});
   void add_ip(const Flow& flow, run::Time at, std::uint8_t protocol, std::string_view rest);
 
-  std::vector<std::pair<run::Time, std::string>> packets_;  ///< each begins with its IP header
+  std::vector<std::pair<run::Time, std::string>> packets_;  ///< arrival times and raw IP packets
   std::map<Flow, std::uint32_t> next_;                      ///< the next TCP sequence number of each flow
   std::uint32_t hosts_ = 0;
   std::size_t bytes_ = 0;

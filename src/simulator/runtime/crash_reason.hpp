@@ -15,17 +15,18 @@ namespace clio {
 
 /// Why a program exited, according to its own output: a panic, a failed assertion, an uncaught exception or a signal.
 struct CrashReason {
-  std::string line;                       ///< "panic: runtime error: index out of range [3] with length 0"
-  std::string place = {};                 ///< the innermost frame outside the language runtime ("raft.go:212"); empty if unknown
-  std::vector<std::string> lines;         ///< the program's output about the crash, including the first frames
-  std::vector<run::Frame> frames = {};    ///< the stack frames that identify the crash; see run::Finding
-  std::string heading = {}, detail = {};  ///< parts of a multi-line exception that are shown before and after `line`
-  run::Time at = 0;                       ///< when the program printed the first line about the crash
-  bool is_uncaught = false;  ///< true if the language runtime reported the error; false if the program may have caught it and logged it
+  std::string line;                     ///< the error message, such as "panic: runtime error: index out of range"
+  std::string place = {};               ///< the innermost frame outside the language runtime ("raft.go:212"); empty if unknown
+  std::vector<std::string> lines;       ///< the program's output about the crash, including the first frames
+  std::vector<run::Frame> frames = {};  ///< the innermost stack frames, which distinguish this crash from others
+  /// Text to show before and after `line`, such as Java's "Exception in thread" line and the cause of a chained exception.
+  std::string heading = {}, detail = {};
+  run::Time at = 0;          ///< when the program printed the first line about the crash
+  bool is_uncaught = false;  ///< true if the error was certainly not caught, because the language runtime itself reported it
   /// True if the line only names a signal; it may come from a signal handler, or from a parent process that reports its child's death.
   bool only_names_signal = false;
-  bool is_failed_check = false;  ///< true for an assertion, false for an exception
-  std::size_t number = 0;        ///< the sequence number of this crash report among those that its CrashFinder has found
+  bool is_failed_check = false;  ///< true if the crash is a failed assertion rather than an exception
+  std::size_t number = 0;        ///< 1 for the first crash report that a CrashFinder finds, 2 for the next, and so on
   /// The stack frames in installed Python packages, innermost first; `frames` and `place` omit these frames.
   std::vector<InstalledFrame> installed = {};
   std::vector<std::string> errors = {};         ///< all error lines at the end of the log; see add_final_errors()
@@ -38,16 +39,16 @@ struct CrashReason {
   [[nodiscard]] std::string text() const;
   /// Returns the error message with the function and source location of the crash: "Segmentation fault in apply (store.c:12)".
   [[nodiscard]] std::string headline() const;
-  /// Returns a string that identifies this kind of crash. It depends on stack frames and source locations, and ignores other numbers, ids
-  /// and quoted data.
+  /// Returns a key that is equal for two occurrences of the same crash. It consists of the error message, the stack frames and the source
+  /// locations. Numbers, ids and quoted data in the message are masked.
   [[nodiscard]] std::string code() const;
 };
 
 /// True if `line`, a result of CrashReason::fatal_line(), is only the name of a signal. That happens when the program gave no reason.
 [[nodiscard]] bool is_name_of_signal(const std::string& line);
 
-/// Appends the source locations in `line`, such as " (store.c:120)", to `code` (see CrashReason::code()), and returns the result. Locations
-/// that `code` already contains are skipped.
+/// Appends each source location found in `line` to `code`, as in " (store.c:120)", unless it is already there. `code` is a result of
+/// CrashReason::code(); the locations distinguish crashes that have the same message.
 [[nodiscard]] std::string with_places(std::string code, std::string_view line);
 
 /// If a program keeps running for longer than this after a crash report, it is assumed to have survived the error.
@@ -67,7 +68,8 @@ class CrashFinder {
   void take(const std::string& line, run::Time now);
   /// Call this when a signal is killing the program. The stack trace that follows is then added to the current report.
   void expect_stack(run::Time now);
-  /// Returns the latest crash report, or nullopt if there is none or if the program seems to have survived it (kLinesAfterException).
+  /// Returns the latest crash report, or nullopt if there is none. Also returns nullopt if the program seems to have survived an exception,
+  /// because it then printed more than kLinesAfterException unindented lines.
   [[nodiscard]] std::optional<CrashReason> reason() const;
   /// The latest report, whether or not the program has survived it.
   [[nodiscard]] const std::optional<CrashReason>& latest() const { return found_; }
@@ -80,7 +82,7 @@ class CrashFinder {
   enum class Form : std::uint8_t {
     fatal,     ///< a line that programs write only when they are about to exit
     signal,    ///< a line that names a fatal signal; reports of other forms are preferred because they say more
-    stack,     ///< an exception as printed by Java, JavaScript and .NET, or a signal as printed by the simulator
+    stack,     ///< an exception as printed by Java, JavaScript and .NET, or the simulator's own crash report
     traceback  ///< a Python traceback, which states the reason last
   };
 
@@ -96,7 +98,7 @@ class CrashFinder {
   std::size_t reports_ = 0;
   bool awaits_message_ = false, expects_stack_ = false, has_whole_stack_ = false;
   Form form_ = Form::fatal;
-  std::size_t plain_lines_since_ = 0;  ///< see lines_since()
+  std::size_t plain_lines_since_ = 0;  ///< the number of unindented lines since the latest error message
   bool in_library_ = false;            ///< whether the current frame of a traceback is in the standard library
   std::string previous_, before_previous_;
   std::string heading_;  ///< Java's "Exception in thread" line, kept until the first frame arrives

@@ -8,12 +8,12 @@ namespace clio {
 /// Searches one output stream for an error saying that a certificate is not yet valid.
 class EarlyCertificateFinder {
  public:
-  /// Scans the next bytes of the stream. Returns true if the error message is found in these bytes or in the output just before them. The
-  /// message may span several calls.
+  /// Scans the next bytes of the stream, and returns true if it finds the error, even if the error text is split over several calls. Later
+  /// calls may return true again for the same error.
   [[nodiscard]] bool finds(std::string_view bytes);
 
  private:
-  std::string letters_;  ///< the most recent letters of the stream, in lower case
+  std::string letters_;  ///< the last letters of the stream in lower case, to find a message that spans two calls
 };
 
 }  // namespace clio

@@ -15,7 +15,8 @@ namespace clio {
 class Flood {
  public:
   static constexpr std::int64_t kUsualLimit = 100'000;
-  /// How many messages are allowed for each virtual second, and for each completed operation. Only the excess counts towards the limit.
+  /// A run's budget is kForEachSecond messages per virtual second, plus kForEachOperation messages per completed operation. The run is
+  /// stopped once it is more than the constructor's `limit` messages over budget. Unused budget is not saved for later.
   static constexpr std::int64_t kForEachSecond = 20'000, kForEachOperation = 1'000;
 
   explicit Flood(std::int64_t limit) : limit_(limit) {}
@@ -35,7 +36,7 @@ class Flood {
     std::string last;
   };
 
-  /// Counts a message. Returns true if the count is near the limit.
+  /// Counts a message. Returns true if the limit is near, in which case the caller passes the message to take_sample().
   [[nodiscard]] bool add(run::Time now);
   void take_sample(const std::string& what, std::string_view bytes);
 

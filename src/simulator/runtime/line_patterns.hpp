@@ -22,16 +22,16 @@ class LinePatterns {
   [[nodiscard]] std::optional<std::string> match(const std::string& line) const;
 
  private:
-  std::vector<std::function<std::size_t(const std::string&)>> searches_;  ///< each returns a position in the line, or npos
+  std::vector<std::function<std::size_t(const std::string&)>> searches_;  ///< one per pattern; returns the match's offset, or npos
 };
 
-/// Returns the error of LinePatterns::of() for this pattern, or nullopt if the pattern is valid or empty.
+/// Validates one pattern. Returns the error message, or nullopt if the pattern is valid or empty.
 [[nodiscard]] std::optional<std::string> wrong_pattern(const std::string& pattern);
 
-/// Returns an extended regular expression that matches the text. Each special character is replaced by a dot.
+/// Returns an extended regular expression that matches the text. Special characters are not escaped, but replaced by the wildcard ".".
 [[nodiscard]] std::string plain_pattern(std::string text);
-/// Like plain_pattern(), but numbers and ids in the line become wildcards. Source locations and offsets in machine code must still match
-/// exactly.
+/// Returns an extended regular expression that matches this log line even if its numbers and ids change. Source locations and offsets in
+/// machine code must still match exactly.
 [[nodiscard]] std::string pattern_of_line(const std::string& line);
 
 /// An extended regular expression between slashes, with one or two capture groups.

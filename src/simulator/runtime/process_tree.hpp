@@ -32,12 +32,13 @@ void signal_descendants(pid_t process, int number);
 /// Returns the sockets that the descendants of a process have open, with the same ids as connection_between().
 [[nodiscard]] std::vector<std::uint64_t> sockets_of_descendants(pid_t process);
 
-/// A TCP connection between two groups of programs: a program in group `from` has connected to `port`, on which group `to` listens.
+/// A TCP connection between two groups of programs, such as the processes of two nodes: a program in group `from` has connected to `port`,
+/// on which group `to` listens.
 struct Crossing {
   std::size_t from = 0, to = 0;
   std::uint16_t port = 0;
 };
-/// Returns the TCP connections that are currently open between groups. `groups` maps each socket to its group.
+/// Returns the TCP connections that are currently open between groups. `groups` maps each socket's id (its inode number) to its group.
 [[nodiscard]] std::vector<Crossing> crossings(const std::map<std::uint64_t, std::size_t>& groups);
 
 }  // namespace clio

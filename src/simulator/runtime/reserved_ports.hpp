@@ -13,7 +13,8 @@ class ReservedPorts {
   ReservedPorts(const ReservedPorts&) = delete;
   ReservedPorts& operator=(const ReservedPorts&) = delete;
 
-  /// Reserves a port that is free for TCP and UDP, for the lifetime of this object or process. Throws std::runtime_error if none is free.
+  /// Finds a port that is free for TCP and UDP, and reserves it until this object is destroyed or the process exits. Throws
+  /// std::runtime_error if no port is free.
   [[nodiscard]] std::uint16_t another();
 
  private:

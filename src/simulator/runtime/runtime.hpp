@@ -37,21 +37,21 @@ class Runtime {
  public:
   /// A command for /bin/sh. When its first process exits, all processes that it started are killed.
   struct Command {
-    std::string name;  ///< for messages: "server of n1"
+    std::string name;  ///< the name in error messages, such as "server of n1"
     std::string line;
     std::vector<std::pair<std::string, std::string>> environment;
-    bool inherits_all = false;  ///< see tracer::Command; in real time, programs always inherit all environment variables
-    /// The node that the command runs on, and whose pauses and partitions affect it; nullopt for a client.
-    std::optional<std::size_t> node;
-    std::optional<std::size_t> beside;  ///< for a client: the node whose side it is on in a partition that includes clients
+    bool inherits_all = false;        ///< if true, inherits Clio's whole environment, not just a few variables; real-time runs always do
+    std::optional<std::size_t> node;  ///< the node that runs the command, or nullopt for a client; the node's faults affect the command
+    /// For a client: if a partition also affects clients, the client is on the same side as this node.
+    std::optional<std::size_t> beside;
     std::function<void(std::string_view bytes)> output, errors;
     bool errors_with_output = false;                             ///< both streams go to `output`, in the order in which they were written
-    bool by_lines = false;                                       ///< simulator only; see tracer::Command
+    bool by_lines = false;                                       ///< simulator only; makes the output line-buffered
     std::function<void(const run::Ending&)> ended;               ///< called after the last output
-    std::function<void(const run::Ending&)> child_crashed = {};  ///< simulator only; see tracer::Command
-    std::function<void(const tracer::DeadlySignal&)> signalled = {};  ///< simulator only; see tracer::Command
-    std::function<void(const run::Ending&)> part_ended = {};          ///< simulator only; see tracer::Command
-    bool has_traps = false;                                           ///< simulator only; see tracer::Command
+    std::function<void(const run::Ending&)> child_crashed = {};  ///< simulator only; called when a child process crashes
+    std::function<void(const tracer::DeadlySignal&)> signalled = {};  ///< simulator only; reports fatal signals
+    std::function<void(const run::Ending&)> part_ended = {};          ///< simulator only; see tracer::Command::part_ended
+    bool has_traps = false;                                           ///< simulator only; allows thread pauses (see traps())
   };
 
   /// A running command. It must be destroyed before its runtime, and may be destroyed inside its own callbacks.
@@ -63,10 +63,11 @@ class Runtime {
     /// any more.
     virtual bool send(std::string_view bytes) = 0;
     virtual void close_input() = 0;
-    /// Sends SIGTERM as described in src/simulator/tracer/stop_targets.hpp. The program then runs until its last process exits.
+    /// Sends SIGTERM to the processes that src/simulator/tracer/stop_targets.hpp selects. From then on, the program counts as running until
+    /// all its processes have exited, not just the first.
     virtual void ask_to_end() = 0;
-    /// Gives the program time to exit, as ask_to_end() does, but sends no signal: if a signal has stopped the run, the destructor waits
-    /// briefly before it kills the program. This has no effect in the simulator.
+    /// Lets the program clean up after Ctrl-C. If a signal has stopped the run, the destructor then waits briefly before it kills the
+    /// program. Unlike ask_to_end(), this sends no signal. It has no effect in the simulator.
     virtual void allow_time_to_end() {}
     /// Kills all its processes and passes pending output to `output` and `errors`. This is the only function that runs callbacks outside
     /// run_until().
@@ -82,24 +83,23 @@ class Runtime {
   struct Links {
     /// Decides whether a message between two nodes is delivered, delayed or dropped.
     std::function<run::Network::Fate(run::Endpoint from, run::Endpoint to)> fate;
-    /// Like `fate`, but for traffic between a node and a client. If empty, client traffic has no faults. `beside` is the client's
-    /// Command::beside in the simulator, and nullopt in real time.
+    /// Decides whether data between a node and a client is delivered, delayed or dropped. If empty, client traffic has no faults. `beside`
+    /// is the client's Command::beside in the simulator, and nullopt in real time.
     std::function<run::Network::Fate(run::Endpoint node, bool to_node, std::optional<std::size_t> beside)> client_fate;
-    /// Simulator only. Decides whether a packet that has arrived is delivered now or queued; see Network::lets_in(). May be empty. The
-    /// arrival time is on the runtime's clock.
+    /// Simulator only. Decides whether a packet that has arrived may be delivered. Return nullopt to queue it until ask_again(). Otherwise
+    /// return the pause to leave between packets while the queue drains. Times are on the runtime's clock. May be empty.
     std::function<std::optional<run::Time>(run::Arrival)> lets_in;
     /// Simulator only. Called when a node has received data from another node. May be empty.
     std::function<void(run::Arrival)> taken;
     /// Simulator only. Called when a node begins a disk sync, and returns the sync's duration. May be empty.
     std::function<run::Time(run::Node node)> syncs;
-    /// Decides where to split the data that a TCP connection carries to a node, so that it arrives in two parts; see Network::split_at().
-    /// May be empty.
+    /// Decides whether TCP data that is sent to a node arrives in two parts. Returns the offset of the split, or 0 for none. May be empty.
     std::function<std::size_t(run::Endpoint from, run::Endpoint to, const run::Network::Fate& fate, std::size_t bytes)> split;
     /// Receives a trace event whenever a message between nodes is sent, delivered or dropped. Times are on the runtime's clock. May be
     /// empty.
     std::function<void(run::TraceEvent)> trace;
-    /// The names of the ports whose traffic is rewritten. In data sent to these ports, each node's listening address (own_port()) is
-    /// replaced by the address at which other programs reach that node (reached_port()).
+    /// The names of the ports on which servers tell each other their addresses. A server that connected to such an address would bypass the
+    /// proxy. So in data sent to these ports, each node's own_port() is replaced by its reached_port().
     std::vector<std::string> translated;
     /// True if faults are injected on the links. remarks() then warns about traffic that bypasses them.
     bool has_faults = false;
@@ -114,9 +114,9 @@ class Runtime {
   [[nodiscard]] virtual run::Time time_of_output() const { return now(); }
   /// Schedules a callback. It cannot be cancelled, so it must be safe to run after the object that scheduled it has been destroyed.
   virtual void at(run::Time when, std::function<void()> then) = 0;
-  /// Like at(), for an operation or a fault of the scenario. In the simulator, these callbacks run before other callbacks that are due at
-  /// the same time, and in order of rank. The order of the calls to planned_at() does not matter. A run may therefore receive its scenario
-  /// after resuming from a snapshot, and still behave as if it had known the scenario from the start.
+  /// Like at(), but for the scenario's own operations and faults. In the simulator, callbacks that are due at the same time run in order of
+  /// `rank`, and before any callbacks from at(). A run that resumes from a snapshot thus gets the same order as a run from the start,
+  /// although it calls planned_at() later.
   virtual void planned_at(run::Time when, std::uint32_t /*rank*/, std::function<void()> then) { at(when, std::move(then)); }
   /// Cancels all remaining callbacks of planned_at().
   virtual void drop_planned() {}
@@ -127,7 +127,7 @@ class Runtime {
   virtual void operation_ended() {}
   /// The signal that has stopped run_until(), or 0.
   [[nodiscard]] virtual int stop_signal() const { return 0; }
-  /// True if the run was stopped by one of the simulator's limits, or by the time limit of the Clio process that requested the run.
+  /// True if the run was stopped by one of the simulator's limits, or because its time was up (kLimitSignal).
   [[nodiscard]] virtual bool reached_limit() const { return stop_signal() == kLimitSignal; }
   /// On failure, the error says why the system could not start another process.
   [[nodiscard]] virtual Result<std::unique_ptr<Program>, std::string> start(Command command) = 0;
@@ -138,11 +138,11 @@ class Runtime {
   /// Returns the port that other programs connect to in order to reach the node's own_port(). In real time, this is the port of a proxy.
   [[nodiscard]] virtual std::uint16_t reached_port(const std::string& name, std::size_t node) = 0;
   [[nodiscard]] virtual bool listening(std::uint16_t own_port) const = 0;
-  /// Returns the node's listening sockets. Returns nullopt unless each node runs on a simulated host with its own name, address and ports.
+  /// Returns the node's listening sockets. Returns nullopt unless the run is simulated and its nodes have roles (run::Roles).
   [[nodiscard]] virtual std::optional<std::vector<tracer::Listener>> listeners(std::size_t /*node*/) const { return std::nullopt; }
   /// Returns the path under which programs see the run's data directory. Each node keeps its data in a subdirectory named after the node.
   [[nodiscard]] virtual std::string seen_folder() const = 0;
-  /// Returns `text`, which is a program's output, with the paths that programs see replaced by real paths.
+  /// Programs see some directories under other paths, such as seen_folder(). Replaces those paths in `text` by the real ones.
   [[nodiscard]] virtual std::string with_real_paths(std::string_view text) const = 0;
 
   // Faults.
@@ -156,7 +156,7 @@ class Runtime {
   virtual void reset_link(std::size_t /*one*/, std::size_t /*other*/) {}
   /// Starts recording in `capture` every packet that is delivered between hosts. The runtime does not own the capture.
   virtual void capture_into(Capture& /*capture*/) {}
-  /// Calls Links::lets_in again for the queued packets, after all callbacks that are due now.
+  /// Retries the delivery of the queued packets by calling Links::lets_in again. This happens after all callbacks that are due now.
   virtual void ask_again() {}
   /// Moves the node's wall clock, forward or back.
   virtual void move_clock(std::size_t node, run::Time by) = 0;
@@ -169,16 +169,16 @@ class Runtime {
   [[nodiscard]] virtual std::vector<Warning> remarks() const = 0;
 };
 
-/// Ranks for Runtime::planned_at(). Faults use the ranks from kRanksOfFaults upwards, and client sessions use those from kRanksOfSessions
-/// upwards.
+/// Ranks for Runtime::planned_at(). A stop for `clio debug` (visit.hpp) comes first, and a change of seed second. Faults use the ranks from
+/// kRanksOfFaults upwards, and client sessions use those from kRanksOfSessions upwards.
 inline constexpr std::uint32_t kRankOfVisit = 0, kRankOfReseed = 1, kRanksOfFaults = 2, kRanksOfSessions = 1U << 30;
 
 /// Creates a runtime that runs programs in real time. `folder` is the directory for the servers' data, and may be empty if there are no
 /// servers. SIGINT and SIGTERM stop the run.
 [[nodiscard]] std::unique_ptr<Runtime> real_runtime(const std::string& folder, const run::Roles& roles = {});
-/// Like real_runtime(), but in virtual time. `scenario` provides the seed for the servers' start-up, the date, the number of cores, the
-/// nodes, and the clock and disk faults. On failure, the error says why the simulator cannot run here. The simulator's error messages
-/// suggest `real_time_option` as a workaround.
+/// Like real_runtime(), but in virtual time. `scenario` provides the date, the number of cores, the nodes, the clock and disk faults, and
+/// the seed for the servers' start-up. On failure, the error says why the simulator cannot run here. The simulator's error messages suggest
+/// `real_time_option` as a workaround.
 [[nodiscard]] Result<std::unique_ptr<Runtime>, std::string> simulated_runtime(const std::string& folder, const run::Scenario& scenario,
                                                                               const std::string& real_time_option = "--runtime tcp");
 

@@ -16,7 +16,7 @@ namespace clio {
 /// The log of a server process: its output, line by line, across all its restarts.
 class ServerLog {
  public:
-  /// Once a log has this size, only lines from mark() and the last lines before each exit are added.
+  /// The size limit of a log. A full log still receives the lines from mark(), and the last lines before each exit.
   static constexpr std::size_t kBytesMax = std::size_t{16} << 20;
   static constexpr std::size_t kLineBytesMax = 4096;  ///< a longer line is split
   static constexpr std::size_t kLastLines = 10;
@@ -25,9 +25,9 @@ class ServerLog {
   /// is written to the log, as valid UTF-8 without colour codes.
   explicit ServerLog(const std::filesystem::path& file = {}, std::function<void(const std::string& line)> logged = {});
 
-  /// A callback that receives each line, even when the log is full. `written` is the text to search: its passwords are not hidden, and the
-  /// pieces of a split line overlap. `shown` is the text to display, as passed to `logged`. `is_whole` is false for a split or unfinished
-  /// line.
+  /// A callback that receives each line, even when the log is full. Display `shown`, and search `written`, which still contains passwords.
+  /// `is_whole` is false for an unfinished line, and for each piece of a split line. In `written`, the pieces overlap so that a search
+  /// finds text that spans a split.
   using Watcher = std::function<void(const std::string& written, const std::string& shown, bool is_whole)>;
   void watch(Watcher watcher) { watcher_ = std::move(watcher); }
 
@@ -38,18 +38,18 @@ class ServerLog {
   void mark(const std::string& text);
   /// Writes the text that is still buffered: an unfinished line, and, if the log has reached kBytesMax, the last lines of output.
   void end();
-  /// Call this when the process restarts. Forgets the last lines.
+  /// Call this when the process restarts. Resets last_lines(), last_error() and last_words().
   void begin_life();
   /// Returns the last non-empty lines since the process started, each preceded by a line break and `indent`.
   [[nodiscard]] std::string last_lines(const std::string& indent = "  ") const;
   [[nodiscard]] std::string last_line() const { return last_.empty() ? "" : last_.back(); }
   /// Returns the last line since the process started that looks like an error, or "".
   [[nodiscard]] const std::string& last_error() const { return last_error_; }
-  /// Returns the object that explains the process's exit. It has seen only the output since the process last started.
+  /// Returns the output since the process last started, in a form that can explain why the process exited.
   [[nodiscard]] LastWords& last_words() { return last_words_; }
-  /// Like last_lines(), but returns the lines of `reason` if it has any.
+  /// Returns the lines of the crash report `reason`, formatted as in last_lines(). Falls back to last_lines() if there are none.
   [[nodiscard]] std::string lines_of(const std::optional<CrashReason>& reason, const std::string& indent = "  ") const;
-  /// Like lines_of(), for the latest crash report.
+  /// Returns the lines of the latest crash report, or last_lines() if there is none.
   [[nodiscard]] std::string lines_of_end() const { return lines_of(last_words_.report()); }
 
  private:
@@ -63,7 +63,7 @@ class ServerLog {
   LastWords last_words_;
   run::Time now_ = 0;
   std::size_t written_ = 0;
-  std::size_t left_out_ = 0;  ///< the number of lines omitted since the last call to mark()
+  std::size_t left_out_ = 0;  ///< the number of lines omitted since the last mark() because the log was full
 };
 
 }  // namespace clio

@@ -6,16 +6,16 @@
 
 namespace clio {
 
-/// The signal that tells a run to stop and return partial results because its time is up. Shells and servers receive the signal too, but
-/// ignore SIGURG by default.
+/// The signal that tells a run to stop and return partial results because its time is up. SIGURG is used because the run's shells and
+/// servers receive the signal too, and they ignore SIGURG by default.
 inline constexpr int kLimitSignal = SIGURG;
 
 /// Returns the reason to report for a run that this signal stopped.
 [[nodiscard]] std::string stop_text(int signal);
 
-/// While this object exists, SIGINT, SIGTERM and kLimitSignal request a graceful stop. A second signal kills the program immediately,
-/// unless it arrives within a second of the first. (`timeout`, for example, signals both the program and its process group.) Nested
-/// instances have no effect, so an outer instance can catch signals that arrive between two runs.
+/// While this object exists, SIGINT, SIGTERM and kLimitSignal request a graceful stop. A second signal kills the program, unless it arrives
+/// within a second of the first, because the `timeout` command can deliver its signal twice.
+/// If instances are nested, only the outermost has an effect. Use an outer instance to catch signals between two runs.
 class StopOnSignal {
  public:
   StopOnSignal();

@@ -27,7 +27,7 @@ class StreamProxy {
     /// Given the source port of a connection, returns the node that opened the connection, or nullopt if a client opened it.
     std::function<std::optional<run::Endpoint>(std::uint16_t port)> who;
     std::function<run::Network::Fate(run::Endpoint from, run::Endpoint to)> fate;
-    std::function<run::Network::Fate(bool to_node)> client_fate = {};  ///< if empty, client traffic is not delayed
+    std::function<run::Network::Fate(bool to_node)> client_fate = {};  ///< like `fate`, for traffic with clients; may be empty
     std::function<void(run::TraceEvent)> trace = {};  ///< receives trace events of traffic between nodes, with no time set; may be empty
     std::function<void(std::span<char> bytes)> translate = {};  ///< may change what is sent to the server; may be empty
   };
@@ -36,7 +36,7 @@ class StreamProxy {
   [[nodiscard]] std::uint16_t port() const { return port_; }
   /// While the proxy is closed, new connections are refused as if the server were down. Existing connections stay open.
   void set_open(bool open);
-  /// Resets the connections between this node and others, at both ends.
+  /// Resets, at both ends, the proxied connections between `node` and any other endpoint.
   void reset_connections(run::Endpoint node);
 
  private:

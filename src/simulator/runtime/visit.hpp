@@ -14,17 +14,17 @@ namespace clio {
 /// environment variable kVariable.
 struct Visit {
   static constexpr const char* kVariable = "CLIO_VISIT";
-  /// `line` is recognised only if the node writes it at most this long before `at`.
+  /// Clio starts to watch the node's output for Visit::line this long before Visit::at.
   static constexpr run::Time kLineTakes = 2 * run::kMillisecond;
 
   run::Time at = 0;  ///< when to stop the run, measured from the start of the history
   std::size_t node = 0;
-  std::string line = {};     ///< if set, the visit happens when the node logs this line, shortly before `at`
+  std::string line = {};     ///< if set, stop as soon as the node logs this line, which may be slightly before `at`
   std::string files = {};    ///< the directory that receives copies of the nodes' directories
   std::string command = {};  ///< a command to run inside the simulation
   std::string core = {};     ///< if set, a core dump is written to this path
   bool gdb = false;
-  std::string done = {};  ///< a file that receives the exit status of `clio debug`; not created if the run ends before the visit
+  std::string done = {};  ///< the visit writes its exit status to this file, for `clio debug`; not created if the run ends before `at`
 
   [[nodiscard]] std::string text() const;
 };
@@ -34,8 +34,8 @@ struct Visited {
   Runtime& runtime;
   run::Time origin;  ///< time 0 of the history, on the runtime's clock
   std::vector<std::string> nodes;
-  std::filesystem::path data;  ///< contains the directories "n0", "n1", ..., or the nodes' names if there are roles
-  /// Fills in a command's placeholders for a node. Throws std::runtime_error.
+  std::filesystem::path data;  ///< contains one directory per node, named by node_name()
+  /// Returns `command` with its placeholders replaced by the values for `node`. Throws std::runtime_error.
   std::function<std::string(const std::string& command, std::size_t node)> fill;
   run::Roles roles = {};
 };

@@ -22,28 +22,29 @@ class Assertions {
   /// Returns the time since the start of the history, or `nullopt` before the history has begun.
   using Clock = std::function<std::optional<run::Time>()>;
 
-  /// The SDK's files are stored in `folder`, which the servers see under the path `seen_folder`. Throws std::runtime_error for an invalid
-  /// `fail_on` pattern.
+  /// `folder` is the directory for the Antithesis SDK's output files, and `seen_folder` is its path as the servers see it. Throws
+  /// std::runtime_error for an invalid `fail_on` pattern.
   Assertions(const std::vector<std::string>& fail_on, const LogRules& rules, std::filesystem::path folder, std::string seen_folder,
              Clock now);
 
   /// Call this before each start of a process. Returns the value of the environment variable kSdkOutputVariable for that process.
   [[nodiscard]] std::string prepare(const std::string& title);
-  /// Processes a log line. See ServerLog::Watcher for the arguments.
+  /// Checks a log line against the `fail_on` patterns. The patterns are matched against its raw form `written`; reports quote `shown`.
   void logged(const std::string& title, const std::string& written, const std::string& shown);
-  /// Checks a complete log line against the log rules.
+  /// Checks a complete log line against the LogRules, which are invariants such as "only one leader per term".
   void hold_to_rules(const std::string& node, const std::string& title, const std::string& written, const std::string& shown);
-  /// See RuleWatch::skip().
+  /// Records that a log line was too long to be checked against the log rules.
   void skip_in_rules(const std::string& shown) { rules_.skip(shown); }
   /// Reads the assertions that the Antithesis SDK has written since the last call.
   void look();
-  /// Call this once, after all processes have exited. Reads the remaining output, and adds the counts to `coverage`.
+  /// Call this once, after all processes have exited. Reads the remaining output. Adds statistics to `coverage`, such as how many lines
+  /// each log rule has checked.
   void finish(run::Coverage& coverage);
   /// True if log lines are checked against patterns or rules.
   [[nodiscard]] bool searches_logs() const { return searches_logs_; }
 
   [[nodiscard]] bool has_failed() const { return !report_.empty(); }
-  /// Returns the failed assertions in order of time. Of those with the same FailedAssertion::code, only the first is listed.
+  /// Returns the failed assertions in order of time. Repeats of a failure (with the same FailedAssertion::code) are listed only once.
   [[nodiscard]] std::vector<FailedAssertion> failed() const;
   [[nodiscard]] const RuleWatch& rules() const { return rules_; }
 
@@ -62,9 +63,9 @@ class Assertions {
   std::map<std::string, SdkOutput> outputs_;    ///< by title
   std::map<std::string, CrashFinder> finders_;  ///< by title
   std::vector<FailedAssertion> earlier_;
-  std::vector<FailedAssertion> report_;  ///< the latest failure, and the matching lines that immediately followed it
-  int lines_to_search_ = 0;              ///< how many more lines to search for the code location of the first entry of `report_`
-  run::Coverage heard_;                  ///< coverage counts; only the fields about "sometimes" assertions, logs and the SDK are used
+  std::vector<FailedAssertion> report_;  ///< the latest failure, and the `fail_on` matches that immediately followed it
+  int lines_to_search_ = 0;              ///< how many more log lines to search for the latest failure's code location
+  run::Coverage heard_;                  ///< the statistics that finish() adds to the run's coverage
 };
 
 }  // namespace clio

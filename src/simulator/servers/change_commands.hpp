@@ -17,8 +17,8 @@ namespace clio {
 class ChangeCommands {
  public:
   struct Hooks {
-    /// Must start the node unless it is running. If `empties` is true, must first empty the node's directory. Called before the node is
-    /// added to the cluster, and after each change that leaves the node a member.
+    /// Must start the node if it is not running. If `empties` is true, it must first empty the node's directory. Called before an `add`
+    /// command, and after a membership change if the node is then a member.
     std::function<void(run::Node node, bool empties)> returns;
     std::function<bool(run::Node node)> listens;
     FaultCommands::Told tell;
@@ -51,7 +51,7 @@ class ChangeCommands {
     std::function<void(End)> settle;
     bool is_scheduled = true;
   };
-  /// Tracks the retries of one node's membership change. After the faults have healed, the change must eventually succeed.
+  /// Tracks how make_whole() retries one node's membership change after the faults have healed.
   struct Insisting {
     run::Time since = 0, next = 0;
     std::string last_end = {};
@@ -73,7 +73,7 @@ class ChangeCommands {
   std::list<UnderWay> under_way_;
   std::optional<run::Time> calm_from_;
   std::map<run::Node, Insisting> insisting_;
-  std::set<std::string> refused_;  ///< the commands that have rejected a change
+  std::set<std::string> refused_;  ///< the names of the commands that have reported a rejected change
   std::string failure_, mistake_;
   run::FaultEffects effects_;
   run::Coverage::Share of_members_;

@@ -9,12 +9,12 @@
 // Reads the fields `members` and `versions` of a server file (docs/changes.md). All functions throw WrongMember.
 namespace clio {
 
-/// Appends "members" and "versions" to `faults`, each only if the file has that field. `faults` lists the names of the file's user-defined
-/// faults.
+/// If the file has the field `members` or `versions`, appends that name to `faults`, because each field enables a fault of the same name.
 void add_names_of_changes(Members& file, std::vector<std::string>& faults);
 /// Reads the fields `members` and `versions` into `launch`. Precondition: `launch.nodes` and `launch.roles` are set.
 void add_changes(Launch& launch, Members& file);
-/// Checks that either all start commands of a process use {version} or none does. Precondition: the processes of `launch` are set.
+/// Checks that an upgrade takes effect: if a process uses {version}, both its `command` and its `join_command` (if any) must use it.
+/// Precondition: the processes of `launch` are set.
 void expect_version_in_each_start(const Launch& launch, Members& file);
 
 }  // namespace clio

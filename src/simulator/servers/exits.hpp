@@ -12,7 +12,7 @@
 
 namespace clio {
 
-/// Records the unexpected exits of a run's processes and their children. Exits that count as the same failure are grouped.
+/// Records the unexpected exits of a run's processes and their children. Exits are grouped by process, exit status and logged reason.
 class ServerExits {
  public:
   /// Returns the time since the start of the history, or `nullopt` before the history has begun.
@@ -22,7 +22,7 @@ class ServerExits {
   ServerExits(const Runtime& runtime, Clock now) : runtime_(runtime), now_(std::move(now)) {}
 
   void begin_life(const ServerProcess& process) { processes_[process.title].child.reset(); }
-  /// Records an exit, and returns how many times the process has exited in quick succession.
+  /// Records an exit. Returns how many times in a row the process has now exited in quick succession, counting this exit.
   std::size_t ended(ServerProcess& process, const run::Ending& how);
   void child_crashed(ServerProcess& process, const run::Ending& how);
 

@@ -25,7 +25,7 @@ class FaultCommands {
   static constexpr std::size_t kRunningMax = 16;
   static constexpr run::Time kRepeatAfter = 500 * run::kMillisecond;  ///< the retry interval for a command that must succeed
 
-  /// Borrows the first three arguments. `logged` receives the commands' output.
+  /// Borrows the first three arguments. The commands' output is written to files in the directory `logs`, and passed to `logged`.
   FaultCommands(Runtime& runtime, const Launch& launch, const run::Changes& changes, std::filesystem::path logs, Told logged);
 
   /// Starts a command with the node's placeholders filled in, and logs its output to fault-NAME.log. `ended` is called asynchronously.
@@ -34,7 +34,7 @@ class FaultCommands {
   void kill(Id id, const std::string& why);
   [[nodiscard]] bool runs(Id id) const { return running_.contains(id); }
   [[nodiscard]] bool is_full() const { return running_.size() >= kRunningMax; }
-  /// Calls Runtime::Program::allow_time_to_end() for all running commands.
+  /// Calls Runtime::Program::allow_time_to_end() on each running command, so that after Ctrl-C it gets a short time to finish.
   void allow_time_to_end();
 
  private:
@@ -46,7 +46,7 @@ class FaultCommands {
     std::string title, last_line;
     std::string unfinished;  ///< an incomplete line, buffered so that it does not mix with other commands' output
     std::unique_ptr<Runtime::Program> program;
-    Alarm failure;  ///< reports a failure to start
+    Alarm failure;  ///< calls the `ended` callback if the command could not be started
   };
 
   void take(Running& command, std::string_view bytes);

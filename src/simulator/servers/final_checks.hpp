@@ -9,7 +9,8 @@ namespace clio {
 struct ClientRunResult;
 
 /// Runs the `finally` commands, which check the cluster after the faults. Each pass runs all commands concurrently. Passes are repeated
-/// until all commands succeed (in two consecutive passes, if there are several commands) or the timeout expires.
+/// until the commands succeed or the timeout expires. If there are several commands, a second pass must confirm the success, because one
+/// command may have checked the cluster while another was still waiting for it to settle.
 class FinalChecks {
  public:
   /// Borrows the runtime and the launch. Throws std::runtime_error for an invalid placeholder.
@@ -29,7 +30,7 @@ class FinalChecks {
   run::Time timeout_;
   std::deque<Readiness> checks_;
   Alarm next_pass_{runtime_};
-  std::optional<run::Time> began_, pass_began_;  ///< `pass_began_` is set only during a pass
+  std::optional<run::Time> began_, pass_began_;  ///< the start times of the first pass and of the running pass, if any
   bool is_confirming_ = false, is_over_ = false;
 };
 

@@ -15,7 +15,7 @@ namespace clio {
 /// scenario, or generates them at random during the run.
 class HeldThreads {
  public:
-  /// Borrows the first three arguments. `is_apart` returns whether a node is paused or partitioned.
+  /// Borrows the first three arguments. The callback `is_apart` must return true if the node is paused or partitioned.
   HeldThreads(Runtime& runtime, const run::Scenario& config, RunEvents& events, std::function<bool(run::Node)> is_apart)
       : traps_(config.faults.preempts != 0 ? runtime.traps() : nullptr),
         config_(config),
@@ -23,11 +23,11 @@ class HeldThreads {
         is_apart_(std::move(is_apart)),
         alarm_(runtime) {}
 
-  /// Call this when the history begins, and whenever the future part of the scenario's schedule changes.
+  /// Schedules the thread pauses. Call this when the history begins, and again whenever future faults of the scenario change.
   void plan();
   /// Resumes all paused threads, and stops pausing threads.
   void heal();
-  /// Call this before RunEvents::hand_over().
+  /// Resumes all threads, and adds the pauses to `result` and to the run's events. Call this before RunEvents::hand_over().
   void finish(ClientRunResult& result);
 
  private:
@@ -44,8 +44,8 @@ class HeldThreads {
     run::HeldThread told;
     bool is_over = false;
   };
-  /// Controls how many sites (code locations where a thread can be paused) get a trap. Each node has one Share for the sites at locks, and
-  /// one for all other sites.
+  /// A site is a code location where a thread can be paused. A Share controls what fraction of the sites get a trap (a breakpoint). Each
+  /// node has one Share for the sites at locks, and one for all other sites.
   struct Share {
     std::uint64_t one_in = 8;    ///< one in this many sites gets a trap
     std::uint64_t arrivals = 0;  ///< how often threads have reached a trap since traps were last chosen
@@ -70,7 +70,7 @@ class HeldThreads {
   std::size_t begun_ = 0;  ///< the number of faults that have begun; also the key of the next one in `armed_`
   std::map<std::size_t, Armed> armed_;
   std::map<std::size_t, Hold> holds_;
-  std::vector<Hold*> in_order_, holding_;  ///< all thread pauses, and the active pauses, in the order in which they began
+  std::vector<Hold*> in_order_, holding_;  ///< all pauses (`in_order_`) and the active pauses (`holding_`), by start time
   run::Random random_{0};
   std::optional<run::Time> next_epoch_;
   std::map<std::pair<run::Node, bool>, Share> shares_;

@@ -23,12 +23,12 @@ struct Launch {
   using Texts = std::vector<std::pair<std::string, std::string>>;  ///< pairs of name and text
 
   struct Process {
-    /// The node's index, or Launch::nodes for an auxiliary process, which belongs to no node and is exempt from faults.
+    /// The index of the process's node. An auxiliary process has no node and is exempt from faults; its `node` equals the number of nodes.
     std::size_t node = 0;
     std::string name, command;
-    Texts files = {};     ///< the names and contents of files that are written into the node's directory whenever it is created or emptied
-    bool fenced = false;  ///< if true, being killed by SIGKILL is not a failure, because the user's supervisor may do that
-    std::string first_start = {};   ///< replaces `command` at the first start
+    Texts files = {};               ///< the files (name and contents) to write into the node's directory when it is new or has been emptied
+    bool fenced = false;            ///< if true, death by SIGKILL is not a failure, because the user's watchdog process may send it
+    std::string first_start = {};   ///< used instead of `command` for the first start only
     std::string join_command = {};  ///< replaces `command` after the node has been removed and its data erased
   };
   /// A user-defined placeholder that expands to a list: `each` is filled in for every node, and the results are joined by `separator`.
@@ -48,7 +48,7 @@ struct Launch {
   };
   struct Versions {
     run::Versions::Rules rules = {};
-    std::vector<std::string> order = {};  ///< the values of {version}
+    std::vector<std::string> order = {};  ///< the values of the placeholder {version}, oldest first
     std::string finalize = {};
   };
   /// A placeholder whose value is chosen for each run.
@@ -58,13 +58,13 @@ struct Launch {
     std::size_t chosen = 0;
   };
 
-  /// The settings of a role (a group of nodes that run the same programs), apart from its processes.
+  /// The settings of a role, which is a group of nodes that run the same programs. The programs are listed in Launch::processes.
   struct OfRole {
     enum class Listens : std::uint8_t { on_its_port, on_any_port, nowhere };
 
     std::string setup = {};  ///< replaces Launch::setup
     Texts environment = {};  ///< in addition to Launch::environment
-    /// The port numbers in the simulator, by port name; the name of {port} is "".
+    /// Maps port names to the fixed port numbers that the role uses in the simulator. The main port, {port}, has the empty name.
     std::map<std::string, std::uint16_t, std::less<>> fixed_ports = {};
     Listens listens = Listens::on_its_port;
   };
@@ -73,8 +73,9 @@ struct Launch {
   run::Roles roles = {};
   std::vector<OfRole> of_roles = {};  ///< one for each of `roles`
   std::vector<Process> processes = {};
-  std::vector<std::string> ports = {};             ///< the names of additional ports
-  std::vector<std::string> translated_ports = {};  ///< see Runtime::Links::translated
+  std::vector<std::string> ports = {};  ///< the names of additional ports
+  /// The ports whose traffic contains node addresses. In a real-time run, Clio rewrites those addresses to point to its proxies.
+  std::vector<std::string> translated_ports = {};
   std::vector<List> lists = {};
   Texts environment = {};
   /// A command that runs before a node's processes start, whenever the node's directory is new or has been emptied.
@@ -100,28 +101,28 @@ struct Launch {
   [[nodiscard]] run::Cluster cluster() const { return {nodes, roles}; }
   /// Returns the settings of the node's role, or the defaults if there are no roles.
   [[nodiscard]] const OfRole& of_node(std::size_t node) const;
-  /// Returns the nodes that are assigned to a client session, one per role. If the client command has placeholders for particular roles,
-  /// such as {ROLE.addresses}, only those roles are included.
+  /// Returns the nodes that a session's client is configured to contact, one from each role. If the client command mentions specific roles,
+  /// as in {ROLE.addresses}, the result covers only those roles.
   [[nodiscard]] run::NodeSet homes_of(std::size_t session) const;
 
-  /// Applies an assignment NAME=VALUE, so that the Choice named NAME has this value in every run. Returns an error if the assignment is
-  /// invalid. Ignores ROLE.nodes=N, which is applied when the server file is read.
+  /// Applies a --choose option of the form NAME=VALUE, so that the Choice NAME has this value in all runs. Returns an error if the option
+  /// is invalid. An option that sets a role's size (ROLE.nodes=N) is ignored, because it was applied when the server file was read.
   [[nodiscard]] std::optional<std::string> fix(const std::string& assignment);
-  /// Selects the value of each Choice for a run. Uses the scenario's values if it has any; otherwise the values depend on
-  /// Scenario::seed_of_start(). Returns the choices whose selected value is not the first in their list. Fails if the scenario has a choice
-  /// that the server file does not define.
+  /// Selects this run's value for each Choice, and returns the values that differ from the default (a Choice's first value). The values are
+  /// generated from Scenario::seed_of_start(), unless the scenario lists choices. Fails if the scenario lists a choice that the server file
+  /// does not define.
   [[nodiscard]] Result<run::Choices, std::string> choose(const run::Scenario& scenario);
 };
 
-/// The shell command that runs Clio's adapter program for a particular store (a "system"). For "redis --wait 1", the program is clio-redis,
-/// found next to Clio or on the PATH, and `arguments` is "--wait 1". If named() fails, its error says what was expected.
+/// The program through which Clio tests a particular store (an adapter). For --system "redis --wait 1", the program is clio-redis and
+/// `arguments` is "--wait 1". The program must be next to Clio or on the PATH.
 struct SystemProgram {
   std::string command;    ///< quoted for a shell
   std::string arguments;  ///< the settings that follow the system's name
 
   [[nodiscard]] static Result<SystemProgram, std::string> named(const std::string& system);
-  /// True if the program can read arguments from the environment variables CLIO_ARGUMENT_1, ..., as Clio's own adapters can. Runs the
-  /// program with --help to find out.
+  /// True if the program can read arguments from the environment variables CLIO_ARGUMENT_1, ..., which keeps passwords off its
+  /// command line. Clio's own adapters can. Runs the program with --help to find out.
   [[nodiscard]] bool takes_hidden_arguments() const;
   /// Returns a command line. `action` is "servers", "ready" or "client" (see adapters/systems/system.hpp).
   [[nodiscard]] std::string line(const std::string& action, const std::string& more) const {
@@ -131,8 +132,8 @@ struct SystemProgram {
 
 /// Returns a launch with one process per node, named "server". Its client is not set.
 [[nodiscard]] Launch launch_of_command(const std::string& server, std::size_t nodes);
-/// Asks the adapter program how to start its store: runs the program directly, not in a Runtime, and parses its output as a Launch. Every
-/// invocation of the program ("servers", "ready" and "client") receives `settings` and the number of nodes.
+/// Asks the adapter how to start its store: runs its "servers" action outside any Runtime, and parses the output as a Launch. `settings`
+/// and the number of nodes are passed to that action, and also to the `ready` and `client` commands of the returned launch.
 [[nodiscard]] Result<Launch, std::string> launch_of_system(const SystemProgram& program, const std::string& settings, std::size_t nodes);
 
 }  // namespace clio

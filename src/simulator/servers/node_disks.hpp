@@ -21,28 +21,28 @@ class NodeDisks {
   /// Borrows both arguments. If `machines` is null, as in a real-time run, a crash only kills the processes and there are no disk faults.
   NodeDisks(tracer::Machines* machines, const run::Scenario& config) : machines_(machines), config_(config), nodes_(config.nodes) {}
 
-  /// Call this after Clio has written files into the node's directory.
+  /// Makes the simulated disk treat the node's files as new and synced. Call this after Clio has written into the node's directory.
   void adopt_files(std::size_t node);
-  /// Call this after the `setup` command has written its files.
+  /// Makes all files that the node has written so far durable. Call this after the `setup` command has finished.
   void end_setup(std::size_t node);
   void make_durable();
 
   [[nodiscard]] bool loses_power(const run::Fault& crash) const { return config_.faults.forgets != 0 && !crash.kill; }
-  /// Describes what the disk lost in a crash, such as "the rename of a to b (as XFS can)". All fields are empty if nothing was lost, which
-  /// is the usual case.
+  /// Describes the unsynced changes that the disk lost in a crash, such as "the rename of a to b". `in_short` lists the first few changes,
+  /// and `at_length` lists more. All fields are empty if nothing was lost, which is the usual case.
   struct Lost {
     std::string in_short = {}, at_length = {};
     std::string files = {};  ///< the affected files as JSON, for the `body` of the trace event (docs/formats/trace.md)
   };
   /// Crashes the node, with a power failure if loses_power() is true. `began` is the start of the history on the runtime's clock.
   [[nodiscard]] Lost crash(std::size_t node, const run::Fault& fault, run::Time began, const Kill& kill);
-  /// Begins a `corrupt`, `io-error` or `full` fault. Returns a description of the damaged part of a file, or an empty string.
-  /// begin() and end() may kill the server, because a server reads damaged files only at start-up, and may need a restart after an error.
+  /// Begins a `corrupt`, `io-error` or `full` fault. Returns the location of the damage if the fault damages a file, and "" otherwise.
+  /// A server may notice a damaged file only at start-up, and may be stuck after an I/O error. begin() and end() call `kill` to force a
+  /// restart in these cases.
   [[nodiscard]] std::string begin(const run::Fault& fault, const Kill& kill);
   void end(const run::Fault& fault, const Kill& kill);
-  /// Call this when a program has exited by itself. Returns true if a disk fault justifies the exit, which is never the case for an invalid
-  /// memory access. If a file is still damaged although the `corrupt` fault has ended, this function also repairs the damaged file, as an
-  /// operator would.
+  /// Call this when a server has exited by itself. Returns true if the exit is an acceptable reaction to a disk fault; a memory error
+  /// such as SIGSEGV never is. Also repairs any file that is still damaged by a `corrupt` fault that has ended, as an operator would.
   [[nodiscard]] bool excuses_exit(std::size_t node, const run::Ending& how);
 
   void add_effects(run::FaultEffects& effects) const;

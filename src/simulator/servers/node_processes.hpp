@@ -32,7 +32,8 @@ class NodeProcesses {
   void start(std::size_t count);
   /// Marks the start-up as complete. Before this call, any unexpected exit is a start-up failure.
   void set_started();
-  /// Records that these nodes have served a request that was sent at `since`, on the runtime's clock.
+  /// Records that these nodes served a request sent at `since` (on the runtime's clock). They evidently survived any error that they logged
+  /// before then, so such an error is not reported as the cause of a later exit.
   void note_service(run::NodeSet nodes, run::Time since);
   /// Stops all processes. In a real-time run they get SIGTERM first, so that they can clean up. Precondition: RunEvents::end() has been
   /// called.
@@ -44,17 +45,17 @@ class NodeProcesses {
   void restart(run::Node which);
   void break_disk(run::Node which, const run::Fault& fault, bool begins);
   void set_paused(run::Node which, bool paused);
-  /// Starts a node that joins the cluster again (ChangeCommands::Hooks::returns). If `empties` is true, the node's directory is emptied
-  /// immediately even if the node is down, because the `add` command may read the directory.
+  /// Starts a node that rejoins the cluster (ChangeCommands::Hooks::returns). If `empties` is true, the node's data is erased first. The
+  /// data is erased at once even if a fault delays the start, because the `add` command may read the node's directory.
   void bring_back(run::Node which, bool empties);
 
-  /// True if stopping the node `next` would exceed the limit on nodes that are down, but only because of slow shutdowns: other nodes are
-  /// still shutting down although their `restart` fault has already ended.
+  /// True if the node `next` must not be taken down yet, because other nodes are slow to shut down. Only a limited number of nodes may be
+  /// down at once, and a node counts as down until its shutdown is complete.
   [[nodiscard]] bool is_limit_used_by_slow_stop(run::Node next) const;
   [[nodiscard]] std::deque<ServerNode>& nodes() { return nodes_; }
   [[nodiscard]] const ServerExits& exits() const { return exits_; }
   [[nodiscard]] const std::optional<std::string>& start_failure() const { return start_failure_; }
-  /// True if an exit was tolerated because of a broken disk.
+  /// True if a server's exit did not count as a failure, because an injected disk fault justified it.
   [[nodiscard]] bool has_excused() const { return has_excused_; }
   /// Whether a node had to be killed because it did not exit in time after SIGTERM.
   [[nodiscard]] bool had_slow_stop() const { return had_slow_stop_; }
@@ -65,10 +66,10 @@ class NodeProcesses {
   using Node = ServerNode;
 
   static constexpr run::Time kRestartAfter = 200 * run::kMillisecond;   // the delay before a restart after an unexpected exit
-  static constexpr std::size_t kQuickRestarts = 5;                      // after this many exits in a row, the delay is one second
-  static constexpr run::Time kDoubtfulRestartAfter = 5 * run::kSecond;  // the delay if the node may be a non-member, and may exit again
+  static constexpr std::size_t kQuickRestarts = 5;                      // with more exits in a row than this, the delay is 1 s
+  static constexpr run::Time kDoubtfulRestartAfter = 5 * run::kSecond;  // the restart delay for a node that might not be a cluster member
   static constexpr run::Time kStoppingMax = 10 * run::kSecond;          // the time allowed for a graceful shutdown after SIGTERM
-  static constexpr run::Time kEndingMax = 2 * run::kSecond;             // like kStoppingMax, for the end of a real-time run
+  static constexpr run::Time kEndingMax = 2 * run::kSecond;             // the time allowed for shutdown at the end of a real-time run
 
   void watch_log(const Node& node, Process& process);
   void run_node(Node& node);
@@ -79,8 +80,8 @@ class NodeProcesses {
   void child_crashed(const Node& node, Process& process, const run::Ending& how);
   void strike(Node& node);
   void tell_end(Node& node, const std::string& what);
-  /// Records in the trace that the node has stopped. `how` describes the exit if it is a failure. `label` describes the stop if it is
-  /// neither a failure nor an injected crash.
+  /// Records in the trace that the node has stopped. For a failure, `how` describes the exit. For an expected stop, `label` is the text to
+  /// show, such as "has stopped". Both are empty for an injected crash.
   void trace_stop(Node& node, std::string how, std::string label = {});
 
   Runtime& runtime_;

@@ -17,16 +17,15 @@ class OwnFaults {
 
   /// Precondition: the launch defines a fault with this name.
   void begin(const run::Fault& fault);
-  /// Kills the fault's command if it is still running, and starts the undo command. Both happen only if the fault has an undo command.
+  /// Kills the fault's command if it is still running, and starts the undo command. Does nothing if the fault has no undo command.
   void end(const run::Fault& fault);
   /// True if no command is running and no fault is waiting to be undone.
   [[nodiscard]] bool idle() const { return under_way_.empty(); }
-  /// Call this when Clio has received a signal. Starts the undo command of each active fault, and allows it a short time to finish.
+  /// Starts the undo command of each active fault, and allows it a short time to finish. Call this when a signal interrupts Clio.
   void undo_all();
   /// Kills the commands that are still running. Returns a warning for each undo that has not succeeded.
   [[nodiscard]] std::vector<Warning> give_up();
-  /// Stores in `effects` how often each fault occurred and how often it had an effect. A command counts as having had an effect if it
-  /// succeeded.
+  /// Stores in `effects` how often each fault was injected, and how often its command succeeded (which counts as an effect).
   void set_effects(run::FaultEffects& effects) const;
 
  private:

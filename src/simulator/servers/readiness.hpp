@@ -22,12 +22,12 @@ class Readiness {
 
   /// From now on, await() runs the command only once.
   void try_once() { tries_once_ = true; }
-  /// Starts checking repeatedly whether the servers are ready. The servers are not ready while `all_run` returns false.
+  /// Starts polling for readiness. `all_run` must return true if all server processes are running, which is a condition for being ready.
   void await(std::function<bool()> all_run);
   /// Stops the checks that await() started.
   void cancel();
 
-  /// False from await() until the servers are ready, the timeout expires, or the checks are stopped.
+  /// False while polling is in progress. Polling ends when the servers are ready, when the timeout expires, or on cancel().
   [[nodiscard]] bool decided() const { return !probing_; }
   [[nodiscard]] bool ready() const { return ready_; }
   /// Returns why the last readiness check failed, followed by the command's last output lines.
@@ -36,9 +36,9 @@ class Readiness {
   [[nodiscard]] std::string ending() const { return ending_ ? ending_->text() : "has not ended"; }
   [[nodiscard]] bool cannot_run() const { return ending_ && (ending_->has_status(126) || ending_->has_status(127)); }
   [[nodiscard]] const ServerLog& output() const { return ending_ ? output_ : running_output_; }
-  /// Returns advice for the user, starting with a line break.
+  /// Returns advice on what to change if the servers did not become ready in time. The text starts with a line break.
   [[nodiscard]] std::string advice() const;
-  /// The first node of the group that does not listen on its port.
+  /// Returns the group's first node that is not listening on its port, or `nullopt` if all are listening.
   [[nodiscard]] std::optional<std::size_t> silent_node(const run::Cluster::Group& group) const;
 
  private:

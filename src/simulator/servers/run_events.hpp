@@ -21,7 +21,7 @@ class RunEvents {
   /// Borrows both arguments.
   RunEvents(Runtime& runtime, const run::Scenario& config) : runtime_(runtime), config_(config) {}
 
-  /// The history begins now.
+  /// Records the current time as the start of the history.
   void begin() { began_ = runtime_.now(); }
   /// Ends the run. After this, events are neither reported nor traced, and callbacks wrapped by guarded() do nothing.
   void end() { is_over_ = true; }
@@ -39,29 +39,30 @@ class RunEvents {
   /// Schedules a callback that does nothing once the run is over. `when` is on the runtime's clock.
   void at(run::Time when, std::function<void()> then) { runtime_.at(when, guarded(std::move(then))); }
 
-  /// Adds a line to the list of events that the user sees, and returns the line's index. An empty line is omitted, unless fill_in() later
-  /// sets its text.
+  /// Adds a line to the list of events that the user sees, and returns the line's index. Pass an empty line to reserve a position for
+  /// fill_in(). Lines that stay empty are omitted.
   std::size_t list(std::string line);
   void fill_in(std::size_t place, std::string line) { lines_[place] = std::move(line); }
   void annotate(Annotation annotation) { annotations_.push_back(std::move(annotation)); }
   /// Reports the outcome of a fault to the user, and adds it to the trace as a fault event without duration.
   void tell(run::Node node, const std::string& what) { tell_as("outcome", node, what); }
-  /// Like tell(), for the reason why a node's process exited.
+  /// Reports why a node's process exited, in the same way as tell().
   void tell_end(run::Node node, const std::string& what) { tell_as("end", node, what); }
 
   void trace(run::TraceEvent event);
   void log(run::Node node, const std::string& line, bool claims_lead);
-  /// Logs an output line of a fault's command. Such a line never indicates a change of leader.
+  /// Logs an output line of a fault's command. Unlike a server's log line, it is never treated as announcing a new leader.
   void log_command(run::Node node, const std::string& line) { add_line({.node = node, .text = line}); }
   /// Adds the beginning or the end of a fault to the trace. The two calls for one fault must pass the same `id`.
   void trace_fault(const run::Fault& fault, bool begins, std::size_t id, std::size_t round);
-  /// Like trace_fault(), for a fault that a check at the end of the run injects, and whose end time is not known in advance. `because`
-  /// gives the reason for the fault, and must have static lifetime.
+  /// Like trace_fault(), for a fault that Clio injects as part of a check at the end of the run. The fault's end time need not be known.
+  /// `because` gives the reason, such as "to check that the other nodes have rejoined", and must have static lifetime.
   void trace_check(const run::Fault& fault, bool begins, std::string_view because);
   /// Adds a node's membership state or version to the trace, if it has changed. `kind` is "member" or "version".
   void trace_state(run::Node node, std::string_view kind, const std::string& value);
 
-  /// Stores the lines for the user in `result.events`, the annotations in `result.losses`, and the trace events in the result's trace.
+  /// Stores the recorded events in `result`: the lines for the user in `result.events`, the annotations in `result.losses`, and the trace
+  /// events in `result.trace`.
   void hand_over(ClientRunResult& result);
 
  private:

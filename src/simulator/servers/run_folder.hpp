@@ -17,8 +17,8 @@ class RunFolder {
   /// The subdirectory to which the Antithesis SDK writes.
   static constexpr const char* kAssertions = ".clio-assertions";
 
-  /// Creates empty subdirectories in `given`, or in a temporary directory if `given` is empty. Deletes only files that an earlier Clio run
-  /// left there. Throws std::runtime_error if any other file is in the way, or if another run is using the directory.
+  /// Creates empty subdirectories in the directory `given`, or in a temporary directory if `given` is empty. Files from an earlier Clio run
+  /// are deleted first. Throws std::runtime_error if any other file is in the way, or if another run is using the directory.
   RunFolder(const std::string& given, const std::vector<std::string>& data_folders);
   ~RunFolder();
   RunFolder(const RunFolder&) = delete;

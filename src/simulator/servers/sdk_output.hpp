@@ -16,11 +16,10 @@ class SdkOutput {
  public:
   struct Said {
     std::string message;
-    std::string more = {};   ///< its kind, code location and details, to be printed after the message
-    std::string place = {};  ///< " (raft.go:7)", or empty
-    /// True if the assertion failed; if false, it is a "sometimes" assertion, and `met` says whether its condition was true.
-    bool broken = false;
-    bool met = false;
+    std::string more = {};    ///< the assertion's kind, code location and details, to be printed after the message
+    std::string place = {};   ///< " (raft.go:7)", or empty
+    bool broken = false;      ///< true if the assertion failed; an unmet "sometimes" assertion does not count as failed
+    bool met = false;         ///< true if the condition of a "sometimes" assertion was true
     bool unreadable = false;  ///< true if the line could not be parsed; `message` then contains the line
   };
 

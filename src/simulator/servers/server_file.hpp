@@ -14,11 +14,11 @@ namespace clio {
 /// The parts of a server file that are needed before a run is generated.
 struct ServerFileOutline {
   std::vector<std::string> faults = {};               ///< the names of its user-defined faults
-  run::Roles roles = {};                              ///< the roles; the size of each is the first entry of its list in `counts`
+  run::Roles roles = {};                              ///< each role has its first possible size, counts[role][0]
   std::vector<std::vector<std::size_t>> counts = {};  ///< for each role, the possible numbers of nodes; the seed chooses one
   bool has_checks = false;                            ///< true if the file has `finally`, `fail_on` or a log rule
 };
-/// Reads the outline. `choose` may fix node counts, as in "volume.nodes=4". The error names the file and the field.
+/// Reads the outline. `choose` can set a role's node count, as in "volume.nodes=4". An error message names the file and the field.
 [[nodiscard]] Result<ServerFileOutline, std::string> outline_of_file(const std::string& path, const std::vector<std::string>& choose = {});
 
 /// Reads the whole file. `roles` are the outline's roles with this run's node counts, which sum to `nodes`. The error names the file and

@@ -34,7 +34,7 @@ struct ServerNode {
   std::deque<ServerProcess> processes;                       ///< the set-up command comes first, if there is one
   int down = 0, paused = 0;                                  ///< the number of active faults that keep the node down, or paused
   bool set_up = false;                                       ///< false until its directory has been set up
-  bool runs_in_folder = false;                               ///< as in StartOptions::own_directory
+  bool runs_in_folder = false;                               ///< true if the node's commands use `folder` as their working directory
   bool traced_as_running = true;
   bool has_left = false;              ///< true if the node exited while it was not a cluster member; it stays down until it is added again
   std::optional<run::Time> stopping;  ///< when its processes were sent SIGTERM
@@ -59,7 +59,7 @@ struct ServerNode {
 [[nodiscard]] std::string data_in_tmp(const std::deque<ServerNode>& nodes, tracer::Machines& machines);
 /// Warns about a file that a node has written outside its directory, because such a file is shared by all nodes and all runs.
 [[nodiscard]] std::optional<Warning> data_outside(const std::deque<ServerNode>& nodes, tracer::Machines& machines);
-/// Calls Runtime::Program::remark_on_refusals() for all running processes.
+/// Adds a warning to Runtime::remarks() if a running process made unsupported system calls, which may explain why it is not ready.
 void remark_on_refusals(std::deque<ServerNode>& nodes);
 /// Describes a process that is not running, with its last output lines. Returns `nullopt` if all processes are running.
 [[nodiscard]] std::optional<std::string> missing_process(const std::deque<ServerNode>& nodes);

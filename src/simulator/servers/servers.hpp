@@ -19,14 +19,12 @@ struct ClientRunResult;
 /// work only while the runtime's event loop is running. No server process outlives this object.
 class Servers {
  public:
-  /// Borrows its arguments. `folder` is the real path of the runtime's directory, which RunFolder creates. Of `config`, only the fields
-  /// `nodes`, `faults`, `schedule`, `seed`, `duration`, `liveness` and `trace` are used. Throws std::runtime_error for an invalid
-  /// placeholder.
+  /// Borrows its arguments. `folder` is the run's directory, RunFolder::path(). Throws std::runtime_error for an invalid placeholder.
   [[nodiscard]] static std::unique_ptr<Servers> make(Runtime& runtime, const Launch& launch, const std::filesystem::path& folder,
                                                      const run::Scenario& config);
   virtual ~Servers();
 
-  /// Starts the servers and runs the runtime until they are ready. On failure, returns the reason, their last output lines and advice.
+  /// Starts the servers and runs the runtime until they are ready. On failure, returns the reason, the last lines of output, and advice.
   [[nodiscard]] virtual std::optional<std::string> start() = 0;
   [[nodiscard]] virtual std::string client_command(std::size_t session) = 0;
   /// Call this when the history begins. Starts injecting the scheduled faults.
@@ -35,8 +33,9 @@ class Servers {
   virtual void reschedule() = 0;
   /// Sets the fields of `hooks` that are needed if the run is divided into rounds (docs/swarm.md). The hooks borrow this object.
   virtual void connect_rounds(ClientRunHooks& hooks) = 0;
-  /// Ends the faults and disconnects a minority of the nodes; see ClientRunHooks::cut_minority. The partition lasts until healed() is
-  /// called.
+  /// Prepares the check that a majority stays available (ClientRunHooks::cut_minority). Heals the faults, and then disconnects a minority
+  /// from the other nodes and the clients until healed() is called. Returns the minority. While faults are still being healed, returns
+  /// `nullopt`, and must be called again later.
   [[nodiscard]] virtual std::optional<run::NodeSet> cut_minority() = 0;
   /// The first call heals all faults. Returns true once all servers are ready again, or once the timeout Scenario::liveness has expired.
   [[nodiscard]] virtual bool healed() = 0;
@@ -46,7 +45,7 @@ class Servers {
   [[nodiscard]] virtual bool has_failed() const = 0;
   /// True if a server keeps exiting, so that the rest of the run would show nothing new.
   [[nodiscard]] virtual bool has_failed_for_good() const = 0;
-  /// From now on, exactly these nodes are paused. Implements ClientRunHooks::pause.
+  /// Pauses `nodes`. Nodes that the previous call paused are resumed, unless they are in `nodes` again. Implements ClientRunHooks::pause.
   virtual void keep_paused(run::NodeSet nodes) = 0;
   /// Stops the servers. Stores their events, faults, exits and trace in `result`, and records whether they recovered.
   virtual void finish(ClientRunResult& result) = 0;

@@ -14,16 +14,16 @@ namespace clio {
 /// The options for a run of servers.
 struct SystemRun {
   ServersToRun servers;
-  // The other options apply only to servers that Clio starts.
+  // The options below apply only if Clio starts the servers.
   RuntimeKind runtime = RuntimeKind::tcp;
   std::string folder = {};                ///< the directory for data ("n0", ...) and logs ("logs"); if empty, a temporary directory
   bool stops_at_exit = false;             ///< if true, the run ends at the first unexpected exit or failed assertion
   bool skips_checks = false;              ///< if true, the `finally` checks are skipped
-  std::vector<std::string> fail_on = {};  ///< in addition to those of the server file
-  LogRules rules = {};                    ///< in addition to those of the server file; must be valid
+  std::vector<std::string> fail_on = {};  ///< patterns of log lines that fail the run, in addition to those of the server file
+  LogRules rules = {};                    ///< invariants over log lines, in addition to those of the server file; must be valid
   Capture* capture = nullptr;             ///< receives the packets of a simulated run; borrowed
-  /// Like ClientRunHooks::at_moment: called just before the history begins, and then at each time that it returns. Used only in the
-  /// simulator.
+  /// A callback in which the caller can take snapshots of a simulated run. It is first called just before the history begins, and returns
+  /// the time at which it wants to be called next. See ClientRunHooks::at_moment.
   std::function<std::optional<run::Time>(tracer::Snapshots&, std::optional<run::Time> now)> at_moment = {};
 };
 

@@ -16,7 +16,8 @@ class TracedEvents {
  public:
   /// Adds an event. Events must be added in order of time, except that log lines may be slightly out of order.
   void add(run::TraceEvent event);
-  /// Offers a log line for the sample. Call this for every log line, whether or not the run is traced.
+  /// Keeps one example of each kind of log line. Lines that differ only in numbers and ids are of the same kind. Call this for every log
+  /// line, even if the run is not traced.
   void sample(run::Node node, const std::string& line);
   /// Merges the events into the result's trace.
   void hand_over(ClientRunResult& result);
@@ -24,7 +25,7 @@ class TracedEvents {
  private:
   std::vector<run::TraceEvent> events_;
   std::size_t message_bytes_ = 0;
-  std::map<std::uint64_t, std::string> samples_;  ///< the first log line of each pattern, by pattern_hash()
+  std::map<std::uint64_t, std::string> samples_;  ///< the log lines that sample() has kept, by pattern_hash()
   NumberedLines numbered_;
 };
 

@@ -15,9 +15,9 @@
 
 namespace clio {
 
-/// Observes the servers in a run that is divided into rounds, in each of which only some nodes can communicate (docs/swarm.md). Records
-/// what happens in each round, and forwards events to the adversary (run::Rounds), which plans the rounds during the run. There is no
-/// adversary if the scenario's schedule already lists the rounds.
+/// Observes the servers in a run that is divided into rounds, and records what happens in each round. A round is a period in which only
+/// some nodes can communicate (docs/swarm.md). Unless the scenario's schedule already lists the rounds, this class also passes its
+/// observations to run::Rounds (the adversary), which uses them to plan the next rounds.
 class WatchedRounds {
  public:
   /// Borrows the runtime and the scenario. `leader` is a valid LinePatterns pattern for the log line that announces a new leader. If
@@ -28,14 +28,14 @@ class WatchedRounds {
   void begin(run::FaultRunner& runner, const run::Changes& changes, run::RoundFaults::Due due, CallsOnDemand* sessions);
 
   // Call these as soon as the servers have started, even before begin().
-  /// Returns true if the log line says that the node has become the leader. See ServerLog::Watcher for the arguments.
+  /// Returns true if the log line says that the node has become the leader. `written` is the raw line, and `shown` is for display.
   bool logged(run::Node node, const std::string& written, const std::string& shown);
   void syncs(run::Node node, run::Time takes);
-  /// Reports a delivered packet. Its arrival time is measured from the start of the history.
+  /// Call this when a packet has been delivered. The time in `arrival` is measured from the start of the history.
   void taken(const run::Arrival& arrival);
   void call_ended(const EndedCall& ended);
   void change_ended(run::Node node);
-  /// Reports that a fault begins or ends. If the fault begins a round, returns the round's number; otherwise returns 0.
+  /// Call this when a fault begins or ends. If the fault begins a round, returns the round's number; otherwise returns 0.
   std::size_t announce(const run::Fault& fault, bool begins);
 
   /// Returns the last node that logged that it is the leader.
@@ -45,10 +45,9 @@ class WatchedRounds {
   [[nodiscard]] run::Node likely_leader(run::NodeSet nodes) const;
   /// True if a round was in progress at any time after `since`, on the runtime's clock. Implements ClientRunHooks::had_round.
   [[nodiscard]] bool had_round(run::Time since) const { return under_way_ > 0 || last_end_ > since; }
-  /// Adds the records of the rounds to the result, and corrects the number of rounds in the result's coverage. Precondition: the result's
-  /// faults are set.
+  /// Adds the records of the rounds to the result, and counts the rounds in the result's coverage. Precondition: `result.faults` is set.
   void finish(ClientRunResult& result);
-  /// True if the descriptions of the rounds already mention the fault, so that it need not be listed separately. Call this after finish().
+  /// True if the fault is part of a round, so that a report need not list it separately (run::rounds_in_words()). Call this after finish().
   [[nodiscard]] bool tells_of(const run::Fault& fault) const;
 
  private:
@@ -70,10 +69,11 @@ class WatchedRounds {
   run::Node said_leader_ = run::kNobody;
   std::vector<run::Node> claimants_;  ///< the nodes that logged that they are the leader, the latest first
   std::deque<run::Node> talkers_;     ///< the senders and receivers of the most recent packets
-  run::Coverage heard_;               ///< only its leader_lines are used
+  run::Coverage heard_;               ///< counts the log lines that announced a leader, in Coverage::leader_lines
   run::Observed observed_;
   bool had_fault_ = false;
-  std::map<std::pair<run::Node, run::Node>, run::Time> last_data_;  ///< for each pair of peers, its last packet before the first fault
+  /// For each pair of nodes of the same role, the time of their latest packet. No longer updated once the first fault has begun.
+  std::map<std::pair<run::Node, run::Node>, run::Time> last_data_;
   std::vector<run::RoundAccount> accounts_;
   std::size_t under_way_ = 0;
   run::Time last_end_ = 0;  ///< on the runtime's clock

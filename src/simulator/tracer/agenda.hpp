@@ -22,7 +22,8 @@ class Agenda {
   void advance(Nanos by) { now_ += by; }
   Key at(Nanos when, std::function<void()> then) { return due_.emplace(Key{std::max(when, now_), ++made_}, std::move(then)).first->first; }
   void at_rank(Nanos when, std::uint32_t rank, std::function<void()> then) { due_[{when, rank}] = std::move(then); }
-  void cancel(const Key& key) { const auto entry = due_.extract(key); }  // the entry's destructor may use this queue
+  /// Removes the entry before destroying its callback, because the callback's destructor may use this queue.
+  void cancel(const Key& key) { const auto entry = due_.extract(key); }
   void clear() {
     while (!due_.empty()) cancel(due_.begin()->first);
   }
@@ -37,8 +38,8 @@ class Agenda {
 
  private:
   Nanos now_ = 0;
-  /// The last sequence number that at() used; it starts above all ranks, so that callbacks from at_rank() run before others that are due at
-  /// the same time.
+  /// A counter that orders at()'s callbacks if they are due at the same time. It starts above the largest `rank` that at_rank() accepts, so
+  /// that callbacks from at_rank() run first.
   std::uint64_t made_ = std::numeric_limits<std::uint32_t>::max();
   std::map<Key, std::function<void()>> due_;
 };

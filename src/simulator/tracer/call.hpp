@@ -56,8 +56,8 @@ class Call {
   [[nodiscard]] std::uint64_t argument(std::size_t index) const { return arguments_[index]; }
   /// Returns an argument of type int, ignoring the upper half of its register.
   [[nodiscard]] int integer(std::size_t index) const { return static_cast<int>(arguments_[index]); }
-  /// Returns a value that identifies the call's path argument or, if the call has no path, its descriptor argument. Valid only after the
-  /// handler has run.
+  /// Returns a hash of the call's path argument or, if it has none, of its descriptor. The simulator uses the hash to recognise repeated
+  /// calls on the same file. Valid only after the handler has run.
   [[nodiscard]] std::size_t target() const;
   [[nodiscard]] Kernel& kernel() const { return kernel_; }
   [[nodiscard]] Thread& thread() const { return thread_; }
@@ -69,8 +69,8 @@ class Call {
   // The program's memory. A bad address throws Failure{EFAULT}.
   [[nodiscard]] std::string bytes(Address from, std::size_t count) const;
   void copy(Address from, void* into, std::size_t count) const;
-  /// Enables caching of the program's memory: a small read fetches its whole page, and later reads use that copy. The copy is discarded by
-  /// a write, and by a wait during which another thread can run. Do not use this in handlers that call execute().
+  /// Speeds up many small reads of the program's memory by caching the last page that was read. The cache is cleared when the handler
+  /// writes to the memory, or when the call waits in a multithreaded process. Do not use this in handlers that call execute().
   void cache_reads() { caches_reads_ = true; }
   void put_bytes(Address to, std::string_view bytes) const;
   template <class T>
@@ -97,10 +97,9 @@ class Call {
   [[nodiscard]] Descriptors& descriptors() const;
   /// Returns the descriptor's open file description. Returns null if the descriptor is not open, or if the simulator does not track it.
   [[nodiscard]] std::shared_ptr<Description> description(int descriptor) const;
-  /// Like description(), for the first argument. A waiting call keeps using the same description, even if another thread closes the
-  /// descriptor.
+  /// Returns description(integer(0)). The result is cached, so a waiting call keeps its file even if another thread closes the descriptor.
   [[nodiscard]] const std::shared_ptr<Description>& file();
-  /// Gives the program a new descriptor, and returns its number. Throws Failure{EMFILE}.
+  /// Gives the program a new descriptor, and returns its number. Throws Failure{EMFILE} if the program has too many open.
   int install(std::shared_ptr<Description> description, bool close_on_exec);
   /// Returns a path through which the tracer can reach the file behind one of the program's real descriptors. `descriptor` may also be
   /// AT_FDCWD.
@@ -117,32 +116,29 @@ class Call {
   [[nodiscard]] Address scratch(std::string_view bytes);
 
   // Waiting.
-  /// Sets the call's deadline to `duration` from now on the host's clocks, unless an earlier run of the handler has already set a deadline.
-  /// Returns true if the deadline has been reached. A duration of kNever means no timeout.
+  /// Returns true once the call has waited for `duration` on the host's clocks. The first use sets the call's deadline, and later runs of
+  /// the handler only check that deadline. A duration of kNever means no timeout.
   [[nodiscard]] bool times_out_after(Nanos duration);
   /// Like times_out_after(), for an absolute time on `clock`. The deadline follows jumps of the wall clock.
   [[nodiscard]] bool times_out_at(clockid_t clock, Nanos reading);
-  /// Returns the time remaining until the deadline.
   [[nodiscard]] Nanos time_left() const;
   void watch(WaitList& list);
-  /// Sets the signal mask that applies while the call waits. As in ppoll(2), `mask` is a pointer and may be null.
+  /// Sets the signal mask that applies while the call waits. `mask` is an address in the program; null keeps the thread's usual mask.
   void wait_with_mask(Address mask) { mask_ = mask; }
   [[nodiscard]] Outcome wait(Signals signals);
-  /// True if the handler has already waited during this call.
   [[nodiscard]] bool has_waited() const { return has_waited_; }
-  /// How much the call transferred before it had to wait. If it is not 0, an interrupting signal makes the call return this value.
+  /// How much data the call has transferred so far. If a signal interrupts the call after a partial transfer, the call returns this value.
   std::size_t progress = 0;
   /// Called before a signal makes the call fail with EINTR.
   std::function<void()> interrupted;
 
-  /// Sends a signal to the calling thread.
   void raise(int signal) const;
-  /// Warns the user once. `what` follows the program's name, as in "uses io_uring, which the simulator does not support".
+  /// Warns the user once. The warning is the program's name followed by `what`, such as "uses io_uring, which is not supported".
   void remark(const std::string& what) const;
   /// Calls remark() and returns fail(error).
   [[nodiscard]] Outcome refuse(int error, const std::string& what) const;
-  /// Like refuse(), but without a warning. Use this for calls that libraries do not depend on. The rejected call is reported only if the
-  /// program fails.
+  /// Returns fail(error) without a warning, for an unsupported call that libraries can do without. The user is told about the call only if
+  /// the program fails.
   [[nodiscard]] Outcome refuse_silently(int error) const;
   /// True if remark(), refuse() or refuse_silently() was called.
   [[nodiscard]] bool is_unsupported() const { return is_unsupported_; }
@@ -181,17 +177,19 @@ class CallTable {
   using Handler = std::function<Outcome(Call&)>;
   struct Row {
     Handler handler;
-    bool untraced = false;  ///< if true, the handler runs only when the argument with index `argument` has one of `bits` set
+    /// If true, the real kernel executes the call directly. The exception is a call whose argument at index `argument` has any of `bits`
+    /// set: that call goes to `handler`.
+    bool untraced = false;
     unsigned argument = 0;
     std::uint64_t bits = 0;
   };
 
   void handle(std::initializer_list<long> numbers, const Handler& handler);
-  /// Handles the call only if the argument has one of these bits set. Otherwise the call is not traced.
+  /// Handles the call only if the argument has one of these bits set. Otherwise the real kernel executes the call directly.
   void handle_if(long number, unsigned argument, std::uint64_t bits, const Handler& handler);
-  /// Lets these calls run untraced. They must not block, and must behave the same in every run.
+  /// Lets the real kernel execute these calls directly. They must not block, and must behave the same in every run.
   void leave_untraced(std::initializer_list<long> numbers);
-  /// Makes these calls fail with ENOSYS without a warning, because libraries then fall back to older calls.
+  /// Makes these calls fail with ENOSYS without a warning. Use it where libraries handle ENOSYS by falling back to an older call.
   void leave_out(std::initializer_list<long> numbers);
 
   /// Indexed by system call number. Each number may be registered only once.

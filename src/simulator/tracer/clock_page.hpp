@@ -6,8 +6,9 @@
 
 namespace clio::tracer {
 
-/// The memory pages that the simulator maps into each program, so that the program can read clocks without a system call. They contain code
-/// that replaces the vDSO, the clock values, and scratch memory. Without them, most system calls of a server would be clock reads.
+/// The memory pages that the simulator maps into each program, so that the program can read clocks without a system call. Clock reads would
+/// otherwise make up most of a server's system calls. The pages contain the clock values, code that replaces the vDSO, and the memory for
+/// Call::scratch().
 class ClockPage {
  public:
   static constexpr Address kCode = 0x70000000;
@@ -24,15 +25,16 @@ class ClockPage {
 
   /// Returns the address of a `syscall` instruction that exists in every program once the pages are mapped.
   [[nodiscard]] static Address system_call();
-  /// Adds a wrapper for `function` to the program. The wrapper yields if the thread has called wrapped functions thousands of times without
-  /// making a system call. Returns the wrapper's address, or `function` if there is no room. Precondition: the pages are mapped.
+  /// Wraps a lock function such as pthread_mutex_lock, so that a thread that keeps locking and unlocking cannot starve the others. The
+  /// wrapper yields once it has been called a few thousand times with no system call in between. Returns the wrapper's address, or
+  /// `function` if there is no room for another wrapper. Precondition: the pages are mapped.
   [[nodiscard]] static Address yielding_stub(const Tracee& tracee, Address function);
-  /// Makes processes that the tracer forks inherit the mapping of the clock values.
+  /// Keeps the clock values mapped in the child when the tracer forks itself for a snapshot.
   void share_with_forks() const;
 
   /// Writes the host's current time to the clock page. Call this before a thread of the host runs.
   void show(const Host& host, Nanos now);
-  /// Returns the virtual time that the thread's clock reads have consumed since show(). Call this after the thread has run.
+  /// Each clock read advances the virtual time a little. Returns the total advance since show(). Call this after the thread has run.
   [[nodiscard]] Nanos passed() const;
 
  private:

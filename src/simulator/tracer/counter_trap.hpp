@@ -6,13 +6,15 @@
 
 namespace clio::tracer {
 
-/// An optimisation that forbids the tracer itself to read the time stamp counter (PR_SET_TSC). Simulated programs are never allowed to read
-/// the counter. If the tracer has the same setting, a context switch between the two does not change a control register, which makes a
-/// ptrace stop a third cheaper in a virtual machine. While this trap is enabled, the tracer must not read any real clock. Sanitizers read
-/// the clock, so the trap is disabled in sanitizer builds.
+/// Disables the CPU's time stamp counter for the tracer (PR_SET_TSC), as an optimisation. Simulated programs already run with the counter
+/// disabled, so Linux then need not toggle it at each switch between a program and the tracer. This makes ptrace stops a third cheaper in a
+/// virtual machine.
+/// While the counter is disabled, the tracer must not read any real clock. The class does nothing in sanitizer builds, because sanitizers
+/// read clocks.
 class CounterTrap {
  public:
-  /// Enables or disables the trap for the lifetime of this object. The only valid nesting is CounterTrap(false) inside CounterTrap(true).
+  /// CounterTrap(true) disables the counter for the lifetime of the object. CounterTrap(false) temporarily enables it again, and is valid
+  /// only inside a CounterTrap(true). No other nesting is allowed.
   explicit CounterTrap(bool sets) : sets_(sets) { set(sets_); }
   ~CounterTrap() { set(!sets_); }
   CounterTrap(const CounterTrap&) = delete;

@@ -17,13 +17,14 @@ namespace clio::tracer {
   return signal == SIGSEGV || signal == SIGBUS || signal == SIGFPE || signal == SIGILL || signal == SIGABRT || signal == SIGTRAP;
 }
 
-/// Returns a crash report to write to the program's standard error: one line that names the signal, and one for each of the innermost stack
-/// frames. `thread` is the real id of a thread that is stopped at the fatal signal. Returns "" if the signal does not indicate a crash, or
-/// if libdw is missing.
+/// Formats a crash report, which the caller writes to the program's standard error. It has one line that names the signal, and one for each
+/// of the innermost stack frames. `thread` is the real id of a thread that is stopped at the fatal signal. Returns "" if the signal does
+/// not indicate a crash, or if libdw is not installed.
 [[nodiscard]] std::string crash_report(pid_t thread, int signal);
 
-/// Returns the stopped thread's stack for DeadlySignal::frames, starting at the instruction at `address`, which a signal interrupted.
-/// Returns nullopt if that address is no longer on the stack, or if libdw is missing. For `caller`, see TakenSignal.
+/// Returns the stack trace of a crash, for DeadlySignal::frames. The trace starts at `address`, where the signal interrupted the thread.
+/// Returns nullopt if libdw is missing, or if no stack frame is at `address`, for example because the thread survived the signal.
+/// `caller` is normally 0. If the thread called a null function pointer, pass that call's return address, so that the trace shows the call.
 [[nodiscard]] std::optional<std::vector<SignalFrame>> frames_below(pid_t thread, std::uint64_t address, std::uint64_t caller);
 
 /// Caches source locations by file and offset. One lookup in the debug information of a large program takes a tenth of a second.

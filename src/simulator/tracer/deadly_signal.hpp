@@ -8,8 +8,10 @@
 namespace clio::tracer {
 
 struct SignalFrame {
-  std::string function, place;    ///< as in run::Frame
-  bool has_indexed_line = false;  ///< true if libdw's standard lookup (usually through .debug_aranges) found the source line
+  std::string function, place;  ///< the function's name, and a location such as "store.c:12"
+  /// True if the source line was found through the debug information's address index (usually .debug_aranges). A stack without any such
+  /// frame may belong to an interpreter, so Clio then prefers the stack trace that the script printed.
+  bool has_indexed_line = false;
 };
 
 /// A potentially fatal signal, such as SIGSEGV or SIGABRT. The signal is reported when it arrives. If it kills the process, it is reported

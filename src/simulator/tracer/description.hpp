@@ -20,8 +20,9 @@ struct Outcome;
 /// A list of address ranges in a simulated program's memory.
 using Buffers = std::vector<iovec>;
 
-/// An open file description that the simulator tracks. Sockets, pipes, epoll sets and the like exist only in the tracer (the simulator's
-/// own process); the program's real descriptor is a placeholder that reserves the number. The destructor corresponds to the last close.
+/// An open file description that the simulator tracks. The last close destroys it.
+/// Sockets, pipes, epoll sets and the like exist only in the simulator's own process (the tracer). For these, the program holds a dummy
+/// descriptor that only reserves the number.
 class Description : public std::enable_shared_from_this<Description> {
  public:
   Description() = default;
@@ -35,10 +36,10 @@ class Description : public std::enable_shared_from_this<Description> {
   [[nodiscard]] virtual Outcome read(Call& call, const Buffers& into);
   /// Implements write(2) and writev(2), including waiting and SIGPIPE.
   [[nodiscard]] virtual Outcome write(Call& call, const Buffers& from);
-  /// Returns the type for fstat(2): S_IFSOCK, S_IFIFO, S_IFCHR, or 0 for epoll and the like. S_IFREG and S_IFDIR mean that the descriptor
-  /// refers to a real file or directory. Calls on it go to the real kernel unless the simulator needs to handle them.
+  /// Returns the file type that fstat(2) reports, or 0 for an object without a type, such as an epoll set. S_IFREG and S_IFDIR are reserved
+  /// for real files and directories, on which the real kernel executes most calls.
   [[nodiscard]] virtual mode_t type() const { return 0; }
-  /// True if fstat(2) should report the file as a terminal; see Command::by_lines.
+  /// True if fstat(2) should report the file as a terminal, which makes glibc flush each line (Command::by_lines).
   [[nodiscard]] virtual bool looks_like_terminal() const { return false; }
   /// Whether the file supports the ioctl FIONREAD, and the number of bytes that FIONREAD reports.
   [[nodiscard]] virtual bool counts_unread() const { return type() != 0; }
@@ -51,7 +52,7 @@ class Description : public std::enable_shared_from_this<Description> {
 
   int flags = O_RDWR;  ///< the flags that F_GETFL returns
   ino_t number = 0;    ///< the inode number; 0 until a program requests it
-  WaitList watchers;   ///< must be woken whenever the kernel would wake the file's wait queue; edge-triggered epoll relies on that
+  WaitList watchers;   ///< must be woken whenever Linux would wake the file's waiters; otherwise edge-triggered epoll misses events
 };
 
 /// A file descriptor that the simulator tracks. All other descriptors are handled by the real kernel and never block.

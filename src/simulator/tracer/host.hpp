@@ -26,7 +26,7 @@ struct Host {
   HostId id;
   std::mt19937_64 random;  ///< portable, because the C++ standard specifies this engine's output
   std::int64_t drift_ppm = 0;
-  Nanos wall_at_start = 0;  ///< Options::date plus the offset of this host's wall clock
+  Nanos wall_at_start = 0;  ///< this host's wall clock at virtual time 0: Options::date plus the host's clock offset
   bool paused = false;
   int ids_given = 0;  ///< the number of process and thread ids assigned so far
 };
@@ -34,8 +34,8 @@ struct Host {
 /// Returns the CPU mask for sched_getaffinity(2). Precondition: `count` is from 1 to 64.
 [[nodiscard]] inline std::uint64_t mask_of_cores(std::size_t count) { return ~std::uint64_t{0} >> (64 - count); }
 
-/// Converts a time to nanoseconds. Returns kNever if the time is decades in the future, and a negative number if the kernel would reject it
-/// with EINVAL.
+/// Converts a time to nanoseconds. A time that is decades in the future becomes kNever. An invalid time, which the kernel would reject with
+/// EINVAL, becomes a negative number.
 [[nodiscard]] Nanos nanos_of(const timespec& time);
 [[nodiscard]] Nanos nanos_of(const timeval& time);
 [[nodiscard]] timespec timespec_of(Nanos time);

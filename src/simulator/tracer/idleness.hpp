@@ -11,17 +11,17 @@ namespace clio::tracer {
 
 inline constexpr Nanos kLongestRest = kMillisecond;
 
-/// True if this system call, when it succeeds, transfers data or creates something.
+/// True if a successful call with this number counts as progress rather than polling. Examples are read(2) and write(2).
 [[nodiscard]] bool is_work(long number);
 /// Returns how long a thread is suspended after it has polled `polls` times in a row without making progress.
 [[nodiscard]] Nanos rest_after_polls(std::int64_t polls);
 
-/// Detects a thread that busy-polls, by tracking what it has done since it last waited or made progress. Such a thread would slow a run
-/// down, because computation takes no virtual time and a system call takes only a microsecond. The thread is therefore suspended from time
-/// to time. The pauses are short, so a finite loop is hardly delayed.
+/// Detects a thread that busy-polls, and suspends it from time to time so that virtual time advances. Otherwise the run would be very slow,
+/// because computation takes no virtual time and a system call takes only a microsecond. The pauses are short, so a finite loop is hardly
+/// delayed.
 class Idleness {
  public:
-  /// Each returns how long to suspend the thread now, which is usually 0.
+  /// The after_*() functions return how long to suspend the thread now, which is usually 0.
   [[nodiscard]] Nanos after_call(long number, Outcome outcome);
   [[nodiscard]] Nanos after_reading_counter() { return add(1); }
   /// Call this when the thread was found spinning in a loop of this many instructions.
@@ -29,10 +29,10 @@ class Idleness {
 
   /// Returns the number of instructions in the loop in which the thread is spinning, or 0.
   [[nodiscard]] std::size_t cycle() const { return cycle_; }
-  /// Returns true periodically while the thread polls. The caller should then check the thread's CPU time.
+  /// True about once per thousand polls. The caller should then check with has_used_up() whether the thread is stuck.
   [[nodiscard]] bool is_due_for_a_look() { return std::exchange(due_for_a_look_, false); }
-  /// True if the thread has used `limit` of real CPU time while virtual time has barely advanced. `cpu` is the thread's total CPU time so
-  /// far.
+  /// True if the thread seems stuck, because virtual time has barely advanced while the thread used at least `limit` of real CPU time.
+  /// `cpu` is the thread's total CPU time so far.
   [[nodiscard]] bool has_used_up(std::chrono::milliseconds limit, std::chrono::milliseconds cpu, Nanos now);
 
  private:

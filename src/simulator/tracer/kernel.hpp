@@ -91,20 +91,20 @@ class Kernel final : public Simulator {
   [[nodiscard]] Scheduler& scheduler() { return scheduler_; }
   [[nodiscard]] SignalSender& signals() { return signals_; }
   [[nodiscard]] ProcessTable& processes() { return processes_; }
-  /// Adds a warning. `what` follows the program's name in the message. Each distinct `what` is reported once, for the first program that
-  /// causes it.
+  /// Adds a warning. The message is the program's name followed by `what`. Each distinct `what` is reported once, for the first program
+  /// that causes it.
   void remark(const Program& program, const std::string& what);
   void add_output(Program& program, Program::Output output);
   /// Reports that a child process of the program is crashing with this signal. Signals sent by other processes do not count as crashes.
   void child_crashed(const Program& program, int signal);
-  /// See Command::part_ended.
+  /// Reports that a process has exited after ask_to_end() sent it SIGTERM, while other processes of the program still run.
   void part_ended(const Program& program, int status);
   /// Reports that the program has ended. Normally this means that its first process has exited; after ask_to_end(), it means that all its
   /// processes have exited.
   void program_ended(const Program& program, int status);
 
  private:
-  /// Schedules a call to one of the callbacks in the program's Command. The program's pending output is delivered first.
+  /// Schedules a call of the given callback of the program's Command, with `number` as its argument. Pending output is delivered first.
   void tell_caller(const Program& program, std::function<void(int)> Command::*callback, int number);
   template <class Result, class... Parameters, class... Arguments>
   Result on_disk(HostId id, Result (Disk::*act)(Parameters...), Arguments... arguments) try {
@@ -113,12 +113,11 @@ class Kernel final : public Simulator {
     agenda_.at(now(), [why = std::string(error.what())] { throw Error(why); });
     return Result();
   }
-  /// Records the inherited environment variables in Options::inputs, unless they are already there, and warns about input files that have
-  /// changed.
+  /// Records the inherited environment variables in Options::inputs, unless it already has them from the original run. In a replay, warns
+  /// if input files or the processor have changed.
   void hold_to_inputs();
   /// If programs have made a change that restoring a snapshot cannot undo, describes that change. Otherwise returns "".
   [[nodiscard]] std::string lasting_change() const;
-  /// Returns the value that simulated programs inherit for this environment variable.
   [[nodiscard]] std::optional<std::string> inherited_variable(const char* name) const;
   [[nodiscard]] CallTable all_calls() const;
   [[nodiscard]] std::vector<std::string> environment_of(const Command& command) const;
@@ -141,7 +140,7 @@ class Kernel final : public Simulator {
   ProcessTable processes_{*this};
   std::map<ProgramId, std::shared_ptr<Program>> programs_;
   ProgramId started_ = 0;
-  std::function<void()> due_callback_;  ///< the caller's callback to run at the end of the current step()
+  std::function<void()> due_callback_;  ///< a callback from at() or at_rank() that is due; it runs at the end of the current step()
   std::vector<std::string> remarks_;
   std::unique_ptr<Snapshot> snapshot_;  ///< the snapshot that this process has taken or was forked from
   std::string why_not_frozen_;

@@ -40,8 +40,10 @@ enum class DiskFormat : std::uint8_t { ext4, xfs };
 
 /// How a power failure affects a disk.
 struct Outage {
-  bool torn = false;   ///< whether some changes that are not durable may survive
-  double garbage = 0;  ///< the probability that a torn write leaves random bytes in appended data; ext4 and XFS never do that
+  bool torn = false;  ///< if true, some unsynced changes may survive; if false, only durable changes survive
+  /// A file can keep its new size even though the data appended to it is lost. This is the probability that the power failure fills such
+  /// gaps with random bytes, which is harsher than ext4 or XFS. It applies only if `torn` is true.
+  double garbage = 0;
   std::optional<DiskFormat> format = {};  ///< chosen at random if nullopt
 };
 
@@ -55,7 +57,7 @@ struct FileWithLoss {
 /// What a power failure has done to a disk.
 struct Aftermath {
   std::vector<Loss> losses;
-  std::optional<DiskFormat> format;  ///< the file system whose rules were applied; nullopt if random bytes (Outage::garbage) were allowed
+  std::optional<DiskFormat> format;  ///< the file system that was simulated; nullopt if the harsher rule of Outage::garbage applied
   std::vector<FileWithLoss> files = {};
 };
 
@@ -68,8 +70,8 @@ class Machines {
   virtual void repeat_old_datagrams(HostId host) = 0;
   /// Completes a power failure: the host's directory loses some or all of the changes that were not durable.
   virtual Aftermath forget_unsynced(HostId host, Outage outage) = 0;
-  /// Schedules `then`, like Simulator::at(), to run in the middle of one of the host's next few syncs. If the callback of an earlier call
-  /// has not run yet, `then` replaces it.
+  /// Schedules `then`, with Simulator::at(), for the middle of one of the host's next few syncs. Replaces any earlier callback that is
+  /// still waiting for a sync on this host.
   virtual void during_sync(HostId host, std::function<void()> then) = 0;
   /// Makes everything in the host's directory durable.
   virtual void sync_disk(HostId host) = 0;

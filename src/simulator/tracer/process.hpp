@@ -38,7 +38,9 @@ struct Program {
   Refusals refusals = {};
   std::uint64_t deadly_signals = 0;
   std::vector<int> asked_to_end = {};  ///< the processes that were sent SIGTERM for a graceful shutdown
-  int stop_status = 0;  ///< the wait status of the first process in `asked_to_end` that failed; if none failed, of the last one that exited
+  /// The wait status to report after a graceful shutdown. It is the status of the first process in `asked_to_end` to fail. If none of them
+  /// failed, it is the status of the last one to exit.
+  int stop_status = 0;
 };
 
 struct FutexWait {
@@ -52,9 +54,9 @@ struct FutexWait {
 struct Thread {
   enum class State : std::uint8_t {
     ready,    ///< runnable or running
-    waiting,  ///< blocked until an object that its system call watches changes, or its timer expires
+    waiting,  ///< blocked in a system call, until an event or a timeout wakes it
     held,     ///< paused at a breakpoint (traps.hpp); neither signals nor timers wake it
-    parked,   ///< a main thread that has exited early; its real thread is kept until all other threads have exited
+    parked,   ///< a main thread that has exited before the other threads; the real thread is kept alive until they exit too
     ended
   };
 
@@ -67,19 +69,19 @@ struct Thread {
   std::optional<Call> call;  ///< the system call at which the thread is stopped
   Timer timer;
   std::optional<FutexWait> futex;
-  Address cleared_at_exit = 0;          ///< the address passed to set_tid_address(2)
-  std::optional<siginfo_t> delivering;  ///< a signal that was sent to the real thread and is about to stop it
-  /// If the signal in `delivering` interrupted a call with a temporary signal mask, such as sigsuspend(2), this is that mask.
+  Address cleared_at_exit = 0;          ///< from set_tid_address(2): a futex word that is zeroed and woken when the thread exits
+  std::optional<siginfo_t> delivering;  ///< a signal in transit: the tracer has sent it, but the thread has not yet received it
+  /// Set if the signal in `delivering` has interrupted a call such as sigsuspend(2). The value is that call's temporary signal mask.
   std::optional<std::uint64_t> mask_of_wait;
   long last_call = -1;
   Idleness idleness;
   Retries retries;
-  Address robust_list = 0;  ///< the address passed to set_robust_list(2)
+  Address robust_list = 0;  ///< from set_robust_list(2): the address of the list of robust mutexes that the thread holds
 };
 
 struct PendingSignal {
   siginfo_t info;
-  int thread = 0;           ///< the thread that will receive the signal; 0 means the first thread that unblocks it
+  int thread = 0;           ///< the thread that will receive the signal; if 0, whichever thread first unblocks it
   bool for_thread = false;  ///< no other thread may receive it
 };
 
@@ -105,7 +107,7 @@ struct TakenSignal {
 struct AioContext;
 struct FoundSites;
 
-/// Where a file's code is mapped in a process, and the file's sites: the instructions at which a trap can pause a thread.
+/// A program or library that is mapped into a process. Its `sites` are the instructions at which a thread can be paused (traps.hpp).
 struct MappedSites {
   const FoundSites* sites = nullptr;
   Address begin = 0, end = 0;
@@ -136,7 +138,7 @@ struct Process : std::enable_shared_from_this<Process> {
 
   std::array<Action, kSignalMax + 1> actions{};
   std::vector<PendingSignal> pending;
-  std::vector<TakenSignal> deadly_signals;  ///< the last few, the oldest first
+  std::vector<TakenSignal> deadly_signals;  ///< the last few potentially fatal signals, oldest first
   std::map<int, SignalTimer> timers;
   int exit_signal = SIGCHLD, parent_death_signal = 0;
   /// `signals` is woken when a signal arrives; `children` is woken when a child exits, or calls execve(2) after vfork(2).
@@ -145,16 +147,16 @@ struct Process : std::enable_shared_from_this<Process> {
   std::map<Address, std::shared_ptr<AioContext>> aio_contexts;
   std::vector<MappedSites> mapped_sites;
   std::shared_ptr<Breakpoints> breakpoints = std::make_shared<Breakpoints>();  ///< shared by processes that share memory
-  std::optional<Traps::Id> planted_until;  ///< the breakpoints of all traps up to this id have been inserted
+  std::optional<Traps::Id> planted_until;  ///< the id of the newest trap whose breakpoint has been inserted in this process
   Nanos started = 0;                       ///< the start time on its host's monotonic clock
   Nanos cpu_time = 0;                      ///< the virtual time taken by its system calls and clock reads
 
   bool adopts_orphans = false;  ///< PR_SET_CHILD_SUBREAPER
   bool fresh = false;           ///< it has made no system call since execve(2)
   bool borrows_memory = false;  ///< it uses its parent's memory after vfork(2)
-  bool blocks_in_io = false;    ///< a thread has waited in a call such as read(2)
+  bool blocks_in_io = false;    ///< true once any of its threads has blocked in a call such as read(2)
   bool stopped = false;
-  std::optional<int> change;  ///< the wait status after being stopped or continued, until the parent collects it
+  std::optional<int> change;  ///< the wait status that reports a stop or a SIGCONT, until the parent collects it
   std::optional<int> status;  ///< the wait status after the process has exited, until the parent collects it
 };
 

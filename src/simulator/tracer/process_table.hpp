@@ -20,19 +20,18 @@ class ProcessTable {
   /// Call this when the thread's execve(2) has succeeded.
   void executed(Thread& thread);
 
-  /// Executes exit(2) for the thread.
   void exit(Thread& thread, int code);
-  /// Call this when the real thread has died together with its whole process.
+  /// Call this when the real thread is found to be dead, which means that its whole process has died.
   void died(Thread& thread, int status);
   void kill(Process& process);
-  /// See Simulator::ask_to_end().
+  /// Begins a graceful shutdown: sends SIGTERM to the processes that stop_targets.hpp selects.
   void ask_to_end(Program& program);
   /// Kills all processes of a program without notifying their parents or calling the Command's callbacks.
   void kill_all(const Program& program);
   /// Removes a process that its parent has waited for.
   void remove(Process& process);
-  /// Frees the threads and processes that have been removed. System call handlers may still refer to them, so never call this during
-  /// Scheduler::run_turn().
+  /// Frees the threads and processes that have been removed. Never call this during Scheduler::run_turn(), because system call handlers
+  /// might still refer to them.
   void sweep();
 
   /// Returns a host's processes, oldest first, including those that have exited. The list is a copy, so the caller may kill them.
@@ -47,7 +46,8 @@ class ProcessTable {
   Thread& add_thread(Process& process, const Tracee& tracee, int id);
   void retire(Thread& thread);
   void bury(Process& process, int status);
-  /// Calls Command::ended or Command::part_ended if this process's exit requires it. Returns true if the whole program has ended.
+  /// Handles a process's exit. If the whole program has now ended, calls Command::ended and returns true. Otherwise, if the process was
+  /// sent SIGTERM for a graceful shutdown, calls Command::part_ended.
   bool ends_program(const Process& process);
   void tell_relatives(Process& process);
   void tell_parent(Process& process);

@@ -7,11 +7,11 @@
 
 namespace clio::tracer {
 
-/// Records the system calls that the simulator rejected, to help explain a program's failure. A call is forgotten once the program has
-/// shown that it works without that call.
+/// Records the system calls that the simulator rejected, to help explain a program's failure. A rejection is forgotten once the program has
+/// recovered from it, for example by falling back from clone3(2) to clone(2).
 class Refusals {
  public:
-  /// `previous` is the system call number of the thread's previous call.
+  /// `previous` is the number of the thread's previous system call, which is needed to recognise a fallback.
   void before_call(const Call& call, long previous);
   void after_call(const Call& call, Outcome outcome);
   /// Forgets the calls that were rejected before `time`. Call this when the program accepts a new request, which shows that the program has
@@ -26,10 +26,10 @@ class Refusals {
     int error = 0;
     int process = 0;
     Nanos at = 0;
-    int descriptor = 0;  ///< the first argument
+    int descriptor = 0;  ///< the rejected call's first argument
   };
 
-  std::map<long, Refusal> latest_;  ///< by the call's number
+  std::map<long, Refusal> latest_;  ///< the latest rejection of each system call number
 };
 
 }  // namespace clio::tracer

@@ -13,8 +13,8 @@ namespace clio::tracer {
 /// Uses the seed to choose which thread runs, and runs that thread from one system call to the next.
 ///
 /// At most one real thread runs at a time, and only inside run_turn(). A thread is runnable if it is ready, its process is not stopped, and
-/// its host is not paused. A thread can start waiting, or be paused by a trap, only while it is the running thread. Wake-ups may be
-/// spurious, so the handler of a woken call is run again.
+/// its host is not paused. Only the running thread can start to wait, or be paused at a breakpoint (traps.hpp). Wake-ups may be spurious,
+/// so a woken thread's system call is handled again from the start.
 class Scheduler {
  public:
   Scheduler(Kernel& kernel, const Options& options);

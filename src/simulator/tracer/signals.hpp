@@ -12,12 +12,13 @@ namespace clio::tracer {
 /// Builds the siginfo for a signal. `sender` is the id of a simulated process, or 0.
 [[nodiscard]] siginfo_t signal_from(int sender, int number, int code);
 
-/// Call this when the thread resumes with this signal. Applies SA_RESETHAND, and returns the signal mask that the thread will have.
+/// Call this when delivering a signal to the thread. Applies SA_RESETHAND, and returns the signal mask under which the handler will run.
 [[nodiscard]] std::uint64_t enter_handler(Thread& thread, int signal);
-/// Restores the program's SIGTRAP settings after a breakpoint or a single step. At such a stop, Linux unblocks SIGTRAP and, if it was
-/// blocked or ignored, resets its action to the default. `mask` is the thread's previous signal mask. `stop` is the wait status if the
-/// thread has since stopped for another reason. In that case only the mask is restored, not the action. The exception is a SIGSTOP from the
-/// watchdog: that stop is discarded, and the action is restored.
+/// At a breakpoint or a single step, Linux unblocks SIGTRAP and may reset its action to the default. This function undoes both changes.
+/// `mask` is the thread's previous signal mask.
+///
+/// If the thread has since stopped for another reason, pass its wait status in `stop`; only the mask is then restored. As an exception, a
+/// SIGSTOP from the watchdog is ignored, and the function may clear it from `stop`.
 void restore_sigtrap(Thread& thread, std::uint64_t mask, std::optional<int>& stop);
 
 /// Delivers signals to simulated processes. Pending signals are queued in the simulator, not in the real kernel. A real signal is sent only
@@ -41,7 +42,7 @@ class SignalSender {
  private:
   std::optional<siginfo_t> next_handled(Thread& thread, std::uint64_t blocked);
   void choose_thread(Process& process, PendingSignal& signal);
-  /// SIGCONT continues the process; any other signal stops it.
+  /// Continues the process if `number` is SIGCONT, and otherwise stops the process.
   void stop_or_continue(Process& process, int number);
 
   Kernel& kernel_;

@@ -48,7 +48,7 @@ struct Fate {
   bool lost = false;
   Nanos delay = 100 * kMicrosecond;
   Nanos second_delay = 0;    ///< the delay of a datagram's duplicate; 0 means no duplicate
-  std::size_t split_at = 0;  ///< a connection's data beyond this many bytes is sent as a separate packet; 0 means no split
+  std::size_t split_at = 0;  ///< splits a connection's packet in two after this many bytes; 0 means no split
   std::uint64_t number = 0;  ///< the caller's id for the packet, passed back to Options::arrived
   /// If true, this datagram may be duplicated after its receiver restarts; see Machines::repeat_old_datagrams().
   bool may_come_again = false;
@@ -67,10 +67,10 @@ struct Arrival {
 struct Inputs {
   using Listing = std::map<std::string, unsigned char>;  ///< names, with their types as in readdir(3)
   std::map<std::string, Listing> folders;
-  std::map<std::string, std::string> files;  ///< the fingerprint of each file; empty for a missing file
-  /// Inherited environment variables, with their values in quotes; secrets are never recorded.
+  std::map<std::string, std::string> files;  ///< a fingerprint of each file's content or modification time; empty for a missing file
+  /// Maps each inherited environment variable to its value in quotes, or to `not set`. Variables with secrets are never recorded.
   std::map<std::string, std::string> variables;
-  std::string processor = {};  ///< the name that uname(2) reports
+  std::string processor = {};  ///< the processor architecture, as uname(2) reports it
 };
 
 struct Options {
@@ -88,12 +88,13 @@ struct Options {
   Nanos sync_time = 100 * kMicrosecond;
   /// Called when a sync begins, with the same restrictions as `fate`. Returns the sync's duration, which overrides `sync_time`.
   std::function<Nanos(HostId)> syncs = {};
-  /// Returns true for names to omit from listings of the working directory, so that the caller's own output does not affect the next run.
+  /// Returns true if programs should not see `name` when they list the working directory. This keeps the caller's own output files from
+  /// affecting the next run.
   std::function<bool(std::string_view name)> unlisted;
   std::chrono::milliseconds spin_limit{10'000};  ///< the CPU time that a thread may use without waiting or doing I/O
   std::function<bool()> interrupted;             ///< once this returns true, a long step() throws Error
-  /// Normally the run records its inputs here. If `replays` is true, the run reads them instead: programs see the recorded directory
-  /// listings, and changed files cause warnings. Not owned; may be null.
+  /// Where the run records its inputs; not owned, and may be null. If `replays` is true, the run uses an earlier recording instead:
+  /// programs see the recorded directory listings, and changed files cause warnings.
   Inputs* inputs = nullptr;
   bool replays = false;
   std::string call_log;  ///< the path of a log of every traced system call and its result; empty means no log
@@ -101,9 +102,9 @@ struct Options {
   /// each host has its own address, ports and /tmp. If the list is empty, all hosts are called "localhost" and share the ports of one
   /// loopback interface.
   std::vector<std::string> host_names = {};
-  /// Decides whether a packet may be delivered now. Return nullopt to queue the packet, and all later packets of its connection, until
-  /// ask_again(). Return a duration to deliver the packet; the duration is the pause between deliveries of packets that were queued. If the
-  /// function is empty, packets are never queued. The function has the same restrictions as `fate`.
+  /// Decides whether an arriving packet may be delivered now. Return nullopt to queue the packet, and all later packets of its connection,
+  /// until Simulator::ask_again(). Return any duration to allow delivery. If packets have queued up, that duration is the interval between
+  /// their deliveries. The function has the same restrictions as `fate`. If it is not set, packets are never queued.
   std::function<std::optional<Nanos>(const Arrival&)> lets_in = {};
   /// Called when a socket receives data from another host, with the same restrictions as `fate`.
   std::function<void(const Arrival&)> taken = {};
@@ -112,7 +113,7 @@ struct Options {
 /// A command for /bin/sh. Its standard streams are pipes to the caller. When its first process exits, all its descendants are killed.
 struct Command {
   HostId host = 0;
-  std::string name;  ///< for messages: "server of n1"
+  std::string name;  ///< its name in messages, such as "server of n1"
   std::string line;
   std::string folder;  ///< its initial working directory, as programs see it; empty means the caller's working directory
   /// Environment variables to set in addition to the few that are inherited, such as PATH.
@@ -121,24 +122,25 @@ struct Command {
   /// Makes fstat(2) report the output as a terminal, so glibc flushes each line. isatty(3) stays false, so logs keep their format.
   bool by_lines = false;
   std::function<void(std::string_view bytes)> output, errors;
-  std::function<void(int wait_status)> ended;  ///< called after the last output, and never after kill()
+  /// Called when the program has exited and all its output has been delivered. Not called if kill() ended the program.
+  std::function<void(int wait_status)> ended;
   /// Called when a child process crashes with a signal such as SIGSEGV or SIGABRT. Signals sent by other processes do not count.
   std::function<void(int signal)> child_crashed = {};
   std::function<void(const DeadlySignal&)> signalled = {};  ///< reports fatal signals, in order with the program's output
-  /// Called after ask_to_end() when one of the processes that received SIGTERM exits while other processes are still running.
+  /// Called when a process exits after ask_to_end() has sent it SIGTERM. For the program's last process, `ended` is called instead.
   std::function<void(int wait_status)> part_ended = {};
-  /// Lets traps (traps.hpp) pause the command's threads. GOMAXPROCS then defaults to at least 3, because a paused Go thread still counts
-  /// against that limit.
+  /// Lets traps (traps.hpp) pause the command's threads. Go programs then get a default GOMAXPROCS of at least 3, so that one paused thread
+  /// does not block all other goroutines.
   bool has_traps = false;
 };
 
 /// A system call that failed because the simulator does not support something.
 struct RefusedCall {
-  std::string name, error;  ///< "io_uring_setup" and "ENOSYS"
+  std::string name, error;  ///< for example "io_uring_setup" and "ENOSYS"
   Nanos at = 0;             ///< the time of the latest failure
 };
 
-/// The run cannot start or continue. The message names the cause and says what to do.
+/// Thrown when the run cannot start or continue. The message names the cause and says what to do.
 class Error : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
@@ -164,8 +166,8 @@ class Simulator : public Machines, public Snapshots {
   [[nodiscard]] virtual Nanos time_of_output() const = 0;
   /// Schedules a callback. Callbacks for the same time run in the order in which they were scheduled.
   virtual void at(Nanos when, std::function<void()> then) = 0;
-  /// Like at(), but with a defined order among callbacks that are due at the same time: those from at_rank() run before those from at(),
-  /// lowest rank first. The order of scheduling does not matter. An existing callback with the same time and rank is replaced.
+  /// Schedules a callback with an explicit priority. Among callbacks that are due at the same time, the lowest `rank` runs first, and
+  /// callbacks from at() run last. Replaces any existing callback with the same time and rank.
   virtual void at_rank(Nanos when, std::uint32_t rank, std::function<void()> then) = 0;
   /// Advances the simulation: runs threads for a while, and then at most one callback. Returns false if nothing will ever happen again.
   /// Throws Error if a thread spins or hangs. One step may cover a lot of virtual time, so use at() to inspect the state at a specific
@@ -176,13 +178,13 @@ class Simulator : public Machines, public Snapshots {
   /// Writes to the program's standard input, without a size limit. Returns false if the input no longer has a reader.
   virtual bool send(ProgramId program, std::string_view bytes) = 0;
   virtual void close_input(ProgramId program) = 0;
-  /// Sends SIGTERM as described in stop_targets.hpp. The program then runs until its last process exits.
+  /// Begins a graceful shutdown with SIGTERM (see stop_targets.hpp). The program then runs until its last process exits.
   virtual void ask_to_end(ProgramId program) = 0;
   /// Kills all the program's processes immediately. Its pending output is delivered first; no callback is called after this returns.
   virtual void kill(ProgramId program) = 0;
 
   [[nodiscard]] virtual Traps& traps() = 0;
-  /// The threads of a paused host do not run. Its clocks and its network continue.
+  /// Pauses or resumes a host. While the host is paused, its threads do not run, but its clocks and its network continue.
   virtual void set_paused(HostId host, bool paused) = 0;
   /// Makes the host's clocks run faster or slower than virtual time. Call this before the host's first program starts.
   virtual void set_drift(HostId host, std::int64_t parts_per_million) = 0;
@@ -204,8 +206,7 @@ class Simulator : public Machines, public Snapshots {
 
   /// Returns warnings about program behaviour that is unsupported or not reproducible: one sentence for each kind, in order of appearance.
   [[nodiscard]] virtual std::vector<std::string> remarks() const = 0;
-  /// Returns the system calls that the simulator rejected and from which the program may not have recovered. Call this while the program
-  /// runs, or from Command::ended.
+  /// Returns the unsupported system calls that may explain the program's failure. Call this while the program runs, or from Command::ended.
   [[nodiscard]] virtual std::vector<RefusedCall> refused_calls(ProgramId program) const = 0;
   /// Returns `text`, which is a program's output, with the paths that programs see replaced by real paths.
   [[nodiscard]] virtual std::string with_real_paths(std::string_view text) const = 0;

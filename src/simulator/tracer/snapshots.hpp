@@ -21,8 +21,8 @@ class Snapshots {
   /// exit and returns its wait status. The data directory stays as the child left it until the next call. Throws Error if the snapshot is
   /// no longer usable, or if the child's run is invalid.
   [[nodiscard]] virtual std::optional<int> branch() = 0;
-  /// Returns the reason why snapshots do not work for this run, or "" (the usual case). Outside a branch, a reason means that freeze() will
-  /// never succeed. In a branch, it means that no further branch can be started from the same snapshot.
+  /// Returns what prevents this run from using snapshots, such as a write outside the data directory, or "" if nothing does. Before the
+  /// snapshot is taken, an obstacle means that freeze() will never succeed. In a branch, it prevents any further branches from starting.
   [[nodiscard]] virtual std::string obstacle() const = 0;
   /// From now on, this seed determines the order of threads and the random choices of hosts and disks.
   virtual void reseed(std::uint64_t seed) = 0;

@@ -21,12 +21,13 @@ class Spawner {
   Spawner(const Spawner&) = delete;
   Spawner& operator=(const Spawner&) = delete;
 
-  /// Starts `/bin/sh -c line` and stops it at its first instruction. The shell's real standard streams only reserve the descriptor numbers.
-  /// Throws Error.
+  /// Starts `/bin/sh -c line` and stops it at its first instruction. The shell's standard streams are simulated, so its real descriptors 0
+  /// to 2 are only placeholders. Throws Error.
   [[nodiscard]] Tracee spawn(std::string line, const std::string& folder, std::vector<std::string> environment);
   /// False if the system does not allow disabling address randomization.
   [[nodiscard]] static bool fixes_addresses();
-  /// These pin the calling thread to a core, and unpin it. A snapshot releases its core while no branch is running.
+  /// take_core() pins the calling thread to a core, and leave_core() unpins it. A process that has taken a snapshot unpins itself, so that
+  /// only the forked child that continues the run occupies a core.
   void take_core();
   void leave_core();
 

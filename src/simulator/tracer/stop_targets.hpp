@@ -16,7 +16,7 @@ struct ProcessTree {
   int id = 0;
   bool is_shell = false;
   bool handles_sigterm = false;  ///< it catches or blocks the signal
-  bool is_filter = false;        ///< its input is a pipe and differs from its parent's input, like `tee` in `server | tee log`
+  bool is_filter = false;        ///< it reads from a pipe instead of the inherited stdin, like `tee` in `server | tee log`
   std::vector<ProcessTree> children = {};
 
   [[nodiscard]] bool has_handler_below() const {
@@ -24,7 +24,7 @@ struct ProcessTree {
   }
 };
 
-/// `program` is the name of an executable file, after links are followed.
+/// True if `program` is a known shell. Pass the executable's file name, with symbolic links already resolved.
 [[nodiscard]] inline bool is_shell(std::string_view program) {
   constexpr std::string_view kShells[] = {"sh", "dash", "bash", "ash", "busybox", "ksh", "ksh93", "mksh", "zsh"};
   return std::ranges::count(kShells, program) > 0;
@@ -34,9 +34,10 @@ struct ProcessTree {
 /// its own workers. A process without a handler cannot forward the signal, so its children are included too. Parents are listed before
 /// their children, so that a script cannot start a new command when a child exits.
 inline void add_stop_targets(const ProcessTree& process, std::vector<int>& targets) {
-  // In `server | tee log`, the filter must outlive the server. It exits at the end of its input.
+  // In `server | tee log`, the filter must outlive the server, so it gets no signal. It exits by itself when its input ends.
   if (process.is_filter && !process.handles_sigterm && !process.has_handler_below()) return;
-  // A script's trap may forward the signal. Avoid sending it twice, because many servers exit immediately on a second SIGTERM.
+  // A script's `trap` may forward SIGTERM. The server would then get it twice, which makes many servers exit immediately. So signal only
+  // the script's children.
   const bool may_forward = process.is_shell && process.handles_sigterm && process.has_handler_below();
   if (!may_forward) targets.push_back(process.id);
   if (process.handles_sigterm && !process.is_shell) return;

@@ -48,7 +48,7 @@ class Tracee {
   void set_signal_mask(std::uint64_t mask) const;
 
   [[nodiscard]] bool read(std::uint64_t address, void* into, std::size_t count) const;
-  /// Like read(), but if the next page is not mapped, reads only to the end of the current page.
+  /// Like read(), but if the range extends into unmapped memory, reads only up to the end of the page that contains `address`.
   void read_what_is_there(std::uint64_t address, void* into, std::size_t count) const;
   [[nodiscard]] bool write(std::uint64_t address, const void* from, std::size_t count) const;
   /// Unlike write(), this can also write to read-only code pages.
@@ -58,7 +58,7 @@ class Tracee {
   /// Sets the program counter immediately, so that an unwinder sees the change.
   void jump_to(std::uint64_t address);
 
-  /// Sets the ptrace options: the kernel reports the thread's system calls and children, and kills the thread if the tracer dies.
+  /// Sets the ptrace options that make the kernel report the thread's system calls and children, and kill the thread if the tracer dies.
   void set_options() const;
   /// Waits for the first stop of a newly created thread.
   void await_birth();
@@ -70,7 +70,7 @@ class Tracee {
   [[nodiscard]] siginfo_t stopping_signal() const;
   void set_stopping_signal(const siginfo_t& signal) const;
 
-  // For a thread that is stopped at a system call.
+  // The following functions require that the thread is stopped at a system call.
   void set_result(long result);
   void repeat_call(long number);
   /// Executes a system call in the thread and preserves its registers. The call is retried if a real signal interrupts it.
@@ -81,7 +81,7 @@ class Tracee {
   /// Reloads the registers from the kernel, as is necessary after execve(2).
   void load_registers();
 
-  // For snapshots and debuggers.
+  // The following members are used to take snapshots and to hand a process over to a debugger.
   struct State {
     processor::Registers registers = {};
     std::map<long, std::string> other_sets = {};
@@ -95,8 +95,8 @@ class Tracee {
   void restore(const State& state);
   /// Makes this object refer to a different thread.
   void become(pid_t thread, pid_t process, pid_t group);
-  /// Prepares for release(): allows the tracer's children to trace this thread's process, and makes that process die with its parent.
-  /// Precondition: park() has been called.
+  /// Allows the tracer's child processes to attach to the tracee after release(). Also makes the tracee die when its own parent dies.
+  /// Call this between park() and release().
   void prepare_release();
   /// Detaches from the thread, which stays stopped.
   void release(processor::Registers registers) const;

@@ -9,24 +9,24 @@
 
 namespace clio::tracer {
 
-/// The sites of a program or library: the instructions at which a trap can pause a thread. Addresses are sorted, and are the addresses that
-/// addr2line expects.
+/// The sites of a program or library: the instructions at which a trap can pause a thread. Each list contains sorted addresses, in the form
+/// that addr2line expects.
 struct Sites {
   std::string file;                       ///< the file name without its directory
   std::vector<std::uint64_t> locks = {};  ///< the sites at locks, channel operations and atomic instructions
-  /// The first instruction of each other source line, or of each function if there is no line information.
+  /// The remaining sites: the first instruction of each source line, or of each function if there is no line information.
   std::vector<std::uint64_t> others = {};
 };
 
 /// A breakpoint that can pause one thread of a host when the thread reaches a site. A trap has no effect on the run until it pauses a
-/// thread. Its callbacks have the same restrictions as Options::fate.
+/// thread. Its callbacks must not read a real clock, start a thread or process, or call the simulator, except for now() and at().
 struct Trap {
   HostId host = 0;
   std::string file;
   std::uint64_t address = 0;
   std::uint32_t skip = 0;  ///< the number of hits to ignore before the trap fires
-  /// Called once, when the trap fires. Return true to pause the thread. `place` returns the thread's location: "kv.go:212", a function
-  /// name, or "". Calling `place` may take milliseconds.
+  /// Called once, when the trap fires. Return true to pause the thread. Its argument `place` is a function that returns the thread's
+  /// location: "kv.go:212", a function name, or "". Calling `place` may take milliseconds.
   std::function<bool(const std::function<std::string()>& place)> reached = {};
   std::function<void()> ended = {};  ///< called when the paused thread is released or dies
 };

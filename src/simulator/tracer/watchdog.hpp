@@ -11,9 +11,8 @@
 
 namespace clio::tracer {
 
-/// Interrupts a thread with SIGSTOP if the thread runs or blocks for too long without stopping for the tracer. Once a thread has been
-/// computing for a long time, it is interrupted every few milliseconds. A thread that is blocked in the real kernel is interrupted after
-/// ten seconds.
+/// Returns control to the tracer, by sending SIGSTOP, when a simulated thread does not stop by itself. A long computation is interrupted
+/// every few milliseconds. A thread that is blocked in the real kernel is interrupted after ten seconds.
 class Watchdog {
  public:
   Watchdog() { start(); }
@@ -25,7 +24,7 @@ class Watchdog {
   void start();
   void stop();
 
-  /// Sets the thread that the tracer is now waiting for, or 0 for none. The thread's computations are interrupted only if `nudged` is true.
+  /// Sets the thread to watch, or 0 for none. If `nudged` is false, the thread is interrupted only when it blocks, not when it computes.
   void expect(pid_t thread, pid_t process = 0, bool nudged = false);
   /// Records that a thread was found spinning. That is likely to happen again, so the watchdog interrupts computations sooner from now on.
   void note_spin() { has_seen_spin_ = true; }
@@ -35,7 +34,7 @@ class Watchdog {
   void watch();
 
   std::uint64_t waits_ = 0;
-  std::atomic<std::uint64_t> awaited_ = 0;  ///< packs the sequence number of the wait and the arguments of expect()
+  std::atomic<std::uint64_t> awaited_ = 0;  ///< the arguments of the latest expect(), packed with a count of its calls
   std::atomic<bool> hang_ = false, has_seen_spin_ = false;
   std::mutex mutex_;
   std::condition_variable wake_;
@@ -43,7 +42,7 @@ class Watchdog {
   std::thread thread_;
 };
 
-/// Returns the CPU time that a real thread has used so far. Unlike elapsed time, CPU time does not grow when the machine is busy.
+/// Returns the CPU time that a real thread has used so far. Unlike elapsed time, it excludes time spent waiting for a busy machine.
 [[nodiscard]] std::chrono::milliseconds cpu_time_of(pid_t thread);
 
 }  // namespace clio::tracer

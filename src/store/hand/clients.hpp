@@ -28,12 +28,11 @@ class HandClients {
   [[nodiscard]] std::vector<Session> waiting_at(Node node) const;
   /// Returns the nodes that have a pending request from some client.
   [[nodiscard]] NodeSet awaited() const;
-  /// Returns the idempotence token of the client's latest operation. The token's `request` is the number of operations that the client has
-  /// begun.
+  /// Returns the idempotence token of the client's latest operation. Token::request numbers the client's operations from 1.
   [[nodiscard]] Token token(Session client) const { return {client, clients_[index(client)].requests}; }
   [[nodiscard]] const std::vector<Recorded>& operations() const { return operations_; }
-  /// Returns a string that identifies the clients' state, so that explore() can recognise states that it has visited. The string covers
-  /// their requests and responses, the nodes that they are waiting for, and which operations had completed when each operation began.
+  /// Returns a string that identifies the clients' state, so that explore() can recognise states that it has visited. The string covers the
+  /// requests, the responses, the real-time order of the operations, and the node that each client is waiting for.
   [[nodiscard]] std::string fingerprint() const;
 
  private:

@@ -12,15 +12,15 @@
 
 namespace clio::store {
 
-/// The nodes of a step-by-step run, with their disks and timers. This is a value type: copies are cheap and share unchanged nodes. The
-/// caller provides the network and the clients. HandRun and explore() both use this class, so they follow the same rules.
+/// The nodes of a step-by-step run (hand_run.hpp), with their disks and timers. This is a value type: copies are cheap and share unchanged
+/// nodes. The caller provides the network and the clients. HandRun and explore() both use this class, so they follow the same rules.
 ///
-/// A node's step is atomic. Some protocols have a manager, an extra node that decides the membership (the view). The manager runs its real
-/// code, but messages to and from the manager are not separate steps: heartbeats and their responses arrive immediately. The manager's
-/// clock advances only in wait(). Without a manager, a node's clock advances when its timer fires.
+/// A node's step is atomic. Some protocols have a manager, an extra node that decides the membership (the view). Messages to and from the
+/// manager arrive immediately, so they are not separate steps. The manager's clock advances only in a wait step. Without a manager, a
+/// node's clock advances when its timer fires.
 class Cluster {
  public:
-  /// Receives a call for each action of a node. Messages to and from the manager are not reported.
+  /// An observer that the cluster notifies of everything that a node does, except for messages to and from the manager.
   class Listener {
    public:
     virtual ~Listener() = default;
@@ -28,7 +28,7 @@ class Cluster {
     virtual void replied(Node from, const Reply& reply) = 0;
     virtual void noted(Node /*node*/, const Note& /*note*/) {}
     virtual void stepped(Node /*node*/) {}
-    /// Returns the string to use as Effects::explanation in the next step, or null if no explanation is wanted.
+    /// Returns the string to which a node appends the explanation of its next step (Effects::explanation), or null for no explanation.
     virtual std::string* explanation() { return nullptr; }
   };
 
@@ -55,15 +55,15 @@ class Cluster {
   /// Takes a timer, crash, restart, isolate, reconnect or wait step. Precondition: allows(what, node).
   void take(Step::What what, Node node, Listener& listener);
 
-  /// True if clients that are waiting for `nodes` are stuck: they would never get a response, even though a majority of the nodes is
-  /// running and no more messages are lost. To find out, the function repeatedly fires all timers and delivers all new messages, until a
-  /// state repeats. It always returns false for a protocol with a manager, because such a protocol may wait for a particular node by
-  /// design.
+  /// True if a client that is waiting for one of `nodes` would never get a response, although a majority is running and no more messages
+  /// are lost. The check repeatedly fires all timers and delivers all new messages, until a state repeats.
+  ///
+  /// Always false for a protocol with a manager, because such a protocol may wait for a particular node by design.
   [[nodiscard]] bool waits_for_ever(NodeSet nodes) const;
 
-  /// Returns a copy of the cluster in which take(what, node) was called and all resulting messages were delivered in order.
+  /// Copies the cluster, calls take(what, node) on the copy, delivers all resulting messages in order, and returns the copy.
   [[nodiscard]] Cluster after(Step::What what, Node node) const;
-  /// Returns the combined Host::fingerprint() of all hosts, without their clocks.
+  /// Returns a string that identifies the state of all hosts, apart from their clocks, so that repeated states can be recognised.
   [[nodiscard]] std::string fingerprint() const;
 
   /// The number of hosts. The replicas come first, followed by the manager if there is one.
@@ -71,9 +71,9 @@ class Cluster {
   [[nodiscard]] std::size_t replicas() const { return options_->nodes; }
   [[nodiscard]] const Host& host(Node node) const { return *hosts_[index(node)]; }
   [[nodiscard]] bool runs(Node node) const { return host(node).protocol != nullptr; }
-  /// Returns the manager's newest view. Without a manager, the view's number is 0.
+  /// Returns the manager's newest view, or an empty view with number 0 if the protocol has no manager.
   [[nodiscard]] View view() const;
-  /// Exposes the hosts so that a search can store equal hosts only once.
+  /// Gives write access to the host pointers, so that a search can make many cluster states share one copy of a Host.
   [[nodiscard]] std::vector<std::shared_ptr<const Host>>& shared_hosts() { return hosts_; }
 
  private:

@@ -14,10 +14,11 @@ namespace clio::store {
 /// Limits the schedules (sequences of steps) that explore() tries. Within these bounds, any message may be delayed, lost or delivered any
 /// number of times.
 struct Bounds {
-  /// The operations of each client, in order. An operation may be sent to any node. Writes (or proposals) use the values 1, 2, ... in turn.
+  /// The operations of each client, in order. The search tries sending each operation to every node. Writes (or proposals) use the values
+  /// 1, 2, ... in turn.
   std::vector<std::vector<Operation>> clients;
   std::size_t crashes = 1;     ///< the maximum number of crashes; a crashed node may restart or stay down
-  std::size_t timeouts = 1;    ///< the maximum number of timers that fire and change something
+  std::size_t timeouts = 1;    ///< how many times a timer may fire, not counting firings that change nothing
   std::size_t waits = 1;       ///< how many times the clock of the membership manager may advance
   std::size_t isolations = 0;  ///< how many times a running node may be disconnected from the manager
   std::size_t steps = 100;     ///< the maximum length of a schedule
@@ -26,24 +27,26 @@ struct Bounds {
 struct Exploration {
   enum class End : std::uint8_t {
     confirmed,  ///< no schedule within the bounds fails
-    violated,   ///< `acceptable` returned false for the clients' history
+    violated,   ///< explore()'s callback `acceptable` rejected the clients' history
     disagreed,  ///< nodes have decided two different values
     stuck,      ///< a client waits for ever although a majority is running (Cluster::waits_for_ever())
-    stopped     ///< `go_on` ended the search; no schedule of fewer than `depth` steps fails
+    stopped     ///< the callback `go_on` ended the search early, so only schedules of fewer than `depth` steps are known to pass
   };
   End end = End::confirmed;
   /// A shortest failing schedule, which HandRun can replay. Steps that drop or duplicate a message do not count towards a schedule's
   /// length.
   std::vector<Step> steps;
   std::uint64_t states = 0, transitions = 0, histories = 0;
-  std::size_t depth = 0;      ///< the largest number of steps needed to reach any state
+  std::size_t depth = 0;      ///< how many steps deep the breadth-first search went
   bool cut_by_steps = false;  ///< true if Bounds::steps truncated some schedules
   std::size_t bytes = 0;      ///< the approximate memory use of the search
 };
 
-/// Searches all schedules of a step-by-step run, breadth first and on one thread. The result depends only on the arguments. `acceptable`
-/// must return false if a client history is a failure. It is called once or twice for each possible history, with a RunResult in which only
-/// `operations` is filled in. `go_on` is called every few thousand states, and returns false to stop the search.
+/// Searches all schedules of a step-by-step run, breadth first and on one thread. The result depends only on the arguments.
+///
+/// The callback `acceptable` checks a client history, and returns false for a violation. It is called once or twice for each possible
+/// history, with a RunResult that contains only `operations`. The callback `go_on` runs every few thousand states, and returns false to
+/// stop the search.
 /// Precondition: HandRun::refusal(config) is empty, and `config` has a session for each client.
 [[nodiscard]] Exploration explore(const RunConfig& config, const Bounds& bounds, const std::function<bool(const RunResult&)>& acceptable,
                                   const std::function<bool(const Exploration&)>& go_on);

@@ -21,8 +21,8 @@ namespace clio::store {
 /// manager's first view is already active when the run begins.
 class HandRun {
  public:
-  /// Uses only these fields of `config`: `protocol`, `options`, `reads`, `workload.sessions` and `watch_nodes`. A trace is always recorded.
-  /// Precondition: refusal(config) is empty.
+  /// Starts a run, which always records a trace. Of `config`, only `protocol`, `options`, `reads`, `workload.sessions` and `watch_nodes`
+  /// are used. Precondition: refusal(config) is empty.
   explicit HandRun(RunConfig config);
   HandRun(const HandRun&) = delete;
   HandRun& operator=(const HandRun&) = delete;
@@ -56,8 +56,9 @@ class HandRun {
   [[nodiscard]] const RunConfig& config() const { return config_; }
   [[nodiscard]] const Cluster& cluster() const { return cluster_; }
   [[nodiscard]] const std::vector<Step>& steps() const { return steps_; }
-  /// The run so far, which can be passed to history_of(). A pending operation has the status unknown. In the result, `schedule` lists the
-  /// crashes, and `broken` is the first invariant that was violated. `unavailable` stays empty; call stuck() instead.
+  /// Returns the run so far, which can be passed to history_of(). A pending operation has the status unknown. RunResult::schedule lists the
+  /// crashes, and RunResult::broken is the first invariant that was violated. RunResult::unavailable is never set; call stuck() instead to
+  /// find clients that would never get a response.
   [[nodiscard]] const RunResult& result() const { return result_; }
   /// Returns the index in result().operations of the client's pending operation, if it has one.
   [[nodiscard]] std::optional<std::size_t> waiting(Session client) const { return clients_.waiting(client); }

@@ -10,7 +10,7 @@ namespace clio::store {
 /// describe the step (its story).
 class HandRun::Recorder final : public Cluster::Listener {
  public:
-  /// Precondition: the step to record is the last of run.steps(), or the run has no steps yet.
+  /// Records the last step in run.steps(). If the run has no steps yet, records the start of the nodes instead.
   explicit Recorder(HandRun& run);
 
   void sent(Node from, const Send& message) override;

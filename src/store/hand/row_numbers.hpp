@@ -64,7 +64,7 @@ class RowNumbers {
   }
 
   std::deque<std::vector<std::uint32_t>> blocks_;
-  std::deque<const std::uint32_t*> rows_;  ///< points to each row's length, which is followed by its words
+  std::deque<const std::uint32_t*> rows_;  ///< where each row starts in blocks_; a row is stored as its length and then its words
   std::vector<Slot> slots_;
 };
 

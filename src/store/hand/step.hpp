@@ -21,7 +21,7 @@ inline constexpr std::size_t kHandNodesMax = 7, kHandClientsMax = 9, kHandStepsM
 struct Step {
   enum class What : std::uint8_t {
     write,      ///< `client` sends `node` a request to store `value`
-    propose,    ///< like `write`, for protocols that decide a value once: a compare-and-set from null
+    propose,    ///< `client` proposes `value` to `node` for consensus; recorded as a compare-and-set from null
     read,       ///< `client` sends `node` a read request
     give_up,    ///< `client` stops waiting; the outcome is unknown
     deliver,    ///< a message reaches the node `to`, or is lost if that node is down

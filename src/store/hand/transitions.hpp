@@ -16,11 +16,11 @@
 namespace clio::store {
 
 /// Caches the results of a Cluster's steps for the state-space search in explore(). Each distinct host state and message gets a number, and
-/// the protocol's code runs only once for each pair of host state and input. A search has millions of states, but they are combinations of
-/// only thousands of host states.
+/// the protocol's code runs only once for each pair of host state and input. This pays off because a search's millions of cluster states
+/// are combinations of only thousands of host states.
 class Transitions {
  public:
-  /// The state of a cluster, represented by the number of each host's state.
+  /// The state of a cluster. Entry i is the number that this class has assigned to the state of host i.
   using Hosts = RowNumbers::Row;
   struct Message {
     Node from{}, to{};
@@ -38,7 +38,7 @@ class Transitions {
     bool only_clocks = true;                              ///< true if only the hosts' clocks changed
     std::vector<std::uint32_t> sent;
     std::vector<std::pair<Node, Reply>> replies;
-    Value decided;  ///< the decided value, if one of the changed nodes knows it
+    Value decided;  ///< the value that consensus has decided, if one of the changed nodes knows it
   };
 
   /// `entry` and `options` must outlive this object.
@@ -46,7 +46,7 @@ class Transitions {
 
   [[nodiscard]] const std::vector<std::uint32_t>& first() const { return first_; }
   [[nodiscard]] bool runs(Hosts hosts, Node node) const { return hosts_[hosts[index(node)]]->protocol != nullptr; }
-  /// Returns the cluster that consists of these hosts. It is valid until the next call of any member function.
+  /// Returns the cluster that consists of these hosts. The reference is valid until the next call on this Transitions object.
   [[nodiscard]] const Cluster& cluster(Hosts hosts);
   /// Precondition: the move is possible.
   [[nodiscard]] const Outcome& outcome(Hosts hosts, Move move);
@@ -57,7 +57,6 @@ class Transitions {
 
   [[nodiscard]] std::uint32_t number_of(const ClientRequest& request);
   [[nodiscard]] const Message& message(std::uint32_t number) const { return messages_[number]; }
-  /// Returns the approximate memory use.
   [[nodiscard]] std::size_t bytes() const;
 
  private:
@@ -70,13 +69,14 @@ class Transitions {
   Cluster cluster_;
   std::vector<std::uint32_t> first_, key_;
   std::vector<std::shared_ptr<const Cluster::Host>> hosts_;
-  std::vector<std::vector<std::optional<bool>>> spent_;  ///< indexed by host and message
+  /// The cached results of is_spent(), indexed by the number of the receiver's state and the number of the message.
+  std::vector<std::vector<std::optional<bool>>> spent_;
   std::deque<Message> messages_;
   std::vector<ClientRequest> requests_;
   std::unordered_map<std::string, std::uint32_t> host_numbers_, message_numbers_, request_numbers_;
   RowNumbers moves_, waits_;
-  std::deque<Outcome> outcomes_;  ///< indexed by the row numbers of moves_
-  std::vector<bool> for_ever_;    ///< indexed by the row numbers of waits_
+  std::deque<Outcome> outcomes_;  ///< caches outcome(); entry i is the result for row i of moves_
+  std::vector<bool> for_ever_;    ///< caches waits_for_ever(); entry i is the result for row i of waits_
 };
 
 }  // namespace clio::store

@@ -21,7 +21,7 @@ class ChosenValues {
   void watch(Node node, const Note& note, std::string& story);
 
  private:
-  using Proposal = std::tuple<Key, Token, Ballot>;  ///< the Ballot varies only with Approach::paxos
+  using Proposal = std::tuple<Key, Token, Ballot>;  ///< the Ballot is a constant unless the approach is Paxos
 
   const bool consensus_;
   const Approach approach_;

@@ -28,7 +28,7 @@ struct Majority {
 [[nodiscard]] std::string words_of(std::integral auto number) { return std::to_string(number); }
 /// "ProposalSN 2.1"
 [[nodiscard]] std::string words_of(const Ballot& ballot);
-/// "a majority (n0, n1)"
+/// Returns a phrase such as "a majority (n0, n1)".
 [[nodiscard]] std::string words_of(const Majority& some);
 
 /// Adds a sentence to the explanation of a step. No text is built unless an explanation was requested.

@@ -7,7 +7,7 @@
 
 namespace clio::store {
 
-/// Returns the concatenated wire encodings of the parts, for Protocol::fingerprint().
+/// Returns the concatenated wire encodings of the parts. Protocol::fingerprint() uses this to identify a node's state.
 template <class... Parts>
 [[nodiscard]] std::string bytes_of(const Parts&... parts) {
   std::string bytes;

@@ -11,7 +11,7 @@ namespace clio::store {
 /// reads_are_local() is true.
 [[nodiscard]] Time settling_time(const RunConfig& config);
 
-/// True if the run waits for at least settling_time() before its last reads. Only then does the history mark these reads as final.
+/// True if the workload ends with final reads, and the run waits for at least settling_time() before them.
 [[nodiscard]] bool has_final_reads(const RunConfig& config);
 
 /// Returns the consistency models that the protocol guarantees for this run. Eventual consistency is omitted if the run has no final reads,

@@ -7,8 +7,8 @@
 namespace clio {
 
 /// Returns a log line with its numbers and ids replaced by #: "# became leader in term #". Numbers separated only by punctuation, such as a
-/// date or a list of any length, become a single #. Users quote masked lines in their lists of known failures (the setting `known`), so a
-/// change to the masking can make their CI tests fail.
+/// date or a list of any length, become a single #. Avoid changing these rules: users quote masked lines in their lists of known failures
+/// (the setting `known`), so a change can make their CI tests fail.
 [[nodiscard]] std::string masked_line(std::string_view line);
 
 /// Replaces each single word in quotes by #, because such words are usually data: "KeyError: 'x'" becomes "KeyError: #".

@@ -10,27 +10,29 @@
 
 namespace clio {
 
-/// Detects nodes that log different things about the same numbered item, such as "applied slot 11: noop" and "applied slot 11: put". Two
-/// lines are compared if they have the same words before the same number, and they *agree* if the text after the number is also equal. Only
-/// the first two numbers of a line are examined, and at most 100,000 entries are stored.
+/// Detects nodes that log different things about the same numbered item, such as "applied slot 11: noop" and "applied slot 11: put". The
+/// words before the number ("applied slot") are the line's *pattern*. Two lines with the same pattern and number *agree* if the rest of the
+/// text is equal too. Only the first two numbers of a line are examined. After 100,000 distinct items, further lines are ignored.
 class NumberedLines {
  public:
-  /// Statistics for all lines that have the same words before the number, such as "applied slot".
+  /// Statistics for all lines with one pattern.
   struct Pattern {
-    std::size_t agreements = 0;  ///< how many different numbers have agreeing lines from two nodes
+    std::size_t agreements = 0;  ///< the number of items (such as slots) on which two nodes agree
     bool differs = false;        ///< true if two lines disagree, on the same node or on different nodes
-    /// The indexes, in the order of add(), of the first two lines from different nodes that disagree.
+    /// The first pair of lines on which two different nodes disagree. Lines are numbered from 0 in the order of the add() calls.
     std::size_t first = 0, second = 0;
-    std::string rule;  ///< a rule for the setting `agree` that matches lines `first` and `second`; empty if no two nodes disagree
+    /// A regular expression that matches lines `first` and `second`. Clio suggests it to the user for an `agree` log rule, which checks
+    /// that nodes log the same text. Empty if no nodes disagree.
+    std::string rule;
   };
 
   void add(std::size_t node, std::string_view line);
   /// The patterns, keyed by the hash of their words.
   [[nodiscard]] const std::map<std::uint64_t, Pattern>& patterns() const { return patterns_; }
 
-  /// Returns a *mark* for each pattern: a hash of the pattern and of whether its lines disagreed. A pattern whose lines all agree is
-  /// included only if they agree for at least three different numbers, because all nodes log similar lines at start-up. The marks of
-  /// several runs can be kept in one set.
+  /// Returns one hash (a *mark*) for each pattern, so that runs can be compared. A mark encodes both the pattern and whether any of its
+  /// lines disagreed. Patterns whose lines always agreed are included only if `agreements` is at least 3. With fewer, the lines may
+  /// just be a start-up message that is the same on all nodes.
   [[nodiscard]] std::vector<std::uint64_t> marks() const;
   [[nodiscard]] static std::uint64_t mark_of(std::uint64_t pattern, bool differs) { return pattern + (differs ? 1 : 0); }
 

@@ -12,7 +12,6 @@ namespace clio {
 inline constexpr std::string_view kBlue = "#2f81d6", kOrange = "#d55e00", kGreen = "#009e73", kPurple = "#a06ac2", kYellow = "#b58900",
                                   kPink = "#c9568f", kGrey = "#7d8590";
 inline constexpr std::string_view kFaultColour = kOrange;
-/// Returns the colour of the i-th data series.
 [[nodiscard]] constexpr std::string_view series_colour(std::size_t i) {
   constexpr std::array kColours{kBlue, kOrange, kGreen, kPurple, kYellow, kPink, kGrey};
   return kColours[i % kColours.size()];
@@ -47,9 +46,7 @@ class Palette {
   [[nodiscard]] std::string doubtful(std::string_view text) const { return in("33", text); }
   [[nodiscard]] std::string strong(std::string_view text) const { return in("1", text); }
   [[nodiscard]] std::string faint(std::string_view text) const { return in("2", text); }
-  /// Returns the text in the colour of a relation in a cycle.
   [[nodiscard]] std::string of(Relation relation, std::string_view text) const { return in(colours_of(relation).terminal, text); }
-  /// Returns the text in the colour of a verdict.
   [[nodiscard]] std::string of(Answer answer, std::string_view text) const {
     return answer == Answer::satisfied ? good(text) : answer == Answer::violated ? bad(text) : doubtful(text);
   }

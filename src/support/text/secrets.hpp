@@ -6,14 +6,14 @@
 
 namespace clio {
 
-/// Finds the passwords in a shell command, so that reports and histories can show the command without them.
+/// Finds the passwords in a shell command or a JSON configuration, so that reports and histories can hide them.
 ///
 ///     Secrets("psql 'user=me password=abc'").command()  // psql 'user=me password=***'
 ///
-/// A password is recognised by its position: after a name such as `password`, `secret` or `token` (`NAME=VALUE`, `--NAME VALUE`,
-/// `"NAME": "VALUE"`), in a URI, in `--user NAME:VALUE`, and after `redis-cli -a`. Quoted commands inside the command are searched too.
-/// A value that the shell expands, such as `$PGPASSWORD`, is not a secret. The text may also be a JSON object, such as the configuration
-/// file that describes the servers under test.
+/// A password is recognised in these places, even inside a quoted command:
+/// - in `NAME=VALUE`, `--NAME VALUE` and `"NAME": "VALUE"`, where NAME is a word such as `password`, `secret` or `token`;
+/// - in a URI, in `--user NAME:VALUE`, and after `redis-cli -a`.
+/// A value that the shell expands, such as `$PGPASSWORD`, is not a secret.
 class Secrets {
  public:
   explicit Secrets(std::string_view command);

@@ -23,8 +23,8 @@ struct Shard {
 /// True if this key of a history is assigned to the shard. The result is the same on every machine.
 [[nodiscard]] bool has_key(const Shard& shard, const Value& key);
 
-/// Returns an error message if a shard is missing or duplicated, otherwise an empty string. Each shard is paired with the place where it
-/// was found, for use in the message. Precondition: all shards have the same `of`.
+/// Checks that every shard appears exactly once. Returns an error message, or an empty string on success. The string in each pair says
+/// where the shard came from, for use in the message. Precondition: all shards have the same `of`.
 [[nodiscard]] std::string gap_in(std::vector<std::pair<Shard, std::string>> shards);
 
 }  // namespace clio

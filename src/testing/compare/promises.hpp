@@ -7,7 +7,7 @@
 
 namespace clio {
 
-/// The checkable part of the guarantee that a store's documentation gives, with a link to that documentation.
+/// A store's documented guarantee, as far as Clio can check it.
 struct StorePromise {
   const Model* model = nullptr;
   /// True if the final reads must return the last acknowledged writes. Set only if `model` does not already imply this.
@@ -19,7 +19,7 @@ struct StorePromise {
   [[nodiscard]] std::string text() const;
 };
 
-/// One store with one way of reading from it. Each is a row in the table that `clio compare systems` prints.
+/// A row of the table that `clio compare systems` prints: a store and one of its read modes.
 struct SystemWay {
   const char* system;
   const char* reads;
@@ -30,7 +30,8 @@ struct SystemWay {
 
 struct PromiseVerdict {
   Answer answer = Answer::unknown;
-  std::string why;  ///< the violated part of the guarantee and the anomaly, or the reason why the verdict is unknown
+  /// The name of the model or property that was checked, followed by the anomaly or by the reason for an unknown verdict.
+  std::string why;
 };
 
 /// Checks a history of registers against the guarantee. Precondition: `promise` is not empty.

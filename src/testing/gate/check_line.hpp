@@ -11,8 +11,8 @@ namespace clio::gate {
 struct CheckLine {
   std::vector<const Model*> models{};  ///< if empty, all applicable models are checked
   std::string history{};               ///< the path of the history, quoted for the shell
-  std::string object{};                ///< the name or script path of the object type that the case tests, if it has one
-  /// True if the history is still in the subject's own format; false if the gate has converted it to Clio's native format.
+  std::string object{};                ///< the value for --object (a data type's name or a script's path); may be empty
+  /// True if the history file is as the subject wrote it; false if the gate has converted the file to Clio's native format.
   bool as_the_subject_wrote = false;
   const TestLimits* limits = nullptr;  ///< if null, the command sets no limits
 };

@@ -5,15 +5,15 @@
 
 #include "checker/history/history.hpp"
 
-// Notes for violations that may be caused by a client that misinterprets the store's responses, rather than by the store.
+// A client that misinterprets responses can cause a violation that is not the store's fault. These functions warn the user of that.
 namespace clio::gate {
 
-/// The built-in client uses rules to decide what a response means. Returns a note that quotes the rules that were applied to `operations`,
-/// and explains how to override them. `api` has the format of ServersToRun::api.
+/// Returns a note that quotes the rules by which the built-in client interpreted the responses to `operations`, and explains how to
+/// override those rules. `api` is the client's request templates and response rules, as JSON.
 [[nodiscard]] std::string remark_on_rules(const std::string& api, const History& history, std::span<const OpId> operations);
 
-/// Returns a note if the client apparently does not parse responses: every non-null read of a register returned a written number inside a
-/// string or a list. Otherwise returns an empty string.
+/// Detects a client that does not parse responses: every non-null read of a register returned the written number inside a string or a list,
+/// such as "5" or [5] instead of 5. Returns a note that says so, or an empty string if that is not the case.
 [[nodiscard]] std::string remark_on_wrapped_values(const History& history);
 
 }  // namespace clio::gate

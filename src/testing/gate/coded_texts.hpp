@@ -6,7 +6,8 @@
 
 #include "checker/history/warning.hpp"
 
-// In JSON, warnings are stored as two parallel arrays: their texts, such as "warnings", and their codes, such as "warning_codes".
+// In JSON, warnings are stored as two parallel arrays: the texts under a key such as "warnings", and the codes under a key such as
+// "warning_codes".
 namespace clio::gate {
 
 inline void add_coded_texts(nlohmann::ordered_json& object, const std::string& singular, const std::vector<Warning>& all) {

@@ -7,7 +7,8 @@
 
 namespace clio::gate {
 
-/// Returns one line for each proposed `known` entry that would suppress the failure.
+/// Returns the entries that the user could add to the list of known failures (`known`) to suppress this failure. Each entry is on its own
+/// line, followed by its note if it has one.
 [[nodiscard]] std::string entry_lines(const Failure& failure, std::size_t width, const std::string& indent);
 [[nodiscard]] std::string timeline_text(const Failure& failure, const std::string& indent);
 
@@ -18,7 +19,7 @@ namespace clio::gate {
 /// only repeat bugs_text() and the last line of the gate's output.
 [[nodiscard]] std::string case_summary_text(const GateResult& result, const CaseResult& one, std::size_t width, const Palette& palette);
 
-/// Lists the kinds of fault that the failure is known to need, such as "pauses and a change of versions". Empty if there are none.
+/// Lists the kinds of fault that are known to be needed to reproduce the failure, such as "crashes and pauses". Empty if there are none.
 [[nodiscard]] std::string needed_kinds_text(const Failure& failure);
 
 }  // namespace clio::gate

@@ -9,10 +9,11 @@
 #include "src/support/json/members.hpp"
 #include "src/testing/gate/run.hpp"
 
-// A failure's mechanism consists of its anomaly and the kinds of fault that cause it. A canary or a `known` entry may specify a mechanism.
+// A canary or a `known` entry may specify how a run must fail: with which anomaly, and because of which kinds of fault. This is called the
+// failure's *mechanism*.
 namespace clio::gate {
 
-/// Reads a field that lists anomalies, and returns their ids. The field may also contain the values in `others`. Throws WrongMember.
+/// Reads a field that lists anomalies, and returns their ids. The field may also contain the names in `others`. Throws WrongMember.
 [[nodiscard]] std::vector<std::string> read_anomalies(Members& members, const std::string& name,
                                                       std::span<const std::string_view> others = {});
 /// Reads a field that lists kinds of fault. Throws WrongMember.
@@ -29,10 +30,10 @@ class NeededFaults {
 
   NeededFaults(const run::Subject& subject, const run::Scenario& drawn, const run::RunRecord& record, const run::ShrinkOptions& options)
       : subject_(subject), drawn_(drawn), record_(record), options_(options) {}
-  /// Tests whether all of `kinds` are needed. To do so, it takes the smallest run that produces `wanted`. A kind of fault is needed if that
-  /// run passes once those faults are removed.
+  /// Tests whether the finding `wanted` needs every kind of fault in `kinds`. A kind counts as needed if removing its faults from the
+  /// smallest failing run makes that run pass.
   [[nodiscard]] Answer includes(const run::Finding& wanted, const std::vector<std::string>& kinds);
-  /// Null until the run is shrunk.
+  /// Returns the result of shrinking, or null if includes() has not shrunk the run.
   [[nodiscard]] const std::shared_ptr<const run::Shrunk>& shrunk() const { return shrunk_; }
 
  private:
@@ -43,18 +44,18 @@ class NeededFaults {
   std::shared_ptr<const run::Shrunk> shrunk_;
 };
 
-/// Reads `caught_as` and `caught_by` into the case's expectation. Throws WrongMember.
+/// Reads a canary's anomalies (`caught_as`) and kinds of fault (`caught_by`) into `one.expect`. Throws WrongMember.
 void read_mechanism(Members& subject, Case& one);
 
-/// Returns a phrase such as "as lost write, by power failure".
+/// Describes how a canary is expected to be caught, in a phrase such as "as lost write, by power failure".
 [[nodiscard]] std::string mechanism_text(const Expectation& expect);
 
-/// The first step in checking that a canary fails in the expected way. Sets `run.has_mechanism` if the run fails with the anomaly in
-/// `caught_as`. This step does not replay the run. A different anomaly is reported as an ordinary failure of the run.
+/// Sets `run.has_mechanism` if a canary's run fails with an anomaly that the subject lists in `caught_as`. If the anomaly is not listed,
+/// the run is reported as an ordinary failure. This function does not replay the run.
 void match_anomaly(Run& run, const Case& one, const Config& config);
 
-/// Second step, for a run whose `has_mechanism` is set: shrinks the run, and keeps the flag only if the smallest run needs every kind of
-/// fault in `caught_by`.
+/// Shrinks a canary's run to check that its failure needs every kind of fault in `caught_by`. If not, clears `run.has_mechanism`.
+/// Precondition: match_anomaly() has set `run.has_mechanism`.
 void match_faults(Run& run, const run::RunRecord& record, const Case& one, const run::ShrinkOptions& options);
 
 }  // namespace clio::gate

@@ -13,7 +13,8 @@ namespace clio::gate {
 struct Recipe {
   static constexpr const char* kFile = "recipe.json";
   static constexpr const char* kPromises = "gate.json";
-  static constexpr const char* kLosses = "losses.json";  ///< an optional gate whose canaries reproduce the store's known issues
+  /// The name of the optional gate configuration whose canaries reproduce the store's known issues.
+  static constexpr const char* kLosses = "losses.json";
 
   struct Need {
     std::string name;

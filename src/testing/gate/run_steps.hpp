@@ -14,7 +14,7 @@ struct RunStep {
   enum class Kind : std::uint8_t { fault, healing, exit, call, answer, log };
   run::Time at = 0;  ///< on the history's clock
   Kind kind = Kind::log;
-  std::string text;       ///< the text to display, such as "crash of n0 begins" or "n1 logs: became leader"
+  std::string text;       ///< the line shown to the user, such as "crash of n0 begins" or "n1 logs: became leader"
   std::size_t node = 0;   ///< the node that exited or logged the line
   std::string said = {};  ///< the unmodified log line, or the name of the fault
 };

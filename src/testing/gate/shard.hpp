@@ -22,7 +22,7 @@ namespace clio::gate {
 /// processed as if its run had been executed locally.
 struct Made {
   std::size_t which = 0;            ///< the index of the case
-  bool skipped = false;             ///< true if the case needs no more runs, or a signal arrived
+  bool skipped = false;             ///< true if the run is ignored: its case needs no more runs, or the gate was interrupted
   bool twice = false;               ///< true if the run was executed twice to check that it is deterministic
   std::string folder;               ///< the run's directory, relative to the gate's directory; empty for an in-memory run
   std::filesystem::path elsewhere;  ///< for a run that comes from a shard, the directory in which the shard left the run's files
@@ -31,8 +31,8 @@ struct Made {
   Run run;
 };
 [[nodiscard]] std::string line_of(const Made& made, const Config& config);
-/// True if the case should stop after this run, because later seeds would only repeat the same error. That is so if the run could not be
-/// simulated, if `clio maelstrom test` could not execute it, or if no operation succeeded during calibration.
+/// True if the case should stop after this run, because later seeds would only repeat the same error. There are three such errors: the run
+/// could not be simulated, `clio maelstrom test` could not execute it, or no operation succeeded during calibration.
 [[nodiscard]] inline bool ends_its_case(const Case& one, const Made& made) {
   return ((one.simulated_servers() || one.runs->traits().validates) && made.run.grade == Grade::not_run) ||
          std::ranges::count(made.warnings, run::kSurveyUnanswered, &Warning::code) > 0;
@@ -53,13 +53,13 @@ class ShardFile {
   [[nodiscard]] const Shard& shard() const { return shard_; }
   [[nodiscard]] const std::filesystem::path& folder() const { return folder_; }
   [[nodiscard]] std::uint64_t elapsed_ms() const { return elapsed_ms_; }
-  /// Returns what differs between the two shards as a plural noun phrase, such as "seeds". Empty if both belong to the same gate.
+  /// Returns what differs between the two shards, such as "seeds" or "limits". Empty if both belong to the same gate.
   [[nodiscard]] std::string difference(const ShardFile& other) const;
   /// Returns the parsed configuration of the whole gate, which all shards share. configuration() returns the text of that configuration,
   /// and path() returns the path of its file.
   [[nodiscard]] Result<Config, std::string> config() const;
   [[nodiscard]] const std::string& configuration() const { return configuration_; }
-  /// One description for each case. Empty for shards written by earlier versions.
+  /// Returns each case's test settings, which must be the same in all shards. Empty for shards written by earlier versions.
   [[nodiscard]] const std::vector<Described>& descriptions() const { return descriptions_; }
   [[nodiscard]] const std::string& path() const { return path_; }
 
@@ -70,8 +70,8 @@ class ShardFile {
   std::filesystem::path folder_;
   Shard shard_;
   std::string configuration_, path_, program_;
-  std::string objects_;               ///< a hash of the scripts that define the subjects' objects; empty in shards of earlier versions
-  bool asynchronous_models_ = false;  ///< true if the version that wrote the shard supported asynchronous models
+  std::string objects_;               ///< a hash of the scripts that define the data types under test; empty in older shard files
+  bool asynchronous_models_ = false;  ///< false if the shard was written by an older Clio that had no `eventual` model
   std::vector<Described> descriptions_;
   Seeds seeds_;
   std::int64_t timeout_ms_ = 0;

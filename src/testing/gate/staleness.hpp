@@ -14,8 +14,8 @@ namespace clio::gate {
 struct LeastBound {
   enum class Kind : std::uint8_t {
     exact,
-    at_least,  ///< the true bound may be larger, because the measurement reached a limit or a run contained scan operations
-    none,      ///< no bound is large enough
+    at_least,  ///< the true bound may be larger, because the measurement reached a limit or failed, or a run contained scans
+    none,      ///< the model is violated however large the bound is
   };
   Kind kind = Kind::exact;
   std::string bound = "0";  ///< in the syntax that duration_of() parses; "0" if `kind` is Kind::none
@@ -40,7 +40,7 @@ void add_run(std::optional<LeastBound>& all, const LeastBound& run);
 /// Like bound_text(), but a bound other than 0 is followed by the stalest read: "12.5ms (seed 7, P2 R(k0)5, op 31)".
 [[nodiscard]] std::string bound_and_read_text(const LeastBound& least);
 
-/// Convert a bound to and from the JSON form used in results and shards. read_least_bound() throws WrongMember.
+/// least_bound_json() formats a bound as JSON for results and shards. read_least_bound() parses that JSON, and throws WrongMember.
 [[nodiscard]] nlohmann::ordered_json least_bound_json(const LeastBound& least);
 [[nodiscard]] LeastBound read_least_bound(const nlohmann::ordered_json& json, const std::string& where);
 

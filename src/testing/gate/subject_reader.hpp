@@ -11,7 +11,7 @@
 
 namespace clio::gate {
 
-/// The fields of a JSON object whose keys the user chooses, such as "workloads", in file order.
+/// The fields, in file order, of a JSON object whose keys the user chooses. The object under "workloads" is an example.
 using NamedValues = std::vector<std::pair<std::string, nlohmann::ordered_json>>;
 /// Returns the fields of `json`, or an empty list if `json` is null. Throws WrongMember.
 [[nodiscard]] NamedValues named_values(const nlohmann::ordered_json* json, const std::string& where);
@@ -21,8 +21,8 @@ struct SharedBySubjects {
   NamedValues workloads = {}, faults = {};
   std::vector<std::string> path = {};
   TestLimits limits = {};
-  /// The time limit for shrinking that replaces limits.shrink for every subject other than a protocol of the included store. Such a subject
-  /// needs its own limit because each of its runs takes about a second.
+  /// The time limit for shrinking runs of external programs, which take about a second each. It replaces `limits.shrink` for every subject
+  /// except the included store.
   std::chrono::milliseconds shrink_of_processes{300'000};
 };
 

@@ -12,12 +12,12 @@ namespace clio::gate {
 /// entries, and to write reports.
 struct Symptom {
   run::Finding finding;
-  /// The value that the field `as` of a matching `known` entry must contain; empty for a violation with no identified anomaly.
+  /// The kind of failure, as a `known` entry names it in `as`: "exit", for example. Empty for a violation with no identified anomaly.
   std::string kind;
-  std::string identity;  ///< identifies the bug: all symptoms of one bug have the same text, which reports also print
+  std::string identity;  ///< the title of the bug in reports; equal for all symptoms of one bug
 };
 
-/// Convert symptoms to and from the JSON form used in shards. symptoms_in() throws if the JSON is damaged.
+/// symptoms_json() formats symptoms as JSON for a shard file. symptoms_in() parses that JSON, and throws if it is damaged.
 [[nodiscard]] nlohmann::ordered_json symptoms_json(const std::vector<Symptom>& symptoms);
 [[nodiscard]] std::vector<Symptom> symptoms_in(const nlohmann::ordered_json& json);
 

@@ -9,12 +9,12 @@
 
 namespace clio::gate {
 
-/// The details of a run that its history does not contain. They are available if Clio recorded the run's times itself.
+/// Details of a run that its history does not contain. They are available only if Clio itself recorded the run's timestamps.
 struct Course {
   std::vector<run::Fault> faults = {};
-  std::vector<run::Contacts> contacts = {};  ///< as in RunRecord
+  std::vector<run::Contacts> contacts = {};  ///< the nodes that the client exchanged data with, by operation id
   run::Roles roles = {};
-  bool has_power_failures = false;  ///< if true, every crash is a power failure unless its Fault::kill is set
+  bool has_power_failures = false;  ///< if true, a crash is a power failure, unless Fault::kill marks it as a plain process kill
 };
 
 /// Returns a timeline with one line per operation: its times, its client, the nodes that responded, and its line number in `file`. The

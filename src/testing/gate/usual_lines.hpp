@@ -12,14 +12,14 @@ struct Trace;
 namespace clio::gate {
 
 /// Remembers the patterns of the lines that servers logged in a gate's calibration runs and passing runs, so that the report of a failing
-/// run can highlight unusual lines.
+/// run can highlight unusual lines. A pattern is a log line with its numbers and ids masked, and is stored as its pattern_hash().
 class UsualLines {
  public:
   /// Adds the log patterns of a run. On return, `patterns` contains only the patterns that were new. Thread-safe.
   void add(std::vector<std::uint64_t>& patterns, bool of_survey);
-  /// Marks the log lines of a trace that match no stored pattern as unusual. Also marks a pair of lines in which two nodes report
-  /// conflicting values, provided that lines of that pattern always agreed in the runs passed to add(). Marks nothing if no run has been
-  /// added, or if the limit on stored patterns was reached.
+  /// Marks each log line of the trace as unusual if its pattern was never added. Also marks one pair of lines in which two nodes disagree,
+  /// such as "slot 11: put 35" and "slot 11: noop", provided that the nodes always agreed on their "slot" lines in the runs passed to
+  /// add(). Does nothing if no run has been added, or if the limit on stored patterns was reached.
   void mark_others(Trace& trace) const;
 
  private:

@@ -9,11 +9,13 @@
 
 namespace clio::gate {
 
-/// Returns the times from which `clio debug --when` tries random continuations of the run: the start of the run, the time `end`, and the
-/// time just after each fault or response in between. If there are too many, it returns an evenly spaced selection.
+/// `clio debug --when` replays a failing run up to some time, and then varies the faults at random to see whether it still fails. This
+/// function returns the times to try. The first is the start of the run, and the last is just after the failure at `end`. In between, there
+/// is one just after each step that is a fault, a healing, a node exit or a response. If there are too many times, the function returns an
+/// evenly spaced selection.
 [[nodiscard]] std::vector<run::Time> moments_to_branch(const std::vector<RunStep>& steps, run::Time end);
 
-/// The result of `clio debug --when`. All times are on the history's clock.
+/// The result of `clio debug --when`, which estimates when a failure became inevitable. All times are on the history's clock.
 struct WhenReport {
   std::string run;  ///< a name such as "the smallest run of seed 7"
   run::When when;
@@ -21,8 +23,8 @@ struct WhenReport {
 
   [[nodiscard]] std::string text() const;
   [[nodiscard]] std::string json() const;
-  /// Inserts the plot at the top of the report.html file `page`, replacing any earlier plot. Returns false if the file is missing or is not
-  /// a report. Throws std::runtime_error.
+  /// Inserts a plot of `when` at the top of the report.html file `page`, replacing any earlier plot. Returns false if the file is missing
+  /// or is not a report. Throws std::runtime_error.
   [[nodiscard]] bool add_to_page(const std::filesystem::path& page) const;
 };
 

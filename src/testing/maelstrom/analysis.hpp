@@ -28,12 +28,12 @@ struct Finding {
   std::string_view model = {};               ///< the id of the violated Clio model; empty for other findings
   std::vector<std::size_t> operations = {};  ///< the operations involved, as indices into the history's invocations
   std::optional<Micros> at = {};             ///< when the problem appeared, on the history's clock
-  std::optional<std::size_t> mistake = {};   ///< if it reports a Mistake, the index in Run::mistakes
+  std::optional<std::size_t> mistake = {};   ///< for a node's protocol violation, its index in Run::mistakes
 };
 
 struct Analysis {
   Validity validity = Validity::unknown;
-  std::vector<Finding> findings;       ///< the most informative first; empty if and only if the run is valid
+  std::vector<Finding> findings;       ///< sorted with the most informative first; empty if and only if the run is valid
   std::optional<Judgement> judgement;  ///< the verdicts of Clio's checkers; `nullopt` for the echo workload or without a history
   std::string results_edn;             ///< the results map, formatted as Maelstrom prints it
   /// The results as JSON, with the extra fields "findings": [{"part", "kind", "valid", "text", "stricter"}], "seed" and "runtime".
@@ -50,8 +50,8 @@ enum class Depth : std::uint8_t {
 /// `nullopt`.
 [[nodiscard]] Analysis analyze(const Test& test, const Run& run, Depth depth, const std::string& path = "history.edn");
 
-/// Validates --consistency-models. Returns an error message with a suggestion if `names` is empty, or if it contains a name that is not an
-/// Elle model that Clio can check.
+/// Validates --consistency-models, which must list one or more Elle models that Clio can check. Returns an error message with a suggestion,
+/// or `nullopt`.
 [[nodiscard]] std::optional<std::string> models_refusal(const std::vector<std::string>& names);
 
 /// Prints the nodes' protocol violations (Mistake), the findings with Clio's explanations, and the hints and notes. It also points out each

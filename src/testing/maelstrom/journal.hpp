@@ -12,18 +12,19 @@
 
 namespace clio::maelstrom {
 
-/// Writes the trace while a run is in progress (docs/formats/trace.md). Nodes are identified by index, and the services are numbered after
-/// the nodes.
+/// Writes the trace while a run is in progress (docs/formats/trace.md). Nodes are identified by index. Maelstrom's built-in services, such
+/// as lin-kv, are numbered after the nodes.
 class Journal {
  public:
   /// If `file` is an empty path, nothing is written.
   Journal(const Runtime& runtime, const std::filesystem::path& file);
 
   using What = run::TraceEvent::What;
-  /// Records a `named`, `started`, `logged` or `stopped` event. For `stopped`, `text` is empty if the nemesis killed the node.
+  /// Records a `named`, `started`, `logged` or `stopped` event. `text` is the node's name for `named`, and the log line for `logged`. For
+  /// `stopped`, it says how the node exited, and is empty if the nemesis killed the node.
   void of_node(What what, std::size_t node, std::string_view text = {});
 
-  /// Identifies a message between nodes or services by its link and its sequence number on that link.
+  /// Identifies a message between nodes or services by its link (sender and receiver) and its sequence number on that link.
   struct Link {
     std::size_t from = 0, to = 0;
     std::uint64_t number = 0;
@@ -36,7 +37,7 @@ class Journal {
     std::size_t worker = 0;
     std::uint64_t number = 0;
   };
-  /// Records an `invoked` or `completed` event. For `completed`, `text` is "ok", "fail" or "unknown".
+  /// Records an `invoked` or `completed` event. For a `completed` event, pass the outcome as `text`: "ok", "fail" or "unknown".
   void of_operation(What what, const Operation& operation, std::string_view text);
   /// Records a client's request (the event `asked`) or a node's reply (the event `answered`).
   void of_request(What what, const Operation& operation, std::size_t node, std::string_view type, std::string_view body);

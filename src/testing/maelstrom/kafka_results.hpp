@@ -11,8 +11,9 @@ namespace clio::maelstrom {
 
 /// The :workload part of a kafka run's results.
 struct KafkaResults {
-  std::vector<Finding> findings;  ///< one per kind of anomaly, the most informative first; empty if and only if the run is valid
-  std::string members;            ///< the entries as EDN, without :valid?
+  /// One finding per kind of anomaly, sorted with the most informative first. Empty if and only if the run is valid.
+  std::vector<Finding> findings;
+  std::string members;  ///< the entries as EDN, without :valid?
 };
 
 /// Checks the history of a kafka run in O(n log n) time. To get an explanation for the report, call judge() on the same history with the

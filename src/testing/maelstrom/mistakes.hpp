@@ -15,7 +15,7 @@ namespace clio::maelstrom {
 /// A violation of Maelstrom's protocol by a node.
 struct Mistake {
   enum class Weight : std::uint8_t {
-    warning,  ///< the run continues, as in Maelstrom; the verdict depends only on what the clients saw
+    warning,  ///< as in Maelstrom, the run continues and can still be valid
     invalid,  ///< the run is invalid
     crash     ///< the node has exited, or has not replied to `init`
   };
@@ -25,16 +25,17 @@ struct Mistake {
   Micros at = 0;         ///< on the clock of the history
   std::size_t line = 0;  ///< the 1-based line number in the node's standard output; 0 if no line is involved
   /// Describes what was found, what was expected and how to fix it. The text is printed after the node's name, so it starts with a verb:
-  /// "wrote a line that is not JSON: ...". Any lines after the first quote the node's output.
+  /// "wrote a line that is not JSON: ...". If the text has further lines, they quote the node's output.
   std::string text;
   std::size_t count = 1;                   ///< how often the node made this kind of mistake
   std::optional<run::Ending> ending = {};  ///< set if the node exited
-  std::string reason = {};                 ///< CrashReason::code() of the exit or the failed assertion; empty if no reason was given
-  /// The failure as the log describes it (run::Finding::line); this field and the next three are not saved in run.json.
+  std::string reason = {};                 ///< identifies the crash or failed assertion (CrashReason::code()); may be empty
+  /// The crash report in the node's log, or else the log's last line if the node exited. A gate matches `known` entries against this text
+  /// (run::Finding::line). This field and the next three are not saved in run.json.
   std::string last_words = {};
-  std::string fatal_line = {};          ///< as in run::Finding
-  std::vector<run::Frame> frames = {};  ///< as in run::Finding
-  std::string released_line = {};       ///< as in run::Finding
+  std::string fatal_line = {};          ///< the node's error message, or its last error lines if it exited
+  std::vector<run::Frame> frames = {};  ///< the stack trace, innermost frame first
+  std::string released_line = {};       ///< `fatal_line` as Clio 0.6 computed it, so that older `known` entries still match
 
   /// Returns the whole message: "n1, in line 3 of its output, wrote ...".
   [[nodiscard]] std::string sentence() const;
@@ -43,8 +44,7 @@ struct Mistake {
 /// The Mistake::kind for a node that has stopped replying.
 inline constexpr std::string_view kWentSilent = "went-silent";
 
-/// Collects the mistakes of a run. Mistakes with the same node, kind and weight are merged into one by raising its `count`, except that
-/// exits and failed assertions with different reasons are kept separately.
+/// Collects the mistakes of a run. A repeated mistake (same node, kind, weight, ending and reason) only raises the `count` of the first.
 class Mistakes {
  public:
   void add(Mistake mistake);
@@ -54,8 +54,8 @@ class Mistakes {
   std::vector<Mistake> all_;
 };
 
-/// Returns Mistake::sentence() for each mistake. If several mistakes quote long logs whose last lines differ only in numbers, only the
-/// first mistake keeps its quote.
+/// Returns Mistake::sentence() for each mistake, but omits repeated log quotes. A long quote is omitted if an earlier mistake of the same
+/// kind has a quote that ends with the same line, ignoring numbers.
 [[nodiscard]] std::vector<std::string> sentences_of(const std::vector<Mistake>& mistakes);
 
 /// Returns the beginning of a text that a node wrote, as valid UTF-8, for quoting in a message.

@@ -12,11 +12,10 @@ namespace clio::maelstrom {
 /// and each kind of fault is scheduled independently.
 [[nodiscard]] std::vector<Fault> faults_of(const Test& test);
 
-/// The two history events that the nemesis writes when a fault begins or ends. `f` is their :f. `asked` is the :value of the first event
-/// and `done` is the :value of the second, both as EDN.
+/// The pair of history events that the nemesis writes when a fault begins or ends, like an invocation and its completion.
 struct NemesisEvent {
-  std::string_view f;
-  std::string asked, done;
+  std::string_view f;       ///< the :f of both events
+  std::string asked, done;  ///< the :value of the first event and of the second, as EDN
 };
 [[nodiscard]] NemesisEvent event_of(const Fault& fault, bool begins, const Test& test);
 

@@ -28,7 +28,7 @@ struct Message {
   std::string body;      ///< a JSON object in UTF-8
   std::size_t line = 0;  ///< the line number in the sender's output, if the sender is a node
   std::uint64_t id = 0;  ///< set by the network
-  /// The node that actually wrote the message, if that is not `from`. This happens when a node forwards a client's request unchanged.
+  /// The node that sent the message, if it differs from `from`. This happens when a node forwards a client's request unchanged.
   std::optional<Address> forwarder = {};
 
   [[nodiscard]] Address writer() const { return forwarder.value_or(from); }
@@ -70,7 +70,7 @@ class Network final : public run::FaultRunner::Links {
   /// Returns the line that a node reads for this message, without the newline.
   [[nodiscard]] std::string envelope(const Message& message) const;
 
-  /// Start and stop a network fault: a partition, message loss or duplication.
+  /// begin() starts a network fault (a partition, message loss or duplication), and end() heals it.
   void begin(const Fault& fault) override { faults_.push_back(&fault); }
   void end(const Fault& fault) override { std::erase(faults_, &fault); }
 
@@ -79,7 +79,8 @@ class Network final : public run::FaultRunner::Links {
 
   [[nodiscard]] const Traffic& traffic() const { return traffic_; }
   [[nodiscard]] bool nodes_have_talked() const { return nodes_have_talked_; }
-  /// Returns a phrase about the most common type of message between servers, such as ", 99 % of type "gossip"". Empty if none was sent.
+  /// Describes the most common type of message between servers, as text to append to a message count: `, 99 % of type "gossip"`. Empty if
+  /// the servers have sent each other nothing.
   [[nodiscard]] std::string commonest_type() const;
 
  private:

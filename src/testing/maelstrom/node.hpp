@@ -29,17 +29,19 @@ class Node {
     Mistakes& mistakes;
   };
 
-  /// Throws std::runtime_error if its log cannot be written.
+  /// Throws std::runtime_error if the node's log file cannot be written.
   Node(const Surroundings& surroundings, Address address);
   Node(const Node&) = delete;
   Node& operator=(const Node&) = delete;
 
-  /// Calls ServerLog::watch() for the node's standard error.
+  /// Passes each line that the node writes to its standard error to `watcher`.
   void watch_log(ServerLog::Watcher watcher) { log_.watch(std::move(watcher)); }
-  /// Starts the program and sends it `init`. Returns an error if the process cannot be started. `initialized` is called when the node
-  /// replies, and should eventually call release(). Until then, messages for the node are queued, except for `init` and `topology`.
-  /// Messages from other nodes are no longer queued once this node has sent a message to another node. Likewise, messages from services are
-  /// no longer queued once it has sent a message to a service.
+  /// Starts the program and sends it `init`. Returns an error if the process cannot be started. The callback `initialized` runs when the
+  /// node replies, and must arrange for release() to be called.
+  ///
+  /// Until release(), incoming messages other than `init` and `topology` are queued. However, the node may need replies in order to
+  /// initialise. So once it has sent a message to a node, messages from nodes bypass the queue. Likewise, once it has sent a message to a
+  /// service, messages from services bypass the queue.
   [[nodiscard]] std::optional<std::string> start(std::function<void()> initialized);
   /// Delivers the messages that have been queued since start().
   void release();
@@ -63,7 +65,7 @@ class Node {
 
  private:
   enum class Init : std::uint8_t { asked, answered, overdue, refused };
-  /// The state kept for one request type, in order to detect replies that go to the wrong destination.
+  /// Tracks the requests of one type that the node has received, in order to detect replies with a wrong "dest".
   struct Requests {
     std::optional<Address> client;  ///< the last client that sent a request of this type
     bool from_others = false;       ///< true if a node or a service has also sent a request of this type
@@ -104,7 +106,7 @@ class Node {
   std::vector<Message> held_;
   bool wrote_to_peer_ = false, wrote_to_service_ = false;
   std::string unfinished_;                     ///< the incomplete last line of the output
-  std::optional<Micros> silent_since_;         ///< the time of the first client request since the node's last line of output
+  std::optional<Micros> silent_since_;         ///< the arrival time of the oldest client request that no output has followed
   std::unique_ptr<Runtime::Program> program_;  ///< declared last, because its callbacks use the other members
 };
 

@@ -14,20 +14,20 @@
 
 namespace clio::maelstrom {
 
-/// The fault-free pause between the main phase and the final phase.
+/// The fault-free pause between a run's main phase (the workload and the faults) and its final phase (the final reads).
 inline constexpr Micros kRecovery = 10 * kSecond;
 
-/// The results of a run. For a run that Maelstrom stored, only the history is set.
+/// The results of a run. If the run was loaded from a directory that Maelstrom wrote, only the history is set.
 struct Run {
   std::string history;  ///< history.edn
   std::optional<Traffic> traffic = {};
   std::vector<Mistake> mistakes = {};  ///< in the order in which they were noticed
-  /// The operations of the main phase; together with `faults` and the seed, they reproduce the run.
+  /// The operations of the main phase. The run can be reproduced from these operations, `faults` and the seed.
   std::vector<run::Invoked> invoked = {};
   std::vector<Fault> faults = {};
   Micros began = 0;                       ///< when the main phase began, on the clock of the history
-  std::vector<std::string> hints = {};    ///< hints from Services::hints(), to show if the run fails
-  std::vector<std::string> remarks = {};  ///< Runtime::remarks()
+  std::vector<std::string> hints = {};    ///< hints about surprising behaviour of the services, to show if the run fails
+  std::vector<std::string> remarks = {};  ///< the runtime's warnings, for example about nondeterministic programs
   /// Why the run ended early, for example because a node did not reply to `init`, a signal arrived, or a thread was spinning. Empty if the
   /// run finished. A run that ended early is never valid.
   std::string abandoned = {};
@@ -37,7 +37,7 @@ struct Run {
   std::string printed_history = {};
   run::FaultEffects fault_effects = {};
   bool has_logged = false;     ///< true if some node has written a line to its standard error
-  bool reached_limit = false;  ///< true if the run was abandoned because it reached a limit
+  bool reached_limit = false;  ///< true if a limit ended the run early, such as the limit on real time or on the number of messages
 };
 
 /// Selects the files that a run writes, and what it prints while it is running.
@@ -48,7 +48,7 @@ struct Outputs {
   std::ostream *log_stderr = nullptr, *log_net_send = nullptr, *log_net_recv = nullptr;
   /// Receives occasional progress lines during a long run. They depend on real time, so they must not be written to any stored file.
   std::ostream* progress = nullptr;
-  std::chrono::milliseconds progress_after = std::chrono::seconds(5);  ///< real time until the first line
+  std::chrono::milliseconds progress_after = std::chrono::seconds(5);  ///< real time until the first progress line
 };
 
 /// Returns why the simulator cannot run on this machine, or `nullopt` if it can.

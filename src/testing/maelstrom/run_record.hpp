@@ -9,11 +9,11 @@
 namespace clio::maelstrom {
 
 /// Converts a run to a RunRecord, without the history and the statistics. `findings` come from analyze(). In the record, each finding has
-/// the code "PART/KIND".
+/// the code "PART/KIND", built from its fields `part` and `kind`.
 ///
-/// If `located` is the code of a finding, this function searches for the shortest prefix of the history that still has that finding, and
-/// takes the finding's operations and time from that prefix. This works only for violations in lin-kv and in the transaction workloads. The
-/// search takes O(log(events)) calls of analyze(Depth::findings).
+/// To find out when a finding first occurred, pass its code as `located`. The function then searches for the shortest prefix of the history
+/// that has this finding, and reports the finding as it appears in that prefix. The search works only for violations in lin-kv and in the
+/// transaction workloads, and takes O(log(events)) calls of analyze(Depth::findings).
 [[nodiscard]] run::RunRecord record_of(const Test& test, const Run& run, const std::vector<Finding>& findings,
                                        const std::string& located = {});
 

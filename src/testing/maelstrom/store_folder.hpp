@@ -33,7 +33,7 @@ void write_stored(const std::filesystem::path& file, std::string_view text);
 
 struct StoredRun {
   std::vector<std::string> options;  ///< the options that the run was started with; empty if they were not saved
-  Run run;                           ///< `invoked` and `faults` are not set
+  Run run;                           ///< Run::invoked and Run::faults are not loaded, and stay empty
   bool by_maelstrom = false;
 };
 
@@ -44,7 +44,7 @@ struct StoredRun {
 struct JudgedRun {
   Run run;
   Analysis analysis;
-  run::Coverage coverage = {};  ///< set by stored_new_run(), but not by judged_again()
+  run::Coverage coverage = {};  ///< what the run exercised; set by stored_new_run(), but not by judged_again()
 };
 /// Runs the test, checks the run, and saves the run and the results in `outputs.folder`. A run that was stopped by a signal is not checked.
 /// Returns an error message if the run could not be executed.

@@ -9,7 +9,7 @@
 namespace clio::maelstrom {
 
 /// Rebuilds a RunRecord from a run directory that Clio wrote. `invoked` and `schedule` stay empty. The run is not checked again; its
-/// findings are read from results.json. `staleness` is the history's staleness bound in the syntax that duration_of() parses, or empty.
+/// findings are read from results.json. `staleness` is the bound for the bounded-staleness model, in the syntax of duration_of(), or empty.
 [[nodiscard]] run::RunRecord stored_record(const std::filesystem::path& folder, const std::string& staleness);
 
 /// Computes the coverage of a run that has just been executed.

@@ -27,7 +27,7 @@ inline constexpr std::string_view kDrawnOptions[] = {"--concurrency", "--time-li
 /// Generates the fault schedule for a fault profile.
 [[nodiscard]] std::vector<Fault> schedule_of(const Scenario& world);
 
-/// Measures the time scale in one or two runs, as src/simulator/run/time_scale.hpp describes.
+/// Measures the swarm's time scale (the failover time) in one or two runs; see src/simulator/run/time_scale.hpp.
 [[nodiscard]] Micros time_scale_of(Test test);
 
 }  // namespace clio::maelstrom

@@ -14,16 +14,16 @@
 
 namespace clio::maelstrom {
 
-/// The outcome of a request that got no reply.
+/// The name of the error that is recorded for a request that got no reply.
 inline constexpr const char* kTimeoutError = "net-timeout";
-/// After the faults have healed, a node must resume replying within this time.
+/// How long Clio waits for a silent node to reply again after the faults have healed.
 inline constexpr Micros kSilenceMax = 30 * kSecond;
 
-/// Runs the clients of a workload and records their history. The history uses the runtime's clock, in nanoseconds. Each `done` callback is
-/// called once, possibly before the function that received it returns.
+/// Runs the clients of a workload and records their history. The history uses the runtime's clock, in nanoseconds. A member function that
+/// takes a `done` callback calls it once, possibly before returning.
 class Workers {
  public:
-  /// Creates the workers. The arguments must outlive the returned object. Precondition: refusal(test) is `nullopt`.
+  /// The arguments must outlive the returned object. Precondition: refusal(test) is `nullopt`.
   [[nodiscard]] static std::unique_ptr<Workers> make(Runtime& runtime, const Test& test, Network& network, Journal& journal,
                                                      Mistakes& mistakes);
   /// If the workload cannot run with these options or this scenario, returns the reason and how to fix it.
@@ -46,11 +46,12 @@ class Workers {
   /// not replied after kSilenceMax, the mistake "went-silent" is reported. The caller must have healed all faults.
   virtual void await_reply(std::size_t node, std::function<void()> done) = 0;
 
-  /// Adds a NemesisEvent to the history, as two :info events. `f` is a keyword without the colon; `asked` and `done` are EDN values.
+  /// Adds the start or end of a fault to the history, as two :info events. `f` is their :f, without the colon. `asked` is the :value of the
+  /// first event and `done` that of the second, as EDN.
   virtual void note_nemesis(std::string_view f, std::string_view asked, std::string_view done) = 0;
   /// Returns the text of history.edn so far.
   [[nodiscard]] virtual const std::string& history() const = 0;
-  /// Returns the main phase's operations. Element i is the history's i-th invocation, and its id is that invocation's line number.
+  /// Returns the main phase's operations in invocation order. Each `id` is the line number of the invocation in the history.
   [[nodiscard]] virtual const std::vector<run::Invoked>& invoked() const = 0;
 };
 

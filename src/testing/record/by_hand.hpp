@@ -13,13 +13,12 @@
 
 namespace clio {
 
-/// The settings that apply to a run by hand, in which the user chooses each step. All other settings are unnecessary in such a run, because
-/// the user's steps replace them.
+/// The only settings that apply to a *run by hand*: a run of the included store in which the user chooses each step.
 inline constexpr std::array<std::string_view, 11> kHandSettings{
     "protocol", "nodes", "clients", "reads", "mutant", "members-min", "wait-for", "read-quorum", "write-quorum", "approach", "back-off"};
 [[nodiscard]] bool means_something_by_hand(std::string_view setting);
 
-/// Adapts the configuration for HandRun and history_of(). The result has one key, no final reads, and enough time for the longest run.
+/// Adapts the configuration for a run by hand. The result has one key, no final reads, and enough time for kHandStepsMax steps.
 [[nodiscard]] store::RunConfig for_run_by_hand(store::RunConfig config);
 
 /// Returns the names and values of the settings that describe a run by hand: protocol, nodes, clients, and any non-default ones.

@@ -28,7 +28,7 @@ struct HistoryCommand {
 
 /// A program that speaks Maelstrom's protocol.
 struct MaelstromProgram {
-  std::string options;  ///< the options of `clio maelstrom test`, without seed and runtime; they still need shell expansion
+  std::string options;  ///< the options for `clio maelstrom test`, except the seed and the runtime; not yet expanded by the shell
 };
 
 /// Records which settings the user has set, and which vary by seed.
@@ -36,8 +36,9 @@ struct GivenSettings {
   run::SettingNames fixed = {};  ///< a swarm does not vary these settings
   /// The settings for which the user listed several values; each seed uses one of these values.
   std::vector<std::pair<std::string, std::vector<std::string>>> lists = {};
-  bool fills_duration = false;  ///< if true, the number of operations is derived from the duration
-  /// For servers: how many consecutive seeds share one start-up of the cluster; the k-th start-up uses seed k.
+  bool fills_duration = false;  ///< if true, the number of operations is chosen to keep the clients busy for the whole run
+  /// How many consecutive seeds share one start-up of the cluster. For example, with the value 10, seeds 1 to 10 use a cluster that was
+  /// started with seed 1, and seeds 11 to 20 use one that was started with seed 2.
   std::uint64_t seeds_per_start = 1;
   Calibration calibration = {};  ///< the calibration results that the user supplied; they are not measured again
 };
@@ -48,9 +49,9 @@ struct KnownFailure {
   std::string name = {};
   std::string log = {};                 ///< a pattern for the failure's log message, in the syntax of LinePatterns
   std::vector<std::string> as = {};     ///< the finding must be of one of these kinds, such as "exit" or the id of an anomaly
-  std::vector<std::string> by = {};     ///< the smallest failing run must need each of these kinds of fault
-  bool only = false;                    ///< if true, the run must need the kinds in `by` and no others; `by` may then be empty
-  std::vector<std::string> stack = {};  ///< the first stack frames, each given as a function, a file or a code location
+  std::vector<std::string> by = {};     ///< each of these kinds of fault must be necessary to reproduce the failure
+  bool only = false;                    ///< if true, the kinds in `by` must also be sufficient; `by` may be empty
+  std::vector<std::string> stack = {};  ///< the stack must begin with these frames, each given as a function, a file or a code location
 
   [[nodiscard]] bool needs_replays() const { return only || !by.empty(); }
   bool operator==(const KnownFailure&) const = default;
@@ -63,16 +64,16 @@ struct Expectation {
   /// If true, the protocol's invariants must hold after every simulated step. For Maelstrom, every run must be valid.
   bool invariants = true;
   bool breaks_invariant = false;  ///< if true, at least one run must break an invariant; for Maelstrom, one run must be invalid
-  bool available = true;          ///< if true, all requests must get a response once the faults have healed
+  bool available = true;          ///< if true, a run fails unless all requests get a response once the faults have healed
   std::string staleness = {};     ///< the bound for bounded-staleness, in the syntax of duration_of(); empty if that model is not checked
   bool majority = false;          ///< if true, a majority must serve requests while the other nodes stay partitioned
   std::vector<std::string> fail_on = {};  ///< no server may log a line that matches one of these patterns
   LogRules rules = {};
   std::vector<std::string> caught_as = {};  ///< a canary's violation must have one of these anomaly ids; if empty, any anomaly counts
-  std::vector<std::string> caught_by = {};  ///< the canary's smallest failing run must need each of these kinds of fault
+  std::vector<std::string> caught_by = {};  ///< each of these kinds of fault must be necessary for the canary to fail
   std::vector<KnownFailure> known = {};
-  /// True if the case specifies how its canary (a deliberate bug) must be caught. Such a case must expect either exactly one violated
-  /// model, or only a broken invariant.
+  /// True if `caught_as` or `caught_by` specifies how the canary must fail. In that case, exactly one failure must be expected: either one
+  /// model in `caught`, or `breaks_invariant`.
   [[nodiscard]] bool names_mechanism() const { return !caught_as.empty() || !caught_by.empty(); }
   /// True if the model is in `keeps` or `caught`.
   [[nodiscard]] bool asks_about(const Model* model) const;
@@ -83,9 +84,9 @@ struct TestLimits {
   std::chrono::milliseconds timeout{10'000};  ///< the time limit for checking one run's models
   std::size_t memory_mib = 2048;              ///< the memory limit for checking one run's models
   std::chrono::milliseconds run{120'000};     ///< the time limit for a run in a separate process
-  std::chrono::milliseconds shrink{30'000};   ///< the time limit for shrinking one bug, including all other follow-up runs
-  /// True if the user did not set `shrink`. The runs for shrinking are then also limited, in proportion to the number of seeds that it took
-  /// to find the bug.
+  std::chrono::milliseconds shrink{30'000};   ///< the time limit for shrinking one bug and for all other runs that investigate it
+  /// If true, shrinking may use only a small multiple of the number of runs that it took to find the bug. This extra limit is disabled if
+  /// the user sets the time limit `shrink`.
   bool shrinks_briefly = true;
 };
 
@@ -98,7 +99,7 @@ struct TestDescription {
   Expectation expect = {};
   TestLimits limits = {};
   run::Reading reading = {};
-  OwnFaultNames own_faults = kNoOwnFaults;                 ///< the user-defined faults of its server file
+  OwnFaultNames own_faults = kNoOwnFaults;                 ///< the names of the faults that the test's server file defines
   std::vector<std::vector<std::size_t>> role_counts = {};  ///< for each role, the node counts from which a seed chooses; empty if fixed
 
   [[nodiscard]] SubjectKinds kind() const;
@@ -106,14 +107,14 @@ struct TestDescription {
   [[nodiscard]] bool simulated() const { return runtime == RuntimeKind::sim; }
   /// True if the run fails when a server exits unexpectedly or does not recover.
   [[nodiscard]] bool judges_servers() const { return is(simulated() ? kStartedServers : kOwnServers); }
-  /// Precondition: `what` contains a ServersToRun for servers(), or a store::Setup for of_store().
+  /// servers() requires that `what` contains a ServersToRun. of_store() requires that it contains a store::Setup.
   [[nodiscard]] const ServersToRun& servers() const { return std::get<ServersToRun>(what); }
   [[nodiscard]] store::RunConfig of_store() const { return {scenario, std::get<store::Setup>(what)}; }
 };
 
 [[nodiscard]] TestDescription description_of(const store::RunConfig& config);
-/// Returns a test with default settings. If `runtime` is not set, the user's own servers run in the simulator, and all other servers run in
-/// real time. Reads the server file, if possible.
+/// Returns a test with default settings. By default, the user's own servers run in the simulator, and a store that Clio starts through an
+/// adapter runs in real time. `runtime` overrides this only if Clio starts the servers. Reads `servers.server_file`, if possible.
 [[nodiscard]] TestDescription description_of(ServersToRun servers, std::optional<RuntimeKind> runtime = {});
 
 /// The default prefix of every key in a store that Clio did not start.
@@ -121,7 +122,7 @@ inline constexpr const char* kOwnKeyPrefix = "clio-";
 
 /// Explains why a value is invalid. Exactly one of the two fields is set.
 struct WrongValue {
-  std::string expected = {};  ///< "a number from 1 to 100"
+  std::string expected = {};  ///< describes the valid values, such as "a number from 1 to 100"
   std::string why = {};       ///< for a fault list: which item is invalid, and what was expected there
 };
 /// Sets the value, and marks the setting as fixed by the user.

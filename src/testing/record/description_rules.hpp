@@ -34,9 +34,9 @@ struct Spelling {
 /// Returns why an option does not apply, as a phrase that follows the option's name. Precondition: takes() is false.
 [[nodiscard]] std::string why_not_taken(const TestDescription& test, std::string_view name, const Spelling& spelling);
 
-/// Returns why the test cannot be run, or `nullopt`. Call this after the settings have been generated from the seed.
+/// Returns why the test cannot be run, or `nullopt` if it can. Settings that vary by seed must already have their values.
 [[nodiscard]] std::optional<std::string> objection_to(const TestDescription& test, const Spelling& spelling);
-/// Checks only the options that describe the servers. This can be called before any setting is applied.
+/// Like the overload above, but checks only the options that describe the servers, so it can be called before any setting is applied.
 [[nodiscard]] std::optional<std::string> objection_to(const ServersToRun& servers, const Spelling& spelling);
 
 }  // namespace clio

@@ -5,7 +5,7 @@
 
 namespace clio {
 
-/// Copies the scenario's name and expectations into a history's header.
+/// Copies the scenario's name, expected verdicts and staleness bound into a history's header.
 void add_expectations(Header& header, const ScenarioStory& scenario);
 
 }  // namespace clio

@@ -12,7 +12,7 @@ namespace clio {
 struct RecordOutputs {
   std::string history = {}, trace = {}, tested = {}, pcap = {};
   std::string folder = {};  ///< for the nodes' data and logs
-  std::string record = {};  ///< for run::write_record()
+  std::string record = {};  ///< the file for the RunRecord, which the parent process reads
 };
 
 /// A request from one Clio process to another to execute a run, passed with `clio record --order FILE`. The writer and the reader are the
@@ -20,10 +20,10 @@ struct RecordOutputs {
 struct Order {
   static constexpr int kAnswers = 3, kOrderRefused = 100, kOrderFailed = 101;
 
-  /// The test to run. The file stores only the fields that determine the run: the system under test, the runtime, the log checks and the
-  /// settings. The reading process regenerates a swarm's fault profile from these fields.
+  /// The test to run. The file stores only the fields that determine the run: the system under test, the runtime, the checks on logs and
+  /// the settings. A swarm's fault profile is not stored, because the receiving process can generate it from these fields.
   TestDescription test;
-  std::string scenario_file = {};  ///< set if the run lists its operations explicitly; this file is then used instead of the settings
+  std::string scenario_file = {};  ///< a saved scenario with explicit operations; if set, it replaces the settings in `test`
   RecordOutputs outputs = {};
   bool stops_at_exit = false;  ///< if true, the run ends at the first unexpected server exit or failed assertion
   bool skips_checks = false;   ///< if true, the `finally` checks of the server file are skipped
@@ -35,7 +35,7 @@ struct Order {
   /// - The status kOrderFailed means that a snapshot could not be taken or restored.
   /// - If the servers cannot be snapshotted, the process exits after the first run.
   bool goes_on = false;
-  std::vector<run::Time> moments = {};  ///< the times at which further snapshots are worth taking, in ascending order
+  std::vector<run::Time> moments = {};  ///< the times in this run at which to take snapshots for later runs, in ascending order
 
   /// The order may contain passwords, so `file` must be in a private directory. Throws std::runtime_error.
   void write(const std::filesystem::path& file) const;

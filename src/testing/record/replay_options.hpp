@@ -4,7 +4,7 @@
 
 #include "src/testing/record/description.hpp"
 
-// Builds the command line that reproduces a run with clients, for users and for repro.sh. Internally, Clio uses an Order instead.
+// Builds the `clio record` command that reproduces a run of servers, for users and for repro.sh. Internally, Clio uses an Order instead.
 namespace clio {
 
 /// Returns the options of `clio record`, quoted for a shell: "--server 'node {id}' --client ./client --runtime sim --seed 7". The options

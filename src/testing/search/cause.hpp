@@ -13,11 +13,11 @@ struct Counterfactual {
 
 /// Explains how a run came to violate a model.
 struct Cause {
-  std::string sentence;               ///< a short explanation that adds to what the history shows; empty if the cause is unknown
+  std::string sentence;               ///< a summary, such as that a replica applied a write too late; empty if the cause is unknown
   std::vector<std::string> chain;     ///< the events that led to the violation, in chronological order
   std::vector<Counterfactual> tried;  ///< in the order in which they were tried
-  /// True if asynchronous replication caused the violation: writes were acknowledged before other replicas had them. A replay has confirmed
-  /// this cause.
+  /// True if a replay has confirmed that asynchronous replication caused the violation: writes were acknowledged before other replicas had
+  /// them.
   bool asynchronous = false;
 };
 

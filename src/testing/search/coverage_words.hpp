@@ -32,7 +32,7 @@ inline std::string many(std::uint64_t count, std::string_view one, std::string_v
   return with_commas(count) + " " + (count == 1 ? std::string(one) : several.empty() ? std::string(one) + "s" : std::string(several));
 }
 
-/// Rounds down, so 100 % means all.
+/// Formats `share.answered` as a percentage of `share.asked`. Rounds down, so 100 % means all.
 inline std::string percentage(const Coverage::Share& share) { return std::to_string(100 * share.answered / share.asked) + " %"; }
 
 inline bool serves(const Coverage::OfNode& node) {

@@ -11,7 +11,7 @@ struct FailingDraw {
 };
 
 /// Searches for a run that fails in the same way with fewer rounds, using the same fault profile. The search stops when the current phase
-/// of `budget` is used up. Precondition: `failing.scenario.calls_on_demand()` is true.
+/// of `budget` is used up. Precondition: the run generates its operations during its rounds (Scenario::calls_on_demand()).
 [[nodiscard]] FailingDraw with_fewer_rounds(const Subject& subject, FailingDraw failing, const ShrinkOptions& options,
                                             ShrinkBudget& budget);
 

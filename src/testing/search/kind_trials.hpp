@@ -10,18 +10,18 @@
 
 namespace clio::run {
 
-/// Determines which kinds of fault a failing run needs, by replaying the run with every fault of one kind removed. The results do not
-/// depend on any time limit. They are meaningless if `options.site.stopped()` becomes true. The subject and the options must outlive this
-/// object.
+/// Determines which kinds of fault a failing run needs, by replaying the run with every fault of one kind removed. The time limit for
+/// shrinking does not apply. If `options.site.stopped()` becomes true, replays are skipped and the results are meaningless. The subject and
+/// the options must outlive this object.
 class KindTrials {
  public:
   using Kinds = std::vector<std::string>;
 
-  /// Precondition: `whole` is the result of as_run() for a run that produces `wanted`.
+  /// Precondition: `whole` lists its operations and faults explicitly (see as_run()), and its run produces the finding `wanted`.
   KindTrials(const Subject& subject, Scenario whole, Finding wanted, const ShrinkOptions& options);
 
   /// True if these kinds of fault are sufficient and necessary: the run still fails when all other kinds are removed, but not when one of
-  /// `kinds` is removed too.
+  /// `kinds` is removed too. Faults that only delay progress, such as pauses, are kept if `kinds` is not empty and lists no such fault.
   [[nodiscard]] bool needs_exactly(const Kinds& kinds);
   /// Returns a set of kinds for which needs_exactly() is true.
   [[nodiscard]] Kinds needed();
@@ -34,7 +34,7 @@ class KindTrials {
   const Finding wanted_;
   const ShrinkOptions& options_;
   const Kinds present_;
-  std::map<std::size_t, bool> fails_;  ///< cached results, by fingerprint_of() the scenario
+  std::map<std::size_t, bool> fails_;  ///< whether each scenario tried so far failed, by its fingerprint_of()
   const std::unique_ptr<KeptSnapshots> snapshots_ = subject_.snapshots(1);
 };
 

@@ -6,11 +6,11 @@
 
 namespace clio {
 
-/// Removes as many parts of a failing input as possible, using delta debugging (Zeller and Hildebrandt, "Simplifying and isolating
-/// failure-inducing input", 2002). It tries to remove halves, then quarters, and so on down to single parts. `fails_without(gone)` must
-/// return true if the failure still occurs without the parts whose flags in `gone` are set. The search stops early if `late()` returns
-/// true; otherwise the remaining parts are 1-minimal. Returns true if any part was removed. Cost: at most O(parts^2) attempts, and about k
-/// log(parts) if k parts are needed.
+/// Removes as many parts of a failing input as possible, and returns true if it removed any. It tries to remove halves, then quarters, and
+/// so on down to single parts. This is delta debugging (Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input", 2002).
+/// - `fails_without(gone)` must return true if the failure still occurs. `gone[i]` is true if part i is to be left out.
+/// - `late()` returns true to stop the search early. If it never does, the result is 1-minimal: no single part can be removed.
+/// Cost: at most O(parts^2) attempts, and about k log(parts) if k parts are needed.
 template <class FailsWithout, class Late>
 bool leave_out(std::size_t parts, const FailsWithout& fails_without, const Late& late) {
   std::vector<bool> gone(parts);

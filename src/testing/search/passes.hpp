@@ -7,8 +7,8 @@
 namespace clio::run::passes {
 
 // Passes that remove parts.
-/// Schedules each operation at the time at which it actually began (see pinned()), and truncates the run after the failure. The truncation
-/// is undone if it makes the failure disappear.
+/// Fixes each operation at its actual start time (see pinned()), so that later passes can remove operations without shifting the others.
+/// Also truncates the run after the failure, if the run then still fails.
 bool pin_and_cut(Shrinker& shrinker);
 /// Truncates the run after the failure. If the failure appeared only at the end of the run, this pass also tries short prefixes of the run.
 bool cut(Shrinker& shrinker);
@@ -20,19 +20,18 @@ bool fewer_faults(Shrinker& shrinker);
 bool fewer_held_threads(Shrinker& shrinker);
 /// Disables the faults that occur at random, such as message loss, as opposed to scheduled faults.
 bool calmer(Shrinker& shrinker);
-/// Tries three simplifications: a smaller cluster, the first value of each entry in the server file's `choices`, and partitions that leave
-/// the clients connected.
+/// Tries three simplifications: using a smaller cluster, resetting each of the server file's `choices` to its first value, and changing
+/// each partition so that it does not cut off clients.
 bool plainer_world(Shrinker& shrinker);
-/// Disables two checks at the end of the run: that a majority can serve requests, and that every node rejoins the cluster.
+/// Tries to disable each of the two checks at the end of a run: that a majority can serve requests, and that every node rejoins.
 bool without_closing_checks(Shrinker& shrinker);
 /// For a run of servers, tries to stop right after the last planned operation, without final reads or time to settle.
 bool end_at_violation(Shrinker& shrinker);
 /// Turns the final reads that the failure needs into ordinary planned operations, and removes all other final reads.
 bool without_final_reads(Shrinker& shrinker);
-/// Shortens all idle gaps at once. This makes later attempts faster. The pass runs only if there are few operations, because its attempts
-/// are then cheap.
+/// Shortens all idle gaps at once, so that later attempts run faster. Does nothing if the scenario has more than 100 operations.
 bool less_idle_time(Shrinker& shrinker);
-/// Removes whole sessions and then single operations, except those of the counterexample.
+/// Removes operations that are not in the counterexample: first whole sessions, then single operations.
 bool fewer_other_calls(Shrinker& shrinker);
 bool fewer_calls(Shrinker& shrinker);
 

@@ -18,14 +18,14 @@ struct ReplayScript {
   std::filesystem::path folder;
   int error_status = 2;  ///< the exit status if the script cannot start the run
 
-  /// Describes how the script checks a run. If `judging` is not set, the script only executes the subject's command: for the whole run by
-  /// default, or for the smallest run if it is called as "repro.sh smallest".
+  /// Describes how the script checks a run. If `judging` is not set, the script checks nothing and only executes one run: the whole run by
+  /// default, or the smallest run when called as "repro.sh smallest".
   struct Judging {
-    /// Returns the arguments with which clio checks `history`, a shell-quoted path, or an empty string if there is nothing to check.
-    /// `is_new` is true if the history comes from a run that may differ from the saved run.
+    /// Returns the clio arguments that check a history, or an empty string if there is nothing to check. `history` is a shell-quoted path.
+    /// `is_new` is false for the saved history, and true for a history that the script has just produced.
     std::function<std::string(const std::string& history, bool is_new)> check;
     bool has_history = true;  ///< true if the saved run has a history
-    /// Set if the run has a finding that `check` cannot detect, such as a server exit: the text to print and the script's exit status.
+    /// If the history does not show the failure (a server exit, for example), the script prints this message and exits with this status.
     std::optional<std::pair<std::string, int>> own = {};
   };
   std::optional<Judging> judging = {};

@@ -23,18 +23,18 @@ namespace clio::run {
 /// Returns the operation with its scheduled time set to its actual start time, so that removing other operations does not shift it.
 [[nodiscard]] Call pinned(const Invoked& invoked);
 
-/// Selects which operations to keep in addition to those of a counterexample. An operation that has no key is treated as accessing every
-/// key.
+/// Selects which operations to keep in addition to those of a counterexample. An operation without a key counts as accessing every key. The
+/// counts `changes` and `calls` go backwards from the counterexample's last operation.
 struct Around {
-  std::size_t changes = 0;  ///< keep this many of the latest operations that may modify the counterexample's keys
-  std::size_t calls = 0;    ///< keep this many of the latest operations on the counterexample's keys
+  std::size_t changes = 0;  ///< how many updates of the counterexample's keys to keep
+  std::size_t calls = 0;    ///< how many operations of any type on the counterexample's keys to keep
   bool own_calls = false;   ///< keep all operations that the counterexample's sessions performed on its keys
-  /// In the counterexample's sessions, keep each operation whose outcome differs from that of the session's previous operation. The client
-  /// may have reconnected at that point.
+  /// If true, keep the operations at which a session of the counterexample may have reconnected. These are the operations whose outcome
+  /// differs from the session's previous outcome, such as ok after unknown.
   bool turning = false;
 };
-/// Returns a plan with the counterexample's operations and the other operations that `kept` selects, each passed through pinned(). `core`
-/// lists the counterexample's operations as indices into `invoked`. It must be sorted and not empty.
+/// Returns a plan that contains only the counterexample and the context that `kept` selects. All operations keep their actual start times.
+/// `core` lists the counterexample's operations as indices into `invoked`. It must be sorted and not empty.
 [[nodiscard]] Plan calls_around(std::span<const Invoked> invoked, const std::vector<std::size_t>& core, const Around& kept);
 
 /// Returns these times in ascending order: 0, the scenario's duration, the start of each operation, and the start and end of each fault.
@@ -63,16 +63,16 @@ struct ChanceFault {
 
 /// A simplified copy of a scenario: either one ChanceFault is disabled, or one of the server file's `choices` is reset to its first value.
 struct Calmer {
-  std::string name;  ///< the name of a ChanceFault, or a text such as "{sync} = off" for a choice
+  std::string name;  ///< what was removed: the name of a ChanceFault, or a choice such as "{sync} = off"
   Scenario scenario;
 };
-/// Returns one Calmer for each ChanceFault that the scenario enables, and one for each of its choices.
+/// Returns one Calmer for each ChanceFault that the scenario enables, and one for each entry of Scenario::choices.
 [[nodiscard]] std::vector<Calmer> calmer_forms(const Scenario& scenario);
 
 inline constexpr const char* kPowerFailure = "power failure";
 /// Returns the kinds of fault that without_faults() accepts, apart from the names of the user's own faults.
 [[nodiscard]] std::vector<std::string> kinds_of_faults();
-/// Removes all faults of this kind. Removing "power failure" turns each crash into a plain process kill, which loses no data.
+/// Removes all faults of this kind. If `kind` is "power failure", the crashes remain, but become plain process kills that lose no data.
 [[nodiscard]] Scenario without_faults(Scenario scenario, std::string_view kind);
 
 /// Returns a hash of all parts of the scenario that the functions in this file can change.

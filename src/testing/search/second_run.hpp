@@ -13,15 +13,14 @@ inline constexpr const char* kSecondRun = "again";
 
 struct SecondRun {
   RunRecord record;
-  std::string difference;  ///< the result of first_difference()
+  std::string difference;  ///< describes where the two runs first differ; empty if they are identical
 };
-/// Repeats the run that is stored in `first.folder`, and compares the two runs. If they are identical, the second run's trace is moved to
-/// `first.folder`. The runs are not compared if the second run is stopped early.
+/// Repeats the run that is stored in `first.folder`, and compares the two runs. The second run always records a trace. If the runs are
+/// identical, this trace is moved to `first.folder`, which may have none yet. If the second run is stopped early, nothing is compared.
 [[nodiscard]] SecondRun run_again(const Subject& subject, const Scenario& scenario, const Site& first);
 
-/// Compares the histories, logs and traces in the directories of two runs. Traces are compared only if the first run has one. Returns a
-/// description of the difference with the earliest virtual time: its file, line and time, and the text in each run. Returns an empty string
-/// if the runs are identical.
+/// Describes the earliest difference between two runs: its file, line and virtual time, and the text in each run. Returns an empty string
+/// if the runs are identical. It compares the histories and logs in the two directories, and the traces if the first run has one.
 [[nodiscard]] std::string first_difference(const std::filesystem::path& first, const std::filesystem::path& second, const RunFiles& names);
 
 }  // namespace clio::run

@@ -21,11 +21,10 @@ struct Seeds {
 };
 
 /// Runs every subject under every seed. All subjects run one seed before any runs the next, so that they share a time budget equally.
-///
-/// `make` executes one run, given a subject's index and a scenario; it is called on up to `jobs` threads. `take` receives the results of
-/// `make` in seed order on the calling thread, so the outcome does not depend on `jobs`, and memory use does not grow with the number of
-/// seeds. `more` is called before each run, by one thread at a time, and ends the loop by returning false. An exception from any of these
-/// callbacks is rethrown after all threads have finished.
+/// - `more` is called before each run, by one thread at a time. The loop ends when it returns false.
+/// - `make` executes one run, given a subject's index and a scenario. It is called on up to `jobs` threads.
+/// - `take` receives each result of `make` on the calling thread. Results arrive in seed order, whatever the value of `jobs`.
+/// Memory use does not grow with the number of seeds. An exception from a callback is rethrown after all threads have finished.
 template <class Made>
 void for_each_seed(const std::vector<const Subject*>& subjects, const Seeds& seeds, unsigned jobs, const std::function<bool()>& more,
                    const std::function<Made(std::size_t, const Scenario&)>& make, const std::function<void(Made)>& take) {

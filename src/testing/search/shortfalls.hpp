@@ -13,7 +13,7 @@ namespace clio::run {
 /// they did test the model, or if there is no coverage data.
 [[nodiscard]] std::optional<Warning> why_untested(const Coverage& coverage, const Model& model);
 
-/// Returns a message that some lines from the Antithesis SDK could not be parsed, and quotes one. Empty if all lines were parsed.
+/// Returns a warning that counts the unparsable lines from the Antithesis SDK and quotes one of them. Empty if all lines were parsed.
 [[nodiscard]] std::string unreadable_assertions(const Coverage& coverage);
 
 /// Returns a warning for each way in which the runs tested less than their configuration suggests. `keeps` lists the models that the runs

@@ -13,7 +13,6 @@ namespace clio::run {
 /// If Shrunk::unfinished has one of these values, more time might produce a smaller run.
 inline constexpr const char *kShrinkLimitReached = "the limit for shrinking was reached", *kShrinkInterrupted = "shrinking was interrupted";
 
-/// The result of shrinking a failing run.
 struct Shrunk {
   Scenario whole;     ///< the original run, with an explicit plan and fault schedule
   Scenario smallest;  ///< the smallest scenario found that fails in the same way
@@ -27,8 +26,8 @@ struct Shrunk {
   std::vector<std::string> untested;  ///< the faults whose removal was not tried, or gave no verdict
   /// The kinds of fault, as accepted by without_faults(), whose removal made `smallest` pass.
   std::vector<std::string> needed_kinds = {};
-  std::vector<std::string> untested_kinds = {};  ///< the other kinds of fault in `smallest`; no run has shown that they are needed
-  std::vector<Fault> needed_holds = {};          ///< the needed `threads` faults: removing any one makes `smallest` pass
+  std::vector<std::string> untested_kinds = {};              ///< the kinds of fault in `smallest` that may or may not be needed
+  std::vector<Fault> needed_holds = {};                      ///< the needed thread pauses: removing any one makes `smallest` pass
   std::size_t scheduled_needed = 0, scheduled_untested = 0;  ///< how many of `needed` and `untested` are scheduled faults
 
   /// Describes `needed` and `untested` in a sentence or two.
@@ -38,13 +37,14 @@ struct Shrunk {
 /// The progress of shrinking: the size of the smallest failing run so far, and the number of attempts.
 struct ShrinkStanding {
   std::size_t calls = 0, faults = 0, tried = 0;
-  std::optional<double> budget_used = {};  ///< from 0 to 1; `nullopt` while KindTrials is running, which has no budget
+  std::optional<double> budget_used = {};  ///< the fraction of the ShrinkBudget used so far; `nullopt` if there is no budget
 };
 
 struct ShrinkOptions {
   Site site;  ///< where the attempts run, each in its own directory; shrinking ends as soon as site.stopped() is true
-  std::chrono::milliseconds limit = std::chrono::hours(1);  ///< an attempt that is still running at the limit is stopped
-  /// If not 0, shrinking also ends when it stops making progress, or when its attempts have cost as much as this many whole runs.
+  std::chrono::milliseconds limit = std::chrono::hours(1);  ///< the time limit for all attempts together; it also stops a running attempt
+  /// Limits the total work of all attempts, measured in runs of the original size; a smaller run counts as a fraction, but at least a
+  /// fifth. 0 means no limit. With a limit, shrinking also ends when it stops making progress.
   std::uint64_t runs_max = 0;
   CheckOptions check = {};
   std::function<void(const ShrinkStanding&)> watch = {};  ///< called before each attempt
@@ -55,8 +55,8 @@ struct ShrinkOptions {
 /// and `failing` comes from a run of `scenario` that reproduced the failure.
 [[nodiscard]] Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, ShrinkOptions options);
 
-/// Runs the smallest scenario once more, and saves its files in `options.site.folder`, next to the files of the whole run. If the run does
-/// not produce `wanted`, returns `nullopt` and saves nothing. As an exception, the scenario file is saved if the run was interrupted.
+/// Runs the smallest scenario once more, and saves its files in `options.site.folder`, next to the files of the whole run. Returns
+/// `nullopt` and saves nothing if the run does not produce `wanted`. If the run is interrupted, only the scenario file is saved.
 [[nodiscard]] std::optional<RunRecord> keep_smallest(const Subject& subject, const Scenario& smallest, const Finding& wanted,
                                                      const ShrinkOptions& options);
 

@@ -37,7 +37,7 @@ class ShrinkBudget {
   const std::size_t whole_size_;
   bool counts_runs_;
   double share_ = 1, runs_ = 0;
-  std::size_t size_at_progress_;  ///< the size of the smallest run after the last significant reduction
+  std::size_t size_at_progress_;  ///< the size of the smallest failing run; updated only when it drops by at least 10 %
   std::size_t tried_ = 0, tried_at_progress_ = 0;
 };
 

@@ -17,9 +17,8 @@ class Shrinker {
 
   [[nodiscard]] const Subject& subject() const { return subject_; }
   [[nodiscard]] const Scenario& best() const { return best_; }
-  /// The record of the run of best().
   [[nodiscard]] const RunRecord& record() const { return failing_.record; }
-  /// Returns the finding in the run of best(), with `calls` in ascending order. If the original finding has a time but lists no calls,
+  /// Returns the finding in the run of best(). Its operations (`calls`) are sorted. If the finding has a time but names no operations,
   /// `calls` is set to the last operation that began by that time.
   [[nodiscard]] const Finding& finding() const { return failing_.finding; }
 
@@ -32,7 +31,7 @@ class Shrinker {
   [[nodiscard]] bool fails_again();
   /// True if a run of this scenario was checked and passed.
   [[nodiscard]] bool is_known_to_pass(const Scenario& scenario) const;
-  /// See Shrunk::why_slow.
+  /// Returns why the attempts could not resume from snapshots. Usually empty.
   [[nodiscard]] const std::string& why_slow() const { return why_slow_; }
 
   /// True if the budget allows no further attempt.
@@ -46,7 +45,7 @@ class Shrinker {
   const ShrinkOptions& options_;
   ShrinkBudget& budget_;
   const Finding wanted_;
-  std::optional<Invoked> kept_call_;  ///< the operation that must not be removed, for Finding::Keeps::its_call
+  std::optional<Invoked> kept_call_;  ///< the operation that the finding is about, if shrinking must preserve it (Finding::Keeps)
   Scenario best_;
   Trial failing_;
   std::map<std::size_t, Trial::Outcome> refuted_;  ///< the scenarios that did not fail, by fingerprint

@@ -43,19 +43,20 @@ struct Site {
   std::chrono::milliseconds limit = std::chrono::minutes(2);          ///< the time limit of the child process; CPU time if simulated
   std::function<bool()> stop = {};                                    ///< the child process is stopped once this returns true
   std::vector<std::pair<std::string, std::string>> environment = {};  ///< extra environment variables for the child process
-  /// If set, the child process writes its standard output here and inherits standard error. If null, both streams go to kOutputFile, and
-  /// the run's files are treated as files that a CI system may publish.
+  /// If set, the child process's standard output goes to this stream, and its standard error is inherited. If null, both go to kOutputFile.
+  /// For Maelstrom nodes, null also hides the passwords in the saved files (except history.edn and scenario.json), because a CI system may
+  /// publish those files.
   std::ostream* shown = nullptr;
   std::string name = {};               ///< the name of the subject in generated files
-  const Finding* wanted = nullptr;     ///< the finding that the run is expected to produce
-  KeptSnapshots* snapshots = nullptr;  ///< from Subject::snapshots(); if null, the run is slower but otherwise the same
-  Time shared_until = 0;               ///< later runs are identical up to this time, so a snapshot taken then is useful
-  /// prepare() calls this to check a calibration run, given its scenario, record and directory. It returns a description of the failure, or
-  /// an empty string if the run passed. The first calibration run that fails is reported as if it were the run with the seed `first_seed`.
+  const Finding* wanted = nullptr;     ///< if the run is a replay, the finding that it should reproduce
+  KeptSnapshots* snapshots = nullptr;  ///< snapshots from which the run may resume to save time; may be null
+  Time shared_until = 0;               ///< later runs will match this run up to this time, so a snapshot before it can be reused
+  /// Subject::prepare() calls this to check each calibration run. The arguments are the run's scenario, record and directory. Returns a
+  /// description of the failure, or an empty string if the run passed.
   std::function<std::string(const Scenario&, const RunRecord&, const std::filesystem::path&)> failure_in = {};
-  std::uint64_t first_seed = 1;
+  std::uint64_t first_seed = 1;                         ///< a failing calibration run is reported under this seed
   std::function<void(const RunRecord&)> surveyed = {};  ///< prepare() calls it for each calibration run without a finding
-  std::function<bool(const Finding&)> is_known = {};    ///< used by prepare(); true if a known failure matches the finding
+  std::function<bool(const Finding&)> is_known = {};    ///< true if a `known` entry matches a finding of a calibration run
   bool captures = false;                                ///< if true, the network traffic of simulated servers is saved too
   bool skips_checks = false;                            ///< if true, the server file's `finally` commands are not run
 
@@ -68,7 +69,7 @@ struct RunFiles {
   bool trace_has_all_logs = false;  ///< if false, the trace omits lines logged before the first request
   std::string capture = "traffic.pcapng";
 };
-/// The file that receives the output of a run that is a separate process.
+/// When a run executes in a child process, this file receives the output of that process.
 inline constexpr const char* kOutputFile = "output.txt";
 
 /// The file that lists the inputs that a simulated run read from the host machine; see CLIO_INPUTS in docs/runs.md.
@@ -83,7 +84,7 @@ struct SurveyFailure {
 /// The file in which the scenario of a SurveyFailure is saved.
 inline constexpr const char* kSurveyFile = "survey.json";
 
-/// The placeholder for the clio program in shell commands.
+/// Stands for the path of clio in a generated shell command.
 inline constexpr std::string_view kClio = "\"$clio\"";
 
 /// A shell command that executes a run.
@@ -91,8 +92,8 @@ struct Replay {
   std::string command;  ///< passwords are replaced by ***
   bool hides_password = false;
   RunFiles files = {};  ///< the files that the command writes
-  /// The branches of a shell `case` statement on $status. They translate the command's exit status into the corresponding exit status of
-  /// `clio check`. The value is `nullopt` if the command's exit status says nothing about the verdict.
+  /// Branches of a shell `case` statement that map the command's exit status to the status that `clio check` would return, such as
+  /// "2) status=3 ;;". Empty if the statuses already agree. `nullopt` if the command's exit status says nothing about the verdict.
   std::optional<std::string> statuses = "";
 };
 
@@ -101,9 +102,9 @@ struct Replay {
 class Subject {
  public:
   struct Traits {
-    bool repeats = false;                      ///< a run depends only on its scenario, so it can be repeated, compared and shrunk
-    bool in_memory = false;                    ///< runs execute in this process, and repeating one is cheaper than saving its files
-    bool validates = false;                    ///< the subject checks its own runs and writes their reports
+    bool repeats = false;                      ///< true if a run depends only on its scenario, so it can be repeated and shrunk
+    bool in_memory = false;                    ///< true if runs execute in this process and are cheaper to repeat than to save
+    bool validates = false;                    ///< true if the subject checks its own runs and writes their reports
     Time shortest_fault = 400 * kMillisecond;  ///< shrinking does not halve a fault that is shorter than this
     std::string judged = "history.jsonl";      ///< the history file that a gate checks and saves
     RunFiles files = {};
@@ -113,8 +114,8 @@ class Subject {
   /// Describes the subject for reports, without passwords. Members that do not apply to the subject are empty.
   struct Description {
     std::string command = {}, client = {};
-    std::string options = {};           ///< the options of `clio record`; specific to a seed if one was passed to describe()
-    Time scale = 0;                     ///< the time scale of its swarm
+    std::string options = {};           ///< the options of `clio record`; if describe() was given a seed, they reproduce its run
+    Time scale = 0;                     ///< the time scale, if the subject is tested with a swarm
     std::vector<Warning> remarks = {};  ///< notes for the user from calibration
     /// The values that calibration measured. A configuration that contains them skips calibration. Empty if there were no calibration runs.
     std::map<std::string, std::string, std::less<>> calibration = {};
@@ -138,11 +139,11 @@ class Subject {
   }
   /// Generates the scenario for a seed. The scenario does not list operations or faults yet; the run generates them.
   [[nodiscard]] virtual Scenario draw(std::uint64_t seed) const { return {.seed = seed}; }
-  /// Executes a run. A failure, a hang or invalid output is returned as a finding in the record. If the scenario has a plan, it is saved
-  /// with the run's files.
+  /// Executes a run. A failure, a hang or invalid output is returned as a finding in the record. A scenario that has a plan is saved with
+  /// the run's files.
   [[nodiscard]] virtual RunRecord run(const Scenario& scenario, const Site& site) const = 0;
-  /// Returns a pool for Site::snapshots that can store the snapshots of up to `starts` separately started clusters. Returns null if the
-  /// subject does not support snapshots.
+  /// Creates an empty pool of snapshots, for use as Site::snapshots. The pool keeps the snapshots of up to `starts` cluster start-ups.
+  /// Returns null if the subject does not support snapshots.
   [[nodiscard]] virtual std::unique_ptr<KeptSnapshots> snapshots(std::size_t /*starts*/) const { return nullptr; }
   /// True if the runs of several seeds share one start-up of the cluster.
   [[nodiscard]] virtual bool shares_starts() const { return false; }
@@ -171,12 +172,11 @@ class Subject {
   }
   /// Returns the possible numbers of nodes for each group (role) of the cluster, in ascending order. Empty if the numbers are fixed.
   [[nodiscard]] virtual std::vector<std::vector<std::size_t>> cluster_sizes() const { return {}; }
-  /// Returns the variants of `stretch` that shrinking should try. `stretch` is a scenario that contains only one time interval of a run.
-  /// When it runs alone, the nodes may elect different leaders than in the whole run, so a variant may, for example, rotate the node
-  /// numbers.
+  /// Shrinking tries to run a part of a failing run on its own, as the scenario `stretch`. This function returns the variants of `stretch`
+  /// to try. For example, variants may rotate the node numbers, because the shorter run may elect a different leader.
   [[nodiscard]] virtual std::vector<Scenario> forms_of(const Scenario& stretch) const { return {stretch}; }
-  /// Explains a counterexample from the run's internal events. `violates` is called on the histories of modified replays, and returns true
-  /// if the model is still violated.
+  /// Explains a counterexample from the run's internal events, and by replaying the run with one thing changed (see Counterfactual). The
+  /// callback `violates` receives the history of each replay, and must return true if that history still violates the model.
   [[nodiscard]] virtual std::optional<Cause> cause(const Scenario& /*scenario*/, const History& /*history*/, const Model& /*model*/,
                                                    const Counterexample& /*counterexample*/,
                                                    const std::function<bool(const History&)>& /*violates*/) const {

@@ -11,21 +11,24 @@
 
 namespace clio::run {
 
-/// The code of the warning that a swarm will not test list operations.
+/// The warning code that Clio reports when a swarm cannot test list operations.
 inline constexpr const char* kNoLists = "no-lists";
 
-/// Returns a scenario with the same cluster as `like`. Its only faults come at the end, when minorities of the nodes are paused in turn.
+/// Returns a scenario that pauses each minority of the nodes in turn, to test whether updates still succeed. It uses the cluster of `like`,
+/// and has no other faults.
 [[nodiscard]] Scenario with_only_pauses(Scenario like);
 
-/// Performs calibration: runs a subject to measure what a swarm needs to know about it. The parameter `calm` of the methods is a scenario
-/// without random faults, which provides the nodes and the workload. If a calibration run fails (see Site::failure_in), the test fails too.
-/// The exception is a run that used more clients or other kinds of fault than the test allows; its failure only causes a warning.
+/// Performs calibration: runs a subject to measure what a swarm needs to know about it. Most methods take `calm`, a scenario without random
+/// faults that provides the nodes and the workload.
+///
+/// A failure in a calibration run (Site::failure_in) normally fails the user's test. But calibration may use faults or extra clients that
+/// the user did not configure, and a failure in such a run causes only a warning.
 class Survey {
  public:
   /// The result of trying an operation that the subject may not support.
   struct Ability {
     bool has_it = false;
-    std::string trouble = {};  ///< describes the server exit or failed assertion that an unsupported operation caused, if any
+    std::string trouble = {};  ///< if `has_it` is false, describes any server exit or failed assertion during the attempt
   };
 
   /// The subject and the site must outlive this object. `sessions_max` is the largest number of sessions in any run of the swarm.
@@ -33,11 +36,12 @@ class Survey {
 
   /// Measures the failover time; see src/simulator/run/time_scale.hpp.
   [[nodiscard]] Failover failover(Scenario calm, bool real_time);
-  /// Determines the kind of system, such as a cluster with a leader, from `failover` and the runs so far. Returns one of the codes in
-  /// src/simulator/run/coverage.hpp.
+  /// Determines the kind of system, such as a cluster with a leader, from `failover` and the runs so far. Returns kWithLeader,
+  /// kWithoutLeader, kPeersTalk or kNodesApart (src/simulator/run/coverage.hpp).
   [[nodiscard]] const char* design(const Cluster& cluster, const Failover& failover) const;
-  /// Returns the longest duration of a disk sync at which the servers can still commit updates and elect a leader. During the measurement,
-  /// packets are delayed by half the sync time. The result is at most a twelfth of the time scale `scale`.
+  /// Measures how slow a disk sync can be before the servers stop committing updates or electing a leader. The search starts at a twelfth
+  /// of the time scale `scale` and works downwards, because an election needs several syncs and network round trips in a row. During the
+  /// measurement, packets are delayed by half the sync time.
   [[nodiscard]] Time slowest_sync(Scenario calm, Time scale);
   /// Tests whether the subject can append to a list and read at least one element back.
   [[nodiscard]] Ability appends(Scenario calm, Time scale);
@@ -45,8 +49,8 @@ class Survey {
   [[nodiscard]] Ability cas(Scenario calm);
   /// True if all registers of the workload are initially empty.
   [[nodiscard]] bool starts_empty(Scenario calm);
-  /// Returns true if updates stop while some minority of the nodes is paused, even without other faults. This is not a failure, because a
-  /// store need not guarantee progress in that situation. Returns `nullopt` if no update succeeded before the pauses.
+  /// Tests whether pausing a minority of the nodes is enough to stop all updates. That is not a failure, because a store need not tolerate
+  /// such a pause. Returns `nullopt` if no update succeeded even before the pauses.
   [[nodiscard]] std::optional<bool> needs_some_minority(const Scenario& calm);
 
   /// True if at least one calibration run finished.
@@ -55,23 +59,23 @@ class Survey {
   [[nodiscard]] bool is_unanswered() const { return has_run_ && !has_answer_; }
   /// The first calibration run that failed.
   [[nodiscard]] const std::optional<SurveyFailure>& failure() const { return failure_; }
-  /// A warning about the first calibration run that did not finish, or that failed in a way that does not fail the test.
+  /// A warning about the first calibration run that did not finish, or that failed with faults or clients that the user did not configure.
   [[nodiscard]] const std::optional<Warning>& doubt() const { return doubt_; }
 
  private:
-  /// The fractions of the updates that succeed in time, before and after a forced election.
+  /// The fraction of updates that succeeded in each of two time windows: one before a forced election, and one after it.
   struct Success {
     double before = 0, after = 0;
   };
 
   [[nodiscard]] Success success_under(Scenario scenario, Time scale, Time slowest);
   [[nodiscard]] RunRecord run(Scenario& scenario);
-  /// Checks a run and records its failure. `is_allowed` is true if the test allows the run's kinds of fault.
+  /// Checks a calibration run. A failure normally sets failure(). It sets doubt() instead if the run used faults or clients that the user
+  /// did not configure. Pass false for `is_allowed` if the user did not enable the kinds of fault in the run.
   void judge(const Scenario& scenario, const RunRecord& record, bool is_allowed = true);
   /// Adds sessions until each node has one or `sessions_max_` is reached. This is needed because a client may contact only its own node,
   /// which may be a follower.
   void ask_every_node(Scenario& calm) const;
-  /// Runs a plan of appends and reads.
   [[nodiscard]] RunRecord run_on_lists(Scenario& calm);
   /// Returns the findings that match no `known` entry.
   [[nodiscard]] std::vector<Finding> news_in(const RunRecord& record) const;
@@ -80,15 +84,15 @@ class Survey {
   const Subject& subject_;
   const Site& site_;
   const Faults allowed_;
-  const bool has_given_times_;  ///< true if the user specified fault durations, which calibration may exceed
+  const bool has_given_times_;  ///< true if the user set fault durations; calibration does not respect them
   const std::size_t sessions_max_;
   std::optional<SurveyFailure> failure_;
   std::optional<Warning> doubt_;
   std::optional<TemporaryFolder> folder_;  ///< the directory of the latest run
   const std::unique_ptr<KeptSnapshots> snapshots_ = subject_.snapshots(2);
-  NodeSet claimants_, with_peers_;  ///< as in Observed, over all runs; `claimants_` also includes Observed::hubs
+  NodeSet claimants_, with_peers_;  ///< over all runs: the nodes that seemed to be leaders; the nodes that heard from a peer
   bool has_run_ = false, has_answer_ = false;
-  bool serves_early_ = false;  ///< true if the first session's updates succeed from the start, so its node is not a follower
+  bool serves_early_ = false;  ///< true if an update of session 0 succeeded early in a run, which shows that its node accepts updates
 };
 
 }  // namespace clio::run

@@ -10,7 +10,7 @@
 
 namespace clio::run {
 
-/// Counts the branches from time `at`, and how many of them still fail. A branch is a random continuation of the run.
+/// Counts how many of the branches at time `at` failed. A *branch* replays the run up to that time, and then continues it at random.
 struct Chance {
   Time at = 0;
   std::size_t failed = 0, branches = 0;
@@ -18,13 +18,13 @@ struct Chance {
   [[nodiscard]] bool is_certain() const { return branches > 0 && failed == branches; }
 };
 
-/// Describes from which time on a failure was inevitable.
+/// The result of searching for the time at which a run's failure became inevitable.
 struct When {
   std::vector<Chance> chances = {};    ///< ordered by time
   std::optional<Time> certain = {};    ///< all branches from this time on failed; `nullopt` if there is no such time
   std::optional<Time> uncertain = {};  ///< the last tested time before `certain`
-  // The following members are set only if every branch from time 0 failed. A branch never removes the faults that last for the whole run,
-  // so extra runs test whether the failure needs those faults.
+  // Branches never remove a fault that lasts for the whole run. So if every branch from time 0 fails, extra runs test whether such a fault
+  // is the cause. The following members contain the results of those runs.
   bool needs_no_fault = false;                  ///< true if a run without any fault failed too
   std::vector<std::string> needed_faults = {};  ///< the whole-run faults without which the run passes
 };

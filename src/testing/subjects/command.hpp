@@ -6,7 +6,8 @@
 
 namespace clio::run {
 
-/// An arbitrary shell command that runs a test and writes a history. Of a scenario's settings, the command receives only the seed.
+/// An arbitrary shell command that runs a test and writes a history. The command receives a scenario's seed, but none of its other
+/// settings.
 class CommandSubject final : public Subject {
  public:
   /// The placeholders {seed} and {out} in `command` are replaced for each run.

@@ -15,7 +15,8 @@ class MaelstromNodes final : public Subject {
   /// `options` are the shell-quoted options of `clio maelstrom test`, without the seed and the runtime. Each run starts that command as a
   /// separate process, because a process can simulate only one run at a time.
   MaelstromNodes(std::string options, RuntimeKind runtime, Reading reading);
-  /// With this constructor, runs execute in the current process, one at a time, and their records contain no history or figures.
+  /// With this constructor, runs execute in the current process, one at a time, and their records contain no history or statistics
+  /// (RunRecord::figures).
   MaelstromNodes(std::string options, const maelstrom::Test& test);
 
   void prepare(const Site& site) const override;
@@ -30,7 +31,6 @@ class MaelstromNodes final : public Subject {
   [[nodiscard]] std::optional<std::size_t> invocation_of(const RunRecord& record, OpId op) const override;
   [[nodiscard]] std::string node_name(const Scenario& /*scenario*/, std::size_t node) const override { return test().nodes.at(node); }
   [[nodiscard]] std::string fault_text(const Scenario& scenario, const Fault& fault) const override;
-  /// Returns copies of `stretch` with the node numbers rotated, because a replay of only part of a run may elect a different leader.
   [[nodiscard]] std::vector<Scenario> forms_of(const Scenario& stretch) const override;
   void report_smallest(const std::filesystem::path& folder, std::uint64_t seed) const override;
 
@@ -45,7 +45,7 @@ class MaelstromNodes final : public Subject {
   bool here_ = false;
   mutable std::once_flag reading_options_;
   mutable maelstrom::Test test_;
-  mutable std::string scale_option_;  ///< the option that passes the measured time scale to each run, so that it is measured only once
+  mutable std::string scale_option_;  ///< " --scale N", which passes the time scale to each run so that runs need not measure it again
 };
 
 }  // namespace clio::run

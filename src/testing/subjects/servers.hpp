@@ -9,8 +9,8 @@
 
 namespace clio::run {
 
-/// External servers and their clients. The servers are the user's own or those of a store that Clio has built-in support for (--system),
-/// and are either started for each run or already running. Each run executes in a `clio record` process.
+/// External servers and their clients. The servers are the user's own, or belong to a store that Clio supports with --system. Clio either
+/// starts them for each run or connects to running ones. Each run executes in a `clio record` process.
 class ServersSubject final : public Subject {
  public:
   explicit ServersSubject(const TestDescription& test);
@@ -20,8 +20,8 @@ class ServersSubject final : public Subject {
   void prepare(const Site& site) const override;
   [[nodiscard]] const SurveyFailure* survey_failure() const override { return worlds_.survey_failure(); }
   [[nodiscard]] Scenario draw(std::uint64_t seed) const override { return worlds_.draw(seed); }
-  /// Executes one run. The run's files contain no passwords, and the servers' data is removed afterwards. If `clio record` aborted the run,
-  /// its error message becomes the finding's `remark`.
+  /// Executes one run, hides passwords in the run's files, and removes the servers' data. If `clio record` aborted the run, the returned
+  /// record has a finding whose `remark` is the error message.
   [[nodiscard]] RunRecord run(const Scenario& scenario, const Site& site) const override;
   [[nodiscard]] std::unique_ptr<KeptSnapshots> snapshots(std::size_t starts) const override;
   [[nodiscard]] bool shares_starts() const override { return worlds_.seeds_per_start() > 1; }
@@ -37,7 +37,7 @@ class ServersSubject final : public Subject {
   /// Returns an Order for a run that writes the history and the trace to `folder`, and all other files to `data`.
   [[nodiscard]] Order order_of(const Scenario& scenario, const Site& site, const std::filesystem::path& folder,
                                const std::filesystem::path& data) const;
-  /// Returns `nullopt` if the run cannot use a snapshot.
+  /// Like run(), but resumes from a snapshot in `site.snapshots`. Returns `nullopt` if the run cannot use a snapshot.
   [[nodiscard]] std::optional<RunRecord> run_from_snapshot(const Scenario& scenario, const Site& site) const;
   [[nodiscard]] RunRecord record_after(const Result<Ending, RunRecord>& end, const std::filesystem::path& data, const Site& site) const;
   [[nodiscard]] ScenarioStory story_of(const Site& site) const;

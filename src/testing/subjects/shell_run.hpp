@@ -15,10 +15,9 @@
 // Support for runs that execute as separate processes.
 namespace clio::run {
 
-/// The kind of run that a command executes. If the command is itself a Clio process and reaches its time limit, that process is asked to
-/// write its partial results.
+/// Selects how a command's time limit is enforced. At the limit, a `real_time` or `simulated` run is asked to write its partial results.
 enum class Runs : std::uint8_t {
-  other,      ///< a run that Clio does not record; the time limit counts wall-clock time
+  other,      ///< the time limit counts wall-clock time, and there are no partial results
   real_time,  ///< the time limit counts wall-clock time
   simulated   ///< the time limit counts CPU time
 };
@@ -36,20 +35,21 @@ class CpuLimit {
 
  private:
   Duration limit_;
-  Duration real_before_{0}, cpu_before_{0};  ///< the times at which the run was last seen to make progress
+  Duration real_before_{0}, cpu_before_{0};  ///< the arguments of look() when it last checked that the run was not stuck
 };
 
-/// Runs a shell command, with the time limit of `site`. If the command begins with kClio, that prefix is replaced by Site::program. No
-/// process that the command starts outlives this call or the current process. If the run could not be started or was stopped early, the
-/// error value is a RunRecord that gives the reason.
+/// Passes a shell command through with_program(), and runs it with the time limit of `site`. No process that the command starts outlives
+/// this call or the current process. If the command could not be started or was stopped early, the error value is a RunRecord that gives
+/// the reason.
 [[nodiscard]] Result<Ending, RunRecord> run_shell(const std::string& command, const Site& site, Runs runs = Runs::other);
 
-/// Like run_shell(), for a `clio record` command that executes the order.
+/// Like run_shell(), but runs `clio record --order`, which executes the run that `order` describes.
 [[nodiscard]] Result<Ending, RunRecord> run_order(const Order& order, const Site& site, Runs runs);
-/// Writes the order to `folder`, which must be private, and returns the `clio record` command that executes it.
+/// Writes `order` to a file in `folder`, and returns the `clio record` command that executes it. Other users must not have access to
+/// `folder`.
 [[nodiscard]] std::string command_for(const Order& order, const std::filesystem::path& folder);
 
-/// If the command begins with kClio, returns it with that prefix replaced by Site::program.
+/// Returns the command with a leading kClio placeholder replaced by the path of clio, `site.program`.
 [[nodiscard]] std::string with_program(std::string command, const Site& site);
 
 /// Receives output of a process, and returns true once the awaited output is complete.
@@ -58,7 +58,8 @@ using Listener = std::function<bool(std::string_view bytes)>;
 /// RunRecord that gives the reason.
 [[nodiscard]] std::optional<RunRecord> await(ClientProcess& process, const Site& site, const Listener& has_enough, Runs runs);
 
-/// Returns `part`, the record of an unfinished run, after copying into it the reason for stopping from `cut_short`, a result of await().
+/// Adds the reason why a run was stopped to the run's partial record `part`, and returns the result. The reason is taken from `cut_short`,
+/// which await() returned.
 [[nodiscard]] RunRecord with_reason_of(const RunRecord& cut_short, RunRecord part);
 
 /// Returns the record of a run whose command exited unexpectedly.

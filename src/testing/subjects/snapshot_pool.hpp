@@ -19,7 +19,7 @@ namespace clio::run {
 /// A `clio record` process that has started servers, and executes runs from snapshots of those servers (src/testing/record/order.hpp).
 class StartedCluster {
  public:
-  static constexpr const char* kOutputs = ".clio-out";  ///< the directory name of outputs(); it is hidden from the servers
+  static constexpr const char* kOutputs = ".clio-out";  ///< a subdirectory of data() that the servers do not see
 
   /// Throws std::system_error.
   StartedCluster(bool stops_at_exit, Scenario start);
@@ -30,11 +30,12 @@ class StartedCluster {
   [[nodiscard]] bool can_make(bool stops_at_exit, const Scenario& scenario) const;
   /// The servers' data directory.
   [[nodiscard]] const std::filesystem::path& data() const { return data_.path(); }
-  /// The directory to which each run must write its files. It is inside data(), because a snapshot restores only that directory. It
-  /// contains the run's kOutputFile.
+  /// The directory to which each run must write its files. It is inside data(), because a snapshot restores only that directory. The
+  /// process's standard output and error also go there, to kOutputFile.
   [[nodiscard]] std::filesystem::path outputs() const { return data() / kOutputs; }
 
-  /// Like run_order(), for an order with `goes_on` set. Returns `nullopt` if this cluster cannot execute the run.
+  /// Executes an order, and returns the same result as run_order(). Returns `nullopt` if this cluster cannot run it. Precondition:
+  /// `order.goes_on` is set, so that the process stays alive for further orders.
   [[nodiscard]] std::optional<Result<Ending, RunRecord>> run(const Order& order, const Site& site);
   [[nodiscard]] bool is_new() const { return is_new_; }
   /// True if the cluster can execute another run.
@@ -44,7 +45,7 @@ class StartedCluster {
   const bool stops_at_exit_;
   const Scenario start_;
   const TemporaryFolder data_, inputs_;
-  int wake_ = -1;  ///< a FIFO that is also open for reading, so that a write never raises SIGPIPE
+  int wake_ = -1;  ///< a FIFO that tells the process to read the next order; opened read-write so that a write never raises SIGPIPE
   bool is_new_ = true;
   std::optional<ClientProcess> process_;
 };
@@ -56,7 +57,7 @@ class SnapshotPool final : public KeptSnapshots {
 
   /// Returns an idle cluster that can execute the run, or else a new cluster that has not been started.
   [[nodiscard]] std::unique_ptr<StartedCluster> take(bool stops_at_exit, const Scenario& scenario);
-  /// Returns a cluster to the pool. If the pool is full, the cluster that has been idle longest is stopped.
+  /// Puts a cluster back into the pool. If the pool is full, the cluster that has been idle longest is stopped.
   void give_back(std::unique_ptr<StartedCluster> cluster);
 
  private:

@@ -10,9 +10,8 @@ namespace clio::run {
 /// Returns the subject that executes the runs of a test.
 [[nodiscard]] std::shared_ptr<const Subject> subject_of(const TestDescription& test);
 
-/// Returns a copy of the test whose random settings have been generated from the test's seed. Before that, it calibrates the subject, to
-/// measure the values that the swarm does not specify. `remarks` receives Subject::Description::remarks.
-/// Precondition: the test uses an included protocol, or has clients.
+/// Calibrates the subject, and returns a copy of the test with the fault profile and settings generated from the test's seed. `remarks`
+/// receives calibration's notes for the user. Precondition: the test uses the included store or servers with clients.
 [[nodiscard]] TestDescription world_of(const TestDescription& test, const Site& site, std::vector<Warning>* remarks = nullptr);
 
 }  // namespace clio::run

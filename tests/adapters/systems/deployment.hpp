@@ -34,8 +34,8 @@ struct Certificates {
 
   TemporaryFolder folder;
   std::string ca;
-  std::string server_certificate, server_key;  ///< for 127.0.0.1 and localhost; replicas can also use it as a client certificate
-  std::string client_certificate, client_key;  ///< its CN is `client_name`
+  std::string server_certificate, server_key;  ///< valid for 127.0.0.1 and localhost, and also as a replica's client certificate
+  std::string client_certificate, client_key;  ///< the certificate's common name (CN) is `client_name`
   std::string other_ca;                        ///< a CA that has signed neither of the certificates above
   std::string other_certificate, other_key;    ///< a client certificate with the same CN, signed by other_ca
 };
@@ -50,7 +50,6 @@ class RunningServer {
   RunningServer(const std::string& command, int port);
 
   [[nodiscard]] std::string address() const { return "127.0.0.1:" + std::to_string(port_); }
-  /// Returns the server's output so far.
   [[nodiscard]] std::string log() const;
 
  private:

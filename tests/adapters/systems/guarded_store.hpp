@@ -24,7 +24,7 @@ class GuardedStore : public testing::Test {
   [[nodiscard]] Printed history() const;
   /// Records a run, and expects that every operation succeeds and that the history is linearizable.
   void expect_linearizable(const std::string& arguments, const std::string& environment = "") const;
-  /// Expects the run to stop with an error that contains `words`. A run that stops because of a timeout fails the test.
+  /// Expects the run to stop with an error that contains `words`. The error must be a direct rejection, not a timeout.
   void expect_denied(const std::string& arguments, const std::string& environment, const std::string& words) const;
   /// Sends these requests to one client process and returns its output.
   [[nodiscard]] Printed ask(const std::string& arguments, const std::vector<std::string>& requests) const;

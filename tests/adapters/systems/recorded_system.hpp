@@ -18,7 +18,7 @@ class RecordedSystem : public testing::Test {
  protected:
   enum class When : std::uint8_t { always, at_night };
 
-  /// Requires the program clio-NAME, where NAME is `system`. `installed` is a shell command that succeeds if the store is installed.
+  /// `system` is the NAME in the program name clio-NAME. `installed` is a shell command that succeeds if the store is installed.
   RecordedSystem(std::string system, const std::string& installed, When when = When::always);
 
   void SetUp() override;

@@ -6,7 +6,7 @@
 namespace clio::test {
 
 [[nodiscard]] std::string replaced(const std::string& text, const std::string& from, const std::string& to);
-/// Replaces durations with TIME and escape characters with <ESC>, so that the output of different runs can be compared.
+/// Replaces each duration with TIME, and each ESC character with <ESC>, so that the output of different runs can be compared.
 [[nodiscard]] std::string masked(std::string text);
 
 /// A command's output and exit status. The output includes standard error, and has been passed through masked().

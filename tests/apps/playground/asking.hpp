@@ -10,7 +10,7 @@ namespace clio::test {
 
 inline nlohmann::json store_answer(const nlohmann::json& question) { return nlohmann::json::parse(playground_store(question.dump())); }
 
-/// A playground run that the user steps through by hand, stored as the playground page stores it.
+/// The state of a run that the user steps through on the playground page: the settings, and the steps taken so far.
 struct PageRun {
   nlohmann::json settings;
   std::vector<std::string> steps = {};

@@ -15,21 +15,20 @@ enum class StoreFault : std::uint8_t {
   dirty_read,      ///< one read returns the value of an update that failed during or just before the read
 };
 
-/// Specifies the bug that the generated store has, and the store's data type.
 struct FaultyStore {
   StoreFault fault = StoreFault::stale_read;
   Object object = Object::register_;  ///< a register, list, text or set
   bool with_cas = false;              ///< registers only
 };
 
-/// A history that is linearizable except for one fault. Its line numbers match the output of write_native().
+/// A history that is linearizable except for one fault. Each operation has the line number that it would have in write_native()'s output.
 struct FaultyHistory {
   History history;
-  /// The operations that Clio's explanation of the violation may correctly blame. There are several only if the first reads that see a
-  /// doubled append overlap in time.
+  /// An explanation of the violation is correct if it blames one of these operations. Usually there is only one. For a doubled append,
+  /// these are the earliest reads that see the duplicate, which may be several concurrent reads.
   std::vector<OpId> culprits;
   OpId doubled = kNoOp;    ///< the append that was applied twice
-  bool ambiguous = false;  ///< a different fault could produce the same history (see planted_faults.cpp)
+  bool ambiguous = false;  ///< true if a different fault could produce the same history, and is an equal or better explanation
 };
 
 /// Generates a history in which five clients send 100 to 300 requests on one to three keys, with repeated values, timeouts and failed

@@ -35,8 +35,7 @@ struct Step {
 /// Parses a history. Fails the test if the text is rejected.
 [[nodiscard]] History read(const std::string& text, const char* format = "maelstrom");
 
-/// Returns the names of the anomalies that the checker finds, plus "doubt" if the check was inconclusive (the report's `doubt` field is
-/// set).
+/// Returns the names of the anomalies that the checker finds, plus "doubt" if the check was inconclusive (Report::doubt).
 [[nodiscard]] std::set<std::string> found_in(const History& history);
 
 }  // namespace clio::kafka_test

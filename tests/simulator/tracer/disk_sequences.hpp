@@ -19,8 +19,8 @@ using FolderState = std::map<std::string, std::string>;
 [[nodiscard]] std::string text_of_state(const FolderState& state);
 [[nodiscard]] FolderState state_in_text(const std::string& text);
 
-/// Generates a few calls in the language of disk_calls/calls.hpp. Some sequences end with calls marked ~, which simulate a write-back or
-/// commit that the kernel may perform on its own.
+/// Generates a few calls in the language of disk_calls/calls.hpp. A call with the prefix ~ imitates a write-back or journal commit that the
+/// kernel may start on its own. Such calls come last, and run only on the real file system.
 [[nodiscard]] std::string draw_disk_sequence(std::uint64_t seed);
 
 /// A new file system with default options, in an image file. Requires root, and moves the process into its own mount namespace.

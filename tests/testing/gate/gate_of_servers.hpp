@@ -35,7 +35,7 @@ class GateOfServers : public testing::Test {
   }
   nlohmann::json& subject() { return config_["subjects"][0]; }
 
-  /// Runs a command in the project directory and returns its exit status. said() returns its output.
+  /// Runs a command in the project directory and returns its exit status. The command's output is then available from said().
   int shell(const std::string& command) const {
     const std::string line = "cd " + shell_quoted(project_.string()) + " && clio=" + shell_quoted(clio::test::clio_program()) + " && { " +
                              command + "\n} >" + shell_quoted(root_ / "said") + " 2>&1";
@@ -52,8 +52,7 @@ class GateOfServers : public testing::Test {
   [[nodiscard]] GateResult result() const { return read_result(text_of(latest() / "result.json")).value(); }
   [[nodiscard]] Failure failure() const { return result().cases.at(0).failures.at(0); }
 
-  /// The gate's output suggests `known` entries, which suppress known failures. Copies the entries from the last output into the
-  /// configuration of the store under test.
+  /// Suppresses the failures of the last gate as a user would: copies the suggested `known` entries into the subject's configuration.
   void paste() {
     const std::string text = said(), label = "add to \"known\": ";
     for (std::size_t at = text.find(label); at != std::string::npos; at = text.find(label, at)) {

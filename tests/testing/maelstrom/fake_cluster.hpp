@@ -47,7 +47,7 @@ class Cluster {
   /// Runs the test. Returns false if the setup fails.
   bool run();
   void send(const Request& request, const std::string& body, Micros delay = 0);
-  /// Serves a request, and returns the correct reply.
+  /// Applies a request to the shared state, and returns the correct reply without sending it.
   [[nodiscard]] std::string serve(const Request& request);
 
   /// Returns the events of this type, or all events if `type` is empty.

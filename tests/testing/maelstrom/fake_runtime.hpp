@@ -43,7 +43,7 @@ class FakeRuntime final : public Runtime {
     static_cast<void>(run_until([&over] { return over; }));
   }
 
-  /// The `when` argument of each call to at() so far.
+  /// Returns the times for which timers have been set with at(), in the order of the calls.
   [[nodiscard]] const std::vector<run::Time>& timers_set() const { return timers_set_; }
 
   [[nodiscard]] Result<std::unique_ptr<Program>, std::string> start(Command /*command*/) override {

@@ -50,8 +50,8 @@ class WrittenRun {
     now_ += milliseconds;
     return *this;
   }
-  /// Adds overlapping final reads by processes 0 and 1, invoked in that order. `first` and `second` are their results; pass an empty string
-  /// for a read that times out.
+  /// Adds two overlapping final reads: process 0 reads `first`, and process 1, which starts later, reads `second`. If a result is an empty
+  /// string, that read times out instead.
   WrittenRun& final_reads(const std::string& first, const std::string& second) {
     const std::string mark = test.workload == Workload::g_set ? "" : ", :final? true";
     wait(10'000).invoke(0, "read", "nil", mark).invoke(1, "read", "nil", mark);
@@ -59,9 +59,9 @@ class WrittenRun {
   }
 
   [[nodiscard]] Analysis analysis() const { return analyze(test, run, Depth::everything); }
-  /// Returns "valid" if the analysis has no findings, and otherwise the kind of each finding. A kind is followed by "?" if the finding's
-  /// validity is unknown, and by "!" if Maelstrom's own checker would accept the run. Also checks that both analysis depths produce the
-  /// same findings.
+  /// Returns the kinds of the findings, separated by spaces, or "valid" if there are none. The suffix "?" marks a finding whose validity is
+  /// unknown. The suffix "!" marks a finding that Maelstrom's own checker would not report. Also checks that the quick analysis
+  /// (Depth::findings) agrees with the full one.
   [[nodiscard]] std::string verdict() const {
     const Analysis full = analysis(), quick = analyze(test, run, Depth::findings);
     std::string text, kinds, quick_kinds;

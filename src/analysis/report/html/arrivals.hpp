@@ -4,10 +4,11 @@
 
 namespace clio {
 
-/// Links each log line to the last message that its node had received, and marks the messages that were in flight during a restart. None of
-/// these messages counts as a heartbeat, so their is_heartbeat is cleared. It is also cleared on each message that arrived just before its
-/// receiver sent a response or another message.
-/// Call this after find_heartbeats(). Cost: O(n log n).
+/// Marks the messages that may explain a failure:
+/// - the last message that a node received before it logged a line or exited, or shortly before it sent something;
+/// - messages that were in flight while their sender or receiver restarted.
+/// The report hides heartbeats by default, so this function clears Trace::Message::is_heartbeat on the marked messages. It also links each
+/// log line to the last message that the node had received. Call it after find_heartbeats(). Cost: O(n log n).
 void relate_arrivals(Trace& trace);
 
 }  // namespace clio

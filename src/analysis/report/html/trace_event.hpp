@@ -12,7 +12,7 @@ namespace clio {
 
 /// One line of a trace (docs/formats/trace.md). A field that is missing or has the wrong type is left empty. Borrows the line.
 struct TraceEvent {
-  static constexpr Time kTimeMax = Time{1} << 61;  ///< ensures that shifting a time cannot overflow
+  static constexpr Time kTimeMax = Time{1} << 61;  ///< larger times are rejected, so that shifting a time cannot overflow
 
   Time at = 0;
   std::string what;

@@ -13,10 +13,10 @@ struct TracedInvocation {
   std::uint64_t worker = 0;
 };
 
-/// Returns, for each invocation, its first operation in the history, or kNoOp. The two cannot be matched by index: a transaction has
-/// several operations, and an invocation has none if it is outside the part of the history that was checked, or is an `assign` of the kafka
-/// workload. `microsecond` is one microsecond in the history's time unit. Precondition: the invocations are sorted by time, and the history
-/// is timed.
+/// Matches the trace's invocations to the history's operations. Entry i of the result is the operation that invocations[i] began. For a
+/// transaction, that is its first operation. The entry is kNoOp if the invocation is outside the checked part of the history, or is an
+/// `assign` of the kafka workload. `microsecond` is one microsecond in the history's time unit.
+/// Precondition: the invocations are sorted by time, and the history is timed.
 [[nodiscard]] std::vector<OpId> operations_of_invocations(const std::vector<TracedInvocation>& invocations, const History& history,
                                                           Time microsecond);
 

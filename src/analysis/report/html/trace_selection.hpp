@@ -10,8 +10,8 @@
 
 namespace clio {
 
-/// Decides which lines of a long trace a report keeps. It keeps the lines nearest to the important times, as many as TraceBudget allows.
-/// Events, message bodies and log lines (the values of Trace::Part) have separate budgets.
+/// Decides which lines of a long trace go into a report. It prefers the lines nearest to important times, such as that of a failure, and
+/// takes as many as TraceBudget allows. Each Trace::Part (events, message bodies, log lines) has its own budget.
 /// Call count() for each line, then choose(), then keeps(). Memory: about 3 bytes per line.
 class TraceSelection {
  public:
@@ -31,8 +31,8 @@ class TraceSelection {
  private:
   static constexpr std::size_t kLines = 16, kParts = 3;
   struct Share {
-    std::uint32_t cost = 0;  ///< how much of their part's budget these lines use
-    std::uint8_t items = 0;  ///< the number of messages, bodies or log lines
+    std::uint32_t cost = 0;  ///< the amount that the block's lines take from the budget of one Trace::Part
+    std::uint8_t items = 0;  ///< the block's number of messages, bodies or log lines, depending on the part
     bool kept = false;
   };
   /// A block of kLines consecutive lines.

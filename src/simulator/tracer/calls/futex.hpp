@@ -4,8 +4,8 @@
 
 namespace clio::tracer {
 
-/// Wakes at most `count` of the process's threads, in FIFO order. A thread is woken only if it waits on the futex at `like.address`, with
-/// at least one of `like.bits`. Returns the number woken.
+/// Implements FUTEX_WAKE_BITSET for the address and the bit mask in `like`. Wakes at most `count` of the process's threads, in FIFO order,
+/// and returns the number woken.
 int wake_futex(Kernel& kernel, Process& process, const FutexWait& like, int count);
 
 /// Call this just before a thread or process exits. The next thread to lock one of its robust mutexes learns that the owner died.

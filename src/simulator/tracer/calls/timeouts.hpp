@@ -11,8 +11,8 @@ namespace clio::tracer {
 /// Converts a timeout in milliseconds. A negative number means no timeout.
 [[nodiscard]] inline Nanos timeout_of_milliseconds(int count) { return count < 0 ? kNever : count * kMillisecond; }
 
-/// Reads a timespec or timeval from the program's memory. A null address means no timeout. If the call has already waited, its deadline is
-/// already set, so this returns kNever without reading the memory.
+/// Reads a timespec or timeval from the program's memory. A null address means no timeout. If the call has already waited, this skips the
+/// read and returns kNever, because Call::times_out_after() uses only the first timeout that it is given.
 template <class Time>
 [[nodiscard]] Nanos timeout_stored_at(const Call& call, Address address) {
   if (address == 0 || call.has_waited()) return kNever;

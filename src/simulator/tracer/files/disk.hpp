@@ -24,7 +24,7 @@ struct Sync {
   ByteRange bytes = {};
 };
 
-/// The simulated disk under one host's data directory. It tracks the changes that are not yet durable, and injected disk faults.
+/// The simulated disk under one host's data directory. It tracks which changes are not yet durable, and applies disk faults.
 class Disk {
  public:
   /// `folder` is the host's data directory. Removed files are kept in the directory `bin` until their removal is durable (see NameJournal).
@@ -44,13 +44,13 @@ class Disk {
   void before_resize(const FoundFile& file, off_t size);
   /// Records a change of the file's mode, owner or times.
   void change_attribute(const FileKey& file);
-  /// Starts tracking a file that programs can modify through mmap(2); see UndoLog::follow_mapping().
+  /// Starts tracking a file that programs can modify through mmap(2). Returns false if the file is too large to track.
   [[nodiscard]] bool follow_mapping(const FoundFile& file);
   /// Records that a program has created a regular file.
   void made(const std::string& path, const FileKey& file);
-  /// Calls `act` to create, rename or remove a name, and records the change; see NameJournal::change().
+  /// Calls `act` to create, rename or remove a directory entry, and returns its result. Records the change if `act` succeeds.
   long change_name(NameJournal::Change change, const std::function<long()>& act);
-  /// Call this before a program renames the file over another file.
+  /// Call this before a rename in which `file` replaces an existing file.
   void before_replacing(const FileKey& file) { begin_write_back(DiskFormat::ext4, file); }
   /// Call this when a program closes a file that it had open for writing.
   void closed(const FileKey& file);
@@ -60,11 +60,10 @@ class Disk {
 
   /// Sends these bytes to the device, which may keep them in its cache. Used for writes with O_DIRECT and for sync_file_range(2).
   void hand_to_device(const FileKey& file, ByteRange bytes);
-  /// Starts a sync, which covers only the changes made so far. Returns the `mark` to pass to end_sync().
+  /// Starts a sync, which covers only the changes made so far. Returns the sync's sequence number, to pass to end_sync() as `mark`.
   Serial begin_sync();
   /// Completes the sync of a file or directory. Returns 0 or a negative errno.
   [[nodiscard]] int end_sync(const FileKey& file, Serial mark, const Sync& sync);
-  /// How many syncs of the file have failed.
   [[nodiscard]] std::uint64_t failed_syncs(const FileKey& file) const;
   void end_sync_of_all(Serial mark);
   void commit_journal();
@@ -80,7 +79,8 @@ class Disk {
   bool is_damaged();
   void repair();
   void end_setup();
-  /// Call this after the disk's files have been replaced by new, durable files.
+  /// Forgets all recorded changes and damage. Call this after the files have been replaced from outside (Machines::adopt_files()). The new
+  /// files count as durable.
   void renew();
   void reseed(std::uint64_t seed) { random_.seed(seed); }
   [[nodiscard]] bool is_full() const { return trouble_ == DiskTrouble::full; }
@@ -90,19 +90,19 @@ class Disk {
   struct Log {
     UndoLog undo;
     Nanos dirty_since = 0;
-    Serial last_change = 0;                 ///< the last change of the inode that fsync(2) must commit
-    ByFormat<Serial> last_change_for_data;  ///< like `last_change`, for fdatasync(2)
+    Serial last_change = 0;                 ///< the sequence number of the inode's last change, which fsync(2) must commit
+    ByFormat<Serial> last_change_for_data;  ///< the latest inode change that fdatasync(2) must commit
     ByFormat<bool> writes_back_at_close;
   };
   /// The state of a file that programs have written. It is kept even after the writes are durable.
   struct Written {
     off_t first_hole = 0;  ///< all blocks before this offset have been written, possibly with zeros
     off_t reserved = 0;    ///< the offset up to which fallocate(2) has reserved blocks
-    Nanos tick = -1;       ///< the tick of the kernel's coarse clock at the last write
+    Nanos tick = -1;       ///< when the file was last written, in units of kCoarseClockTick (the resolution of mtime)
     bool by_server = true;
     std::uint64_t failed_syncs = 0;
   };
-  /// When a file was last written and last synced; see FileWithLoss. These times are used only in reports.
+  /// When a file was last written and last synced. These times are used only to report what a power failure lost.
   struct Times {
     std::optional<Nanos> written, synced;
   };
@@ -119,15 +119,14 @@ class Disk {
   void discard(const FoundFile& file, FileChange::Kind kind, ByteRange bytes);
   void begin_write_back(DiskFormat format, const FileKey& file);
   void commit(DiskFormat format, Serial last);
-  /// Commits the file system's journal up to `mark` if the sync requires it, that is, if a sync of this kind must make one of the file's
-  /// uncommitted journal entries durable.
+  /// If a sync of this `kind` needs metadata of the file that is not yet durable, commits the journal up to the sequence number `mark`.
   void commit_for(const FileKey& file, const Log& log, Sync::Kind kind, Serial mark);
   void write_back_range(Log& log, ByteRange bytes, Serial mark);
   void drop_durable(Log& log) const { log.undo.drop_durable(state_of(DiskFormat::ext4), state_of(DiskFormat::xfs)); }
   [[nodiscard]] Serial draw_end_of_journal(DiskFormat format);
-  /// Returns the files that a server has written and that have no hard link outside the directory.
+  /// Returns the files that corrupt() may damage; see Machines::corrupt_file() and Machines::end_setup().
   [[nodiscard]] std::vector<FoundFile> files_of_server() const;
-  /// Returns the path of a file that still contains the damage, or "".
+  /// Returns the path of the file among `files` in which `damage` is still present, or "" if there is none.
   [[nodiscard]] static std::string holder_of(const Damage& damage, const std::vector<FoundFile>& files);
   [[nodiscard]] bool fails();
   void plan_write_back();

@@ -14,7 +14,7 @@ namespace clio::tracer {
 using Serial = std::uint64_t;
 inline constexpr Serial kNotYet = std::numeric_limits<Serial>::max();
 
-/// A disk writes this many bytes atomically. etcd and PostgreSQL rely on that.
+/// The unit that a disk writes atomically, in bytes. etcd and PostgreSQL rely on this atomicity.
 inline constexpr off_t kSector = 512;
 /// A file system allocates this many bytes at once, and Linux writes them back together.
 inline constexpr off_t kBlockBytes = 4096;
@@ -42,24 +42,24 @@ struct ByFormat {
   [[nodiscard]] const T& operator[](DiskFormat format) const { return format == DiskFormat::ext4 ? ext4 : xfs; }
 };
 
-/// Describes which changes are durable, under the rules of one file system.
+/// Records up to which point a disk's changes are durable, under the rules of either ext4 or XFS.
 struct DiskState {
   DiskFormat format = DiskFormat::ext4;
   Serial committed = 0;  ///< the journal is durable up to this sequence number
   Serial flushed = 0;    ///< the sequence number of the last flush of the device's cache
 };
 
-/// One change to a file: a write within one block, a resize, or a punched hole. Resizes and holes affect only the file system's journal.
+/// One change to a file: a write within one block, a resize, or a punched hole. The last two write no data, only a journal entry.
 struct FileChange {
   enum class Kind : std::uint8_t { write, resize, hole };
   Kind kind = Kind::write;
   Serial serial = 0;
   ByteRange bytes;  ///< the bytes written or discarded; empty for a resize that removes nothing
   off_t old_size = 0;
-  std::string old_bytes;   ///< the previous content of `bytes`; if the string is shorter than the range, the rest was zeros
-  bool allocates = false;  ///< whether it is the first write to its block
-  ByFormat<Serial> written{kNotYet, kNotYet};  ///< when the device received the change
-  ByFormat<Serial> sized{kNotYet, kNotYet};    ///< when the journal recorded the size that makes the change visible
+  std::string old_bytes;                       ///< the previous content of the range `bytes`; trailing zeros may be omitted
+  bool allocates = false;                      ///< whether it is the first write to its block
+  ByFormat<Serial> written{kNotYet, kNotYet};  ///< the sequence number at which the device received the change
+  ByFormat<Serial> sized{kNotYet, kNotYet};    ///< the sequence number at which the journal recorded the resulting file size
 
   [[nodiscard]] bool is_write() const { return kind == Kind::write; }
   [[nodiscard]] bool shrinks() const { return kind == Kind::resize && bytes.begin < old_size; }
@@ -68,9 +68,9 @@ struct FileChange {
   [[nodiscard]] bool is_synced_with(ByteRange range) const {
     return start_of_block(bytes.begin) >= start_of_block(range.begin) && start_of_block(bytes.begin) < range.end;
   }
-  /// True if the change needs a journal entry to become durable. Only a write that overwrites existing data does not.
+  /// True if the change needs a journal entry to become durable. That is the case for every change except an overwrite of existing data.
   [[nodiscard]] bool needs_journal() const { return !is_write() || allocates || bytes.end > old_size; }
-  /// True if the change's bytes are certain to be on the disk. A new block reads as zeros until the journal records that it was written.
+  /// True if the change's data survives a power failure. A write to a new block survives only if the journal has committed the allocation.
   [[nodiscard]] bool has_durable_bytes(const DiskState& disk) const {
     return written[disk.format] <= (is_write() && !allocates ? std::max(disk.committed, disk.flushed) : disk.committed);
   }

@@ -20,8 +20,9 @@ namespace clio::tracer {
 
 inline constexpr std::string_view kSharedMemoryFolder = "/dev/shm";
 
-/// The state shared by the handlers of file system calls, which are in this source directory. A "tracer's path" is a path that is valid in
-/// the simulator's own process, as opposed to the path that a simulated program uses.
+/// The state that the handlers of file system calls share.
+///
+/// In these comments, the "tracer's path" to a file is a path that the simulator's own process can open.
 struct FileSystem {
   FileSystem(Agenda& agenda, Options given);
   ~FileSystem();
@@ -30,7 +31,7 @@ struct FileSystem {
 
   /// Call this for every file that a program creates, because the kernel may have reused the inode number of a deleted file.
   void created(const FileStatus& status, Nanos wall);
-  /// Call this with the absolute path of every directory entry that a program creates or removes.
+  /// Call this whenever a program creates or removes a directory entry. `path` is the entry's absolute path.
   void named(const Call& call, const std::string& path);
   /// Call this whenever a program changes the content of a file. `path` is the tracer's path to the file.
   void modified(const Call& call, const FileKey& file, const std::string& path);
@@ -48,10 +49,10 @@ struct FileSystem {
   [[nodiscard]] Nanos time_of_sync(const Call& call) const;
   /// Translates a path in /dev/shm to a real path. Each host has its own /dev/shm, which this function creates if necessary.
   [[nodiscard]] std::string in_shared_memory(HostId host, std::string_view seen);
-  /// See Files::real_path().
+  /// Translates a path used by a program on this host to the real path. A relative path is returned unchanged.
   [[nodiscard]] std::string real_path(HostId host, std::string_view seen);
-  /// Like the overload above, but also translates a relative path that leads into the calling host's private /tmp. `folder` is the
-  /// descriptor of the directory at which the relative path starts.
+  /// Like the overload above, but also translates a relative path that leads into /tmp, such as "../tmp/x", because each host may have its
+  /// own /tmp. `folder` is the descriptor of the directory at which a relative path starts.
   [[nodiscard]] std::string real_path(const Call& call, int folder, std::string_view seen);
 
   const Options options;
@@ -59,8 +60,8 @@ struct FileSystem {
   Inodes inodes;
   InputWatch inputs{options, paths, inodes};
   FileWatches watches;
-  std::set<FileKey> named_later;   ///< see Files::named_later()
-  std::uint64_t name_changes = 0;  ///< the number of calls to named()
+  std::set<FileKey> named_later;   ///< the files that were opened with O_TMPFILE and later linked to a name
+  std::uint64_t name_changes = 0;  ///< the number of directory entries created or removed so far
 
  private:
   /// Returns the real path of a world-writable directory in Paths::shared_memory(), and creates the directory if necessary.
@@ -77,7 +78,7 @@ struct FileSystem {
 /// Says which arguments of a system call specify a path.
 struct PathArgument {
   static constexpr int kNone = -1;
-  int folder = kNone;  ///< the index of the `dirfd` argument, at which a relative path starts
+  int folder = kNone;  ///< the index of the `dirfd` argument (the base directory of a relative path)
   int path = 0;        ///< the index of the path
 };
 
@@ -87,26 +88,26 @@ enum class Links : std::uint8_t { follow, keep };
 struct Place {
   enum class Kind : std::uint8_t {
     real,
-    level,      ///< a real directory that programs see as /clio, /clio/up and so on (see kWorkingFolder)
+    level,      ///< a real ancestor of the working directory, which programs see as /clio, /clio/up and so on (paths.hpp)
     process,    ///< a real file or directory under /proc/PID
     invented,   ///< a file or directory that the simulator generates
     simulated,  ///< a descriptor that exists only in the tracer
     hidden      ///< a file that programs must neither see nor create
   };
   Kind kind = Kind::real;
-  std::string path;        ///< the path that the program passes to the real kernel
+  std::string path;        ///< the translated path, for a system call that runs in the program
   bool rewritten = false;  ///< whether `path` differs from the program's original argument
-  std::string outside;     ///< the path that the tracer passes to the real kernel
-  int error = 0;           ///< the errno from look(), or 0
+  std::string outside;     ///< the translated path, for a system call that runs in the tracer
+  int error = 0;           ///< the errno from reading `status`, or 0
   FileStatus status{};     ///< the real status, unless the place is invented or simulated
   std::string text;
-  std::vector<std::string> names;  ///< the entries of a generated directory; in that case `path` is the path that programs see
+  std::vector<std::string> names;  ///< the entries of a generated directory; `path` is then left untranslated
   std::shared_ptr<Description> description;
 
   [[nodiscard]] static Place hidden() { return {.kind = Kind::hidden, .error = ENOENT}; }
   [[nodiscard]] static Place simulated(std::shared_ptr<Description> description);
   [[nodiscard]] static Place invented_folder(std::vector<std::string> names);
-  /// Sets `error` and `status` from a stat(2) of `outside`.
+  /// Calls stat(2) on the path in the field `outside`, and stores the result in `error` and `status`.
   void look(Links links);
   [[nodiscard]] FoundFile file() const { return {outside, status}; }
 };
@@ -155,8 +156,8 @@ struct Mapping {
 [[nodiscard]] std::string sockets_text(FileSystem& files, const Call& call, int family, bool streams);
 
 // listing.cpp
-/// Creates the description of an open directory. For a directory that the simulator generates, the program's real descriptor is a
-/// placeholder that refers to an arbitrary directory.
+/// Creates the description of an open directory, which may be real or generated by the simulator. For a generated directory, the program's
+/// real descriptor is only a placeholder that refers to an unrelated directory.
 [[nodiscard]] std::shared_ptr<Description> folder_description(const Place& place);
 /// Returns the path of the generated directory (Place::Kind::invented) that the descriptor refers to, or null for any other descriptor.
 [[nodiscard]] const std::string* path_of_invented_folder(const Call& call, int descriptor);

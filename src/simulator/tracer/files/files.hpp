@@ -12,8 +12,8 @@
 
 namespace clio::tracer {
 
-/// The file system as programs see it. The files are real, but the paths, times and inode numbers that programs see are the same in every
-/// run, whichever directory Clio was started in. This object must outlive every Description.
+/// The file system as programs see it. The files are real, but programs see the same paths, times and inode numbers in every run,
+/// regardless of the directory in which Clio was started. This object must outlive every Description.
 class Files {
  public:
   [[nodiscard]] static std::unique_ptr<Files> make(Agenda& agenda, const Options& options);
@@ -22,10 +22,10 @@ class Files {
   virtual void add_calls(CallTable& table) = 0;
   /// Translates a path used by a program on this host to the real path. A relative path is returned unchanged.
   [[nodiscard]] virtual std::string real_path(HostId host, std::string_view seen) = 0;
-  /// Like the overload above, but also translates a relative path that leads into the calling host's private /tmp.
+  /// Like the overload above, but also translates a relative path that leads into the host's own /tmp, such as "../tmp/x".
   [[nodiscard]] virtual std::string real_path(const Call& call, std::string_view seen) = 0;
-  /// Returns the path to pass to the kernel to execute a program. The new program can see this path: the kernel puts it on the stack and,
-  /// for a script, passes it as the script's name.
+  /// Translates the path argument of execve(2). The new program can see the result, so it should not depend on where Clio was started. A
+  /// translated path is therefore made relative if possible. Otherwise it is padded to a fixed length, to keep the stack layout the same.
   [[nodiscard]] virtual std::string path_to_execute(Call& call, std::string_view seen) = 0;
   /// Replaces the real paths in the value of an environment variable such as PATH with the paths that programs see.
   [[nodiscard]] virtual std::string with_seen_paths(std::string_view list) const = 0;
@@ -34,14 +34,14 @@ class Files {
   [[nodiscard]] virtual Disk& disk_of(HostId host) = 0;
   /// The real path of Options::data_folder.
   [[nodiscard]] virtual const std::string& data_folder() const = 0;
-  /// Returns a file outside the data directory that programs have created or written and that still exists, or "" if there is none.
+  /// Returns the path of one file that programs have created or written outside the data directory and that still exists, or "" if none.
   [[nodiscard]] virtual std::string changed_outside() const = 0;
-  /// See Machines::file_written_outside().
+  /// Returns the real path of a non-empty file that the host has written outside the data directory, or "" if there is none.
   [[nodiscard]] virtual std::string file_written_outside(HostId host) const = 0;
   /// Returns the files that were opened with O_TMPFILE and later linked to a name.
   [[nodiscard]] virtual const std::set<FileKey>& named_later() const = 0;
   virtual void reseed(std::uint64_t seed) = 0;
-  /// In a replay, returns the files that have changed since the original run read them; see InputWatch::changed().
+  /// In a replay, returns the input files that are no longer as the original run saw them; see InputWatch::changed().
   [[nodiscard]] virtual std::vector<std::string> changed_inputs() const = 0;
   // These implement the functions of Simulator with the same names.
   [[nodiscard]] virtual std::string with_real_paths(std::string_view text) const = 0;

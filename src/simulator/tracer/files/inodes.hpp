@@ -15,8 +15,8 @@ namespace clio::tracer {
 
 using FileStatus = struct stat;
 
-/// A real file's device and inode number. The kernel reuses these numbers and assigns them unpredictably, so a run must never depend on the
-/// order of keys.
+/// A real file's device and inode number. The kernel reuses these numbers and assigns them unpredictably. To keep runs deterministic, never
+/// let the sort order of FileKeys affect a run.
 using FileKey = std::pair<dev_t, ino_t>;
 [[nodiscard]] inline FileKey key_of(const FileStatus& status) { return {status.st_dev, status.st_ino}; }
 

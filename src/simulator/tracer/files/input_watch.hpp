@@ -7,7 +7,7 @@
 
 namespace clio::tracer {
 
-/// Maintains Options::inputs. It records which files of the machine a run reads, or replays what an earlier run recorded.
+/// Records in Options::inputs which files of the real machine a run reads. In a replay, it uses the original run's record instead.
 class InputWatch {
  public:
   /// The arguments must outlive this object.
@@ -17,9 +17,10 @@ class InputWatch {
   void reads(const std::string& path);
   /// Call this when a program looks for a file that does not exist.
   void misses(const std::string& path);
-  /// Call this when a program lists a real directory. In a replay, `listing` may be replaced by the listing from the original run, but not
-  /// if this run has changed the directory. If the two listings differ and the directory is within the user's working directory, returns
-  /// one name that differs. Otherwise returns "".
+  /// Call this when a program lists a real directory. In a replay, replaces `listing` with the original run's listing, unless programs have
+  /// changed the directory or changed() includes a file in the working directory.
+  ///
+  /// Usually returns "". If it has altered a listing within the working directory, returns the name of one differing entry, for a warning.
   [[nodiscard]] std::string lists(const std::string& folder, Inputs::Listing& listing);
   /// In a replay, returns the real paths of the files that have changed since the original run read them. The user's own files come first.
   [[nodiscard]] const std::vector<std::string>& changed() const { return changed_; }

@@ -30,7 +30,7 @@ class NameJournal {
 
   /// Records a name that has just been created.
   void made(const std::string& path, Serial serial);
-  /// Calls `act` to carry out the change, and returns its result. Records the change unless the result is an error.
+  /// Calls `act`, which must carry out `change`, and returns the result of `act`. Records the change unless that result is an error.
   long change(Change change, Serial serial, const std::function<long()>& act);
 
   /// Returns the sequence number of the last change to the file's names or, for a directory, to its entries. Returns 0 if all such changes
@@ -44,7 +44,7 @@ class NameJournal {
   [[nodiscard]] std::vector<Serial> pending() const;
 
   [[nodiscard]] bool empty() const { return entries_.empty(); }
-  /// Returns the number of hard links to the file that programs have removed but that are still kept in `bin`.
+  /// Returns how many hard links to the file this journal keeps in order to undo removals. stat(2) must not count these links.
   [[nodiscard]] nlink_t kept_links(const FileKey& file) const;
 
  private:

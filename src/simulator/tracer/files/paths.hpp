@@ -8,13 +8,13 @@
 
 namespace clio::tracer {
 
-/// The working directory as programs see it. Each "up" stands for one of the real working directory's ancestors, so that "../x" can be
-/// resolved lexically.
+/// The fixed path at which programs see the working directory. The "up" components stand for its four nearest real ancestors, so that paths
+/// with ".." work. For example, "/clio/up/up/up/up/x" is translated to "x" in the real parent directory.
 inline constexpr std::string_view kWorkingFolder = "/clio/up/up/up/up/cwd";
 
 /// True if `path` is `folder` or lies below it.
 [[nodiscard]] bool is_within(std::string_view path, std::string_view folder);
-/// The target of a symbolic link; empty if there is none.
+/// Returns the target of the symbolic link at `path`, or "" if `path` is not a symbolic link.
 [[nodiscard]] std::string link_target(const std::string& path);
 /// The absolute path of a file, without links, "." and ".."; empty if there is no such file.
 [[nodiscard]] std::string resolved_path(const std::string& path);
@@ -34,17 +34,17 @@ class Paths {
 
   /// Translates a path that programs see to the real path. A path outside /clio is returned unchanged.
   [[nodiscard]] std::string real(std::string_view seen) const;
-  /// True if the first component of a relative path is "clio", "up", "cwd" or "data", so that descend() may need to translate the path.
-  /// Such paths occur because `mkdir -p` walks down from /clio one component at a time.
+  /// True if the first component of the relative path is "clio", "up", "cwd" or "data". The path might then enter a virtual directory, such
+  /// as /clio/up or /clio/data. For example, `mkdir -p` uses such paths when it walks down from /clio one component at a time.
   [[nodiscard]] static bool may_descend(std::string_view relative);
-  /// Resolves `relative` from the real directory `folder`, if its first component is one of the virtual directories of /clio. Returns the
-  /// real path, or nullopt for an ordinary relative path.
+  /// Translates a relative path that enters a virtual directory, such as "data/n0" relative to /clio. `folder` is the real directory at
+  /// which the path starts. Returns the real path, or nullopt for an ordinary relative path.
   [[nodiscard]] std::optional<std::string> descend(const std::string& folder, std::string_view relative) const;
   /// True for /clio, /clio/up, /clio/up/up and so on: the virtual ancestors of kWorkingFolder.
   [[nodiscard]] static bool is_level(std::string_view seen);
 
-  /// Translates a real path reported by the kernel to the path that programs see. If programs have already used the real path of a
-  /// directory tree, such as ~/.pyenv, paths in that tree are left unchanged.
+  /// Translates a real path reported by the kernel to the path that programs see. Directory trees that programs have accessed by their real
+  /// paths are not translated. For example, a program that opens /home/me/.pyenv/x then sees real paths in /home/me/.pyenv.
   [[nodiscard]] std::string seen(std::string_view real) const;
   /// Like seen(), but translates only paths in the data directory or the working directory. Used for PATH and for symbolic links.
   [[nodiscard]] std::string seen_if_inside(std::string_view real) const;
@@ -59,7 +59,7 @@ class Paths {
   [[nodiscard]] bool is_data(std::string_view real) const;
   /// Returns the index of the deepest directory in `levels_` that contains the path, or kLevels if none does.
   [[nodiscard]] std::size_t level_of(std::string_view real) const;
-  /// Returns the subtree that contains the path: the child of the directory `levels_[level]` that the path passes through.
+  /// Truncates the path one component below `levels_[level]`. If that directory is "/a", then "/a/b/c" becomes "/a/b".
   [[nodiscard]] std::string_view branch_of(std::string_view real, std::size_t level) const;
 
   std::string data_;

@@ -25,11 +25,10 @@ class RealFile {
   void resize(off_t size) const;
   /// Precondition: the range lies within the file.
   [[nodiscard]] std::string read(off_t offset, off_t length) const;
-  /// Like read(), but if the range ends in a hole of a sparse file, omits that hole. The length of the result therefore depends on the real
-  /// file system.
+  /// Like read(), but omits a trailing hole of a sparse file. The length of the result therefore depends on the real file system.
   [[nodiscard]] std::string read_up_to_last_hole(off_t offset, off_t length) const;
-  /// Returns the content of each block that is not a hole, keyed by the block's offset. A whole block of zeros is returned as "". Stops
-  /// after more than `most` bytes.
+  /// Reads the file's blocks, skipping holes, and returns them keyed by offset. A whole block of zeros is represented by "". Stops early
+  /// once the result contains more than `most` bytes.
   [[nodiscard]] std::map<off_t, std::string> pieces(std::size_t most) const;
   void write(off_t offset, std::string_view bytes) const;
 
@@ -40,8 +39,8 @@ class RealFile {
   int descriptor_;
 };
 
-/// Returns the files to which a snapshot has added a hard link, in this process or in a process that it was forked from. Programs do not
-/// see that link.
+/// Returns the files to which a snapshot has added a hard link. These links must not appear in the link counts that programs see
+/// (own_links()). A fork of the tracer inherits this set.
 [[nodiscard]] std::set<FileKey>& linked_by_snapshots();
 [[nodiscard]] inline nlink_t own_links(const FileStatus& file) { return file.st_nlink - linked_by_snapshots().count(key_of(file)); }
 

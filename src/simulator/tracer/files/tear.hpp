@@ -8,8 +8,8 @@
 
 namespace clio::tracer {
 
-/// Chooses at random which changes to one file reached the disk before a power failure. Each sector receives the changes in order, up to
-/// some point, and loses the rest.
+/// Chooses at random which changes to one file reached the disk before a power failure. Each sector keeps a prefix of its changes: of three
+/// writes to a sector, the first two may survive, but never the third alone.
 class Tear {
  public:
   /// `changes` are in the order in which they were made. If `torn` is false, only the durable changes reach the disk. If it is true, some
@@ -34,8 +34,8 @@ class Tear {
   void keep(off_t block, std::size_t index);
   void lose(off_t block, std::size_t index);
   [[nodiscard]] Bounds bounds_at(off_t offset) const;
-  /// Returns how many changes a sector or block has received. The number is random, but always the same for the same `place`, which is
-  /// either a sector number or the bitwise complement of a block offset.
+  /// Chooses at random how many changes survive in one sector or block. The same `place` always gets the same result. For a sector, pass
+  /// its number as `place`. For a block, pass `~offset`, which cannot collide with a sector number.
   [[nodiscard]] std::size_t drawn_for(off_t place) const;
 
   const DiskState disk_;
@@ -43,9 +43,9 @@ class Tear {
   off_t size_;
   bool in_order_ = true;
   bool tears_blocks_ = false;  ///< whether the sectors of one block may receive different numbers of changes
-  std::size_t begun_ = 0;      ///< the number of changes that the kernel had begun to write back on its own
+  std::size_t begun_ = 0;      ///< how many of the oldest changes the kernel had begun to write back without a sync
   std::uint64_t seed_ = 0;
-  std::map<off_t, Bounds> blocks_;  ///< by their offsets
+  std::map<off_t, Bounds> blocks_;  ///< keyed by the block's offset
 };
 
 }  // namespace clio::tracer

@@ -8,7 +8,6 @@
 
 namespace clio::tracer {
 
-/// A write that a program has requested.
 struct WriteRequest {
   int descriptor = -1;
   Buffers from;
@@ -16,13 +15,13 @@ struct WriteRequest {
   int flags = 0;                     ///< as for pwritev2(2)
 };
 
-/// The result of a write.
 struct WriteResult {
   long count = 0;                 ///< the number of bytes written, or a negative errno
   std::optional<Sync> sync = {};  ///< the sync that must finish before the call returns
 };
 
-/// A real file that is open for writing. O_SYNC, O_DSYNC and O_DIRECT are set only in `flags`, not on the real descriptor.
+/// A real file that is open for writing. The simulator emulates O_SYNC, O_DSYNC and O_DIRECT, so they are set only in Description::flags,
+/// not on the real descriptor.
 class WrittenFile final : public Description {
  public:
   /// `its_disk` is the simulated disk that contains the file, or null if disk faults cannot affect the file.
@@ -50,7 +49,8 @@ class WrittenFile final : public Description {
   Disk* const disk;
 
  private:
-  /// Prepares a write, and returns the range of bytes that the disk accepts. If `disk` is null, the range begins at 0. Throws Failure.
+  /// Prepares a write, and returns the range of the file that may be written. If `disk` is null, only the range's length is meaningful.
+  /// Throws Failure.
   [[nodiscard]] ByteRange admit(Call& call, const WriteRequest& request);
   [[nodiscard]] WriteResult carry_out(Call& call, const WriteRequest& request, ByteRange admitted) const;
   [[nodiscard]] std::optional<Sync::Kind> sync_for(const WriteRequest& request) const;
@@ -58,7 +58,7 @@ class WrittenFile final : public Description {
   FileSystem& files_;
   std::string path_;  ///< the real, absolute path by which the file was opened
   std::uint64_t failures_told_;
-  std::uint64_t on_disk_at_ = files_.name_changes;  ///< the value of name_changes when the file was last found on its disk
+  std::uint64_t on_disk_at_ = files_.name_changes;  ///< the value of `name_changes` when is_still_on_disk() last returned true
   std::map<const Call*, WriteResult> syncing_;
 };
 

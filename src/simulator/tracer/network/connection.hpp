@@ -34,7 +34,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
     bool peer_finished = false;  ///< the peer's FIN has arrived
     bool closed = false;         ///< no program has this end open any more
 
-    // Set by the socket.
+    // The socket that owns this end sets the following fields.
     const WaitList* watchers = nullptr;
     std::size_t send_buffer = kSendBuffer, receive_buffer = kReceiveBuffer;
     Nanos user_timeout = 0;
@@ -51,12 +51,12 @@ class Connection : public std::enable_shared_from_this<Connection> {
     std::deque<Segment> unsent, under_way;
     std::size_t undelivered = 0;  ///< the total bytes in `unsent` and `under_way`
     Nanos last_arrival = 0;
-    Nanos backoff = 0, lost_since = 0;  ///< the retransmission state; `backoff` is 0 unless the first unsent segment was lost
+    Nanos backoff = 0, lost_since = 0;  ///< the retransmission delay (0 if nothing is lost), and when the current packet loss began
     bool waits_to_send = false;         ///< a call to transmit() is scheduled
     bool needs_room = false;
     bool sent_reset = false;
     bool lost_peer = false;  ///< the peer's host has lost power; set by forget_if_of()
-    int probe_round = 0;     ///< a generation counter; keepalive timers from an earlier generation are ignored
+    int probe_round = 0;     ///< incremented whenever the keepalive timers restart, so that older timers are ignored
   };
 
   explicit Connection(Wire& wire) : wire_(wire) {}
@@ -79,7 +79,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   /// Closes one end. Sends a reset if `abortive` is true or there are unread bytes, and a FIN otherwise. Safe to call from a destructor,
   /// because it runs none of the callbacks in Options.
   void close(End& end, bool abortive);
-  /// Resets both ends immediately if the connection is established and links `host` to a different host.
+  /// Resets both ends immediately if exactly one of them is on `host`. Does nothing while the client is still connecting.
   void reset_if_of(HostId host);
   /// Closes the end on `host` without sending a packet, as in a power failure. The peer notices only when it sends data or a keepalive
   /// probe.

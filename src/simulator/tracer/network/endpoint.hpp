@@ -10,7 +10,7 @@
 
 namespace clio::tracer {
 
-/// If Options::host_names is set, the simulated hosts have addresses in 10.0.0.0/16. These constants are in native byte order.
+/// The network 10.0.0.0/16, in native byte order. The simulated hosts get their addresses from it if Options::host_names is set.
 inline constexpr std::uint32_t kHostsNetwork = 0x0a00'0000, kHostsNetmask = 0xffff'0000;
 [[nodiscard]] constexpr std::uint32_t ip_of(HostId host) { return kHostsNetwork + 1 + host; }
 
@@ -28,7 +28,7 @@ struct Endpoint {
 
   [[nodiscard]] bool is_v4() const;
   [[nodiscard]] bool is_wildcard() const;
-  /// True for the addresses that every host has: 127.0.0.0/8, ::1 and the wildcards.
+  /// True for a loopback address (127.0.0.0/8 or ::1) or a wildcard address. These exist on every host.
   [[nodiscard]] bool is_local() const;
   /// The inverse of of_host(): returns the host number for this address, even if that host does not exist.
   [[nodiscard]] std::optional<HostId> host() const;

@@ -21,7 +21,7 @@ struct Interface {
 /// Returns the calling host's interfaces: "lo", followed by "eth0" if Options::host_names is set. Programs cannot change the interfaces.
 [[nodiscard]] std::vector<Interface> interfaces_of(const Call& call);
 
-/// Handles an ioctl(2) of netdevice(7) on a socket. The JVM lists interfaces this way.
+/// Handles the socket ioctls that query network interfaces (netdevice(7)). The JVM uses them to list the interfaces.
 [[nodiscard]] Outcome control_interface(const Call& call);
 
 }  // namespace clio::tracer

@@ -10,7 +10,7 @@
 
 namespace clio::tracer {
 
-/// Queues the packets that have arrived at their destination host but whose delivery the callback Options::lets_in does not yet allow.
+/// Queues packets at their destination host until the callback Options::lets_in allows their delivery.
 class KeptPackets {
  public:
   /// Delivers a packet. Returns true if it brought data to a socket.
@@ -18,13 +18,11 @@ class KeptPackets {
 
   KeptPackets(Agenda& agenda, const Options& options) : agenda_(agenda), lets_in_(options.lets_in), taken_(options.taken) {}
 
-  /// Delivers the packet now, or queues it. `stream` identifies one direction of a connection, and the packets of a stream stay in order.
-  /// For a datagram, `stream` is null. A new datagram may overtake queued datagrams, but only while Options::lets_in still blocks the
-  /// queued ones.
+  /// Delivers the packet now, or queues it. `stream` identifies one direction of a connection, and is null for a datagram. The packets of a
+  /// stream stay in order. A datagram may overtake earlier datagrams that Options::lets_in still blocks.
   void arrive(const void* stream, const Packet& packet, Deliver deliver);
-  /// Calls Options::lets_in again for the queued packets; see Simulator::ask_again().
+  /// Retries the delivery of the packets that Options::lets_in has blocked. The retry runs after the callbacks that are already due.
   void ask_again();
-  /// Drops the datagrams that are queued between these hosts.
   void drop_datagrams(HostId one, HostId other);
 
  private:
@@ -46,7 +44,7 @@ class KeptPackets {
   Agenda& agenda_;
   decltype(Options::lets_in) lets_in_;
   decltype(Options::taken) taken_;
-  std::list<Queue> queues_;  ///< in order of creation; the order of `places_` depends on pointers and is not deterministic
+  std::list<Queue> queues_;  ///< oldest first; iterate over this list and not over `places_`, whose order is not deterministic
   std::map<Key, Place> places_;
 };
 

@@ -13,10 +13,9 @@ namespace clio::tracer {
 /// Delivers duplicates of old datagrams to a host that has restarted, as a real network may. This exposes servers that forget their request
 /// numbers or versions on restart and then mistake a duplicate for a new datagram.
 ///
-/// A stale response can mislead a server only while the server is waiting for a response. The duplicates are therefore delivered right
-/// after each of the first few datagrams that the restarted host sends. The duplicates are of the earliest and the latest datagrams that
-/// the host had received. The earliest datagrams are chosen because their request numbers match the numbers that the server reuses after a
-/// restart. The latest are chosen because they could still have been in flight.
+/// The duplicates from a peer arrive right after the host sends to that peer, when the host is probably waiting for a response. This
+/// happens only the first few times. Only the oldest and the newest datagrams are duplicated. The oldest have the request numbers that a
+/// restarted server reuses, and the newest could still have been in flight.
 class OldDatagrams {
  public:
   explicit OldDatagrams(Agenda& agenda) : agenda_(agenda) {}
@@ -45,7 +44,7 @@ class OldDatagrams {
   static constexpr std::size_t kKeptAtEachEnd = 12, kRepeats = 6;
 
   struct Link {
-    std::vector<std::function<void()>> kept, old;  ///< the datagrams saved so far, and a copy from the receiver's last restart
+    std::vector<std::function<void()>> kept, old;  ///< `kept` has the saved datagrams; `old` is `kept` as of the receiver's last restart
     std::size_t repeats_left = 0;
   };
 

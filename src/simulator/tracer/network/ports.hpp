@@ -32,7 +32,7 @@ class Ports {
  public:
   /// True if another socket's binding conflicts with `wanted`.
   [[nodiscard]] bool in_use(const Binding& wanted) const;
-  /// Returns an unused port, or 0. Each host cycles through its own range, so that its ports do not depend on what other hosts do.
+  /// Returns an unused port, or 0 if all are in use. Each host cycles through its own range, so that other hosts do not affect its ports.
   [[nodiscard]] std::uint16_t ephemeral(HostId host);
   /// Registers a binding. The Binding object must not move or change its port until it is passed to remove().
   void add(const Binding& binding);
@@ -41,8 +41,9 @@ class Ports {
 
   /// Returns the socket that receives a new connection or a datagram, or null if there is none.
   [[nodiscard]] const Binding* receiver(const Endpoint& from, const Endpoint& to) const;
-  /// Returns the destination host of a packet. For a loopback address, the candidates are, in order of preference: the host of receiver(),
-  /// the host given to assign() for the port, the last host that bound the port, and the sender.
+  /// Returns the destination host of a packet, which is normally the host with the address `to`. For a loopback address, it is the host of
+  /// receiver(). If there is no receiver, falls back to the port's host from assign(), then to the last host that bound the port, and
+  /// finally to `sender`.
   [[nodiscard]] HostId host_of(const Endpoint& from, const Endpoint& to, HostId sender) const;
   /// True if a socket accepts connections or datagrams on this port.
   [[nodiscard]] bool listening(std::uint16_t port) const;

@@ -40,8 +40,8 @@ class Socket : public Description {
   // These handle a whole system call, including waiting.
   [[nodiscard]] Outcome send(Call& call, SocketMessage& message);
   [[nodiscard]] Outcome receive(Call& call, SocketMessage& message);
-  /// Makes the call wait for this socket to change. If the call is non-blocking or has timed out, it returns `otherwise` instead of
-  /// waiting. `timeout` selects the socket option that sets the timeout: SO_RCVTIMEO or SO_SNDTIMEO.
+  /// Makes the call wait for this socket to change. A call that is non-blocking or has timed out returns `otherwise` instead. `timeout` is
+  /// not a duration but the name of a socket option: SO_RCVTIMEO or SO_SNDTIMEO.
   [[nodiscard]] Outcome wait_or(Call& call, int message_flags, int timeout, long otherwise);
 
   [[nodiscard]] virtual int bind(Call& call, std::string_view name) = 0;
@@ -61,7 +61,7 @@ class Socket : public Description {
   [[nodiscard]] virtual long try_send(Call& call, SocketMessage& message, std::size_t done) = 0;
   [[nodiscard]] virtual long try_receive(Call& call, SocketMessage& message, std::size_t done) = 0;
 
-  /// These return false or nullopt for an option that the simulator does not support.
+  /// These implement setsockopt(2) and getsockopt(2). They return false or nullopt if the simulator does not support the option.
   [[nodiscard]] virtual bool set_option(int level, int name, std::string_view value);
   [[nodiscard]] virtual std::optional<std::string> option(int level, int name);
 
@@ -76,7 +76,7 @@ class Socket : public Description {
   [[nodiscard]] virtual int take_error() = 0;
   /// How many connections may wait for accept(2).
   [[nodiscard]] static std::size_t places_for(int backlog);
-  /// Copies a datagram to the program, and returns the system call's result.
+  /// Copies a received datagram into the program's buffers, and returns the value that the system call should return.
   [[nodiscard]] static long hand_over(Call& call, SocketMessage& message, std::string_view datagram);
 
   Wire& wire_;

@@ -14,10 +14,9 @@ void add_message_calls(CallTable& table);
 
 /// The socket of the call's first argument. Throws Failure.
 [[nodiscard]] Socket& socket_of(Call& call);
-/// Reads a sockaddr from the program.
 [[nodiscard]] std::string get_socket_name(const Call& call, Address from, int size);
-/// Writes a sockaddr to the program, as getsockname(2) does. `size` points to a socklen_t that limits the length and then receives the full
-/// length. Does nothing if `to` is null.
+/// Copies the sockaddr `name` into the program's memory at `to`, as getsockname(2) does. `size` points to a socklen_t that gives the
+/// buffer's size on entry, and receives the sockaddr's full length. Does nothing if `to` is null.
 void put_socket_name(const Call& call, Address to, Address size, std::string_view name);
 
 }  // namespace clio::tracer

@@ -10,8 +10,7 @@
 
 namespace clio::tracer {
 
-/// Stores a socket's options. It accepts the options that the simulator implements, and options that would have no visible effect on a
-/// loopback connection.
+/// Stores a socket's options. Some options are accepted but ignored, because they would have no visible effect on a loopback connection.
 class SocketOptions {
  public:
   /// Returns false if the option is not supported. Throws Failure for a bad value.

@@ -18,7 +18,7 @@ class UnixNames {
   UnixNames() = default;
   UnixNames(const UnixNames&) = delete;
   UnixNames& operator=(const UnixNames&) = delete;
-  /// Removes the socket files, which would otherwise make bind(2) fail in the next run.
+  /// Removes the socket files, because leftover files would make bind(2) fail in the next run.
   ~UnixNames();
 
   [[nodiscard]] static bool is_abstract(std::string_view name) { return name.starts_with('\0'); }

@@ -22,7 +22,7 @@ struct PortSpace {
 /// The state shared by all sockets of a run.
 struct Wire {
   Agenda& agenda;
-  std::function<Fate(const Packet&)> fate;  ///< this and the next two callbacks come from Options, but here they are never empty
+  std::function<Fate(const Packet&)> fate;  ///< `fate`, `arrived` and `stays` call the callbacks in Options; always safe to call
   std::function<void(const Packet&, const Fate&)> arrived;
   std::function<void(const Packet&)> stays;
   KeptPackets kept;

@@ -1,6 +1,7 @@
 #pragma once
 
-// Assigns unused numbers to the older system calls that arm64 does not have. The build includes this file in every tracer source.
+// Defines placeholder numbers for the older system calls that arm64 lacks, so that code which mentions them still compiles. On arm64, the
+// build includes this file in every tracer source.
 enum MissingSystemCall {
   SYS_access = 900,
   SYS_alarm,

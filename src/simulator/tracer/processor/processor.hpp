@@ -17,7 +17,7 @@
 // selects one of them.
 namespace clio::tracer::processor {
 
-extern const std::string_view kName;  ///< the name that uname(2) reports
+extern const std::string_view kName;  ///< the architecture's name, as uname(2) reports it
 extern const std::uint64_t kPageBytesMax;
 
 // Registers and system calls.
@@ -53,23 +53,26 @@ extern const std::size_t kChildIdArgument;  ///< the index of the child_tid argu
 /// The PTRACE_GETREGSET register sets that a snapshot needs in addition to the general registers.
 extern const std::initializer_list<long> kOtherRegisterSets;
 
-// Clocks and randomness. Each processor's source file also contains the assembly code that clock_page.cpp copies into programs.
+// Clocks and randomness. Programs read the virtual clock through assembly code that replaces the vDSO. Each architecture's source file
+// defines that code, and clock_page.cpp copies it into programs.
 
 /// Maps each vDSO function to its replacement in the simulator's assembly code.
 extern const std::initializer_list<std::pair<const char*, const char*>> kVdsoFunctions;
 /// Returns machine code that jumps to a 32-bit address.
 [[nodiscard]] std::string jump_to(std::uint64_t address);
-/// True if CounterTrap is useful on this processor: PR_SET_TSC survives execve(2), and context switches are slower between processes with
-/// different settings.
+/// True if the tracer should disable the time stamp counter for itself, to speed up ptrace stops (counter_trap.hpp). This requires that
+/// programs inherit the setting (PR_SET_TSC) across execve(2), and helps only if switching between processes with different settings is
+/// slow. If false, the counter is disabled separately in each program.
 extern const bool kCounterTrapLasts;
 using Code = std::array<std::uint8_t, 16>;
 /// Emulates an instruction that reads the time stamp counter: sets its result to `nanoseconds` and advances the program counter. Returns
 /// false for any other instruction.
 bool read_counter(const Code& code, Registers& registers, std::uint64_t nanoseconds);
-/// Machine code that replaces the libstdc++ function for reading the hardware random number generator. Empty on processors where libstdc++
-/// gets random numbers from the kernel.
+/// Machine code that makes std::random_device use getrandom(2) instead of the hardware generator. It is patched into libstdc++. Empty on
+/// processors where libstdc++ already asks the kernel.
 extern const std::string_view kGetrandomCode;
-/// Call these two right after execve(2). They disable and hide processor features that make runs nondeterministic.
+/// These hide nondeterministic processor features from a program. Call them right after execve(2). shown_in_auxiliary_vector() returns the
+/// value that the program should see for an entry of its auxiliary vector, such as AT_HWCAP.
 void turn_off_features(pid_t thread);
 [[nodiscard]] std::uint64_t shown_in_auxiliary_vector(std::uint64_t type, std::uint64_t value);
 
@@ -84,7 +87,7 @@ void turn_off_features(pid_t thread);
 
 // Traps.
 
-/// A decoded instruction, with only the details needed to find places for traps (see Sites).
+/// A decoded instruction, with only the details needed to find the places at which a breakpoint can pause a thread.
 struct Instruction {
   enum class Kind : std::uint8_t {
     other,
@@ -92,16 +95,18 @@ struct Instruction {
     stub,              ///< a jump to the address stored at `target`, as in the procedure linkage table
     compare_exchange,  ///< most inlined locks are acquired this way
     fetch_add,
-    exchange  ///< an atomic exchange or store; on x86-64 its opcode is one byte, so other bytes are often mistaken for it
+    exchange  ///< an atomic exchange or store; on x86-64 its opcode is one byte, so decode() often mistakes other bytes for it
   };
   Kind kind = Kind::other;
-  std::uint64_t target = 0, length = 0;  ///< `length` is 0 for a tail call, which does not return here
-  /// True if the bytes are certainly an atomic instruction sequence; the atomic instruction then begins `length` bytes into the sequence.
+  std::uint64_t target = 0, length = 0;  ///< `length` is the instruction's size in bytes, or 0 for a tail call
+  /// True if decode() recognised a distinctive sequence of instructions, such as `xor eax, eax; lock cmpxchg`, so a false match is ruled
+  /// out. In that case, `length` is the offset of the atomic instruction within the sequence.
   bool is_certain = false;
 };
 /// Instructions begin at multiples of this.
 extern const std::uint64_t kAlignment;
-/// Decodes the start of `code` as one instruction. `address` is the address of `code[0]`, and may lie inside a real instruction.
+/// Decodes the instruction at the start of `code`, whose address is `address`. The caller may not know where instructions begin, so the
+/// result can be a false match in the middle of another instruction.
 [[nodiscard]] Instruction decode(std::string_view code, std::uint64_t address);
 
 extern const std::string_view kBreakpoint;

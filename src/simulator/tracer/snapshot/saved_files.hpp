@@ -25,9 +25,10 @@ class SavedFiles {
   /// Gives each file a second hard link, so that it survives removal. Call this once, before the first restore(). Throws Error.
   void keep_inodes();
 
-  /// Returns a directory that was removed or renamed and so cannot be restored, or "" if there is none.
+  /// Returns the relative path of a saved directory that has since been removed or renamed, or "" if there is none. Such a directory cannot
+  /// be restored.
   [[nodiscard]] std::string lost_folder() const;
-  /// Marks the saved state as unusable, so that restore() throws in every process, including the one that created this object.
+  /// Marks the saved state as unusable, so that restore() throws. The mark is on disk, so it is visible across fork(2).
   void spoil() const;
   /// Throws Error.
   void restore() const;
@@ -35,7 +36,8 @@ class SavedFiles {
  private:
   struct Content {
     off_t size = 0;
-    std::map<off_t, std::string> pieces;  ///< as returned by RealFile::pieces()
+    /// The file's blocks, keyed by offset. Holes have no entry, and an allocated block of zeros is stored as "".
+    std::map<off_t, std::string> pieces;
   };
   struct Unnamed {
     std::unique_ptr<RealFile> file;
@@ -50,7 +52,7 @@ class SavedFiles {
   std::map<std::string, FileStatus> names_;
   std::map<FileKey, Content> contents_;
   std::map<FileKey, Unnamed> unnamed_;
-  std::vector<int> folders_;  ///< kept open, so that no new directory reuses one of their inodes
+  std::vector<int> folders_;  ///< descriptors of the saved directories, kept open so that no new directory reuses their inodes
   std::size_t bytes_ = 0;
 };
 

@@ -23,8 +23,8 @@ class SavedProcess {
   void adopt();
   /// Reaps the copy. Call this in the process that took the snapshot, after the branch has exited.
   void reap_copy();
-  /// True if a copy has locked a file through an open file description that it shares with the original. Such a lock would wrongly survive
-  /// a crash of the copy.
+  /// True if a copy's file lock has leaked into the original process, through a shared open file description. Such a lock would wrongly
+  /// survive a crash of the copy.
   [[nodiscard]] bool holds_a_lock() const;
 
  private:
@@ -46,7 +46,7 @@ class SavedProcess {
 
   Process& process_;
   std::vector<OpenFile> open_files_;
-  std::vector<SavedThread> threads_;  ///< the leader first
+  std::vector<SavedThread> threads_;  ///< the main thread first
   std::vector<Marked> marked_;
   std::string shared_state_;
   pid_t copy_ = 0;

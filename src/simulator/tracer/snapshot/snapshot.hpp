@@ -16,7 +16,7 @@ class Snapshot {
 
   /// After this, the run can continue only in branches. Throws Error.
   void freeze();
-  /// See Snapshots::branch().
+  /// Forks a branch. Returns nullopt in the child, and the child's wait status in the parent; see Snapshots::branch().
   [[nodiscard]] std::optional<int> branch();
   [[nodiscard]] const SavedFiles& files() const { return files_; }
 
@@ -26,7 +26,7 @@ class Snapshot {
   Kernel& kernel_;
   SavedFiles files_;
   std::vector<SavedProcess> processes_;
-  std::vector<std::pair<int, off_t>> positions_;  ///< the file positions of the tracer's own descriptors
+  std::vector<std::pair<int, off_t>> positions_;  ///< each of the tracer's own descriptors, with its file position
   bool files_are_used_ = false;
 };
 

@@ -18,7 +18,7 @@ struct FoundSites : Sites {
   };
 
   std::uint64_t to_offset = 0;        ///< add this to an address to get its offset in the file
-  std::vector<GoLine> go_lines = {};  ///< by address
+  std::vector<GoLine> go_lines = {};  ///< a Go program's source lines, sorted by address
   std::set<std::string, std::less<>> go_files = {};
 };
 

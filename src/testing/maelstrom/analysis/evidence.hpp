@@ -20,7 +20,7 @@ using Operations = std::vector<const Recorded*>;
 /// The history of a run, with its invocations and completions paired. The constructor's arguments must outlive it.
 class Evidence {
  public:
-  /// `text` is the history, and must be followed in memory by kPaddingBytes of padding. The spans in `log` point into `text`.
+  /// `text` is the history, and must be followed in memory by kPaddingBytes of padding. `log` is its parsed form, and points into `text`.
   Evidence(const Test& test, const Run& run, Depth depth, const std::string& path, std::string_view text, const jepsen::Log& log);
 
   [[nodiscard]] const Test& test() const { return test_; }
@@ -62,7 +62,7 @@ class Evidence {
   [[nodiscard]] std::optional<Finding> finding_of(const Judgement& judgement, const Model& model) const {
     return finding_of(judgement, model, model.id);
   }
-  /// Maps operations of `history`, such as the steps of a transaction, to the operations in history.edn that they came from.
+  /// Maps operations of the parsed `history` back to the Jepsen operations in history.edn. Each micro-operation maps to its transaction.
   [[nodiscard]] Operations recorded(const History& history, std::span<const OpId> operations) const;
 
  private:
@@ -79,10 +79,11 @@ struct WorkloadResults {
   std::optional<Judgement> judgement;
   std::string before_valid, after_valid;  ///< the entries of the :workload map before and after :valid?, as EDN
 
-  /// Stores the judgement and adds `finding`. The finding is dropped if an earlier, more specific finding already makes the run invalid.
+  /// Stores the judgement and adds `finding`. If an earlier finding already makes the run invalid, `finding` is dropped as less specific.
   void take(Judgement made, std::optional<Finding> finding);
   [[nodiscard]] bool invalid() const;
-  /// Clears Finding::stricter in all findings. Call this unless Maelstrom's own checker would certainly accept the run.
+  /// Clears Finding::stricter, the note that Maelstrom would have accepted the run, in all findings. Call this if Maelstrom's own checker
+  /// might reject the run too.
   void claim_nothing_of_maelstrom();
 };
 

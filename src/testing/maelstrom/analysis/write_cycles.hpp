@@ -10,10 +10,11 @@
 /// Finds write cycles (G0) in transactions on registers. Precondition of all functions: no value is written twice to the same key.
 namespace clio::maelstrom::judging {
 
+/// Selects which reads mutual_overwrites() uses as evidence that one transaction overwrote another's value.
 enum class ReadsThatOrder : std::uint8_t {
   all,
-  /// As in Elle, a read orders two transactions only if it is its transaction's first access to the key, and it returns the last value that
-  /// a committed transaction wrote to that key.
+  /// Only the reads that Elle uses. The read must be its transaction's first access to the key. It must also return a committed
+  /// transaction's last write of that key.
   as_in_elle
 };
 
@@ -21,9 +22,10 @@ enum class ReadsThatOrder : std::uint8_t {
 /// of the history * length of a transaction).
 [[nodiscard]] std::optional<Counterexample> mutual_overwrites(const History& history, ReadsThatOrder reads);
 
-/// Finds two transactions that both wrote the keys x and y, such that a node afterwards had the first transaction's value of x but the
-/// second transaction's value of y. `node_of` maps each process to its node. Pass true for `one_copy` if there was a single node and it
-/// never restarted. Precondition: the history has times.
+/// Finds two transactions whose writes were interleaved: both wrote the keys x and y, but a node ended up with x from one transaction and y
+/// from the other. Normally the evidence must be a single transaction that read both keys. Pass true for `one_copy` if the run had only one
+/// node and it never restarted; the two reads may then be in different transactions. `node_of` maps each process to its node.
+/// Precondition: the history has times.
 [[nodiscard]] std::optional<Counterexample> mixed_writes(const History& history, const std::vector<std::size_t>& node_of, bool one_copy);
 
 }  // namespace clio::maelstrom::judging

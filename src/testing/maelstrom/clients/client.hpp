@@ -26,35 +26,35 @@ struct Reply {
   enum class Kind : std::uint8_t { ok, timeout, error, malformed };
   Kind kind = Kind::timeout;
   std::string_view body = {};
-  std::size_t line = 0;         ///< the line number in the sender's output
-  std::string_view value = {};  ///< if ok, the JSON value of the reply's payload field
+  std::size_t line = 0;         ///< the reply's line number in the node's standard output
+  std::string_view value = {};  ///< if ok, the JSON value of the field that carries the result (Request::reply_field)
   bool definite = false;        ///< for an error, true if the request definitely did not take effect
   std::string why = {};         ///< for an error, EDN such as [:abort "text"]; for a malformed reply, a description
   std::string_view error = {};  ///< for an error, its name, such as "abort"
 };
 
-/// Counts the requests and replies of each node, in order to report the request types that a node never replies to correctly.
+/// Tracks each node's requests and replies by request type, in order to report a node that never replies correctly to some type.
 class Attendance {
  public:
   struct Count {
     std::size_t asked = 0;
     bool answered = false;
-    bool answered_later = false;  ///< true if the node has replied to a request whose msg_id is greater than 1
+    bool answered_later = false;  ///< true if the node has replied to a request of this type whose msg_id is greater than 1
     Micros first_asked = 0;
-    /// Set if the node replied to a request of this type, but the reply's `in_reply_to` referred to an older request that already had a
-    /// reply. This is reported as a mistake only if `answered_later` is false.
+    /// Detects a node that always sends `in_reply_to` 1. It is set when a reply has the type that the pending request expects, but refers
+    /// to a request that already had a reply. It is reported only if `answered_later` is still false at the end of the run.
     std::optional<Mistake> repeated_id;
   };
 
   /// The most recent requests that were sent to a node. Set-up requests, such as `topology`, are not counted.
   struct Latest {
     std::optional<Request> answered;  ///< the last request that got a reply
-    std::optional<Request> ignored;   ///< the last request, if it timed out
+    std::optional<Request> ignored;   ///< the last request if it timed out; `nullopt` if it got a reply
   };
 
   [[nodiscard]] Latest& latest(std::size_t node) { return latest_[node]; }
   [[nodiscard]] Count& of(std::size_t node, std::string_view type) { return counts_[node][type]; }
-  /// Adds a Mistake for each node that never replied correctly to some request type. Call it when the run is over.
+  /// Adds a protocol violation to `mistakes` for each node that never replied correctly to some request type. Call it when the run is over.
   void report(const Test& test, Mistakes& mistakes) const;
 
  private:
@@ -76,7 +76,7 @@ class Client {
  public:
   using Then = std::function<void(const Reply&)>;
 
-  /// Without a `timeout`, the client waits for ever.
+  /// If `timeout` is `nullopt`, the client waits for each reply for ever.
   Client(const Surroundings& surroundings, std::size_t node, std::optional<Micros> timeout);
   Client(const Client&) = delete;
   Client& operator=(const Client&) = delete;

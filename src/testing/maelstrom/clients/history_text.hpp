@@ -22,7 +22,7 @@ class HistoryText {
     Micros at = 0;
     std::string_view type, f;         ///< keywords, without the colon
     std::string_view process, value;  ///< EDN
-    std::string_view more = {};       ///< further fields: ", :error :net-timeout"
+    std::string_view more = {};       ///< text to append to the event's fields, such as ", :error :net-timeout"
   };
 
   void add(const Event& event);

@@ -16,7 +16,7 @@ namespace clio::maelstrom::clients {
 /// The textual forms of an invocation, for the history and the trace.
 struct Shown {
   std::string value;    ///< EDN
-  std::string more;     ///< extra fields for both the invocation and the completion: ", :final? true"
+  std::string more;     ///< text to append to the fields of both the invocation and the completion, such as ", :final? true"
   std::string command;  ///< the text for the trace, such as "read 0"
 };
 
@@ -24,7 +24,7 @@ struct Completion {
   enum class Type : std::uint8_t { ok, fail, info };
   Type type = Type::ok;
   std::optional<std::string> value = {};  ///< EDN; if `nullopt`, the invocation's value is used
-  std::string more = {};                  ///< further fields: ", :error :net-timeout"
+  std::string more = {};                  ///< text to append to the event's fields, such as ", :error :net-timeout"
   std::string error = {};                 ///< the name of the error if the request did not succeed, such as "net-timeout" or "abort"
 };
 
@@ -64,8 +64,8 @@ class Operations {
   /// Returns a worker's next operation in the final phase, or `nullopt` if the worker is finished. `completed` is the number of final
   /// operations that the worker has already performed. By default, each worker performs one read.
   [[nodiscard]] virtual std::optional<FinalStep> final_step(std::size_t worker, std::size_t completed, Micros elapsed);
-  /// Validates an operation from a scenario file. If it is not valid for this workload, returns a description of the valid operations. This
-  /// function remembers the values that it has seen, so that it can reject duplicates.
+  /// Validates an operation from a scenario file. Returns `nullopt` if it is valid, or else a description of what the workload expects. The
+  /// object remembers the values in the operations that it has validated so far, so that it can reject a duplicate value.
   [[nodiscard]] virtual std::optional<std::string> objection(const Invocation& planned) = 0;
 
   [[nodiscard]] virtual Shown shown(const Invocation& invocation) const;
@@ -80,7 +80,7 @@ class SingleRequests : public Operations {
 
  protected:
   [[nodiscard]] virtual Request request(const Invocation& invocation) const = 0;
-  /// Returns the :value to record for a successful reply that has a payload field. The default is the value of that field.
+  /// Returns the :value to record for a successful reply that carries a result. The default is that result, Reply::value.
   [[nodiscard]] virtual std::string answer(const Invocation& invocation, const Reply& reply) const;
 };
 
@@ -95,8 +95,8 @@ class SingleRequests : public Operations {
 /// Returns the items of `value` if it is a list of exactly `count` items, and otherwise null.
 [[nodiscard]] const Value::Array* tuple_of(const Value& value, std::size_t count);
 
-/// Generates reads and writes as Elle does. Keys come from a pool in which each key is chosen half as often as the key before it. The
-/// writes to a key use the values 1, 2, ...
+/// Generates reads and writes as Elle does. Keys are chosen from a pool: the second key half as often as the first, the third half as often
+/// as the second, and so on. The writes to a key use the values 1, 2, ...
 class KeyPool {
  public:
   struct Step {

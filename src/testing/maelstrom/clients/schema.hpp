@@ -9,8 +9,8 @@
 
 namespace clio::maelstrom::clients {
 
-/// The JSON type that a reply's payload field must have. As in Maelstrom, null is accepted where a list is expected, but not where an
-/// object is expected.
+/// The JSON type that the result in a reply must have. As in Maelstrom, null is accepted where a list is expected, but not where an object
+/// is expected.
 enum class Shape : std::uint8_t {
   any,
   integer,
@@ -23,14 +23,14 @@ enum class Shape : std::uint8_t {
 
 /// A request and the schema of its reply. A reply has at most one payload field, which carries the result, such as "value" in read_ok.
 struct Request {
-  std::string_view type;              ///< must be a string literal
+  std::string_view type;              ///< the message type; not copied, so pass a string literal
   std::string members = {};           ///< the other fields, as JSON: "key":1,"value":2
   std::string_view reply_field = {};  ///< the name of the payload field, as a string literal; empty if there is none
   Shape reply_shape = Shape::any;
 };
 
 struct Mismatch {
-  std::string kind;  ///< as in Mistake::kind
+  std::string kind;  ///< a stable identifier, which becomes the Mistake::kind
   std::string text;  ///< a sentence without its subject (the node's name): "replied to read without the field ..."
 };
 

@@ -15,7 +15,7 @@ namespace clio::maelstrom::cli {
 inline constexpr const char* kUsualStore = "store";
 
 struct Request {
-  Test test;  ///< its seed is the first seed to run
+  Test test;  ///< `test.seed` is the seed of the first run
   std::size_t test_count = 1, jobs = 1;
   std::string why_real;       ///< why the test runs in real time; empty if it is simulated
   std::string scenario_file;  ///< the contents of the --scenario file
@@ -23,8 +23,8 @@ struct Request {
   std::chrono::milliseconds shrink_limit{0};
   bool log_stderr = false, log_net_send = false, log_net_recv = false;
   std::vector<std::string> warnings = {};  ///< warnings about arguments that may not do what the user intended
-  // Set only when another Clio process starts this one. `record` is the file to write the RunRecord to, `into` is the run's directory, and
-  // `locate` is the code of a finding that should be traced back to its earliest occurrence in the history (see record_of()).
+  // The following are set only when another Clio process starts this one. `record` is the file in which to write the run's result for that
+  // process, and `into` is the run's directory. `locate` is the code of a finding whose first occurrence should be reported (record_of()).
   std::string record = {}, into = {}, locate = {};
 };
 
@@ -33,7 +33,7 @@ struct Request {
 /// Validates the options as far as that is possible without running the test. Picks a random seed if --seed is absent, and chooses the
 /// runtime if --runtime is absent.
 [[nodiscard]] Request request_of(const Words& words);
-/// True if the nodes are called n0, n1, ..., or have Maelstrom's default names.
+/// True unless the nodes have custom names. The usual names are n1 to n5 (Maelstrom's default), or n0, n1, ... for any number of nodes.
 [[nodiscard]] bool has_usual_names(const Test& test);
 /// The inverse of test_of(): returns the options that describe `test`. Default values and the nodes' arguments are omitted.
 [[nodiscard]] std::vector<std::string> options_of(const Test& test);

@@ -22,8 +22,8 @@ struct OptionRow {
 };
 [[nodiscard]] std::vector<OptionRow> option_rows(Subcommand subcommand);
 
-/// A command line, parsed the way Maelstrom's parser (Clojure's tools.cli) does it. CLI11 is not used, because it would treat some of a
-/// node's arguments as its own options.
+/// A command line, parsed the way Maelstrom's parser (Clojure's tools.cli) does it. Clio cannot use CLI11 here, because CLI11 would mistake
+/// some of the arguments meant for the node for options of Clio.
 class Words {
  public:
   /// Throws UsageError if an option is unknown or unsupported, or its value is missing.
@@ -36,7 +36,8 @@ class Words {
   void set(const std::string& name, const std::string& value) { given_[name].push_back(value); }
   /// Returns the arguments that are not options, and everything after "--".
   [[nodiscard]] const std::vector<std::string>& arguments() const { return arguments_; }
-  /// Returns a warning for each argument before "--" that looks like a fault or an option.
+  /// Returns warnings about likely typos: arguments that look like the name of a fault or a Clio option, but will be passed to the nodes.
+  /// Arguments after "--" cause no warnings.
   [[nodiscard]] const std::vector<std::string>& warnings() const { return warnings_; }
 
  private:

@@ -64,16 +64,16 @@ class DiskCalls {
     }
   }
 
-  /// Waits for any write-back that earlier calls started, and for one tick of the kernel's coarse clock. Pending write-back and the clock
-  /// can both affect what the next call does.
+  /// Waits for any write-back that earlier calls started, and for one tick of the kernel's coarse clock. Without this wait, the effect of
+  /// the next call could depend on timing.
   void let_time_pass() const {
     for (const int file : files_) ::sync_file_range(file, 0, 0, SYNC_FILE_RANGE_WAIT_BEFORE);
     const timespec longest_tick{.tv_nsec = 11'000'000};
     ::nanosleep(&longest_tick, nullptr);
   }
 
-  /// Flushes the device cache without committing the file system's journal. This makes the simulator's model match a real disk image, which
-  /// always contains everything that was sent to the device.
+  /// Flushes the device cache without committing the file system's journal. This makes the simulated disk comparable with the real disk
+  /// image that tests use as a reference, because the image has no cache that a crash could lose.
   void flush_device() { make("fdatasync .untouched"); }
 
  private:

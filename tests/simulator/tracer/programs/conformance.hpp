@@ -47,7 +47,7 @@ Cases machine_cases();
 // Printing.
 void say(const std::string& line);
 std::string error_name(int error);
-/// A negative result is shown as errno's name.
+/// Formats the result of a system call: the number itself, or the name of errno if the result is negative.
 template <std::integral Number>
 std::string shown(Number result) {
   return static_cast<long>(result) < 0 ? error_name(errno) : std::to_string(result);
@@ -106,7 +106,7 @@ constexpr int kHourMs = 3'600'000;  ///< a timeout that no test reaches
 long now(clockid_t clock = CLOCK_MONOTONIC);
 timespec time_of(long nanoseconds);
 void sleep_ms(long milliseconds);
-/// Returns the call's result, and whether it took at least `milliseconds`.
+/// Runs the call and formats its result, followed by ", not early" if it took at least `milliseconds`, or else by ", too early".
 std::string lasts(long milliseconds, const std::function<long()>& call);
 
 // Signals and processes.
