@@ -28,7 +28,7 @@ add_custom_command(OUTPUT ${clio_shipped}
 add_custom_target(clio_shipped_objects DEPENDS ${clio_shipped})
 
 clio_tiered_library(clio_adapters SOURCES ${clio_adapters_sources}
-  HOT adapters/lint unwritten_reads edn/lexer events/pairing json/fast_json "text/(line_cursor|utf8)" "table/(read_row|read_values)"
+  HOT adapters/lint unwritten_reads edn/lexer events/pairing json/fast_json "text/(line_cursor|utf8)" "table/(read_row|read_row_times|read_values)"
       read_columnar "csv/(csv_rows|read_csv)" elle/transactions "jepsen/(jepsen_history|plain_event)" read_recording
       "native/(fast_call_line|fast_line|line|native_reader|plain_line)" "plume/(plume_line|read_plume)" "lua_(machine|values)"
   # What looks at a file once, or at few lines of it, and formats whose files are small.

@@ -56,7 +56,7 @@ Warning why_none_settled(const History& history, Time after) {
     (settled_reads(history, middle).empty() ? marks_none : marks_some) = middle;
   }
   const TimeUnit& unit = history.header().time_unit;
-  const std::string longest = "; with " + typable_time(marks_some, unit, Rounding::down) + " it would mark a read";
+  const std::string longest = "; lower the option to " + typable_time(marks_some, unit, Rounding::down) + " to mark a read";
   return {
       code,
       none + ": no read was called " + duration_text(after, unit) + " or more after the last ok update of its key had returned" + longest,

@@ -78,9 +78,8 @@ HistoryOrErrors with_declared_versions(History history, const ReadOptions& optio
   if (const OpId write = first_restart(history); write != kNoOp) {
     return reject(history.line(write),
                   "the key's version went back to " + std::to_string(*history.version(write)) +
-                      ", possibly after a delete; expected versions that never restart. Either the store restarts versions after "
-                      "a delete, or it reused a version by mistake. Record etcd's mod_revision or "
-                      "header.revision instead of its version, and ZooKeeper's mzxid instead of its version");
+                      ", possibly after a delete. Either the store restarts versions after a delete, or it reused a version by mistake. "
+                      "Record a version that never restarts: mod_revision or header.revision for etcd, mzxid for ZooKeeper");
   }
   history = with_version_order(std::move(history));
   if (!history.columns().version.empty() || history.empty()) return history;

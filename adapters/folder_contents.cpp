@@ -208,8 +208,8 @@ std::optional<InputError> may_hold_operations(const std::string& file) {
     const std::vector<std::string_view> words = table::words_in_line(line);
     if (std::count_if(words.begin(), words.end(), telling) < 2) continue;
     return InputError{number, "found " + table::shown(line) +
-                                  " in a file of unknown format; expected a history, since --join checks all files together. If this "
-                                  "file contains no operations, list the other files instead of their directory"};
+                                  " in a file of unknown format. The line may be an operation, so --join cannot skip the file. If the "
+                                  "file contains no operations, pass the other files by name instead of the directory"};
   }
   return std::nullopt;
 }

@@ -223,7 +223,7 @@ HistoryOrErrors unless_initial_is_wrong(HistoryOrErrors history, const ReadOptio
   if (!history || history->header().user || !options.initial || !options.initial->to_json().starts_with('{')) return history;
   const Header& header = history->header();
   if (header.initial.is_null() && Value::object({header.initial_of.begin(), header.initial_of.end()}) == *options.initial) return history;
-  return whole_file("--initial " + options.initial->to_json() + " is a JSON object, which is valid here only for a user-defined object; expected one value for all keys");
+  return whole_file("--initial " + options.initial->to_json() + " is a JSON object, which this file accepts only as the state of a user-defined object; pass a single initial value, which applies to all keys");
 }
 
 /// Whether a text that the guessed format has refused is clearly something else, so that the reader's error would mislead.

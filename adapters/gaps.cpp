@@ -234,7 +234,7 @@ Gaps gaps_of(const History& history, std::span<const Model* const> models) {
   return gaps;
 }
 
-std::string untested_text(const Need& need) { return "it is not tested, because " + std::string(need.lack); }
+std::string untested_text(const Need& need) { return "the model is not tested, because " + std::string(need.lack); }
 
 Warning warning_of(const Need& need) { return {std::string(need.code), std::string(need.lack) + "; " + std::string(need.advice)}; }
 

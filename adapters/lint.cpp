@@ -103,19 +103,19 @@ void Linter::look_for_times() {
   const std::string& why = history_.header().order_for_times;
   if (why.empty() || history_.empty()) return;
   report("order-for-times", {std::nullopt, 1},
-         why + ": the order of the events in the file is used as real time; if the events were not recorded by one observer as they happened, real-time verdicts can be wrong",
+         why + ", so the order of the events in the file is used as real time. Real-time verdicts can be wrong unless a single observer recorded the events as they happened",
          why + ", so the order in the file is used as real time");
 }
 
 void Linter::look_for_gaps() {
   Gaps gaps = gaps_of(history_, {});
   const bool lacks_answers = gaps.codes.erase(std::string(needs::kAllAnswers.code)) != 0;  // that rule says more itself
-  if (const Need* const need = gaps.first()) report(need->code, {std::nullopt, 1}, warning_of(*need).text, std::string(need->lack) + ", so a satisfied model means little");
+  if (const Need* const need = gaps.first()) report(need->code, {std::nullopt, 1}, warning_of(*need).text, std::string(need->lack) + ", so a \"satisfied\" verdict means little");
   std::size_t succeeded = 0;
   for_each_operation([&](OpId op) { succeeded += history_.status(op) == Status::ok ? 1 : 0; });
   if (gaps.first() == nullptr && succeeded * 10 < history_.size() && !is_lock(history_))
     report("unanswered", {std::nullopt, history_.size() - succeeded},
-           "only " + std::to_string(succeeded) + " of " + counted(history_.size(), "operation", "operations") + " succeeded, so a satisfied model means little");
+           "only " + std::to_string(succeeded) + " of " + counted(history_.size(), "operation", "operations") + " succeeded, so a \"satisfied\" verdict means little");
   if (lacks_answers) findings_.push_back(look_for_missing_answers(history_).value());
 }
 
@@ -287,7 +287,7 @@ void Linter::look_at_repeated_values() {
   if (tally.count == 0) return;
   const std::string subject = counted(tally.count, "write repeats a value", "writes repeat a value");
   report("repeated-values", tally,
-         subject + " that the same key had or may have had (first: " + op_text(*tally.first) +
+         subject + " on the same key (first: " + op_text(*tally.first) +
              of_key(*tally.first) + (initial ? " writes the initial value" : " writes the same value as " + op_text(earlier)) +
              "): a read of a repeated value has several possible sources, so violations can go undetected and the check may be slower",
          subject + ", which can hide violations");
@@ -327,7 +327,7 @@ void Linter::look_at_holders() {
          subject + " succeeded while another process held the lock (first: " + op_text(*tally.first) +
              "): a lock allows only one holder; if the object is a semaphore with several permits, "
              "add --object semaphore --initial PERMITS",
-         subject + " of a held lock; for a semaphore, add --object semaphore --initial PERMITS");
+         subject + " got a held lock; for a semaphore, add --object semaphore --initial PERMITS");
 }
 
 void Linter::look_at_sessions() {
@@ -363,13 +363,13 @@ void Linter::look_at_sessions() {
     const Time uncertainty = history_.header().clock_uncertainty;
     const std::string subject = counted(touching.count, "operation is", "operations are");
     report("touching-operations", touching,
-           subject + " called no later than the previous response in the same process" +
-               (uncertainty != 0 ? " plus the clock uncertainty" : "") + " (first: " + op_text(*touching.first) +
-               "): the two operations count as concurrent, so linearizable enforces their order only if they are on the same key",
+           subject + " called no later than the return time of the process's previous operation" +
+               (uncertainty != 0 ? ", allowing for the clock uncertainty" : "") + " (first: " + op_text(*touching.first) +
+               "): the model 'linearizable' treats the two operations as concurrent, unless they are on the same key",
            subject + " called just as the previous one returns; is the clock too coarse?");
   }
   if (touching.count != 0 && history_.header().typed.as == Typed::As::diagram) {
-    const std::string brief = "a process's operations touch in the diagram, so linearizable orders them only per key";
+    const std::string brief = "a process's operations touch, so linearizable orders them only if they share a key";
     report("touching-operations", touching, brief + " (first: " + op_text(*touching.first) + ")", brief);
   }
   if (abandoned.count != 0 && !recorded_by_clio()) {
@@ -386,9 +386,9 @@ void Linter::look_at_clocks() {
     const OpId first = too_early_.front();
     const std::string subject = counted(too_early_.size(), "read", "reads");
     report("reads-from-the-future", {first, too_early_.size()},
-           subject + " returned before the value was written (first: " + op_text(first) + ", written by " + op_text(base_.writers(base_.read_cell(first)).front()) +
+           subject + " returned a value before that value was written (first: " + op_text(first) + " read the value of " + op_text(base_.writers(base_.read_cell(first)).front()) +
                "): do the times come from unsynchronised clocks? If so, the clock uncertainty is missing or too small",
-           subject + " returned before the value was written; do the clocks differ?");
+           subject + " returned a value before it was written; do the clocks differ?");
   }
   if (history_.node_count() > 1 && history_.header().clock_uncertainty == 0 && !history_.header().one_clock) {
     report("several-hosts", {std::nullopt, history_.node_count()},
@@ -406,12 +406,12 @@ void Linter::look_at_final_reads() {
     const std::string subject = counted(finals.early.size(), "read is", "reads are");
     report("early-final-reads", {read, finals.early.size()},
            subject + " marked final but called before an ok update of the same key returned (first: " + op_text(read) +
-               ", before " + op_text(update) + "): eventual treats such a read as an ordinary read; stop the updates before the final reads",
+               " was called before " + op_text(update) + " returned): the model 'eventual' does not treat such a read as final; stop the updates before the final reads",
            subject + " marked final too early; stop the updates before the final reads");
   }
   if (finals.reads.empty() && finals.early.empty() && finals.unread.empty() && !history_.transactional() && has_final_marks(history_)) {
-    report("no-final-read", {std::nullopt, 1}, "every read that is marked final failed or timed out, so eventual does not apply; retry final reads until they succeed",
-           "no final read succeeded, so eventual does not apply");
+    report("no-final-read", {std::nullopt, 1}, "every read that is marked final failed or timed out, so the model 'eventual' does not apply; retry final reads until they succeed",
+           "no final read succeeded, so the model 'eventual' does not apply");
   }
   if (finals.unread.empty()) return look_for_silent_readers(finals.reads);
   const Value& name = history_.key_name(finals.unread.front());
@@ -419,8 +419,8 @@ void Linter::look_at_final_reads() {
   report("no-final-read", {std::nullopt, finals.unread.size()},
          subject + " written but had no final read" + (history_.object() == Object::set ? " of all elements" : "") +
              (name.is_null() ? "" : " (first: " + shortened(name).to_json() + ")") +
-             ": a lost write to such a key would go unnoticed, so eventual cannot be satisfied; read every key at the end",
-         subject + " written without a final read, so eventual cannot be satisfied");
+             ": a lost write to such a key would go unnoticed, so Clio cannot confirm eventual consistency; read every key at the end",
+         subject + " written without a final read, so eventual consistency cannot be confirmed");
 }
 
 void Linter::look_for_silent_readers(const std::vector<OpId>& finals) {
@@ -435,8 +435,8 @@ void Linter::look_for_silent_readers(const std::vector<OpId>& finals) {
   const std::string subject = counted(silent.count, "final read", "final reads");
   report("unanswered-final-reads", silent,
          subject + " failed or timed out (first: " + op_text(*silent.first) +
-             "): eventual does not check a replica that did not respond",
-         subject + " failed or timed out, so eventual does not check those replicas");
+             "): replicas that did not respond are not checked for eventual consistency",
+         subject + " failed or timed out, so some replicas may not have been checked");
 }
 
 void Linter::look_at_the_bound() {
@@ -454,9 +454,9 @@ void Linter::look_at_the_bound() {
   if (last < first || length > static_cast<std::uint64_t>(*bound)) return;
   const TimeUnit& unit = history_.header().time_unit;
   report("long-staleness", {std::nullopt, 1},
-         "the staleness bound is " + duration_text(*bound, unit) + (marked ? ", but the history without its final reads lasts " : ", but the whole history lasts ") +
-             measured_time(static_cast<Time>(length), unit) + (marked ? ": no other read" : ": no read") + " can be too old, so bounded-staleness means little; record for longer, or check the unit of the bound",
-         "the staleness bound of " + duration_text(*bound, unit) + " means little for a run that lasts " + measured_time(static_cast<Time>(length), unit));
+         "the staleness bound is " + duration_text(*bound, unit) + (marked ? ", but the history without its final reads lasts only " : ", but the whole history lasts only ") +
+             measured_time(static_cast<Time>(length), unit) + (marked ? ": only a final read can" : ": no read can") + " exceed the bound, so the verdict on bounded-staleness means little; record for longer, or check the unit of the bound",
+         "the staleness bound of " + duration_text(*bound, unit) + " is too long to be tested by a run of " + measured_time(static_cast<Time>(length), unit));
 }
 
 std::vector<LintFinding> Linter::run() && {

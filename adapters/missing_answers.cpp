@@ -52,14 +52,14 @@ std::optional<LintFinding> look_for_missing_answers(const History& history) {
     request.each_member([&](const std::string& name, const Value&) { unknown = stray.at(name) ? &name : unknown; });
     if ((unknown == nullptr && !expects_answer.at(operation)) || !tally.add(op)) return;
     first = "operation " + std::to_string(index(op)) + ", " + std::string(operation);
-    if (unknown != nullptr) first += ", has the field " + Value(shortened(*unknown, 40)).to_json() + ", which the script never mentions";
+    if (unknown != nullptr) first += "; the Lua script never mentions its field " + Value(shortened(*unknown, 40)).to_json();
   });
   if (tally.count == 0) return std::nullopt;
   const std::string subject = counted(tally.count, "ok operation has", "ok operations have");
-  return LintFinding{
-      "missing-answers",
-      subject + " no result, so any result is accepted (first: " + first + "): record each result in \"result\", including null results",
-      tally.first, tally.count, subject + " no result and cannot be checked; record it in \"result\""};
+  return LintFinding{"missing-answers",
+                     subject + " no result, so any result is accepted (first: " + first +
+                         "): record each result in the field \"result\", including null results",
+                     tally.first, tally.count, subject + " no result and cannot be checked; add a field \"result\""};
 }
 
 }  // namespace clio

@@ -25,7 +25,7 @@ void note_moved_times(Time furthest, Header& header) {
            {std::string(kMovedCode),
             "many events have the same time; to preserve their order, Clio " + moved +
                 ", so durations cannot be measured; record with a finer clock or, if the file is a table, add --columns ties=concurrent",
-            "breaking ties " + moved + "; for a table add --columns ties=concurrent"});
+            "to order events with equal times, Clio " + moved + "; for a table add --columns ties=concurrent"});
   header.time_unit.exponent.reset();
 }
 

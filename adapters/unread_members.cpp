@@ -71,8 +71,9 @@ std::optional<UnreadMember> unread_member_of(const History& history) {
   const auto is_typical = [&](const auto& kind) { return script->only_reads(kind.first) || kind.second == all[kind.first]; };
   const bool is_like_argument =
       rarest.operations.size() < all.size() && std::any_of(rarest.operations.begin(), rarest.operations.end(), is_typical);
-  return UnreadMember{.text = "the script of " + script->name() + " never reads the field " + shortened(Value(rarest.name)).to_json() +
-                              " of " + std::string(operation_name(history, rarest.first)),
+  return UnreadMember{.text = "the script of the object " + script->name() + " never reads the field " +
+                              shortened(Value(rarest.name)).to_json() + " of the operation '" +
+                              std::string(operation_name(history, rarest.first)) + "'",
                       .first = rarest.first,
                       .may_be_argument = lacks_one && is_like_argument};
 }

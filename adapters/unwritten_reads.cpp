@@ -104,7 +104,7 @@ class Detective {
   }
   [[nodiscard]] std::string at_key(OpId op) const {
     const Value& name = history_.key_name(history_.key(op));
-    return name.is_null() ? std::string() : " at " + describe(name);
+    return name.is_null() ? std::string() : " on key " + describe(name);
   }
 
   // ---- registers
@@ -348,8 +348,8 @@ class Detective {
     const Value &there = history_.key_name(place->second.key), &here = history_.key_name(history_.key(op));
     const bool confused = converted(there, true) == here || converted(there, false) == here;
     if (elsewhere_.add(op)) {
-      other_key_ = describe(value) + " was written to " + describe(there) + (place->second.several ? " and other keys" : "") +
-                   ", but never to " + describe(here);
+      other_key_ = describe(value) + " was written to key " + describe(there) + (place->second.several ? " and other keys" : "") +
+                   ", but never to key " + describe(here);
       key_confused_ = confused;
     }
     return confused;
@@ -376,12 +376,12 @@ class Detective {
     }
     if (elsewhere_.count != 0) {
       report("other-key", elsewhere_,
-             other_key_ + ", where " + op_text(*elsewhere_.first) + " read it" +
+             other_key_ + ", yet " + op_text(*elsewhere_.first) + " read it from that key" +
                  (elsewhere_.count == 1 ? "" : " (and " + std::to_string(elsewhere_.count - 1) + " more such reads)") +
                  (key_confused_        ? ": a number never equals a string"
                   : is_typed(history_) ? ""
                                        : ": were keys mixed up, in the store or in the recording?"),
-             other_key_ + ", where it was read" + (key_confused_ ? ": a number never equals a string" : "; were keys mixed up?"));
+             other_key_ + ", yet it was read there" + (key_confused_ ? ": a number never equals a string" : "; were keys mixed up?"));
     }
   }
   [[nodiscard]] bool agree(const std::vector<OpId>& reads) const {

@@ -58,8 +58,8 @@ std::vector<Verdict> decide_with_doubts(const BaseRelations& relations, std::spa
 
 std::string not_applicable(const History& history, const Model& model) {
   if (history.header().version_order) {
-    if (history.object() != Object::register_ || history.has_scans()) return "the version order is supported only for registers, without scans";
-    if (textbook::is_schedule_model(model)) return "it checks the order of a schedule's steps, not versions";
+    if (history.object() != Object::register_ || history.has_scans()) return "--version-order supports only histories of registers that have no scans";
+    if (textbook::is_schedule_model(model)) return "it checks the order of a schedule's steps, and cannot be combined with --version-order";
   }
   if (textbook::is_schedule_model(model)) return textbook::not_applicable(history);
   if (model == kKafka || kafka::is_kafka(history.header())) return kafka::not_applicable(history, model);
@@ -74,8 +74,8 @@ std::string not_applicable(const History& history, const Model& model) {
   const std::vector<int> signs = judged_by_bounds(model, history) ? signs_of_deltas(history) : std::vector<int>();
   if (const auto mixed = std::find(signs.begin(), signs.end(), 0); mixed != signs.end()) {
     const Value& name = history.key_name(static_cast<KeyId>(mixed - signs.begin()));
-    return "it is defined for a counter only if all adds have the same sign, but " + (name.is_null() ? "this counter" : name.to_json()) +
-           " has both positive and negative adds, so a read does not show which adds it saw";
+    return (name.is_null() ? "the counter" : "the counter " + name.to_json()) +
+           " has both positive and negative adds, so a read does not reveal which adds it saw; this model needs all adds to have the same sign";
   }
   if (history.transactional() && model.unit == Unit::operation) {
     return "it is defined over single operations, and the history has transactions" +

@@ -320,12 +320,14 @@ class Decisions {
       verdict.unchecked = validate_by_views(relations_, *verdict.model, finding.sources, limits, steps_max);
       if (!history_.header().version_order) return;
       CLIO_ASSERT(validate::wrong_by_versions(history_, *verdict.model, {}, finding.sources).empty());
-      if (is_session_guarantee(*verdict.model)) verdict.unchecked = "with the version order, only the sources of the reads are checked";
+      if (is_session_guarantee(*verdict.model))
+        verdict.unchecked = "with --version-order, the validator checks only which write each read saw";
       return;
     }
     Budget budget(limits);
     WitnessCheck check = check_witness(history_, *verdict.model, finding.witness, finding.sources, limits.jobs, &budget);
-    if (!check.wrong.empty() && !finding.witness.empty()) assertion_failed("witness is valid: " + check.wrong, __FILE__, __LINE__);
+    if (!check.wrong.empty() && !finding.witness.empty())
+      assertion_failed("the claim that the witness is valid (validator: " + check.wrong + ")", __FILE__, __LINE__);
     verdict.unchecked = check.wrong.empty() ? std::move(check.undecided) : "the engine did not return an order";
     verdict.snapshots = std::move(check.snapshots);
   }

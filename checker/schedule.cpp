@@ -192,7 +192,8 @@ Finding Schedule::attempt(const Model& model, Stage stage, Budget& budget) {
   }
   Finding finding = by_engine(model, stage, budget);
   if (finding.answer != Answer::satisfied || !may_read_the_future(*relations_, model, finding)) return finding;
-  return Finding::unknown(std::move(finding.engine), "the only order that was found has a read from the future");
+  return Finding::unknown(std::move(finding.engine),
+                          "Clio found only an order in which a read sees a write that was called after the read returned");
 }
 
 Finding Schedule::by_engine(const Model& model, Stage stage, Budget& budget) {

@@ -72,9 +72,8 @@ void doubt_unsure_cas(const History& history, Verdict& verdict) {
   if (std::none_of(operations.begin(), operations.end(), is_unsure) && !has_hidden_source(history, operations)) return;
   verdict = {.model = verdict.model,
              .reason =
-                 "the model is violated if a compare-and-set in a timed-out transaction succeeded; record that operation as a write if it "
-                 "succeeded, "
-                 "and omit it otherwise",
+                 "a timed-out transaction contains a compare-and-set, and the model is violated if that operation succeeded. If you know "
+                 "the outcome, record a successful compare-and-set as a write, or omit a failed one",
              .spent = verdict.spent};
 }
 

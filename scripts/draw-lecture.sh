@@ -76,14 +76,14 @@ show() {
 
 This tutorial shows how to answer an exercise on consistency with Clio. It then follows the lecture notes "Lecture 011 - Replication" from causal consistency to Paxos, with reconstructions of their examples.
 
-Services are replicated so that they survive failures and respond faster. The drawback is that the replicas can disagree. A *consistency model* specifies which results the clients may then see. A *history* records the clients' reads and writes, and it satisfies a model if some order of these operations explains the results:
+Replicas help a service survive failures and respond faster, but they can disagree. A *consistency model* specifies which results the clients may then see. A *history* records the clients' reads and writes. An order of these operations *explains* the results if each read returns the latest write before it. Each model allows different orders:
 
 | model | the results must be explained by |
 | --- | --- |
 | `linearizable` | one order of all operations that respects real time, as if there were a single copy of the data |
 | `sequential` | one order of all operations that respects the order of each client's own operations |
 | `causal` | a separate order for each client, in which causes precede their effects |
-| `eventual` | any order of the writes; only the final reads, made after the store has settled, must match it |
+| `eventual` | any order of the writes. Only the *final reads*, made after the store has settled, need explaining. |
 
 Clio supports [more models](models.md), and the [glossary](../GLOSSARY.md) defines its terms.
 
@@ -152,11 +152,11 @@ If you prefer a browser, type the history into the [playground](playground.md), 
 
 Each example below lists its verdicts. The verdict in bold is the one that the picture explains. The histories are in `histories/lecture`, and `clio check histories/lecture` explains them all.
 
-On the manual's web site, the links to exercises and runs open the playground. Elsewhere, hover over a link to see a URL fragment such as `#/exercise/4`. Append the fragment to the URL of your local playground (`clio.html`).
+On the manual's web site, the links to exercises and runs open the playground. Elsewhere, open your local playground (`clio.html`), and append the link's tooltip, such as `#/exercise/4`, to the URL.
 
 ## Causal consistency
 
-A write depends on everything that its client had written or read before. Every client must see a write after the writes that it depends on, but clients may see independent writes in any order. In a forum, for example, an answer never appears before its question. A store can guarantee this without making any write wait for another replica.
+A write depends on everything that its client had written or read before. If write B depends on write A, every client must see A before B. In a forum, an answer never appears before its question. Clients may see independent writes in any order. A store can guarantee this without making any write wait for another replica.
 
 Try [exercise 4](playground.md "#/exercise/4") and [exercise 5](playground.md "#/exercise/5").
 EOF
@@ -165,7 +165,7 @@ EOF
 
 ## Read-only replicas
 
-One server, the *origin*, accepts all writes, and its replicas serve the reads, as in a CDN. Writes cannot conflict, but a replica can be stale. The staleness depends on whether the origin sends the new state, the operation or an invalidation. It also depends on when updates are sent. Either the origin *pushes* each change, or a replica *pulls* a new copy when its old one expires.
+One server, the *origin*, accepts all writes, and its replicas serve the reads, as in a CDN. Writes cannot conflict, but a replica can be stale. Either the origin *pushes* each change, or a replica *pulls* a new copy when its old one expires. A push can carry the new state, the operation, or an *invalidation*, which only marks the copy as outdated.
 
 Try [exercise 1](playground.md "#/exercise/1"), or [compare the costs of push and pull](store.md#push-versus-pull).
 EOF
@@ -174,7 +174,7 @@ EOF
 
 ## Primary-backup
 
-In the remote-write protocol, one node, the *primary*, orders all writes. The primary acknowledges a write only when every *backup* has stored it. A backup can therefore take over without losing an acknowledged write, but each write waits for the slowest backup. The protocol assumes that a faulty node stops, and never sends wrong data. A manager detects a stopped node after some delay, and replaces it.
+One node, the *primary*, orders all writes. (The lecture calls this the remote-write protocol.) The primary acknowledges a write only when every *backup* has stored it. A backup can therefore take over without losing an acknowledged write, but each write waits for the slowest backup. The protocol assumes that a faulty node stops, and never sends wrong data. A manager detects a stopped node after some delay, and replaces it.
 
 [Run the protocol step by step](playground.md "#/store/primary-backup"), or [watch the primary crash](playground.md "#/scenario/remote_write_primary_crash").
 EOF
@@ -204,7 +204,7 @@ EOF
 
 Replicas that apply the same commands in the same order stay in the same state. They form a *replicated state machine*. A consensus algorithm makes the replicas agree on that sequence of commands, which is called the *log*.
 
-Fischer, Lynch and Paterson proved that no deterministic algorithm always reaches agreement if messages can be delayed arbitrarily and one node may crash. Practical algorithms therefore never let the nodes disagree, but may stall.
+Fischer, Lynch and Paterson proved that no deterministic algorithm always reaches agreement if messages can be delayed arbitrarily and one node may crash. Practical algorithms therefore accept that they may stall, but never let the nodes disagree.
 EOF
   show replicated_write_without_order replicated_log
   cat <<'EOF'
@@ -225,7 +225,7 @@ Paxos avoids these problems by giving each proposal a unique number, the *Propos
 2. If any of these acceptors has already accepted a value, the proposer adopts the accepted value with the highest ProposalSN.
 3. It asks a majority to accept its proposal.
 
-Step 2 ensures that later proposers can propose only the value that was already chosen.
+Once a value is chosen, step 2 forces every later proposer to propose that value.
 
 [Run Paxos step by step](playground.md "#/store/paxos"), or [try to make it decide two values](playground.md "#/exercise/16"). In a terminal, you can run a [scenario](store.md#scenarios-and-traces) such as `paxos_back_off.json`, or let [`clio explore`](store.md#model-check-a-protocol) try every order of messages and crashes.
 
@@ -235,7 +235,7 @@ Paxos does not guarantee that a value is ever chosen, because two proposers can 
 
 ### From one value to a log
 
-Multi-Paxos runs one instance of Paxos for each entry of the log. A leader collects the promises once for all entries, and after that each command needs only one round trip. [Compare Multi-Paxos](store.md#synchronous-asynchronous-and-consensus-replication) with the other protocols.
+Multi-Paxos runs one instance of Paxos for each entry of the log. A leader performs step 1 once for all entries, so each command then needs only one round trip. [Compare Multi-Paxos](store.md#synchronous-asynchronous-and-consensus-replication) with the other protocols.
 EOF
 } >"$docs/lecture.md"
 

@@ -471,7 +471,7 @@ Token Lexer::json_number() {
   if (text_[end] == '-') ++end;
   const std::size_t first = end;
   if (!digits()) return wants(end, "a digit");
-  if (text_[first] == '0' && end > first + 1) return fail(at_, "found the number " + shortened(text_.substr(at_, end - at_), kShownCharacters) + "; expected one without leading zeros, or a string in quotes");
+  if (text_[first] == '0' && end > first + 1) return fail(at_, "found the number " + shortened(text_.substr(at_, end - at_), kShownCharacters) + "; expected a number without leading zeros, or a string in quotes");
   if (end < text_.size() && text_[end] == '.' && (++end, !digits())) return wants(end, "a digit after the decimal point");
   if (end < text_.size() && (text_[end] == 'e' || text_[end] == 'E')) {
     ++end;

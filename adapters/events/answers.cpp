@@ -75,9 +75,10 @@ class ValueSorter {
     for (const auto& [operation, habit] : habits_) {
       if (!habit.unanswered) continue;
       add_note(builder_.header(), {"unanswered-completions",
-                                   "no completion of " + operation + " has a result, so Clio accepts any result that the object " +
-                                       options_.object->name() + " returns; to check the results, record them in a field \"result\"",
-                                   "results of " + operation + " are missing and not checked; record them in a field \"result\""});
+                                   "the operation '" + operation +
+                                       "' always completes without a result, so Clio cannot check its results against the object " +
+                                       options_.object->name() + "; to check the results, record them in a field \"result\"",
+                                   "results of '" + operation + "' are missing and not checked; record them in a field \"result\""});
     }
     return std::move(errors_);
   }

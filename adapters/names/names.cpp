@@ -300,7 +300,7 @@ void Names::add(Mapping<Meaning>& mapping, const std::string& clio, const std::v
     if (word.ends_with(":*")) continue;  // a rule for a column, which as a plain word would be the column's name
     const auto [entry, added] = mapping.emplace(word, meaning);
     if (!added && entry->second != meaning && wrong_.empty())
-      wrong_ = "found '" + word + "' twice in the mapping, the second time as " + clio + "; expected one meaning";
+      wrong_ = "found '" + word + "' mapped both to " + clio + " and to another name; keep only one of these entries";
   }
 }
 

@@ -419,7 +419,7 @@ std::string Machine::initial(const Value& key, const Value& given) {
       given.is_null() ? lua_pushnil(state) : push(state, given);
       lua_call(state, 2, 1);
     } else if (!given.is_null()) {
-      luaL_error(state, "cannot use the history's initial value; expected a function initial(key, given) that accepts it");
+      luaL_error(state, "the history has an initial value, but the script does not define the function initial(key, given) to receive it");
     }
     if (lua_isnil(state, -1)) lua_createtable(state, 0, 0);
     if (!lua_istable(state, -1)) luaL_error(state, "the initial state is a %s; expected a table", luaL_typename(state, -1));

@@ -255,7 +255,7 @@ int sorted_pairs(lua_State* state) {
   for (; lua_next(state, 1) != 0; lua_pop(state, 1), ++count) {
     keys[count] = {};
     if (!read_plain(state, -2, keys[count]) || !orderly(keys[count]))
-      luaL_error(state, "pairs() was called on a table with a %s as a key", luaL_typename(state, -2));
+      luaL_error(state, "pairs() cannot iterate over a table that has a %s as a key", luaL_typename(state, -2));
     ranks[count] = rank_of(keys[count], count);
   }
   std::sort(ranks, ranks + count, [&](const TableRank& a, const TableRank& b) { return before(a, b, keys[a.at], keys[b.at]); });
@@ -358,7 +358,7 @@ bool same(lua_State* state, int index, const Value& expected) {
       return std::isfinite(lua_tonumber(state, index)) && expected == Value(lua_tonumber(state, index));
     case LUA_TUSERDATA: return expected == Value(*large_integer(state, index));
     case LUA_TTABLE: return (expected.as_array() != nullptr || expected.is_object()) && same_table(state, index, expected);
-    default: luaL_error(state, "returned a %s", luaL_typename(state, index)); return false;
+    default: luaL_error(state, "returned a %s, which is not a valid result", luaL_typename(state, index)); return false;
   }
 }
 
@@ -431,8 +431,8 @@ void StateText::write_value(lua_State* state, int index, std::string& out, int d
   Plain plain;
   if (read_plain(state, index, plain)) return write_plain(state, plain, out);
   if (lua_istable(state, index)) return write_table(state, index, out, depth);
-  if (lua_islightuserdata(state, index)) return refuse(state, out, "the state contains `blocked`");
-  refuse(state, out, "the state contains a %s", luaL_typename(state, index));
+  if (lua_islightuserdata(state, index)) return refuse(state, out, "the state contains `blocked`, which may only be returned, not stored");
+  refuse(state, out, "the state contains a %s, which cannot be stored", luaL_typename(state, index));
 }
 
 void StateText::write_plain(lua_State* state, const Plain& plain, std::string& out) {
@@ -488,7 +488,7 @@ void StateText::write_table(lua_State* state, int index, std::string& out, int d
     }
     TableEntry entry;
     if (!read_plain(state, -2, entry.key) || !orderly(entry.key)) {
-      if (!telling_) luaL_error(state, "the state has a %s as a key", luaL_typename(state, -2));
+      if (!telling_) luaL_error(state, "the state has a %s as a key, which cannot be stored", luaL_typename(state, -2));
       plain_ = false;
       lua_pop(state, 1);
       continue;

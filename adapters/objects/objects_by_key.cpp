@@ -91,7 +91,8 @@ class ObjectsByKey final : public UserObject {
       most = letters;
     }
     if (closest) return *closest;
-    throw UserObjectError("no object is specified for the key " + key.to_json() + "; expected a pattern that matches it, such as \"*\"");
+    throw UserObjectError("no object is specified for the key " + key.to_json() +
+                          "; add a key pattern that matches this key, such as \"*\"");
   }
   [[nodiscard]] std::size_t kind_of(const Call& call) const {
     const Value* const key = call.request.member("key");
@@ -107,7 +108,7 @@ class ObjectsByKey final : public UserObject {
 
 Result<std::shared_ptr<const UserObject>, std::string> objects_by_key(KindsByKey kinds) {
   if (kinds.empty() || kinds.size() > std::numeric_limits<unsigned char>::max())
-    return Unexpected(std::string("expected 1 to 255 kinds of objects"));
+    return Unexpected(std::string("expected 1 to 255 key patterns, each with the name of an object"));
   for (const auto& [pattern, kind] : kinds) {
     const Value asked = Value::object({{"key", "?"}, {"op", kind->operations().empty() ? "" : kind->operations().front()}});
     if (!(kind->serve()->key_of({.request = asked, .process = {}}) == Value("?")))

@@ -158,7 +158,8 @@ void read_url(std::string_view url, const UrlForm& form, bool quotable, Deployme
       url.remove_prefix(end + 1);
     }
   } else if (url.find('@') != kNowhere) {
-    refuse_at(expected_forms(form) + "; put the user in a URL or --user, and the password in CLIO_PASSWORD or --password-file");
+    refuse_at("found @ outside a URL; " + expected_forms(form) +
+              ". Put the user in a URL or --user, and the password in CLIO_PASSWORD or --password-file");
   }
 
   const bool socket_folders = scheme.empty() && url.starts_with('/');  // as libpq takes them: /run/postgresql:5432
@@ -172,7 +173,9 @@ void read_url(std::string_view url, const UrlForm& form, bool quotable, Deployme
   if (path + 1 < query) {
     const std::string_view text = url.substr(path + 1, query - path - 1);
     if (form.path_means.empty()) refuse_at("this system does not accept a path after the servers");
-    if (text.find(',') != kNowhere) refuse_at("the " + form.path_means + " must follow the last server; in its name, write a comma as %2C");
+    if (text.find(',') != kNowhere)
+      refuse_at("the " + form.path_means + " must come after the last server; if the " + form.path_means +
+                " contains a comma, write it as %2C");
     agree(access.path, percent_decoded(text), form.path_means);
   }
   if (query + 1 < url.size()) read_query(url.substr(query + 1), form, access);

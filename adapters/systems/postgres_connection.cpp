@@ -115,7 +115,8 @@ Keywords keywords_of(const std::string& connection, const Settings& settings) {
   set("dbname", access.path);
   for (const auto& [name, value] : access.parameters) {
     if (name == "host" || name == "port")
-      throw std::invalid_argument("--at: found the parameter " + name + "; list the servers as in postgresql://a:5432,b:5432/test");
+      throw std::invalid_argument("--at: the query parameter " + name +
+                                  " is not supported; list the servers as in postgresql://a:5432,b:5432/test");
     if (name == "ssl" && value == "true")  // JDBC's spelling, which libpq takes only in a URI
       keywords.emplace("sslmode", "require");
     else

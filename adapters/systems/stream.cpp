@@ -66,7 +66,8 @@ TlsContext new_tls_context(const Access& access) {
     throw refusal("--tls-cert", access.certificate_file, "a certificate");
   const std::string& key = access.key_file.empty() ? access.certificate_file : access.key_file;
   if (SSL_CTX_use_PrivateKey_file(context.get(), key.c_str(), SSL_FILETYPE_PEM) != 1 || SSL_CTX_check_private_key(context.get()) != 1) {
-    if (encrypted) throw std::invalid_argument("--tls-key: " + key + " is encrypted; 'openssl pkey' writes a copy without a passphrase");
+    if (encrypted)
+      throw std::invalid_argument("--tls-key: " + key + " is encrypted; use 'openssl pkey' to create a copy without a passphrase");
     if (access.key_file.empty())
       throw std::invalid_argument("--tls-cert: " + key + " does not contain its private key; pass --tls-key FILE");
     throw refusal("--tls-key", key, "the key of --tls-cert");

@@ -114,7 +114,7 @@ std::string with_hint(const Denied& denied, const Access& access) {
   const auto says = [&](const char* word) { return denied.why.find(word) != std::string::npos; };
   const bool wants_password = says("NOAUTH") || says("WRONGPASS") || says("no password") || says("user name is empty");
   if (access.password || !wants_password || says("CLIO_PASSWORD")) return denied.why;
-  return denied.why + "\nNo password was given. Set CLIO_PASSWORD, or pass --password-file FILE. In a URL, the password follows a colon.";
+  return denied.why + "\nNo password was given. Set CLIO_PASSWORD, pass --password-file FILE, or write USER:PASSWORD@HOST in the URL.";
 }
 
 /// Answers requests until there are no more. A line that is no request ends the client, which Clio tells.

@@ -35,7 +35,7 @@ std::string form_of(const ReadOptions& options, Mapping mapping) {
 std::string obstacle_text(const InputError& error) {
   const std::string& text = error.message;
   const std::string found = text.substr(0, std::min({text.find("; "), text.find(". "), text.find(".\n"), text.find('\n')}));
-  return " (the next error" + (error.line == 0 ? "" : " is on line " + std::to_string(error.line)) + ": " + found + ")";
+  return " (which leads to another error" + (error.line == 0 ? "" : " on line " + std::to_string(error.line)) + ": " + found + ")";
 }
 
 /// A caller of a bare reader has no Rereading, and gets what is supported.
@@ -118,7 +118,7 @@ ReadOptions with_mapping(const ReadOptions& options, const Mapping& more) {
 }
 
 std::string only_reads_message(const std::string& initial) {
-  return "found only reads, so the object may be a register, which starts as null, or an object that starts as " + initial +
+  return "found only reads, so Clio cannot tell whether the initial value is null (as for a register) or " + initial +
          ". Pass either --initial null or --initial " + shell_quoted(initial);
 }
 

@@ -220,13 +220,13 @@ std::string Columns::take_mapped() {
     if (taken != 0 || names_.columns_of(field).empty() || field == Field::ignore) continue;
     std::vector<std::size_t> all;
     for (std::size_t c = 0; c < columns_.size(); ++c) all.push_back(c);
-    return "found no column " + shown(names_.columns_of(field).front()) + "; expected it to contain the " + std::string(name_of(field)) +
+    return "found no column " + shown(names_.columns_of(field).front()) + ", which is mapped to " + std::string(name_of(field)) +
            " (the columns are " + list(all) + ")";
   }
   for (const std::string& word : names_.spelled_columns()) {
     const auto called = [&](const Column& column) { return names::plain_word(column.name) == names::plain_word(word); };
     if (std::none_of(columns_.begin(), columns_.end(), called))
-      return "found no column " + shown(word) + "; expected one, because the mapping refers to it";
+      return "found no column " + shown(word) + ", although the column mapping refers to it";
   }
   return {};
 }

@@ -64,7 +64,7 @@ std::string TableReader::read_members(Value::Members& members) const {
         members.pop_back();
       else if (version != nullptr && version->as_int() == nullptr)
         return "found the version " + shown(version->to_json()) + " in the column " + shown(columns_[rule.column].name) +
-               "; expected a number that counts the key's writes";
+               "; expected an integer, because the object versioned-register numbers each key's versions 1, 2, 3, ...";
     }
   }
   if (ruled_answer_) {

@@ -32,7 +32,7 @@ void TableReader::find_marks() {
   }
   if (marks_ == Columns::kNone) {
     if (mapped)
-      errors_.push_back({0, "found no column " + shown(name) + "; expected it to mark the final reads, as specified by --columns"});
+      errors_.push_back({0, "found no column " + shown(name) + ", which --columns specifies as the column that marks final reads"});
     return;
   }
   const std::vector<std::string>& words = columns_[marks_].words;
@@ -46,7 +46,8 @@ void TableReader::find_marks() {
   while (source_.next(cells_)) {
     const std::string_view word = cell(Field::op).text;
     if (!source_.fault().empty() || !is_marked() || !kind_of(word) || may_be_final(word)) continue;
-    return leave_out("it is true for " + shown(word) + " in line " + std::to_string(source_.line()) + ", but only reads can be final");
+    return leave_out("it marks the operation " + shown(word) + " in line " + std::to_string(source_.line()) +
+                     " as final, but only reads can be final");
   }
 }
 

@@ -219,7 +219,7 @@ std::string TableReader::read_error(Operation& row, std::size_t column) {
                                                             : ask("which may mean that the operation failed, or only that it was slow");
     }
     if (read && answered)
-      return ask("for a read with a result; the read may have failed, or the level may only mean that its result was unexpected");
+      return ask("for a read with a result; this log level may mean that the read failed, or only that the result was unexpected");
   } else {
     if (names_.status(text)) in_errors_.insert(names::plain_word(text));
     if (names::says_no_error(text) || outcome(text) == Outcome::ok) return {};

@@ -106,7 +106,8 @@ std::string TableReader::ask_about_pairs(std::size_t column) {
   const std::string found = "found rows that look like requests and their responses (first response: line " + std::to_string(line) + ").";
   if (has_column) return found + offer(options_, {paired, whole});
   return found +
-         choice("If they are requests and responses, add a column 'type' with the value invoke in each request and ok in each response") +
+         choice(
+             "If they are requests and responses, add a column 'type' with the value 'invoke' in each request and 'ok' in each response") +
          offer(options_, {whole});
 }
 

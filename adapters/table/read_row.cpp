@@ -12,14 +12,6 @@
 namespace clio::table {
 namespace {
 
-/// What a time that cannot be read should have been.
-std::string a_time_for(std::string_view text) {
-  const std::string expected = "a number or a date with a time of day, such as 2024-05-31T12:00:00Z";
-  const bool without_hours = std::count(text.begin(), text.end(), ':') == 1;  // 15:01.1
-  return without_hours ? expected + " (a spreadsheet may have hidden the hours: format the column as hh:mm:ss.000 before saving)"
-                       : expected;
-}
-
 bool has_value(Kind kind) { return kind != Kind::erase && kind != Kind::acquire && kind != Kind::release; }
 
 bool is_about_a_savepoint(std::string_view word) {
@@ -155,7 +147,8 @@ std::string TableReader::read_kind(Operation& row) {
   const std::optional<Kind> kind = kind_of(word);
   if (!kind && Statements::boundary_named(names_.statement(word)))
     return "found " + shown(word) +
-           " in a table with separate rows for requests and responses; expected one row per statement in a history with transactions";
+           " in a table with separate rows for requests and responses; Clio supports transactions only in tables with one row per "
+           "statement";
   if (!kind && !calls_ && is_about_a_savepoint(word)) {
     return "found " + shown(word) +
            ", but Clio does not support savepoints; remove the savepoint rows and the statements that were rolled back";
@@ -231,75 +224,6 @@ std::string TableReader::read_operation() {
   return add(row);
 }
 
-/// The call and how long it took, or the return and that.
-std::string TableReader::read_span(Operation& row) {
-  const Field field = columns_.has(Field::call) ? Field::call : Field::response;
-  const auto given_time = times_.of(cell(field).text);
-  if (!given_time)
-    return "found the " + std::string(names::name_of(field)) + " " + shown(cell(field).text) + "; expected " + a_time_for(cell(field).text);
-  row.call = *given_time;
-  if (!given(Field::duration)) {
-    if (field == Field::response) return "found only a return time; expected a call time or a duration as well";
-    row.status = Status::unknown;
-    return {};
-  }
-  const auto took = times_.duration(cell(Field::duration).text, duration_unit_, times_unit_);
-  if (!took || *took < 0 || *took > kNever / 4 || *given_time > kNever / 2 || *given_time < -(kNever / 2))
-    return "found the duration " + shown(cell(Field::duration).text) + "; expected a number, such as 2.5 or 2.5ms";
-  row.response = *given_time + (field == Field::call ? *took : 0);
-  row.call = row.response - *took;
-  // Rounded, the call may seem to come before the process's last answer.
-  const std::size_t slot = index(row.process);
-  if (slot >= last_point_.size()) last_point_.resize(slot + 1, std::numeric_limits<Time>::min());
-  if (row.call < last_point_[slot] && row.call >= last_point_[slot] - builder_.header().clock_uncertainty) {
-    row.call = last_point_[slot];
-    row.response = std::max(row.response, row.call);
-  }
-  last_point_[slot] = row.response;
-  return {};
-}
-
-std::string TableReader::read_times(Operation& row) {
-  row.status = Status::ok;
-  if (point_) return read_point();
-  if (spans_) return read_span(row);
-  if (!timed_) return {};
-  const auto call = time(Field::call);
-  if (!call) return "found the call time " + shown(cell(Field::call).text) + "; expected " + a_time_for(cell(Field::call).text);
-  row.call = *call;
-  if (!given(Field::response)) {
-    row.status = Status::unknown;
-    return {};
-  }
-  const auto response = time(Field::response);
-  if (!response || *response == kNever)
-    return "found the return time " + shown(cell(Field::response).text) + "; expected an empty cell, or " +
-           a_time_for(cell(Field::response).text);
-  row.response = *response;
-  return {};
-}
-
-/// One time for an operation says nothing of real time, but rows have to be in its order, for that is taken for the process's.
-std::string TableReader::read_point() {
-  if (!given(*point_)) return {};
-  const auto now = time(*point_);
-  if (!now)
-    return "found the time " + shown(cell(*point_).text) + "; expected a number or a date with a time of day, such as 2024-05-31T12:00:00Z";
-  Value process;
-  if (!read_name(cell(Field::process), process).empty()) return {};
-  const std::size_t slot = index(builder_.process(process));
-  if (slot >= last_point_.size()) last_point_.resize(slot + 1, std::numeric_limits<Time>::min());
-  if (*now < last_point_[slot]) {
-    const std::string& name = columns_[*point_].name;
-    return "found the time " + shown(cell(*point_).text) + " in the column " + shown(name) +
-           ", which is earlier than the time in the process's previous row; expected rows sorted by time." +
-           offer(options_, {{"the column contains something else, such as a duration, and the rows are in order", {{"ignore", name}}}}) +
-           choice("Otherwise sort the rows by " + shown(name));
-  }
-  last_point_[slot] = *now;
-  return {};
-}
-
 /// What an operation was given: known from its call on.
 std::string TableReader::read_given(Operation& row) {
   const Cell& text = cell(Field::value);
@@ -329,9 +253,8 @@ std::string TableReader::read_given(Operation& row) {
     }
   } else if (given(Field::expected)) {
     return "found an expected value for " + std::string(name_of(row.kind)) + " in the column " + shown(columns_[Field::expected].name) +
-           "; only cas has an expected value. If a write is conditional on that value, map write.expected=COLUMN; if it returned that "
-           "value, map "
-           "write.result=COLUMN";
+           "; only cas has an expected value. If a write is conditional on that value, map write.expected=COLUMN. If the write returned "
+           "that value, map write.result=COLUMN";
   }
   if (reads(row.kind)) return {};
   const std::string word = row.kind == Kind::add ? names::plain_word(cell(Field::op).text) : std::string();
@@ -418,7 +341,7 @@ std::string TableReader::read_answer(Operation& row) {
   if (row.status == Status::ok) {
     if ((said || !columns_.has(Field::result)) && !columns_.has(Field::value)) {
       return "found no column for the results of reads; " +
-             (unknown_.empty() ? std::string("expected a column named value or result")
+             (unknown_.empty() ? std::string("expected a column named 'value' or 'result'")
                                : "Clio does not recognise " + columns_.with_values(unknown_)) +
              "." + columns_.ask_for({said ? Field::value : Field::result}, unknown_);
     }
@@ -444,7 +367,7 @@ std::string TableReader::read_success(Operation& row) {
                            options_.columns.contains(operation_ + ".no");
     if (ok_is_yes && !columns_.has(Field::success)) return {};
     return "found no success flag for " + std::string(name_of(row.kind)) +
-           "; expected true or false. Map the flag's column with success=COLUMN, or the value that means false with no=WORD";
+           "; expected true or false. If a column contains the flag, map success=COLUMN. If a particular value means false, map no=WORD";
   }
   const std::optional<bool> truth = truth_of(text);
   if (answers) {
@@ -452,7 +375,7 @@ std::string TableReader::read_success(Operation& row) {
       const std::optional<Outcome> said = outcome(text.text);
       if (!said || (field == Field::success && !names_.maps_outcome(text.text)))
         return "found the success flag " + shown(text.text) + " in the column " + shown(columns_[field].name) +
-               "; expected true or false, or a mapping with ok=WORD, no=WORD or unknown=WORD";
+               "; expected true or false. Specify what other values mean with ok=WORD, no=WORD or unknown=WORD";
       if (*said != Outcome::ok) row.status = *said == Outcome::fail ? Status::fail : Status::unknown;
     }
     row.success = truth.value_or(true);
@@ -570,7 +493,8 @@ std::optional<Statements::Boundary> TableReader::boundary_of(std::string_view wo
 
 std::string TableReader::read_boundary(Statements::Boundary boundary) {
   if (given(Field::key) || given(Field::value))
-    return "found a key or a value for " + shown(cell(Field::op).text) + "; expected neither. Clio does not support savepoints";
+    return "found a key or a value for " + shown(cell(Field::op).text) +
+           ", which takes neither. If this row refers to a savepoint, note that Clio does not support savepoints";
   Operation row{.kind = Kind::write};
   if (std::string wrong = read_process(row); !wrong.empty()) return wrong;
   if (std::string wrong = read_times(row); !wrong.empty()) return wrong;

@@ -27,7 +27,7 @@ std::size_t TableReader::first_part_of_scan() const {
 /// Any unknown column may hold a bound, so it is not passed over.
 std::string TableReader::read_range(Operation& row) {
   if (given(Field::key))
-    return R"(found a scan with a key; expected a range (columns from and to, or prefix) and key-value results such as [["b",1]])";
+    return R"(found a scan with a key; expected a range (the columns 'from' and 'to', or 'prefix') and key-value results such as [["b",1]])";
   Value::Members request;
   for (const std::size_t c : unknown_) {
     const std::string& column = columns_[c].name;
@@ -81,8 +81,8 @@ void TableReader::note_stray_range(Kind kind) {
   if (stray_range_ || column == Columns::kNone) return;
   stray_range_ =
       InputError{source_.line(), "found a value in the column " + shown(columns_[column].name) + " for a " + std::string(name_of(kind)) +
-                                     "; expected one only for scans. Record a statement that affects several rows as a scan without a key, "
-                                     "followed by one write or delete per row"};
+                                     ", but only scans may use this column. If a statement changes several keys, record it as a scan "
+                                     "without a key, followed by one write or delete for each changed key"};
 }
 
 }  // namespace clio::table

@@ -135,19 +135,19 @@ std::string TableReader::prepare() {
   if (calls_) survey_answers();
   if (columns_.events() && columns_.has(Field::txn)) {
     return "found separate rows for requests and responses, and transaction ids in the column " + shown(columns_[Field::txn].name) +
-           "; expected one row per operation in a history with transactions";
+           "; Clio supports transactions only in tables with one row per operation";
   }
   spans_ = !columns_.events() && columns_.has(Field::duration) && columns_.has(Field::call) != columns_.has(Field::response);
   if (columns_.has(Field::response) && !columns_.has(Field::call) && !columns_.events() && !spans_) {
     if (!names_.columns_of(Field::response).empty()) {
       return "found return times in the column " + shown(columns_[Field::response].name) +
-             ", but neither call times nor durations; expected call=COLUMN or a duration such as duration_ms=COLUMN. "
+             ", but neither call times nor durations; map one of them, as in call=COLUMN or duration_ms=COLUMN. "
              "If you remove " +
              typed("return", columns_[Field::response].name) + ", Clio checks only the models that do not need real time";
     }
     return "found a column " + shown(columns_[Field::response].name) +
            " but no column for the call time; expected both a call time and a return time, or neither." +
-           offer(options_, {{"it contains the results", {{"result", columns_[Field::response].name}}}});
+           offer(options_, {{"the column contains results, not times", {{"result", columns_[Field::response].name}}}});
   }
   if (columns_.events()) {
     timed_ = true;
@@ -276,7 +276,8 @@ std::string TableReader::join_places() {
   }
   const std::string& name = columns_[process].name;
   if (apart == Columns::kNone) return {};
-  return "found rows with the same " + shown(name) + " but different values in the column " + shown(columns_[apart].name) + "." +
+  return "found rows with the same value in the column " + shown(name) + " but different values in the column " +
+         shown(columns_[apart].name) + "." +
          offer(options_, {{"these are different clients", {{"process", columns_[apart].name}, {"process", name}}},
                           {"it is one client that used several servers", {{"process", name}}}});
 }
@@ -321,17 +322,18 @@ std::string TableReader::look_at_durations() {
   const std::optional<int> of_times = named ? named : times_.unit_since_1970();
   if (!of_durations && (times_.dates() || (!named && of_times))) {
     return "found durations without a unit in the column " + shown(duration) +
-           "; expected duration_s, duration_ms, duration_us or duration_ns." +
+           "; map the column as duration_s, duration_ms, duration_us or duration_ns." +
            offer(options_, {{"they are milliseconds", {{"duration_ms", duration}}}});
   }
   const std::string time(names::name_of(field));
   if (of_durations && !of_times && !times_.dates()) {
-    return "found times without a unit in the column " + shown(name) + ", but durations with a unit in " + shown(duration) + "; expected " +
-           time + "_s, " + time + "_ms and so on." + offer(options_, {{"they are milliseconds", {{time + "_ms", name}}}});
+    return "found times without a unit in the column " + shown(name) + ", but durations with a unit in " + shown(duration) +
+           "; map the times with their unit, as " + time + "_s, " + time + "_ms and so on." +
+           offer(options_, {{"the times are in milliseconds", {{time + "_ms", name}}}});
   }
   if (!of_durations && names_.columns_of(Field::duration).empty()) {
     const Reading other = named ? Reading{"they are in another unit, such as milliseconds", {{"duration_ms", duration}}}
-                                : Reading{"they are in another unit, such as milliseconds with times in seconds",
+                                : Reading{"the units differ, for example durations in milliseconds and times in seconds",
                                           {{time + "_s", name}, {"duration_ms", duration}}};
     return "found durations without a unit in the column " + shown(duration) + "." +
            offer(options_, {{"they are in the same unit as " + shown(name), {{"duration", duration}}}, other});
@@ -483,9 +485,9 @@ void TableReader::look_at_object() {
       !names::plain_word(columns_[Field::key].name).starts_with("queue"))
     return;
   errors_.push_back({0, "found push and pop, which are stack operations, but the key column is named " + shown(columns_[Field::key].name) +
-                            "." +
-                            offer(options_, {{"it is a queue", {{"enqueue", "push"}, {"dequeue", "pop"}}},
-                                             {"it is a stack", {{"push", "push"}, {"pop", "pop"}}}})});
+                            ", which suggests a queue." +
+                            offer(options_, {{"the object is a queue", {{"enqueue", "push"}, {"dequeue", "pop"}}},
+                                             {"the object is a stack", {{"push", "push"}, {"pop", "pop"}}}})});
 }
 
 void TableReader::write_notes() {
@@ -509,10 +511,12 @@ void TableReader::write_notes() {
   if (errors_said_ != 0) {
     const std::string what =
         std::to_string(errors_said_) + (errors_said_ == 1 ? " operation is" : " operations are") + " treated as unknown";
-    add_note(header, {"errors-as-unknown",
-                      what + ", because the column " + shown(columns_[column_of_error_].name) + " reports an error, such as " +
-                          shown(an_error_) + "; if an error guarantees that the operation had no effect, add --columns fail=WORD",
-                      what + " because of errors such as " + shown(an_error_)});
+    add_note(header,
+             {"errors-as-unknown",
+              what + ", because the column " + shown(columns_[column_of_error_].name) + " reports an error, such as " + shown(an_error_) +
+                  "; if an error guarantees that the operation had no effect, add --columns fail=WORD "
+                  "(or no=WORD if the error means \"not found\")",
+              what + " because of errors such as " + shown(an_error_)});
   }
   if (rows_left_out_ != 0) {
     header.notes.push_back(std::to_string(rows_left_out_) + (rows_left_out_ == 1 ? " row was" : " rows were") +
@@ -520,18 +524,19 @@ void TableReader::write_notes() {
   }
   std::vector<std::string> skipped;
   for (const auto& [word, count] : ignored_)
-    skipped.push_back(std::to_string(count) + (count == 1 ? " operation " : " operations ") + shown(word));
+    skipped.push_back(std::to_string(count) + " " + shown(word) + (count == 1 ? " operation" : " operations"));
   if (!skipped.empty()) add_note(header, {"skipped-operations", "skipped " + listed(skipped) + ", as specified by the mapping"});
   if (null_results_ != 0) {
-    const std::string what = "a read that has both a value and a null result was treated as having found nothing (first: line " +
+    const std::string what = "a read has a value in the column " + shown(columns_[Field::value].name) + " but null in the column " +
+                             shown(columns_[Field::result].name) + ", so Clio assumes that it found nothing (first: line " +
                              std::to_string(null_results_) + ")";
-    add_note(header, {"null-results", what + "; if the value is what the read returned, add " +
+    add_note(header, {"null-results", what + "; if the read returned that value, add " +
                                           columns_option(options_, {{"read.result", columns_[Field::value].name}})});
   }
   if (results_left_out_ != 0) {
     const std::string what = "the results of updates, such as " + shown(a_result_) + ", were not checked";
     const std::string they = judge_of_results_ == "tally" ? "sums" : judge_of_results_ == "echo-text" ? "new strings" : "previous values";
-    const std::string advice = judge_of_results_.empty() ? "" : "; if they are the " + they + ", add --object " + judge_of_results_;
+    const std::string advice = judge_of_results_.empty() ? "" : "; if updates return the " + they + ", add --object " + judge_of_results_;
     add_note(header, {std::string(kReaderNote), what + advice, "results such as " + shown(a_result_) + " were not checked" + advice});
   }
   if (times_.whole_minutes()) {
@@ -548,9 +553,10 @@ void TableReader::write_notes() {
     add_note(header, {"no-time-columns",
                       "Clio does not know whether the time in the column " + shown(name) +
                           " is the call time or the return time, so linearizable "
-                          "and all other real-time models are skipped; Clio can compute the other time from the column " +
-                          shown(columns_[Field::duration].name) + ": add " + returns + " (usual for logs), or call=COLUMN",
-                      "no real-time order; if these are return times, add " + returns + " (else call=COLUMN)"});
+                          "and all other real-time models are skipped. If it is the return time, as in most logs, add " +
+                          returns + " ; otherwise map call=COLUMN. Clio then computes the other time from the column " +
+                          shown(columns_[Field::duration].name),
+                      "real time is ignored; if the times are return times, add " + returns + " (if call times, map call=COLUMN)"});
   } else if (!timed_ && builder_.size() != 0) {
     const std::string first = point_ == Field::call ? columns_[Field::call].name : "COLUMN";
     const std::string both = columns_option(options_, {{"call", first}, {"return", "COLUMN"}});

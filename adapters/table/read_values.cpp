@@ -125,7 +125,7 @@ void TableReader::look_at_answers() {
   for (const auto& [kind, line] : only_results_) {
     if ((kinds_with_values_ >> static_cast<unsigned>(kind) & 1U) != 0) continue;
     const std::string operation(name_of(kind)), other = columns_[Field::result].name;
-    errors_.push_back({line, "found no " + operation + " with a value in the column " + shown(columns_[Field::value].name) +
+    errors_.push_back({line, "found that the column " + shown(columns_[Field::value].name) + " is empty for every " + operation +
                                  "; expected a value or null." +
                                  offer(options_, {{"the value is in " + shown(other), {{operation + ".value", other}}}})});
     return;

@@ -47,25 +47,22 @@ Result<Rules, std::string> rules_of(const ReadOptions& options, const std::vecto
   Rules rules;
   for (const auto& [clio, words] : options.columns) {
     if (options.object && names::Names(options).has_operation(clio)) continue;
-    const auto refuse = [&clio = clio](const std::string& expected) {
-      return Unexpected("found " + shown(clio) + " in the mapping; expected " + expected);
-    };
+    const auto refuse = [&clio = clio](const std::string& why) { return Unexpected("found " + shown(clio) + " in the mapping; " + why); };
     const std::size_t dot = clio.find('.');
     const std::string operation = dot == std::string::npos ? "" : operation_in_rule(options, clio.substr(0, dot));
     const std::string meaning = clio.substr(dot + 1);  // npos + 1 is 0
-    if (dot != std::string::npos && operation.empty()) return refuse("an operation before the dot, as in cas.value");
+    if (dot != std::string::npos && operation.empty()) return refuse("expected an operation before the dot, as in cas.value");
     for (const std::string_view word : lines_of(words)) {
       if (std::optional<WordRule> rule = word_rule(meaning, word, columns)) {
-        if (rule->answer && !options.object)
-          return refuse("this entry only together with --object; for a cas that did not swap, use no=WORD");
+        if (rule->answer && !options.object) return refuse("this entry requires --object. For a cas that did not swap, use no=WORD");
         rule->operation = operation;
         if (!operation.empty() || rule->column || rule->says_no) rules.words.push_back(*std::move(rule));  // Names has the others
       } else if (!operation.empty()) {
         if (!options.object && std::string_view(" key value expected success result ").find(" " + meaning + " ") == std::string_view::npos)
-          return refuse("key, value, expected, success, result, ok, no, fail or unknown after the dot");
+          return refuse("expected key, value, expected, success, result, ok, no, fail or unknown after the dot");
         const auto column = std::find(columns.begin(), columns.end(), word);
-        if (column == columns.end()) return refuse("it to name a column, but the file has no column " + shown(word));
-        if (word != words) return refuse("this entry only once");
+        if (column == columns.end()) return refuse("this entry must name a column, but the file has no column " + shown(word));
+        if (word != words) return refuse("this entry may appear only once");
         rules.fields.push_back({operation, meaning, static_cast<std::size_t>(column - columns.begin())});
       }
     }

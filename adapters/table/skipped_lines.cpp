@@ -67,9 +67,11 @@ std::optional<InputError> SkippedLines::refusal(const History& history) const {
     look_up(keyless ? history.process_name(id_at<ProcessId>(i)) : history.key_name(id_at<KeyId>(i)));
   if (first == nullptr) return std::nullopt;
   const std::string beside = first->neighbour.empty() ? "" : " next to " + shown(first->neighbour);
-  return InputError{first->line, "found " + shown(first->operation) + beside +
-                                     ", which may be an operation; expected it in the same format as the other operations." +
-                                     offer(options_, {{"lines with this word are not operations", {{"ignore", first->operation}}}})};
+  return InputError{
+      first->line,
+      "found " + shown(first->operation) + beside +
+          " in a line that Clio would skip. If the line is an operation, write it in the same format as the other operations." +
+          offer(options_, {{"lines with this word are not operations", {{"ignore", first->operation}}}})};
 }
 
 }  // namespace clio::table

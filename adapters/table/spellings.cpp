@@ -144,7 +144,7 @@ std::string Spellings::compare(Group group, std::size_t column, const Cell& cell
   }
   if (usual && may_have_lost_digits(cell.text, *usual)) {
     return "found the number " + shown(spelling) + " in the column " + shown(columns_[column].name) +
-           ", which may have lost its last digits as a floating-point number; expected an integer." +
+           ", which is written as a floating-point number and may have lost its last digits; expected an integer without a decimal point." +
            ask(group, "such cells are strings", "they are numbers");
   }
   if (group == Group::values && !usual && is_blank(cell)) spelling = kNullSpelling;
@@ -154,8 +154,8 @@ std::string Spellings::compare(Group group, std::size_t column, const Cell& cell
       groups_[static_cast<std::size_t>(group)].first.try_emplace(usual.value_or(std::string(spelling)), Seen{std::string(spelling), line});
   if (added || first->second.spelling == spelling) return {};
   const std::string other = first->second.spelling == kNullSpelling ? "null or an empty cell" : shown(first->second.spelling);
-  return "found " + shown(spelling_of(cell)) + " in the column " + shown(columns_[column].name) + " and " + other + " in line " +
-         std::to_string(first->second.line) + ", which may be two spellings of the same value." + ask(group);
+  return "found " + shown(spelling_of(cell)) + " in the column " + shown(columns_[column].name) + ", but " + other + " in line " +
+         std::to_string(first->second.line) + "; these may be two spellings of the same value." + ask(group);
 }
 
 }  // namespace clio::table

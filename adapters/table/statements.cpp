@@ -52,7 +52,8 @@ std::size_t Statements::read_before_late_name() const {
 std::string Statements::open(const Operation& first, std::string_view name) {
   if (!name.empty() && !names_.emplace(first.process, name).second)
     return "found transaction " + shown(name) +
-           " again after this process had moved on; expected all rows of a transaction before the process's next transaction";
+           " again after the same process had started another operation or transaction; expected the rows of a transaction to be "
+           "consecutive within its process";
   last_[first.process] = transactions_.size();
   transactions_.push_back({.name = std::string(name), .call = first.call, .last_call = first.call, .response = first.call});
   return {};
@@ -112,7 +113,8 @@ std::string Statements::end(Boundary boundary, const Operation& statement, std::
       return extend(repeated, statement);
     }
     return std::string("found ") + (commits ? "commit" : "rollback") +
-           " outside of a transaction; expected a begin row before the transaction's first statement, or a txn column that identifies the "
+           " outside of a transaction; expected a begin row before the transaction's first statement, or a 'txn' column that identifies "
+           "the "
            "transaction";
   }
   if (!name.empty() && !transaction->name.empty() && name != transaction->name)
@@ -175,10 +177,11 @@ void Statements::finish(HistoryBuilder& builder) {
                                                       " not checked, because the transaction rolled back or may not have committed"});
   }
   if (lacks_commits) {
-    add_note(builder.header(), {"no-commits",
-                                "there are no commit rows, so each transaction ends with its last statement; if it committed later, "
-                                "real-time verdicts may be wrong",
-                                "there are no commit rows, so each transaction ends with its last statement"});
+    add_note(builder.header(),
+             {"no-commits",
+              "there are no commit rows, so each transaction ends with its last statement; if a transaction really committed later, "
+              "real-time verdicts may be wrong",
+              "there are no commit rows, so each transaction ends with its last statement"});
   }
   transactions_.clear();
 }

@@ -504,9 +504,11 @@ std::string Times::settle() {
            ", which a spreadsheet has rounded; expected all digits (format the column as a whole number before saving)";
   if (!point_.empty() && other_point_.empty() && has_hundreds_)
     return "found the time " + point_ +
-           " among times without a decimal point, so its point may be a thousands separator; expected 1234 or 1234.000";
+           " among times without a decimal point, so its point may be a thousands separator; write all times without a separator (1234), "
+           "or all with decimals (1234.000)";
   if (!comma_.empty() && !comma_known_ && thousands_ != ',')
-    return "found the time " + comma_ + ", where the comma may be a thousands separator or a decimal separator; expected 1234 or 1.234";
+    return "found the time " + comma_ +
+           ", where the comma may be a thousands separator or a decimal separator; remove the comma (1234), or use a decimal point (1.234)";
   if (zones_ && no_zones_) return "found times with and without a time zone; expected a time zone on all times or on none";
   if (!other_zone_.empty())
     return "found times in the zones " + zone_ + " and " + other_zone_ + "; expected one zone, or offsets from UTC (+01:00)";

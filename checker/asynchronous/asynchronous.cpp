@@ -46,7 +46,7 @@ std::string why_no_reads(const History& history) {
   const auto reads = [&](const std::string& name) { return object.only_reads(name); };
   if (std::any_of(object.operations().begin(), object.operations().end(), reads)) return {};
   if (first_operation(history, [&](OpId op) { return is_read(history, op); }) != kNoOp) return {};
-  return "the object " + object.name() + " does not list any operation in `reads`";
+  return "it needs read operations, but the script of the object " + object.name() + " does not list any in `reads`";
 }
 
 bool only_acknowledges(const Value& answer) { return answer == Value("ok") || answer == Value("OK"); }
@@ -56,7 +56,7 @@ std::string why_not_eventual(const History& history) {
   if (std::string why = queue ? "" : why_no_reads(history); !why.empty()) return why;
   const FinalReads finals = final_reads(history);
   if (finals.reads.empty() && !finals.early.empty()) {
-    return "no read counts as final: every read marked final was called before a successful update of its key had returned";
+    return "the reads marked final came too early: each comes before, or overlaps, a successful update of its key";
   }
   if (finals.reads.empty() && !finals.unread.empty()) {
     return "the drain stopped before the queue was empty: keep sending dequeues marked final until one returns no value";
@@ -65,11 +65,11 @@ std::string why_not_eventual(const History& history) {
     return "none of the final reads returned a result";
   }
   if (finals.reads.empty() && history.header().typed.as == Typed::As::diagram) {
-    return queue ? "the queue was never drained: write :final after the results of the drain, as in Q(q)1:final"
+    return queue ? "the queue was never drained: to mark a dequeue of the drain, write :final after its result, as in Q(q)1:final"
                  : "the history has no final read: to mark a read, write :final after its result, as in R(x)1:final or get x -> 1:final";
   }
   if (finals.reads.empty()) {
-    return queue ? "the queue was never drained: mark the dequeues of the drain with \"final\":true"
+    return queue ? "the queue was never drained: finish by dequeuing until it is empty, and mark these dequeues with \"final\":true"
                  : "the history has no final read: read every key after the store has settled, and mark these reads with "
                    "\"final\":true, or pass the settling time as --settled-after DURATION";
   }
@@ -152,7 +152,7 @@ class Decision {
       finding = linearization_of(*view, budget_, path_);
     }
     if (change == Change::each_read_alone && finding.answer == Answer::satisfied)
-      verdict_.unchecked = "not possible with the version order";
+      verdict_.unchecked = "the validator does not support this model with --version-order";
     if (change == Change::reads_earlier && (options_.witness || options_.keep_witnesses)) verdict_.witness = std::move(finding.witness);
     if (finding.answer != Answer::violated || !options_.explain) return conclude(history_, finding);
     verdict_.answer = finding.answer;
@@ -220,7 +220,7 @@ std::string without_final_read(const History& history, std::span<const KeyId> ke
     return "a key was written, but has no final read; the other keys show no violation";
   return "key " + describe(history.key_name(keys.front())) + " was written, but has no final read" +
          (history.object() == Object::set ? " of all its elements" : "") +
-         (keys.size() > 1 ? " (" + std::to_string(keys.size()) + " such keys)" : "") + "; the other keys show no violation";
+         (keys.size() > 1 ? " (it is one of " + std::to_string(keys.size()) + " such keys)" : "") + "; the other keys show no violation";
 }
 
 }  // namespace

@@ -41,7 +41,7 @@ namespace clio::asynchronous {
 namespace {
 
 void require_valid(const std::string& wrong) {
-  if (!wrong.empty()) assertion_failed("evidence is valid: " + wrong, __FILE__, __LINE__);
+  if (!wrong.empty()) assertion_failed("the claim that the evidence is valid (validator: " + wrong + ")", __FILE__, __LINE__);
 }
 
 /// The questions about one view. Its methods return at the first violation, and keep what stays unknown for finish().

@@ -110,14 +110,14 @@ class EventualTeller : KeyTeller {
     const Timeline sources(order_, on_key_, [&](OpId op) { return op != cas && puts(op) && may_observe(history_, cas, value(op)); });
     const std::string found = VersionWords(history_, words_).finding(cas, kNoOp);
     if (history_.success(cas)) return without_source(cas, found, sources);
-    return make_story(Anomaly::thin_air_read, found + ", but nobody had changed the key yet", cas, {cas});
+    return make_story(Anomaly::thin_air_read, found + ", but no operation had changed the key yet", cas, {cas});
   }
 
   /// A final read of a register that lacks an acknowledged write of the counterexample.
   [[nodiscard]] std::optional<Story> lost(OpId read) const {
     const auto write = std::find_if(core_.begin(), core_.end(), [&](OpId op) { return puts(op) && ok(op); });
     if (!is_final(read) || write == core_.end()) return std::nullopt;
-    const std::string change = kind(*write) == Kind::erase ? " had deleted it" : " had written " + words_.written(*write);
+    const std::string change = kind(*write) == Kind::erase ? " had deleted the key" : " had written " + words_.written(*write);
     Story story = make_story(Anomaly::lost_write,
                              event(read) + ", though " + whose(*write, read) + change + where(*write) + " and that update was acknowledged",
                              *write, {*write, read});
@@ -158,13 +158,13 @@ class EventualTeller : KeyTeller {
                             " returned. For example, " + event(first),
                         first, {});
     }
-    const std::string subject = elements_.empty() ? " differ" : words_.of_key(first, "of") + " differ in " + some_of(elements_);
+    const std::string subject = elements_.empty() ? " differ" : words_.of_key(first, "of") + " disagree about " + some_of(elements_);
     const auto says = [&](OpId read) { return process(read) + words_.at_node(read) + " " + view_of(read) + place(read); };
     Story story = make_story(Anomaly::divergence, "The final reads" + subject + ": " + says(first) + ", but " + says(*other), *other,
                              {first, *other});
     const auto timed_out = [&](OpId op) { return history_.status(op) == Status::unknown && !is_read(history_, op); };
     if (std::any_of(on_key_.begin(), on_key_.end(), timed_out))
-      story.remarks = {"A timed-out update that took effect late cannot explain the difference."};
+      story.remarks = {"The difference cannot be explained by a timed-out update taking effect late."};
     return story;
   }
 
@@ -174,9 +174,9 @@ class EventualTeller : KeyTeller {
         history_, key_, [](OpId) { return false; }, counts);
     const std::int64_t answer = *value_of(read).as_int();
     if (answer < any.least || answer > any.most) {
-      const std::string limit = answer > any.most ? "at most " + sum_text(any.most) : "no less than " + sum_text(any.least);
-      return make_story(Anomaly::thin_air_read, event(read) + ", but the additions before it can bring the counter to " + limit, read,
-                        {read});
+      const std::string limit = answer > any.most ? "above " + sum_text(any.most) : "below " + sum_text(any.least);
+      return make_story(Anomaly::thin_air_read, event(read) + ", but the additions before that read cannot bring the counter " + limit,
+                        read, {read});
     }
     if (!is_final(read)) {
       return make_story(Anomaly::thin_air_read, event(read) + ", but no subset of the additions before it produces that sum", read, {read});
@@ -191,7 +191,7 @@ class EventualTeller : KeyTeller {
     const auto right = std::find_if(finals_.begin(), finals_.end(),
                                     [&](OpId other) { return history_.key(other) == key_ && *value_of(other).as_int() == range.sum; });
     if (right != finals_.end()) {
-      story.remarks.push_back(final_read(*right) + " returned that sum.");
+      story.remarks.push_back(final_read(*right) + " returned the expected sum.");
       story.shown.push_back(*right);
     }
     return story;
@@ -310,14 +310,15 @@ Story with_bound(const History& history, const LeastStaleness& needed, Story sto
     // A story about elements has the age already, but with two digits. Close to the bound, that may look like less than the bound.
     const bool is_close = needed.at_least - needed.at_least / 10 <= *history.header().staleness;
     const bool has_age = !is_close && has_elements(history.object()) && unit.exponent && history.header().order_for_times.empty();
-    story.explanation += (has_age ? " The staleness" : " The read is at least " + age + " stale, and the") + " bound is " + bound + ".";
+    story.explanation += (has_age ? " The staleness" : " The read is stale by at least " + age + ", and the") + " bound is " + bound + ".";
     return story;
   }
   const bool none = needed.outcome == LeastStaleness::Outcome::none;
-  std::vector<std::string> remarks{none ? "No bound on staleness would allow this."
-                                        : "Allowing reads to be " + bound + " stale does not explain this."};
+  std::vector<std::string> remarks{none ? "This would be a violation with any staleness bound."
+                                        : "This is a violation even if reads may be stale by up to " + bound + "."};
   if (none && !story.cycle.empty()) {
-    remarks.emplace_back("The model requires a single order of all updates. To measure only the lag, see `visible in` in `clio stats`.");
+    remarks.emplace_back(
+        "This model also requires a single order of all updates. To measure only the lag, see the `visible in` line of `clio stats`.");
   } else if (!story.remarks.empty()) {
     remarks.push_back(story.remarks.front());
   }

@@ -1,7 +1,7 @@
 // Words for the first wrong answer: "Process 2's txn on pods/b (line 7) got revision 3; expected 4."
 //
-// The wording says how much is known. "Expected 4": nothing else fits. "Only 4 or 5 would be valid": the list is complete. "4, for
-// example, would be valid": there may be others. "Might be valid": time ran out before a candidate was confirmed.
+// The wording says how much is known. "Expected 4": nothing else fits. "Only 4 or 5 would be valid": the list is complete. "A result
+// such as 4 would be valid": there may be others. "Might be valid": time ran out before a candidate was confirmed.
 //
 // Tested by tests/checker/evidence/first_wrong_test.cpp.
 
@@ -42,11 +42,11 @@ std::string no_order(const History& history, const Model& model, std::size_t ans
     case Base::reads_from: break;
   }
   if (history.header().reads_in_time) keeping += (keeping.empty() ? " that" : " and") + std::string(" has no read from the future");
-  const std::string whose = model.agreed_by == Agreement::everyone ? "" : ", as seen by one process,";
+  const std::string opening = model.agreed_by == Agreement::everyone ? "No order" : "From the viewpoint of one process, no order";
   const std::string earlier =
       answers == 2 ? " together with the previous result" : " together with the " + std::to_string(answers - 1) + " previous results";
-  return "No order" + std::string(model.unit == Unit::transaction ? " of the transactions" : "") + keeping + whose +
-         " explains this result" + (answers > 1 ? earlier : "") + ".";
+  return opening + (model.unit == Unit::transaction ? " of the transactions" : "") + keeping + " explains this result" +
+         (answers > 1 ? earlier : "") + ".";
 }
 
 /// Collects the members named "key", at any depth.
@@ -70,7 +70,7 @@ class AnswerTeller {
                 .blamed = op_,
                 .shown = context()};
     if (right == nullptr) {
-      story.explanation = event() + ". No order explains all results up to this one; the first wrong result may be an earlier one.";
+      story.explanation = event() + ". No order explains all results up to this point, but an earlier result may be the wrong one.";
       return story;
     }
     if (count_ > 1) story.proof += "\nA valid order exists if this result is ignored.";
@@ -92,7 +92,8 @@ class AnswerTeller {
     const auto is_short = [](const Value& value) { return !value.is_object() && whole_text(value).size() <= kWholeAnswerMax; };
     if (const std::optional<WideSum> total = usual_total(wrong, *right)) {
       story.explanation = subject() + " got numbers that sum to " + sum_text(*total_of(wrong)) + ", not " + sum_text(*total) + ".";
-      story.proof += "\nEvery earlier result, and every alternative that was found, sums to " + sum_text(*total) + ".";
+      story.proof += "\nThe numbers sum to " + sum_text(*total) +
+                     " in each earlier result of the same request, and in each candidate that Clio found for the correct result.";
       story.shown = {op_};
     } else if (is_short(wrong) && is_short(offered.front())) {
       story.explanation = event() + "; " + alternatives(std::move(texts), *right) + ".";
@@ -142,7 +143,7 @@ class AnswerTeller {
   [[nodiscard]] std::string impossible() const {
     const Kind kind = history_.kind(op_);
     if (kind != Kind::call && kind != Kind::acquire && kind != Kind::release)
-      return ", but at that point no possible result is consistent with the earlier results";
+      return ", but any result of this operation would contradict the earlier results";
     if (object_name(history_.header()) == "ids" && operation_name(history_, op_) == "generate") return ", but that id was already taken";
     return ", but at that point a correct " + std::string(object_name(history_.header())) + " would have blocked or rejected the request";
   }
@@ -164,7 +165,7 @@ class AnswerTeller {
     std::sort(texts.begin(), texts.end(),
               [](const std::string& a, const std::string& b) { return std::pair(a.size(), a) < std::pair(b.size(), b); });
     const std::string fit = right.fitting.empty() ? " might be valid" : " would be valid";
-    return all ? "only " + listed(texts, "or") + fit : listed(texts, "or") + ", for example," + fit;
+    return all ? "only " + listed(texts, "or") + fit : "a result such as " + listed(texts, "or") + fit;
   }
 
   void tell_differences(const Value& wrong, const Value& nearest, const RightAnswers& right, Story& story) const {
@@ -179,11 +180,11 @@ class AnswerTeller {
     std::string ending;
     if (std::none_of(found.begin(), found.end(), [](const Difference& difference) { return difference.expected.empty(); })) {
       const std::string expected = listed(found, "and", &Difference::expected);
-      ending =
-          only_one(right) ? "; expected " + expected : ", whereas " + expected + " " + fit + (more ? " if other parts changed too" : "");
+      ending = only_one(right) ? "; expected " + expected
+                               : ", whereas " + expected + " " + fit + (more ? " (with further changes to the result)" : "");
     } else {
       for (Difference& difference : found) difference.got += difference.expected.empty() ? "" : " instead of " + difference.expected;
-      ending = more ? ", compared with a result that " + fit : "; apart from that, its result " + fit;
+      ending = more ? "; these are some of the differences from a result that " + fit : "; apart from that, its result " + fit;
     }
     story.explanation = subject() + " got " + listed(found, "and", &Difference::got) + ending + ".";
   }

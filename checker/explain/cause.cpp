@@ -119,7 +119,7 @@ class CauseFinder {
       const std::string replica = words_.node(read) + which(read);
       if (history_.node(newest) == history_.node(read)) return replica + " had gone back from version " + should + " to " + has + ".";
       // Some stores count bytes of their log, so a larger difference need not be a number of writes.
-      return replica + (was - 1 == *had ? " was one version behind (" : " was behind (version ") + has + " of " + should + ").";
+      return replica + (was - 1 == *had ? " was one version behind (" : " was behind (version ") + has + " instead of " + should + ").";
     }
     return std::nullopt;
   }
@@ -177,7 +177,7 @@ class CauseFinder {
       if (survives(write, lowest)) continue;
       const std::string version = std::to_string(*history_.version(lowest));
       return "a failover lost " + named(write) + ": " + words_.node(lowest) + " took over from " + words_.node(write) +
-             (jumps                                                 ? " and continued without that update at version "
+             (jumps                                                 ? " without that update, and continued at version "
               : history_.version(lowest) == history_.version(write) ? " and reused version "
                                                                     : " and went back to version ") +
              version + words_.line(lowest) + ".";

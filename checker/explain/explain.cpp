@@ -80,7 +80,7 @@ void confirm(const History& history, const History& judged, const Model& model, 
   }
   if (const std::string wrong = validate_cycle(history, model, counterexample); !wrong.empty()) {
     counterexample.disputed = true;
-    degrade(counterexample, "no cycle: the validator found that " + wrong + " (a bug in Clio: please report it)");
+    degrade(counterexample, "the cycle is not shown: the validator found that " + wrong + " (a bug in Clio: please report it)");
     counterexample.cycle.clear();
   }
 }
@@ -109,7 +109,7 @@ std::string remark_on_source(const History& history, const Model& model, std::sp
     return has_answer(history, op) && history.process(op) == history.process(read) && history.transaction(op) != history.transaction(read) && !same_node;
   };
   if (std::none_of(operations.begin(), operations.end(), may_be_elsewhere)) return {};
-  return "Clio's definition includes part of monotonic reads; the original by Terry et al. applies only within each server.";
+  return "The original definition by Terry et al. may allow this, because it applies only within each server. Clio's definition also constrains the reader's later reads.";
 }
 
 /// The operations on the keys of the core. If the model orders all keys together and the history is small, all operations.
@@ -214,7 +214,7 @@ class Explainer {
     const FirstWrong first = find_first_wrong(prefixes, finding.first_wrong == kNoOp ? kNoOp : part.origin[index(finding.first_wrong)], decide_, telling);
     if (!first.found()) return std::nullopt;
     Story story = story_of_first_wrong(prefixes, first, true, decide_, telling);
-    story.proof += "\nThis explanation assumes real-time order, because otherwise there were too many orders to try.";
+    story.proof += "\nThere were too many orders to try them all. This explanation assumes real-time order.";
     return story;
   }
 
@@ -298,7 +298,7 @@ class Explainer {
     }
     if (!story && (object == Object::register_ || (transactions && (object == Object::list || object == Object::set)))) {
       if (!budget_.spent_now()) story = story_of_versions(told, model_, operations, decide_, budget_);
-      if (!story && budget_.spent_now()) degrade(counterexample_, "no cycle: " + budget_.reason());
+      if (!story && budget_.spent_now()) degrade(counterexample_, "the search for a cycle did not finish: " + budget_.reason());
     }
     if (object != Object::list || !told.transactional() || (story && operations.size() <= kFewOperations)) return story;
     return story_of_long_lists(history_, model_, operations, std::move(story), decide_, budget_);
@@ -364,7 +364,7 @@ void tell_last_answer(const History& history, const Model& model, const Limits& 
 
 Confirmation unless_refuted(Confirmation confirmation, const Model& model) {
   if (confirmation != Confirmation::refuted) return confirmation;
-  assertion_failed("the validator accepts the counterexample of " + std::string(model.id), __FILE__, __LINE__);
+  assertion_failed("the claim that the validator accepts the counterexample of " + std::string(model.id), __FILE__, __LINE__);
 }
 
 Counterexample unexplained_core(const History& history, const Model& model, std::vector<OpId> core, const Limits& limits) {

@@ -48,7 +48,7 @@ class HeadlineWriter {
     const std::vector<OpId> untold = untold_reads();
     if (untold.size() > 2) headline.text += "; the violation also involves " + how_many(untold.size(), "other read");
     if (untold.empty() || untold.size() > 2) return headline;
-    headline.text += "; it also matters that " + say_.finding(untold.front(), kNoOp);
+    headline.text += "; the violation also depends on the fact that " + say_.finding(untold.front(), kNoOp);
     if (untold.size() == 2) headline.text += ", and that " + say_.finding(untold.back(), kNoOp);
     return headline;
   }
@@ -212,7 +212,8 @@ class HeadlineWriter {
     }
     return text;
   }
-  /// ", by way of P2 (line 4) and P3 (line 6)": the processes on a path, apart from those at its ends. Of a single one, also what it read.
+  /// ", because of dependencies through P2 (line 4) and P3 (line 6)": the processes on a path, apart from those at its ends. Of a single
+  /// one, also what it read.
   [[nodiscard]] std::string by_way_of(const Trail& path) const {
     std::set<ProcessId> named{case_.process(link(path.front()).from), case_.process(link(path.back()).to)};
     std::vector<std::string> names;
@@ -224,8 +225,10 @@ class HeadlineWriter {
     }
     if (entry == nullptr) return {};
     if (const OpId read = entry->op_to; names.size() == 1 && entry->relation == Relation::reads_from)
-      return ", by way of " + words_.process(read) + ", which " + say_.answer(read, entry->op_from) + words_.place(read);
-    return ", by way of " + (names.size() > kNamedMax ? std::to_string(names.size()) + " other processes" : listed(names));
+      return ", because of dependencies through " + words_.process(read) + ", which " + say_.answer(read, entry->op_from) +
+             words_.place(read);
+    return ", because of dependencies through " +
+           (names.size() > kNamedMax ? std::to_string(names.size()) + " other processes" : listed(names));
   }
   /// A clause that says why the write `first` is before the write `second`, given the path between their transactions.
   [[nodiscard]] std::string ordered(OpId first, const Trail& path, OpId second) const {
@@ -249,7 +252,7 @@ class HeadlineWriter {
     }
     std::string reason = by_way_of(path);
     const bool one_step = path.size() == only(path, Relation::session_order).size() + 1 && start.op_to != second;
-    if (reason.empty() && one_step && !steps_of(path).empty()) reason = ", as " + steps_of(path);
+    if (reason.empty() && one_step && !steps_of(path).empty()) reason = ", because " + steps_of(path);
     return say_.the_write(second) + words_.place(second) + came_after(first, second) + the_write_of(first, second) + reason;
   }
   /// "P1's write of 7 to x", or "its own write of 7 to x" if the reader made it.
@@ -312,8 +315,8 @@ class HeadlineWriter {
       // Without a clock, "newer" needs a reason.
       const bool needs_reason = newer && source >= 0 && only(miss.known, Relation::real_time).empty();
       if (const Link* other = needs_reason ? miss_that_orders(miss) : nullptr) {
-        return read_after(miss, newer) + ". If " + words_.written(write) + " were the older value, " + say_.who(other->op_from) +
-               " could not have missed " + write_for(other->op_from, other->op_to);
+        return read_after(miss, newer) + ". The value " + words_.written(write) + " must be newer, because " + say_.who(other->op_from) +
+               " missed " + write_for(other->op_from, other->op_to);
       }
       const bool caused = needs_reason && !own(read, write) && by_facts(miss.newer) && !by_time(miss.newer);
       return read_after(miss, newer) +
@@ -334,7 +337,7 @@ class HeadlineWriter {
     const Link& last = link(miss.known.back());
     if (miss.known.size() == 1 && last.relation == Relation::write_order) {
       return missed + ", though its own " + say_.change(last.op_to) + " took effect after " +
-             (last.op_from == write ? "the missed " + say_.noun(write) : "that transaction");
+             (last.op_from == write ? "the missed " + say_.noun(write) : "the transaction that it missed");
     }
     if (const std::string steps = steps_of(miss.known); !steps.empty()) return missed + ". But " + steps;
     return missed + ", though it" + came_after(write, read) + "that " + say_.noun(write) + by_way_of(miss.known);
@@ -378,7 +381,7 @@ class HeadlineWriter {
       const std::optional<std::size_t> seen = last_seen(a);
       const std::string earlier = seen ? say_.finding(link(*seen).op_to, a.write, {.past = true})
                                        : words_.process(a.write) + " " + say_.wrote(a.write, {.past = true}) + say_.where(a.write);
-      return read_after(b, true) + ". " + with_capital(earlier) + " before that";
+      return read_after(b, true) + ". Before both reads, " + earlier;
     }
     if (direct(a) && direct(b)) return read_after(a, false) + ", but " + read_after(b, false);
     if (registers() && direct(a) != direct(b) && a.link->place == b.link->place) {
@@ -444,8 +447,8 @@ class HeadlineWriter {
     const std::string told = clause(misses.front()) + ", and " + clause(second) + (steps.empty() ? "" : ", though " + steps);
     for (const MissedWrite& miss : misses) say_.note_told(miss.read);
     const bool is_whole = (between.empty() || !steps.empty()) && untold_reads().empty();
-    const std::string what = misses.size() > 2 ? "these two reads and " + how_many(misses.size() - 2, "similar read")
-                             : !is_whole       ? std::string("both reads together with the dependencies between them")
+    const std::string what = misses.size() > 2 ? "these two results and " + how_many(misses.size() - 2, "similar result")
+                             : !is_whole       ? std::string("both results together with the dependencies between them")
                              : steps.empty()   ? "both"
                                                : "all of that";
     return about_misses(told + ". No single order " + (timed ? "that respects real time " : "") + "allows " + what,
@@ -554,7 +557,7 @@ class HeadlineWriter {
     }
     const std::array<std::string, kNamedMax + 2> all{"", "that", "both", "all three", "all four"};
     text += std::string(". No single order of the ") + (registers() ? "writes" : "changes") + " explains " +
-            (left_out > 0 ? "these and " + how_many(left_out, "other read") : all[reads.size()]);
+            (left_out > 0 ? "these two results together with " + how_many(left_out, "other read") : all[reads.size()]);
     std::vector<OpId> writes;
     for (const OpId op : case_.core().operations()) {
       const auto shows_it = [&](OpId read) { return history_.key(read) == history_.key(op) && say_.agrees(read, op); };

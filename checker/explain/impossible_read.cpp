@@ -150,9 +150,10 @@ class ImpossibleRead {
     }
     const bool own = sets_register(history_, read_) && value_of(read_) == *value;
     if (is_miss_of_scan(history_, read_))
-      return told(Anomaly::thin_air_read, found + ", but that row was there from the start, and nobody removed it");
+      return told(Anomaly::thin_air_read, found + ", but that row existed from the start, and no operation deleted it");
     if (is_register() && value->is_null())
-      return told(Anomaly::thin_air_read, found + ", but nobody deleted the initial " + words_.text(history_.initial(history_.key(read_))));
+      return told(Anomaly::thin_air_read,
+                  found + ", but no operation deleted the key's initial value " + words_.text(history_.initial(history_.key(read_))));
     return told(Anomaly::thin_air_read, found + ", but nobody " + (own ? "else " : "") + put() + " " + text + there);
   }
 
@@ -165,11 +166,11 @@ class ImpossibleRead {
       if (say_.agrees(read_, last)) continue;
       return told(Anomaly::intermediate_read,
                   say_.finding(read_, write) + (is_miss_of_scan(history_, read_) ? ", which is consistent only with" : ",") +
-                      " a value from the middle of a transaction: " + words_.process(write) + " " + say_.wrote(write, {.after = read_}) +
+                      " an intermediate value of a transaction: " + words_.process(write) + " " + say_.wrote(write, {.after = read_}) +
                       " and then " + say_.wrote(last, {.after = read_}) + words_.place(write),
                   {write, last}, Phenomenon::g1b);
     }
-    return told(Anomaly::intermediate_read, words_.event(read_) + ", a value from the middle of another transaction", {}, Phenomenon::g1b);
+    return told(Anomaly::intermediate_read, words_.event(read_) + ", an intermediate value of another transaction", {}, Phenomenon::g1b);
   }
 
   [[nodiscard]] Story future() const {
@@ -259,7 +260,7 @@ class ImpossibleRead {
                    [&](OpId op) { return changes(op) && value_of(op) == between; });
       return told(Anomaly::dirty_write,
                   say_.the_read(read_) + " has " + words_.text(between) + " between " + words_.written(apart[0]) + " and " +
-                      words_.written(apart[1]) + ", which " + words_.process(own.front()) + " appended" + in_one,
+                      words_.written(apart[1]) + ", though " + by + "those two" + in_one,
                   std::move(shown), Phenomenon::g0);
     }
     return told(Anomaly::intermediate_read, say_.the_read(read_) + " shows only a part of what one transaction appended", {},

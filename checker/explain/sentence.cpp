@@ -149,7 +149,7 @@ class Speaker {
     if (object() == Object::list) return "the " + what + " that " + whose + " appended" + words_.of_key(write, "to");
     if (object() == Object::set) return "the " + what + " that " + whose + (history().kind(write) == Kind::remove ? " removed" : " added");
     if (own(write, reading)) return "its own " + what + words_.of_key(write, "in");
-    return "the " + what + " that " + whose + (deleted ? " left by deleting" : " wrote") + words_.of_key(write, deleted ? "" : "to");
+    return "the " + what + " that " + whose + (deleted ? " left with a delete" : " wrote") + words_.of_key(write, deleted ? "of" : "to");
   }
 
   // Reasons.
@@ -174,8 +174,8 @@ class Speaker {
       case Why::fact: return object() == Object::register_ ? version_reason(link.op_from, link.op_to) : list_reason(link);
       case Why::path: return std::nullopt;
       case Why::overtaken: return overtaken_reason(link);
-      case Why::otherwise: return "otherwise " + told(turned(link.path)) + ", which is a cycle";
-      case Why::supposed: return "one of them came first, and the other order has a cycle too";
+      case Why::otherwise: return "the opposite order would close a cycle: " + told(turned(link.path));
+      case Why::supposed: return "one of the two must have come first, and the opposite order also leads to a cycle";
     }
     return std::nullopt;
   }
@@ -184,7 +184,7 @@ class Speaker {
     const OpId reading = case_.read(*link.read).op;
     if (link.relation == Relation::anti_dependency)
       return process(reading) + " " + observed(*link.read, link.op_to) + ", which is older than " + written_by(link.op_to, reading);
-    return process(reading) + " " + observed(*link.read, link.op_from) + ", although " + brief(link.from) + " came before that";
+    return process(reading) + " " + observed(*link.read, link.op_from) + ", although " + brief(link.from) + " came before that operation";
   }
   [[nodiscard]] std::string session_reason(OpId from, OpId to) const {
     if (object() != Object::register_) return process(from) + " ran them in this order";
@@ -383,14 +383,14 @@ std::string remarks_of(const History& history, std::span<const OpId> operations,
   const bool several = std::any_of(operations.begin(), operations.end(), [&](OpId op) {
     return history.status(op) == Status::unknown && history.length_of(history.transaction(op)) > 1;
   });
-  if (several) return proof_line("Transactions marked ? timed out: each may have taken effect as a whole at any time after its call, or never");
+  if (several) return proof_line("Transactions marked with \"?\" timed out: each may have taken effect as a whole at any time after its call, or never");
   std::vector<std::string> unknown;
   for (const OpId op : operations) {
     if (history.status(op) == Status::unknown) unknown.push_back(words.brief(op));
   }
   if (unknown.empty()) return {};
   if (unknown.size() == 1) return proof_line(unknown.front() + " timed out: it may have taken effect at any time after its call, or never");
-  const std::string which = unknown.size() <= 3 ? listed(unknown) : "The " + std::to_string(unknown.size()) + " operations marked ?";
+  const std::string which = unknown.size() <= 3 ? listed(unknown) : "The " + std::to_string(unknown.size()) + " operations marked with \"?\"";
   return proof_line(which + " timed out: each may have taken effect at any time after its call, or never");
 }
 

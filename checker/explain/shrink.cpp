@@ -70,10 +70,10 @@ class Shrinker {
   [[nodiscard]] Shrunk result(bool minimal) const {
     Shrunk result{.operations = members(kept_), .minimal = minimal && removal_.exact(), .degraded = {}};
     if (minimal && !removal_.exact()) {
-      result.degraded = "not minimal: the reads have too many possible sources to list, so every write of their values is kept";
+      result.degraded = "not minimal: too many writes match the reads, so the counterexample includes every write of the values that were read";
     } else if (!minimal) {
-      result.degraded = "not minimal: " + (budget_.spent_now() ? budget_.reason() : "a smaller history could not be decided (" + open_reason_ + ")") +
-                        " while shrinking " + std::to_string(result.operations.size()) + " operations";
+      result.degraded = "not minimal: shrinking stopped at " + std::to_string(result.operations.size()) + " operations: " +
+                        (budget_.spent_now() ? budget_.reason() : "a smaller history could not be decided (" + open_reason_ + ")");
     }
     return result;
   }
@@ -171,7 +171,7 @@ class Shrinker {
     const Finding finding = decide_(part.history, model_, budget);
     if (finding.answer == Answer::unknown) {
       const std::optional<SpentLimit> limit = finding.limit ? finding.limit : budget.limit();
-      open_reason_ = limit && limit->kind == SpentLimit::Kind::time ? "that attempt used up its share of the time limit for explaining" : finding.reason;
+      open_reason_ = limit && limit->kind == SpentLimit::Kind::time ? "checking it took too long" : finding.reason;
       return undecided_ = true, false;
     }
     if (finding.answer == Answer::satisfied) return false;
@@ -249,7 +249,8 @@ Shrunk shrink(const History& history, const Model& model, std::span<const OpId> 
   // No time at all: the core as the engine gave it, which is closed.
   return {.operations = {core.begin(), core.end()},
           .minimal = false,
-          .degraded = "not minimal: " + budget.reason() + " before " + std::to_string(core.size()) + " operations could be shrunk"};
+          .degraded = "not minimal: Clio did not start shrinking this counterexample of " + std::to_string(core.size()) +
+                      " operations: " + budget.reason()};
 }
 
 }  // namespace clio

@@ -28,9 +28,9 @@ Story story_of_shared_version(const History& history, OpId first, OpId second) {
 Story story_of_mismatch(const History& history, OpId read, OpId latest) {
   const Words words = Words(history, latest == kNoOp ? std::vector{read} : std::vector{read, latest}).with_keys();
   const bool is_own_version = versions::is_update(history, read);
-  const std::string named = is_own_version ? "below that version" : "up to that version";
-  const std::string state =
-      latest == kNoOp ? "no update " + named + " was acknowledged" : "in the latest update " + named + ", " + words.event(latest);
+  const std::string named = is_own_version ? "below that version" : "at or below that version";
+  const std::string state = latest == kNoOp ? "no update " + named + " was acknowledged"
+                                            : "this contradicts the latest update " + named + ": " + words.event(latest);
   Story story = make_story(Anomaly::version_mismatch, words.event(read) + ", but " + state, read, {read, latest});
   story.remarks.emplace_back("No timed-out update can explain the mismatch.");
   return story;
@@ -117,11 +117,11 @@ std::optional<Headline> headline_by_versions(std::span<const Edge> cycle, const 
   if (cycle.size() == 2 && (with(Relation::real_time) != cycle.end() || with(Relation::session_order) != cycle.end())) {
     headline.text += ", " + words.after(newer, older) + " " + words.whose(newer, older) + " " + words.had_done(newer) + words.where(newer);
     if (!is_missed)
-      headline.text +=
-          words.version(older).empty() || words.version(newer).empty() ? ". But " + main->because : ", but got a lower version";
+      headline.text += words.version(older).empty() || words.version(newer).empty() ? ". But " + main->because
+                                                                                    : ", but the later update got the lower version";
   } else {
-    headline.text +=
-        (is_missed ? ", so it missed that " : ", so that update took effect before ") + words.event(newer) + ". But " + listed(reasons);
+    headline.text += (is_missed ? ", so it missed a newer update: " : ", so this update took effect before ") + words.event(newer) +
+                     ". But " + listed(reasons);
   }
   return headline;
 }

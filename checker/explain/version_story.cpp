@@ -127,8 +127,9 @@ void count_the_rest(const History& history, std::span<const OpId> operations, Op
   }
   for (const OpId op : shown) timed_out.erase(history.transaction(op));
   if (timed_out.empty()) return;
-  story.remarks.push_back(how_many(timed_out.size(), has_transactions_in_file(history) ? "timed-out transaction" : "timed-out operation") +
-                          " cannot explain the violation either.");
+  story.remarks.push_back("The counterexample also has " +
+                          how_many(timed_out.size(), has_transactions_in_file(history) ? "timed-out transaction" : "timed-out operation") +
+                          ", which cannot explain the violation.");
 }
 
 /// Tells the violation of a register without transactions, where the operations around the counterexample say more than it does.

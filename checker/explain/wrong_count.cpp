@@ -17,11 +17,11 @@
 namespace clio {
 namespace {
 
-/// "5 (line 7)", or "3000 in 900 additions".
+/// "5 (line 7)", or "3000 (the sum of 900 additions)".
 std::string sum_of_adds(const History& history, const std::vector<OpId>& adds, const Words& words) {
   WideSum sum = 0;
   for (const OpId add : adds) sum += *history.value_at(history.value(add)).as_int();
-  return sum_text(sum) + (adds.size() == 1 ? words.place(adds.front()) : " in " + how_many(adds.size(), "addition"));
+  return sum_text(sum) + (adds.size() == 1 ? words.place(adds.front()) : " (the sum of " + how_many(adds.size(), "addition") + ")");
 }
 
 }  // namespace

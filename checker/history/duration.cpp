@@ -57,7 +57,8 @@ Result<Duration, std::string> duration_of(std::string_view text) {
 
 Result<Time, std::string> time_of(const Duration& duration, const TimeUnit& unit, Rounding rounding) {
   if (duration.in_seconds && !unit.exponent) {
-    return Unexpected(std::string("the history does not specify its time unit; expected a plain number in the same unit as its times"));
+    return Unexpected(
+        std::string("the history does not specify its time unit; write the duration as a plain number in the unit of the history's times"));
   }
   int shift = duration.exponent + (duration.in_seconds ? -*unit.exponent : unit.decimals);
   Time time = duration.digits;

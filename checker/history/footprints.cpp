@@ -18,7 +18,7 @@ constexpr ValueId kAbsent{0}, kPresent{1};  // of a set's element
 
 Footprints::Footprints(const History& h, Options options) : history(h), built_in(as_built_in(h)), unit_of(h.size(), kNone), options_(options) {
   const bool lists = h.object() == Object::list, sets = h.object() == Object::set;
-  if (!lists && !sets && h.object() != Object::register_) sourceless = "the results of a " + std::string(name_of(h.object())) + " do not identify their sources";
+  if (!lists && !sets && h.object() != Object::register_) sourceless = "the results of a " + std::string(name_of(h.object())) + " do not reveal which operations they saw";
   for (std::size_t i = 0; i < h.size(); ++i) {
     const OpId op = id_at<OpId>(i);
     if (h.status(op) == Status::fail) continue;
@@ -31,7 +31,7 @@ Footprints::Footprints(const History& h, Options options) : history(h), built_in
   for (std::size_t i = 0; i < h.size() && unusable.empty() && sourceless.empty(); ++i) {
     if (options_.poll) options_.poll();
     if (unit_of[i] != kNone) read(id_at<OpId>(i));
-    if (readings.size() > options_.readings_max) unusable = "it takes more steps than allowed";
+    if (readings.size() > options_.readings_max) unusable = "the history has too many reads for the limit on steps";
   }
   if (!sourceless.empty()) forget();
   if (!sourceless.empty() || !unusable.empty()) return;
@@ -141,7 +141,7 @@ void Footprints::observe_list(OpId op, const Value::Array* list) {
     const auto append = history.values().find((*list)[i], id) ? appends_.find({history.key(op), id}) : appends_.end();
     right = append != appends_.end();
     if (!right) break;
-    if (append->second.size() > 1) sourceless = "a list that was read shows a value that was appended twice, so its source is ambiguous";
+    if (append->second.size() > 1) sourceless = "a read returned a value that was appended twice, so it could have seen either append";
     const OpId appended = append->second.front();
     const std::size_t left = list->size() - i;
     if (left > own.size()) reading.shown.push_back(appended);
@@ -149,7 +149,7 @@ void Footprints::observe_list(OpId op, const Value::Array* list) {
   }
   if (!right) reading.wrong = "its result is not a list of other transactions' appends followed by its own transaction's appends";
   const auto own_future = [&](OpId append) { return options_.no_own_future && session_ordered(reading.unit, unit_of[index(append)]); };
-  if (std::any_of(reading.shown.begin(), reading.shown.end(), own_future)) reading.wrong = "it shows a later append of its own process";
+  if (std::any_of(reading.shown.begin(), reading.shown.end(), own_future)) reading.wrong = "its result contains an element that its own process appended only later";
   add(std::move(reading));
 }
 

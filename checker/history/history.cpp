@@ -509,8 +509,8 @@ void HistoryBuilder::check_rows(std::vector<InputError>& errors) {
     }
     if (!h.timed() || h.status(op) == Status::unknown) continue;
     if (h.response(op) == kNever) {
-      errors.push_back({h.line(op), operation_text(h, op) + " is " + std::string(name_of(h.status(op))) +
-                                        " but has no return time; expected a return time, or the status unknown"});
+      errors.push_back({h.line(op), operation_text(h, op) + " has the status " + std::string(name_of(h.status(op))) +
+                                        " but no return time; add a return time, or set the status to unknown"});
     } else if (h.response(op) < h.call(op)) {
       errors.push_back({h.line(op), operation_text(h, op) + " returns at " + std::to_string(h.response(op)) + ", before its call at " +
                                         std::to_string(h.call(op))});
@@ -534,7 +534,7 @@ void HistoryBuilder::check_sessions(std::vector<InputError>& errors) const {
     const bool overlaps = before != kNoOp && session.free > h.call(op) && h.transaction(before) != h.transaction(op);
     if (overlaps && h.header().typed.as == Typed::As::diagram) {
       errors.push_back({h.line(op), operation_text(h, op) + " overlaps another operation of the same process (line " + std::to_string(h.line(before)) +
-                                        "); they must not overlap. Move one of them, number the lines if each line is a single step, or add the line \"# untimed\""});
+                                        "), which is not allowed. Move one of the two operations. If each line is a single step, number the lines instead. To ignore the timing, add the line \"# untimed\""});
     } else if (overlaps) {
       errors.push_back({h.line(op), operation_text(h, op) + " is called at " + std::to_string(h.call(op)) + ", before operation " +
                                         std::to_string(index(before)) + " of the same process" +

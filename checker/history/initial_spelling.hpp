@@ -10,7 +10,7 @@
 namespace clio {
 
 /// The first words of the note that a file parser adds to the header when it treats a spelling such as NIL or 0 as the initial value.
-inline constexpr std::string_view kInitialSpellingNote = "the initial value is written as ";
+inline constexpr std::string_view kInitialSpellingNote = "assumed that the initial value is ";
 
 /// True for the words that textbooks use for "no value yet".
 [[nodiscard]] inline bool is_nil_word(std::string_view word) {

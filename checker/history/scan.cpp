@@ -78,7 +78,8 @@ std::string wrong_member(const std::string& name, const Value& value) {
   if (name == "limit") return unless(value.as_int() != nullptr && *value.as_int() > 0, "a positive integer (omit the field for no limit)");
   if (name == "where") return unless(is_predicate(value), R"(a predicate on the value, such as ["=",2], [">=",10] or ["mod",5,0])");
   if (name == "descending") return unless(value.as_bool() != nullptr, "true or false");
-  return unless(false, "only the fields from, to, prefix, limit, where and descending");
+  return "a scan has the unknown field \"" + name + "\" with the value " + cut_text(value) +
+         R"(; expected only the fields "from", "to", "prefix", "limit", "where" and "descending")";
 }
 
 bool holds_object(const Value& value) {
@@ -93,8 +94,8 @@ std::string wrong_rows(const Scan& scan, const Value& answer) {
   const Value::Array* const rows = answer.as_array();
   if (rows == nullptr || !std::all_of(rows->begin(), rows->end(), is_row))
     return "a scan returned " + cut_text(answer) +
-           R"(; expected keys with their values: pairs such as [["b",1]], objects with just the fields key and value, )"
-           R"(or a map such as {"b":1} in which every key is written in the history or has an initial value)";
+           R"(; expected a list of pairs such as [["b",1]], a list of objects with only the fields "key" and "value", )"
+           R"(or a map such as {"b":1}. A map is accepted only if each of its keys is written in the history or has an initial value)";
   for (const Value& row : *rows) {
     if (row.as_array()->back().is_null())
       return "a scan returned the row " + cut_text(row) +
@@ -176,7 +177,7 @@ OpId first_scan(const History& history) {
 std::string wrong_scan(const History& history, OpId scan) {
   Value small;
   const Value& request = history.values().at(history.expected(scan), small);
-  if (!request.is_object()) return "a scan does not specify what it requested; expected a range of keys";
+  if (!request.is_object()) return "a scan does not specify which keys it requested; expected a range of keys";
   std::string wrong;
   request.each_member([&](const std::string& name, const Value& value) {
     if (wrong.empty()) wrong = wrong_member(name, value);
@@ -207,9 +208,9 @@ void name_scanned_keys(const History& history, HistoryBuilder& builder) {
 
 std::optional<InputError> ambiguity_of_scans(const History& history) {
   if (!history.header().initial.is_null()) {
-    return InputError{history.line(first_scan(history)),
-                      "found a scan, but every key has the initial value " + cut_text(history.header().initial) +
-                          R"(; expected initial values only for the rows that exist at the start, such as --initial '{"a":0}')"};
+    return InputError{history.line(first_scan(history)), "a history with scans cannot give every key the initial value " +
+                                                             cut_text(history.header().initial) +
+                                                             R"(; list only the rows that exist at the start, as in --initial '{"a":0}')"};
   }
   bool has_integers = false;
   bool has_strings = false;
@@ -228,8 +229,8 @@ std::optional<InputError> ambiguity_of_scans(const History& history) {
     if (has_integers && has_strings && (scan.from != nullptr || scan.to != nullptr || scan.prefix != nullptr || scan.limit != 0)) {
       return InputError{
           history.line(op),
-          "found a scan with a range or a limit, but some keys are integers and others are strings; expected keys of one type. In a table, "
-          "pass --columns exact=COLUMN to read that column's keys and the ranges as strings"};
+          "a scan with a range or a limit needs keys of one type, but some keys are integers and others are strings. If the history is a "
+          "table, pass --columns exact=COLUMN with the name of the key column to read all keys and ranges as strings"};
     }
     for (const Value* bound : {scan.from, scan.to, scan.prefix}) {
       if (bound == nullptr || has_integers == has_strings || is_integer(*bound) == has_integers) continue;
@@ -237,7 +238,8 @@ std::optional<InputError> ambiguity_of_scans(const History& history) {
           history.line(op),
           "found " + cut_text(*bound) + " in the range of a scan, but all keys are " +
               (has_integers ? "integers; expected an integer"
-                            : "strings; expected a string. In a table, pass --columns exact=COLUMN with the name of the key column")};
+                            : "strings; expected a string. If the history is a table, pass --columns exact=COLUMN with the name of the key "
+                              "column to read the ranges as strings too")};
     }
   }
   return std::nullopt;

@@ -373,16 +373,17 @@ class Examiner {
 
   [[nodiscard]] std::string doubt() const {
     if (lacks_answers_) {
-      return "the history is missing the results of some ok polls. Maelstrom writes the final polls only to history.txt; run clio check on "
-             "that file or on the run's directory";
+      return "the history is missing the results of some successful polls. Maelstrom writes the final polls only to history.txt; run clio "
+             "check on that file or on the run's directory";
     }
     if (doubtful_ == 0) {
       return vanished_.empty()
                  ? ""
                  : vanished_ + ", and a poll returned it. But the final polls requested it and did not receive it, so it may be lost";
     }
-    return std::to_string(doubtful_) + " acknowledged " + (doubtful_ == 1 ? "message (" : "messages (first: ") + first_doubtful_ +
-           ") did not appear in any poll, and no final poll reached that part of the log";
+    return std::to_string(doubtful_) + " acknowledged " + (doubtful_ == 1 ? "message" : "messages") +
+           " did not appear in any poll, and no final poll reached that part of the log (" + (doubtful_ == 1 ? "" : "for example, ") +
+           first_doubtful_ + ")";
   }
 
   const BaseRelations& relations_;

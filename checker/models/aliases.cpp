@@ -95,7 +95,7 @@ std::string nearest_models(std::string_view name) {
   if (same(name, "strict-consistency")) name = "strict";
   const auto found = std::find_if(kNoRows.begin(), kNoRows.end(), [&](const NoRow& row) { return same(row.name, name); });
   if (found == kNoRows.end()) return {};
-  if (found->stronger == &kEventual) return "Clio has no model " + std::string(name) + "; use -m eventual";
+  if (found->stronger == &kEventual) return "Clio has no model \"" + std::string(name) + "\"; use -m eventual";
   std::string text = "Clio has no model \"" + std::string(name) + "\" (" + std::string(found->meaning) + "); the closest you can check is ";
   if (found->stronger != nullptr) text += std::string(found->stronger->id) + ", which is at least as strong";
   if (found->stronger != nullptr && found->weaker != nullptr) text += ", or ";

@@ -63,7 +63,7 @@ const Model kMonotonicWrites{
     .unit = Unit::either, .needs_times = false, .judged = Judged::versioned, .caveat = kPartOfMonotonicReads};
 const Model kWritesFollowReads{
     .id = "writes-follow-reads", .title = "Writes follow reads", .abbreviation = "WFR", .cite = "Terry et al. 1994",
-    .meaning = "A process that sees a write also sees what the writer had read before it.",
+    .meaning = "A process that sees a write also sees what the writer had read before making that write.",
     .sees = Visibility::read_then_session_then_read, .extends = Base::session_order, .agreed_by = Agreement::each_process,
     .scope = Scope::all_keys,
     .unit = Unit::either, .needs_times = false, .judged = Judged::versioned, .caveat = kPartOfMonotonicReads};
@@ -131,7 +131,7 @@ const Model kBoundedStaleness{
     .unit = Unit::operation, .needs_times = true, .judged = Judged::any_object, .unknown_cas = UnknownCas::found_expected, .change = Change::reads_earlier};
 const Model kEventual{
     .id = "eventual", .title = "Eventual consistency", .abbreviation = "EC", .cite = "Terry et al. 1995; Vogels 2009",
-    .meaning = "The final reads agree and reflect all acknowledged updates in some order, so a register's older write may win. Every read returns a value that some updates can produce.",
+    .meaning = "The final reads agree and reflect all acknowledged updates in some order, which need not be real-time order. Every read returns a value that a subset of the updates can produce.",
     .sees = Visibility::arbitrated_before, .extends = Base::real_time, .agreed_by = Agreement::each_read, .scope = Scope::per_key,
     .unit = Unit::operation, .needs_times = false, .judged = Judged::any_object, .change = Change::settled};
 // The columns do not define this row: checker/kafka does.

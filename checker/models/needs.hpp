@@ -7,8 +7,8 @@
 
 namespace clio {
 
-/// Something that a history must contain for the verdict "satisfied" to be meaningful. Without it, a broken store would also pass.
-/// docs/tested.md explains each entry.
+/// Something that a history must contain, such as a read, for the verdict "satisfied" to be meaningful. If it is missing, even a broken
+/// store passes. docs/tested.md explains each entry.
 struct Need {
   std::string_view code;  ///< the code of the warning that is printed if the need is not met
   std::string_view lack;  ///< the text of that warning
@@ -17,7 +17,7 @@ struct Need {
   bool of_examples = false;                  ///< true if the need also applies to hand-written examples (see kExampleOperations)
 };
 
-/// A history with fewer operations is treated as a hand-written example, whose omissions are intentional.
+/// A history with fewer operations than this is treated as a hand-written example, and gets no warnings about most unmet needs.
 inline constexpr std::size_t kExampleOperations = 10;
 
 namespace needs {
@@ -29,20 +29,20 @@ inline constexpr Need kAllAnswers{"missing-answers", "some results were not reco
 inline constexpr Need kAnswer{"no-reads", "no result was checked", "add reads, or find out why they do not succeed", nullptr, true};
 inline constexpr Need kUpdate{"no-updates", "no update succeeded", "add updates, or find out why they fail"};
 inline constexpr Need kSeenUpdate{"no-update-seen", "no result shows the effect of an update",
-                                  "read the keys that are written, or find out why reads see nothing"};
+                                  "make the clients read the keys that are written, or find out why the reads miss all updates"};
 inline constexpr Need kContention{"no-contention", "no two processes requested the same lock", "use several clients, and fewer keys"};
-inline constexpr Need kTransaction{"no-transaction", "no transaction of several operations committed", "find out why they abort",
+inline constexpr Need kTransaction{"no-transaction", "no transaction with more than one operation committed",
+                                   "find out why the transactions abort",
                                    [](const Model& model) { return model.unit == Unit::transaction; }};
-inline constexpr Need kOwnRead{"no-own-read", "no process read a key after updating it", "let the same clients write and read",
+inline constexpr Need kOwnRead{"no-own-read", "no process read a key after updating it", "make each client read the keys that it writes",
                                [](const Model& model) { return model.sees == Visibility::session; }};
 inline constexpr Need kSecondRead{"no-second-read", "no process read a key twice", "use fewer keys, or let each client send more requests",
                                   [](const Model& model) { return model.sees == Visibility::read_then_session; }};
-inline constexpr Need kLateRead{"no-late-read", "no read came late enough after an update to exceed the staleness bound",
+inline constexpr Need kLateRead{"no-late-read", "the time between an update and a later read of its key never exceeded the staleness bound",
                                 "run for longer, or check the bound and its unit",
                                 [](const Model& model) { return model.change == Change::reads_earlier; }};
 
-/// All needs. If one unmet need can cause another, it is listed first. Final reads are not listed as a need, because the model `eventual`
-/// does not apply at all without them.
+/// All needs. If one unmet need can cause another, the cause is listed first.
 inline constexpr std::array kAll{&kOperation,  &kAllAnswers,  &kAnswer,  &kUpdate,     &kSeenUpdate,
                                  &kContention, &kTransaction, &kOwnRead, &kSecondRead, &kLateRead};
 

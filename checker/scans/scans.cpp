@@ -197,7 +197,7 @@ class ScanDecisions {
   /// False if a limit is reached first. A wrong order is our own bug.
   bool is_validated(std::span<const OpId> order, Budget& budget) try {
     const std::string wrong = replay_.wrong_timed_order(order, budget);
-    if (!wrong.empty()) assertion_failed("witness is valid: " + wrong, __FILE__, __LINE__);
+    if (!wrong.empty()) assertion_failed("the claim that the witness is valid (validator: " + wrong + ")", __FILE__, __LINE__);
     return true;
   } catch (const LimitReached&) {
     return false;
@@ -320,8 +320,9 @@ class ScanDecisions {
       } else if (has_states(*row.verdict.model)) {
         replay(row, std::move(verdict), misses.all);
       } else if (misses.all && reading == Reading::twice && !has_certain_sources(relations)) {
-        close(row, {.reason =
-                        "a scan may have read a key from any of several writes; Clio can then decide this model only if sequential holds"});
+        close(row,
+              {.reason = "more than one write matches what a scan returned for a key; in that case Clio can decide this model only for a "
+                         "sequentially consistent history"});
       } else if (misses.all || (has_seen_misses_ && sees_few_writes(*row.verdict.model))) {
         close(row, std::move(verdict));
       }
@@ -340,7 +341,8 @@ class ScanDecisions {
     Budget budget(options_.limits);
     try {
       const validate::ScanReplay::Outcome outcome = replay_.run(verdict.witness, verdict.snapshots, UnknownCas::wrote, budget);
-      if (!outcome.wrong.empty()) assertion_failed("witness is valid: " + outcome.wrong, __FILE__, __LINE__);
+      if (!outcome.wrong.empty())
+        assertion_failed("the claim that the witness is valid (validator: " + outcome.wrong + ")", __FILE__, __LINE__);
       CLIO_ASSERT(outcome.missed.empty() || !has_all_misses);
       for (const auto& [scan, key] : outcome.missed) misses_.some.push_back({scan, key});
       sort_and_unique(misses_.some);
@@ -348,7 +350,7 @@ class ScanDecisions {
       if (!outcome.missed.empty()) return;
       if (model.unknown_cas == UnknownCas::found_expected && !cas_finds_expected(verdict.witness, budget))
         verdict = {.reason =
-                       "the order that Clio found proves nothing, because it lets a timed-out compare-and-set write although its "
+                       "Clio found only an invalid order, in which a timed-out compare-and-set writes its value although its "
                        "comparison fails"};
     } catch (const LimitReached&) {
       verdict = {.reason = budget.reason(), .limit = budget.limit()};
@@ -401,7 +403,7 @@ class ScanDecisions {
     }
     sort_and_unique(keys);
     if (keys.empty() || !options_.explain) return;
-    found.proof += std::string(found.proof.empty() ? "" : "\n") + "In this proof, the scans count only as reads of " +
+    found.proof += std::string(found.proof.empty() ? "" : "\n") + "This proof treats the scans as plain reads of " +
                    (keys.size() > kNamedMax ? std::to_string(keys.size()) + " keys" : listed(keys)) + ".";
   }
 

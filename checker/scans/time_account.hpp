@@ -23,8 +23,8 @@ class TimeAccount {
   /// True if the user has neither selected models nor set a time limit.
   [[nodiscard]] bool is_classifying() const { return limits_.search_time && !limits_.time; }
 
-  /// Starts one time limit that all models share. The limit expires two seconds after this object was created, or after another quarter of
-  /// the time used so far, whichever is later.
+  /// Makes all models share one short deadline. The time left until the deadline is a quarter of the time used so far. However, the
+  /// deadline is at least two seconds after the creation of this object.
   void begin_sharing() {
     const Duration so_far = Budget::Clock::now() - start_;
     if (!shared_) shared_ = std::max<Duration>(std::chrono::seconds(2), so_far + so_far / 4);
@@ -32,8 +32,8 @@ class TimeAccount {
 
   [[nodiscard]] bool is_sharing() const { return shared_.has_value(); }
 
-  /// Returns the time left for a model that has already used `spent`, or nullopt if there is no limit. `open` is the number of undecided
-  /// models, which divide a shared limit equally.
+  /// Returns the time left for a model that has already used `spent`, or nullopt if there is no limit. A shared limit is split equally
+  /// among the `open` models that are still undecided.
   [[nodiscard]] std::optional<Duration> left(Duration spent, std::size_t open) const {
     if (shared_) return (start_ + *shared_ - Budget::Clock::now()) / static_cast<std::int64_t>(open);
     return limits_.time ? std::optional(*limits_.time - spent) : std::nullopt;
@@ -49,7 +49,7 @@ class TimeAccount {
   /// The verdict of a model whose time has run out. Precondition: there is a limit.
   [[nodiscard]] Verdict out_of_time() const {
     if (shared_)
-      return {.reason = "this model gets only a short time limit unless it is selected with -m",
+      return {.reason = "a short default time limit was reached; select this model with -m to check it without that limit",
               .limit = SpentLimit{.time = std::chrono::ceil<std::chrono::seconds>(*shared_)}};
     std::array<char, 64> reason{};
     std::snprintf(reason.data(), reason.size(), "the time limit of %g s was reached", std::chrono::duration<double>(*limits_.time).count());
@@ -59,7 +59,7 @@ class TimeAccount {
  private:
   const Limits& limits_;
   Budget::Clock::time_point start_ = Budget::Clock::now();
-  std::optional<Duration> shared_;  // since start_
+  std::optional<Duration> shared_;  // the limit that all models share, measured from start_
 };
 
 }  // namespace clio::scans

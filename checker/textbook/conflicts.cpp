@@ -140,7 +140,7 @@ Counterexample counterexample_of_cycle(const History& history, std::span<const O
           .cycle = cycle,
           .minimal = minimal,
           .validated = true,
-          .degraded = minimal ? "" : "not minimal: the cycle is too long",
+          .degraded = minimal ? "" : "not minimal: the cycle is too long to shrink",
           .blamed = in_step_order(history, operations).back(),
           .shown = operations};
 }

@@ -105,7 +105,7 @@ Counterexample in_the_schedule(const History& schedule, const ViewQuestion& ques
   const std::string because = others.empty() ? "" : ", because of " + listed_in_part(others, " more writes");
   const std::string all = facts.size() == 1 ? "that" : facts.size() == 2 ? "both" : "all of that";
   const bool all_commit = committed_steps(schedule).size() == schedule.size();
-  const std::string opening = all_commit ? "In the schedule, " : "Without the transactions that do not commit, ";
+  const std::string opening = all_commit ? "In the schedule, " : "Among the committed transactions, ";
   return {.explanation = opening + listed_in_part(facts, " more such facts hold") + ". No serial order preserves " + all + because + ".",
           .operations = operations,
           .minimal = found.minimal,

@@ -51,13 +51,13 @@ class CausalWalk {
     budget_ = bounds.budget;
     if (!accesses_.wrong().empty()) return {.wrong = accesses_.wrong()};
     if (std::uint64_t{sessions_} * std::max<std::uint64_t>(order_.size(), 128 * std::uint64_t{sessions_}) > bounds.work_max) {
-      return {.undecided = "too many operations and processes to compare what each read saw"};
+      return {.undecided = "too many operations and processes to work out which writes each read must see"};
     }
     Writers writers(order_, accesses_);
     writers_ = &writers;
     place_in_sessions();
     if (std::string text = count_readers(); !text.empty()) return {.wrong = std::move(text)};
-    if (std::uint64_t{sessions_} * kept_for_good_ > bounds.work_max / 32) return {.undecided = "too many operations and processes to compare what each read saw"};
+    if (std::uint64_t{sessions_} * kept_for_good_ > bounds.work_max / 32) return {.undecided = "too many operations and processes to work out which writes each read must see"};
     const std::vector<std::uint32_t> left = choices_matter_ ? left_ : std::vector<std::uint32_t>();
     for (std::uint64_t steps = 0;;) {
       std::string text = walk_once();
@@ -65,7 +65,7 @@ class CausalWalk {
       if (!choices_matter_) return {.wrong = std::move(text)};
       steps += order_.size();
       if (steps > bounds.steps_max) return {.undecided = "too many ways to match reads with writes"};
-      if (!next_choice()) return untried_ ? WitnessCheck{.undecided = "too many writes that a read may have returned"} : WitnessCheck{.wrong = std::move(text)};
+      if (!next_choice()) return untried_ ? WitnessCheck{.undecided = "a read matches too many writes to try them all"} : WitnessCheck{.wrong = std::move(text)};
       left_ = left;
     }
   }
@@ -134,7 +134,7 @@ class CausalWalk {
           wrong = given_source(order_, *writers_, sources_, op, wanted, place, source);
         } else {
           source = only_source(variable, wanted, place);
-          if (source == kNoPlace && !wanted.fits(accesses_.initial(variable))) wrong = named(op) + " has no source that precedes its transaction in the order";
+          if (source == kNoPlace && !wanted.fits(accesses_.initial(variable))) wrong = named(op) + " has a result that no earlier transaction in the order explains";
         }
         if (source == kChosen) {
           choices_matter_ = kept[variable] = true;
@@ -249,7 +249,7 @@ class CausalWalk {
         const std::uint32_t seen = last_seen(read.variable, clock);
         if (read.wanted.fits(seen == kNoPlace ? accesses_.initial(read.variable) : writers_->of(read.variable)[seen].value)) continue;
         const std::uint32_t source = choose(read, seen == kNoPlace ? 0 : seen + 1);
-        if (source == kNoPlace) return named(read.op) + " has no source that is consistent with the order and with the writes visible to it";
+        if (source == kNoPlace) return named(read.op) + " has a result that is inconsistent with the order and the writes that it must see";
         join(source, clock, reader);
         joined = reader.position != 0;  // what stands aside reads once, and need not see what else does
       }
@@ -273,11 +273,11 @@ class CausalWalk {
     const auto later = std::partition_point(adds.begin(), adds.end(), [&](const Add& add) { return add.place < place; });
     for (auto add = std::make_reverse_iterator(later); add != adds.rend(); ++add) {
       const bool found = found_[add->variable] != 0, seen = sees(clock, add->place);
-      if (seen && !found) return named(op) + " sees " + named(order_.first(add->place)) + ", but did not return the element added there";
+      if (seen && !found) return named(op) + " sees the transaction of " + named(order_.first(add->place)) + ", but did not return an element that this transaction added";
       if (found && !seen) join(add->place, clock, {static_cast<std::uint32_t>(order_.process(place)), position_[place]});
       if (found) --without_source;
     }
-    return without_source == 0 ? std::string() : named(op) + " has no source that is consistent with the order and with the writes visible to it";
+    return without_source == 0 ? std::string() : named(op) + " has a result that is inconsistent with the order and the writes that it must see";
   }
   /// The same of a single operation whose source is known: what most histories consist of.
   std::string take_operation(std::uint32_t place, std::uint32_t* clock) {

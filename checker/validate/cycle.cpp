@@ -192,7 +192,7 @@ std::string wrong_shape(const Model& model, const std::vector<Edge>& cycle) {
     const bool prefix = model.sees == Visibility::prefix;
     if (after_another && (prefix || model.sees == Visibility::snapshot)) return here + "another anti-dependency edge, which " + std::string(model.id) + " does not count as a violation";
     if (after_write && prefix) return here + "a write-order edge, which " + std::string(model.id) + " does not count as a violation";
-    if (model.sees == Visibility::read_earlier && is(before, Relation::reads_from) && cycle[before % cycle.size()].to >= cycle[i].from) return here + "a reads-from edge whose read does not come earlier in the same transaction";
+    if (model.sees == Visibility::read_earlier && is(before, Relation::reads_from) && cycle[before % cycle.size()].to >= cycle[i].from) return here + "a reads-from edge that ends at " + named(cycle[before % cycle.size()].to) + ", but " + std::string(model.id) + " requires that read to come before " + named(cycle[i].from) + " in their transaction";
   }
   const bool alone = model.sees == Visibility::causal || model.sees == Visibility::adjacent || model.sees == Visibility::read_earlier;
   if (!alone || anti_dependencies == 0) return {};

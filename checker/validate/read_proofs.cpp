@@ -177,7 +177,7 @@ std::string ReadProofs::check(const ReadProof& proof) {
   const History& history = state_->history;
   const KeyId key = history.key(proof.read);
   if (proof.instant < history.call(proof.read) || proof.instant > latest_end(history, proof.read)) {
-    return named(proof.read) + " is not in progress at its linearization point";
+    return named(proof.read) + " has a linearization point that is not between its call and its return";
   }
   if (!state_->excluded && (!state_->moment || state_->moment->key() != key))
     state_->moment.emplace(history, key, state_->updates[index(key)]);
@@ -201,7 +201,8 @@ std::string ReadProofs::check(const SubHistory& part, std::span<const OpId> witn
 std::string ReadProofs::check_complete() const {
   for (std::size_t i = 0; i < state_->proved.size(); ++i) {
     const OpId op = id_at<OpId>(i);
-    if (!state_->proved[i] && state_->history.status(op) == Status::ok && is_read(state_->history, op)) return named(op) + " has no proof";
+    if (!state_->proved[i] && state_->history.status(op) == Status::ok && is_read(state_->history, op))
+      return named(op) + " is a successful read, but the witness does not explain its result";
   }
   return {};
 }

@@ -124,8 +124,8 @@ class Readers {
     OpId op = misfit->op;
     if (choose_all()) return {};
     if (steps_ == 0) return {.undecided = "too many ways to match reads with writes"};
-    if (unlisted_) return {.undecided = "too many writes that a read may have returned"};
-    return {.wrong = named(op) + " has no source that is consistent with the order and with its transaction's other reads"};
+    if (unlisted_) return {.undecided = "a read matches too many writes to try them all"};
+    return {.wrong = named(op) + " has a result that is inconsistent with the order and its transaction's other reads"};
   }
 
   /// Gives the read the source that was named, or the last of a right value.
@@ -138,7 +138,7 @@ class Readers {
     }
     std::uint32_t at = writers_->last(read.variable, read.wanted, static_cast<std::uint32_t>(writers_->of(read.variable).size()));
     if (at != kNoPlace && writers_->of(read.variable)[at].place >= place_) at = writers_->last(read.variable, read.wanted, writers_->before(read.variable, place_));
-    if (at == kNoPlace) return read.wanted.fits(accesses_.initial(read.variable)) ? std::string() : named(read.op) + " has no source that precedes its transaction in the order";
+    if (at == kNoPlace) return read.wanted.fits(accesses_.initial(read.variable)) ? std::string() : named(read.op) + " has a result that no earlier transaction in the order explains";
     read.source = writers_->of(read.variable)[at].place + 1;
     return {};
   }

@@ -181,7 +181,7 @@ class KeyWalk {
 
   [[nodiscard]] std::string out_of_key_order() const {
     const auto descent = std::adjacent_find(witness_.begin(), witness_.end(), [&](OpId a, OpId b) { return history_.key(b) < history_.key(a); });
-    return named(*(descent + 1)) + " is ordered after the operations of a later key";
+    return named(*(descent + 1)) + " is out of place: the witness must be sorted by key";
   }
 
   const History& history_;

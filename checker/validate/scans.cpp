@@ -49,7 +49,7 @@ std::string ScanReplay::wrong_timed_order(std::span<const OpId> order, Budget& b
   for (const OpId first : order) {
     const TxnId transaction = history_.transaction(first);
     if (history_.first_of(transaction) != first || history_.status(first) == Status::fail || listed[index(transaction)])
-      return named(first) + " is not allowed at this position in the order";
+      return named(first) + " must not be in the witness: it failed, appears twice, or is not the first operation of a transaction";
     listed[index(transaction)] = true;
     if (latest_end(history_, first) < latest_call)
       return named(first) + " returned before another transaction was called, but is ordered after that transaction";

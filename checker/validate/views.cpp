@@ -45,13 +45,14 @@ class ViewChecker {
     std::vector<bool> has_view(sessions_.size());
     for (const ProcessView& view : witness_.views) {
       stop_if_spent_now(budget);
-      if (index(view.process) >= sessions_.size()) return "a view belongs to a process that does not exist";
-      if (has_view[index(view.process)] && model_.agreed_by != Agreement::each_read) return "a process has two orders";
+      if (index(view.process) >= sessions_.size()) return "the witness has an order for a process that does not exist";
+      if (has_view[index(view.process)] && model_.agreed_by != Agreement::each_read)
+        return "the witness has two orders for the same process";
       has_view[index(view.process)] = true;
       if (std::string why = wrong_view(view); !why.empty()) return why;
     }
     for (std::size_t i = 0; i < history_.size(); ++i) {
-      if (reads(id_at<OpId>(i)) && !explained_[i]) return "no view explains " + named(id_at<OpId>(i));
+      if (reads(id_at<OpId>(i)) && !explained_[i]) return "no per-process order explains the result of " + named(id_at<OpId>(i));
     }
     return {};
   }
@@ -85,13 +86,13 @@ class ViewChecker {
   }
 
   std::string wrong_view(const ProcessView& view) {
-    if (!view.serial && model_.sees == Visibility::arbitrated_before) return "an order omits the reads of its process";
+    if (!view.serial && model_.sees == Visibility::arbitrated_before) return "a per-process order omits that process's reads";
     if (std::string why = wrong_order(view); !why.empty()) return why;
     if (model_.agreed_by == Agreement::everyone && !keeps_agreed_order(view))
-      return "a view contradicts the write order that all processes must share";
+      return "a per-process order contradicts the write order that all processes must share";
     const std::vector<OpId>& session = sessions_[index(view.process)];
     if (view.serial && !session.empty() && !placed(session.back()))
-      return named(session.back()) + " is missing from the view of its own process";
+      return named(session.back()) + " is missing from the order of its own process";
     seen_.assign(history_.size(), false);
     walked_.assign(history_.size(), false);
     newest_.assign(history_.key_count(), {kNoOp, kNoOp});
@@ -104,7 +105,7 @@ class ViewChecker {
       }
       if (model_.sees == Visibility::session) see(op);
     }
-    return next == view.reads.end() ? "" : "a view lists a read that its process did not perform at that point";
+    return next == view.reads.end() ? "" : "a per-process order lists a read that the process did not perform at that point";
   }
 
   /// Ranks the operations, and checks that the order extends the base. In a serial order each read must return the last write.
@@ -116,8 +117,9 @@ class ViewChecker {
     const auto source_placed = [&](OpId op) { return model_.extends != Base::causal || placed(source(op)); };
     std::uint32_t rank = 0;
     for (const OpId op : view.order) {
-      if (index(op) >= history_.size() || placed(op) || !(writes(op) || own_read(op))) return named(op) + " does not belong in the order";
-      if (!source_placed(op)) return named(op) + " comes before its source";
+      if (index(op) >= history_.size() || placed(op) || !(writes(op) || own_read(op)))
+        return named(op) + " appears twice in a per-process order, or is neither a write nor one of that process's reads";
+      if (!source_placed(op)) return named(op) + " is ordered before the write that it read from";
       OpId before = previous_[index(op)];
       for (; before != kNoOp && !writes(before) && !own_read(before) && !walked_[index(before)]; before = previous_[index(before)]) {
         if (!source_placed(before)) return named(op) + " comes before a write that its process had read";
@@ -125,7 +127,8 @@ class ViewChecker {
       }
       if (!placed(before) && !walked_[index(before)]) return named(op) + " comes before an earlier operation of its process";
       OpId& last = last_write[index(history_.key(op))];
-      if (own_read(op) && last != source(op)) return named(op) + " does not return the last write that precedes it in the view";
+      if (own_read(op) && last != source(op))
+        return named(op) + " does not return the last write that precedes it in the order of its process";
       if (writes(op)) last = op;
       rank_[index(op)] = rank++;
     }

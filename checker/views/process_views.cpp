@@ -69,7 +69,8 @@ void validate_views(const History& history, ProcessViews& views, const Limits& l
   } catch (const LimitReached&) {
     result.undecided = budget.reason();
   }
-  if (!result.wrong.empty()) assertion_failed("views are valid: " + result.wrong, __FILE__, __LINE__);
+  if (!result.wrong.empty())
+    assertion_failed("the claim that the per-process orders are valid (validator: " + result.wrong + ")", __FILE__, __LINE__);
   views.unchecked = std::move(result.undecided);
 }
 
@@ -91,7 +92,7 @@ ProcessViews process_views(const BaseRelations& relations, const Verdict& verdic
   const auto none = [&](std::string why) { return ProcessViews{.model = &model, .missing = std::move(why)}; };
   if (history.object() != Object::register_ || history.transactional())
     return none("they are available only for registers without transactions");
-  if (history.header().version_order) return none("they are not available with the version order");
+  if (history.header().version_order) return none("they are not available with --version-order");
   if (history.has_scans()) return none("they are not available for scans");
   if (!has_ok_operation(history)) return none("no operation is known to have taken effect");
   Limits one_thread = limits;  // threads that share a turn would end it by chance
@@ -135,7 +136,7 @@ std::string validate_by_views(const BaseRelations& relations, const Model& model
   try {
     if (sources.empty()) {
       causal::CertainSources certain = causal::certain_sources(causal::Candidates(relations, model));
-      if (certain.open != 0) return "the engine did not return the sources of the reads";
+      if (certain.open != 0) return "the engine did not report which write each read saw";
       views.witness.sources = causal::as_in_finding(std::move(certain.of));
     }
     views.witness.views = build_views(relations, model, views.witness, attempts_max, budget);

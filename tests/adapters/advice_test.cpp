@@ -66,8 +66,10 @@ TEST(Advice, MayLeadThroughFurtherQuestions) {
 TEST(Advice, IsNotGivenIfTheFileCannotBeReadThatWay) {
   const std::string names = "client,op,value,call,return\n";
   EXPECT_TRUE(refusal_of(names + "1,save,1,0,1\n").ends_with("If 'save' means write: clio check --columns write=save t"));
-  EXPECT_TRUE(refusal_of(names + "1,save,1,0,1\n1,get,1,2,x\n")
-                  .ends_with("If 'save' means write, use --columns write=WORD (the next error is on line 3: found the return time 'x')"));
+  EXPECT_TRUE(
+      refusal_of(names + "1,save,1,0,1\n1,get,1,2,x\n")
+          .ends_with(
+              "If 'save' means write, use --columns write=WORD (which leads to another error on line 3: found the return time 'x')"));
 }
 
 TEST(Advice, KeepsTheOptionsThatTheFileWasReadWith) {

@@ -119,7 +119,7 @@ TEST(Cobra, RefusesRecordsOutOfPlaceWithTheirByte) {
   EXPECT_EQ(read_alone(Log().start(1).bytes()), "byte 9: found the end of the file within the transaction that begins at byte 0; expected 'C' and the transaction's id (was the file truncated?)");
   EXPECT_EQ(read_alone(Log().start(1).commit(1).bytes().substr(0, 12)), "byte 9: found the end of the file within a record; expected 8 bytes after 'C' (was the file truncated?)");
   EXPECT_EQ(read_alone(Log().start(1).commit(1).bytes() + "x"), "byte 18: found the byte 120; expected 'S', 'W', 'R' or 'C' at the beginning of a record");
-  EXPECT_EQ(read_alone(Log().start(1).write(kBeginning, 1, 1).bytes()), "byte 9: found a write with the id 3200183278, which is reserved for \"no write\"; expected a different id");
+  EXPECT_EQ(read_alone(Log().start(1).write(kBeginning, 1, 1).bytes()), "byte 9: found a write with the id 3200183278, which Cobra reserves for reads of an initial or missing value; expected a different id");
   EXPECT_EQ(read_together({{Value(1), Log().start(1).commit(1).bytes()}, {Value(3), "S"}}),
             "T3.log: byte 0: found the end of the file within a record; expected 8 bytes after 'S' (was the file truncated?)");
 }

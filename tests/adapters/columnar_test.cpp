@@ -181,7 +181,7 @@ TEST(Columnar, SaysWhatIsWrongAndWhere) {
        "found only call times or only return times; expected both or neither"},
       {with_element(timed, Section::header, 0, '['), "section \"header\": "},
       {with_element(timed, Section::keys, 0, '\x09'), "section \"keys\": entry 0 is not a valid value"},
-      {with_element(timed, Section::keys, 11, '\x78'), "section \"keys\": entry 1, \"x\", is a duplicate or a value that is never stored in this table"},
+      {with_element(timed, Section::keys, 11, '\x78'), "section \"keys\": entry 1, \"x\", repeats an earlier entry or is not allowed in this section"},
       {with_element(timed, Section::annotations, 0, '\x01'), "section \"annotations\": entry 0 is not an array [text, start time, end time, node] with start time <= end time"},
       {with_element(timed, Section::kind, 2, std::uint8_t{14}), "section \"kind\": operation 2 has the entry 14, which is out of range"},
       {with_element(timed, Section::flags, 1, std::uint8_t{3}), "section \"flags\": operation 1 has the entry 3, which is out of range"},
@@ -191,14 +191,14 @@ TEST(Columnar, SaysWhatIsWrongAndWhere) {
       {with_element(timed, Section::node, 0, 1u), "section \"node\": operation 0 has the entry 1, which is out of range"},
       {with_element(timed, Section::flags, 0, std::uint8_t{0}), "section \"flags\": operation 0 has the result false, which only cas and contains can have"},
       {with_element(timed, Section::value, 4, 1u), "section \"value\": operation 4 has a value; expected null"},
-      {with_element(timed, Section::expected, 0, 1u), "section \"expected\": operation 0 has an expected value; expected null, because it is not a cas"},
+      {with_element(timed, Section::expected, 0, 1u), "section \"expected\": operation 0 has a value to compare with, which only a cas can have"},
       {with_element(timed, Section::response, 3, std::int64_t{4}), "section \"return\": operation 3 has an unknown outcome and a return time; expected no return time"},
       {with_element(timed, Section::response, 0, std::int64_t{-1}), "operation 0 of process 0 returns at -1, before its call at 0"},
       {with_element(timed, Section::call, 4, std::int64_t{8}), "operation 4 of process 2 is called at 8, before operation 2 of the same process (line 6) returns at 9"},
       {with_element(timed, Section::kind, 0, std::uint8_t{9}), "a register has no operation \"push\"; expected read, write, cas or delete"},
       {with_element(transactions, Section::transactions, 0, 1u), "section \"transactions\": expected the transactions to begin with operation 0 and end with the last operation"},
-      {with_element(transactions, Section::transactions, 1, 0u), "section \"transactions\": transaction 0 has no operation"},
-      {with_element(transactions, Section::transactions, 1, 1u), "section \"transactions\": operation 2 belongs to transaction 1, but has a different process, status or time"},
+      {with_element(transactions, Section::transactions, 1, 0u), "section \"transactions\": transaction 0 is empty, or ends after the last operation"},
+      {with_element(transactions, Section::transactions, 1, 1u), "section \"transactions\": operation 2 belongs to transaction 1, but its process, status or times differ from those of the transaction's first operation"},
   };
   for (const Refusal& refusal : refusals) EXPECT_NE(error_of(refusal.text).find(refusal.message), std::string::npos) << refusal.message << "\n" << error_of(refusal.text);
 }

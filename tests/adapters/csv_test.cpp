@@ -52,7 +52,7 @@ TEST(Csv, TakesOtherNamesOfColumns) {
   EXPECT_EQ(written_native(csv("when,verb,client,arg\n5,write,a,1\n", options)),
             "{\"clio\":1}\n{\"process\":\"a\",\"op\":\"write\",\"value\":1}\n");
   EXPECT_EQ(csv_complaint("client,op\n0,read\n", options),
-            "found no column 'verb'; expected it to contain the op (the columns are 'client' and 'op')");
+            "found no column 'verb', which is mapped to op (the columns are 'client' and 'op')");
   EXPECT_TRUE(csv_complaint("process,op\n0,read\n", {.columns = {{"verb", "op"}}})
                   .starts_with("found the unknown name 'verb' in the mapping; expected process, op, "));
 }
@@ -148,7 +148,7 @@ TEST(Csv, PassesOverUnitsBelowTheNames) {
   EXPECT_EQ(written_native(csv("process,op,key,value,call,return\n,,,-,(ms),[ms]\n0,write,x,1,0,5\n")),
             written_native(csv("process,op,key,value,call,return\n0,write,x,1,0,5\n")));
   EXPECT_EQ(csv_complaint("process,op,key,value,start,latency\n,,,,s,ms\n0,write,x,1,0,5\n"),
-            "found a row of mixed units below the header row; expected each unit in its column's name, such as start_s and latency_ms");
+            "the row below the header lists time units that differ between columns; put each unit in its column's name instead, as in start_s and latency_ms");
 }
 
 TEST(Csv, TakesNumbersAsPeopleTypeThem) {
@@ -158,7 +158,7 @@ TEST(Csv, TakesNumbersAsPeopleTypeThem) {
       << "in full width";
   EXPECT_EQ(csv("process,op,key,value\n0,write,x,\"1,200\"\n1,read,x,\"1,200\"\n").size(), 2u) << "one spelling is one value";
   EXPECT_EQ(csv_complaint("process,op,key,value\n0,write,x,\"1,200\"\n1,read,x,1200\n"),
-            "found '1200' in the column 'value' and '1,200' in line 2, which may be two spellings of the same value.\n  - If they are different: clio check --columns exact=value FILE\n  - If they are the same: clio check --columns loose=value FILE");
+            "found '1200' in the column 'value', but '1,200' in line 2; these may be two spellings of the same value.\n  - If they are different: clio check --columns exact=value FILE\n  - If they are the same: clio check --columns loose=value FILE");
   EXPECT_EQ(written_native(csv(std::string_view("process,op,key,value\n0\0,write,x,ann\0\n", 37))),
             written_native(csv("process,op,key,value\n0,write,x,ann\n")))
       << "fields of a fixed width";

@@ -113,7 +113,7 @@ TEST(JsonLexer, WantsCommasAndColonsWhereTheyHaveToStand) {
   EXPECT_EQ(json("{\"a\":}"), "an object\nthe string \"a\"\n1:6 found \"}\"; expected a JSON value");
   EXPECT_EQ(json("{1:2}"), "an object\n1:2 found \"1\"; expected a field name in double quotes");
   EXPECT_EQ(json("[nil]"), "an array\n1:2 found \"nil\" without quotes; expected a JSON value");
-  EXPECT_EQ(json("[01]"), "an array\n1:2 found the number 01; expected one without leading zeros, or a string in quotes");
+  EXPECT_EQ(json("[01]"), "an array\n1:2 found the number 01; expected a number without leading zeros, or a string in quotes");
   EXPECT_EQ(json("[1.]"), "an array\n1:4 found \"]\"; expected a digit after the decimal point");
   EXPECT_EQ(json("{\"a\""), "an object\nthe string \"a\"\n1:5 found the end of the text inside the object opened in line 1; expected '}' (was the file truncated?)");
   EXPECT_EQ(json("[\"a"), "an array\n1:2 found an unterminated string; expected a closing quote on the same line");

@@ -169,7 +169,7 @@ TEST(FinalMarks, TheMappingNamesTheirColumn) {
             "the column 'Final read?' cannot mark final reads: it contains 'last'; expected true, yes, 1 or x for a final read, and "
             "otherwise false, no, 0 or an empty cell");
   EXPECT_EQ(error_in("csv", "process,op,value\n0,write,1\n", mapped),
-            "found no column 'Final read?'; expected it to mark the final reads, as specified by --columns");
+            "found no column 'Final read?', which --columns specifies as the column that marks final reads");
 }
 
 TEST(FinalMarks, AColumnOfThatNameWithOtherContentIsLeftOut) {
@@ -209,7 +209,7 @@ TEST(AskedDurations, TheyOverrideTheBoundAndAddMarks) {
   EXPECT_EQ(history_in("native", text, {.staleness = typed_duration("2.9ms")}).header().staleness, 2);
   EXPECT_EQ(marks_of(history_in("native", text, {.settled_after = typed_duration("5ms")})), ".FF");
   EXPECT_EQ(marks_of(history_in("native", text, {.settled_after = typed_duration("5.1ms")})), "..F");
-  EXPECT_TRUE(has_note(history_in("native", text, {.settled_after = typed_duration("1s")}), "; with 25ms it would mark a read"));
+  EXPECT_TRUE(has_note(history_in("native", text, {.settled_after = typed_duration("1s")}), "; lower the option to 25ms to mark a read"));
   const History plain = history_in("native", text, {.settled_after = typed_duration("5")});
   EXPECT_TRUE(has_note(plain, "time unit, as 5ms"));
   EXPECT_EQ(marks_of(plain), ".FF");

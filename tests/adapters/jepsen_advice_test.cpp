@@ -48,7 +48,7 @@ TEST(JepsenAdvice, OffersToSkipAnOperationThatDoesNotTouchTheData) {
     const HistoryOrErrors history = read_advised(compact + data + compact, {.columns = {{"ignore", "compact"}}});
     ASSERT_TRUE(history) << data;
     EXPECT_EQ(history->size(), read_advised(data)->size());
-    EXPECT_EQ(history->header().coded_notes.at(0).text, "skipped 2 operations 'compact', as --columns specifies");
+    EXPECT_EQ(history->header().coded_notes.at(0).text, "skipped 2 'compact' operations, as --columns specifies");
   }
   EXPECT_FALSE(advises(compact, "ignore=")) << "nothing would be left";
   EXPECT_EQ(read_advised(keyed, {.columns = {{"ignore", "write"}}})->size(), 2U);

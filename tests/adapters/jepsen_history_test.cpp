@@ -67,7 +67,7 @@ TEST(JepsenHistory, LintSaysWhereTheOrderOfEventsStandsForTimes) {
   const auto found = lint(edn(kRegister));
   ASSERT_FALSE(found.empty());
   EXPECT_EQ(found.front().rule, "order-for-times");
-  EXPECT_EQ(found.front().message.substr(0, 23), "no event has a :time: t");
+  EXPECT_EQ(found.front().message.substr(0, 34), "no event has a :time, so the order");
 }
 
 TEST(JepsenHistory, TimesAreTakenWhereAllEventsHaveOne) {
@@ -180,7 +180,7 @@ TEST(JepsenHistory, WithoutProcessesEachOperationIsAProcessOfItsOwn) {
 
 TEST(JepsenHistory, AKeywordAndAStringOfOneNameAreNotMixed) {
   EXPECT_EQ(errors("{:process 0, :type :invoke, :f :write, :value :x} {:process 0, :type :ok, :f :write, :value :x} {:process 0, :type :invoke, :f :write, :value \"x\"}"),
-            "0 found the keyword :x and the string \"x\" as values or keys; expected only one of these spellings, because Clio reads both as \"x\"\n");
+            "0 found the keyword :x and the string \"x\" as values or keys; Clio cannot distinguish them, because it reads each as \"x\". Use only one spelling\n");
 }
 
 TEST(JepsenHistory, RecognisesItselfByContent) {

@@ -75,8 +75,8 @@ TEST(JepsenKeys, StandOnAllThatAskOrOnNone) {
       read_jepsen_edn, text_of({{0, "invoke", "write", "[1 4]"}, {1, "invoke", "read", "[1 nil]"}, {2, "invoke", "read", "nil"}}));
   ASSERT_FALSE(read);
   EXPECT_EQ(read.error().front().message,
-            "found an operation that is invoked without a key, but the operation in line 2 has one; expected operations without an "
-            "argument, such as reads, to use [KEY nil] either always or never");
+            "found an operation that is invoked without a key, but the operation in line 2 has one; invoke either all reads (and other "
+            "operations without an argument) with [KEY nil], or none of them");
 }
 
 TEST(JepsenKeys, ACasMayHaveItsTwoValuesWithoutBracketsBehindTheKey) {

@@ -53,9 +53,7 @@ TEST(JepsenTimes, AtOneTimeAnAnswerAfterACallIsConcurrent) {
 
 TEST(JepsenTimes, WhereAllAreEqualOrNoneThePositionsCount) {
   const std::array<std::pair<const char*, const char*>, 3> rows{
-      {{"-1", "6 of 6 events have the :time -1, which means that the time is unknown"},
-       {"0", "all events have the :time 0"},
-       {"", "no event has a :time"}}};
+      {{"-1", "6 of 6 events have the :time -1 (an unknown time)"}, {"0", "all events have the :time 0"}, {"", "no event has a :time"}}};
   for (const auto& [time, why] : rows) {
     const History h = timed_edn(stale({time, time, time, time, time, time}));
     EXPECT_EQ(times_of(h), "1-2 3-4 5-6") << time;
@@ -105,7 +103,7 @@ TEST(JepsenTimes, OfACallThatIsMissingAreAsEarlyAsTheyMayBe) {
   EXPECT_EQ(times_of(h), "10-20 10-30 40-50");
   EXPECT_EQ(check(h, kLinearizable).answer, Answer::satisfied);
   ASSERT_EQ(h.header().notes.size(), 1u);
-  EXPECT_EQ(h.header().notes[0].substr(0, 41), "1 of 3 operations have no invocation: the");
+  EXPECT_EQ(h.header().notes[0].substr(0, 50), "1 of 3 operations have no invocation: Clio assumes");
 }
 
 TEST(JepsenTimes, AFileIsReadInItsOrderWhateverItsIndexesSay) {
@@ -115,7 +113,7 @@ TEST(JepsenTimes, AFileIsReadInItsOrderWhateverItsIndexesSay) {
   const History h = timed_edn(text);
   EXPECT_EQ(times_of(h), "1-2 3-4");
   ASSERT_EQ(h.header().notes.size(), 1u);
-  EXPECT_EQ(h.header().notes[0].substr(0, 66), ":index does not increase from event to event (first in line 3), as");
+  EXPECT_EQ(h.header().notes[0].substr(0, 66), ":index does not increase from event to event (first in line 3), so");
 }
 
 }  // namespace

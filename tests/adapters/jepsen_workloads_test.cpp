@@ -72,7 +72,7 @@ TEST(JepsenWorkloads, ANegativeBalanceNeedsTheUsersWord) {
 
 TEST(JepsenWorkloads, TheNoteNamesAReadWithAnotherTotal) {
   const HistoryOrErrors history = read_workload(balances_of_two(5, 5) + kTransferOfThree + balances_of_two(5, 8));
-  EXPECT_NE(history->header().notes.back().find("The read in line 6 has a different total"), std::string::npos);
+  EXPECT_NE(history->header().notes.back().find("The read in line 6 returns a different total"), std::string::npos);
 }
 
 TEST(JepsenWorkloads, ALongChainOfTransfersIsNotShrunkOneByOne) {

@@ -86,7 +86,7 @@ TEST(JepsenWriter, SaysWhereTheOrderOfEventsWouldSayTooMuch) {
   const std::vector<std::string> lost = write_jepsen_edn(native_history("{\"process\":0,\"op\":\"write\",\"value\":1,\"call\":0,\"return\":5}\n{\"process\":1,\"op\":\"write\",\"value\":2,\"call\":1,\"return\":5}\n"
                                                                 "{\"process\":0,\"op\":\"read\",\"value\":1,\"call\":5,\"return\":6}\n{\"process\":1,\"op\":\"read\",\"value\":1,\"call\":5,\"return\":6}\n"),
                                                          out, {});
-  EXPECT_EQ(lost, std::vector<std::string>{"several processes that each end one operation and begin the next at time 5, because the file would have to put one process first"});
+  EXPECT_EQ(lost, std::vector<std::string>{"the tie at time 5, when several processes each end one operation and begin the next (the file would impose an order on them)"});
 }
 
 TEST(JepsenWriter, EveryObjectReadsBackTheSame) {

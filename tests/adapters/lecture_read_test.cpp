@@ -198,7 +198,7 @@ TEST(LectureReader, FindsEveryErrorWhereAsked) {
             "4 column 11: found '+R(x)1'; expected an operation of a register: W (write), R (read), C (cas) or D (delete), followed by its key in parentheses\n"
             "5 column 1: found ':'; expected a process name (a word, an integer or a quoted string) followed by a colon\n"
             "6 column 10: found 'R(x)1'; expected a space between operations\n"
-            "6 column 21: found ':no'; expected \":final\" or no colon, since only C (cas) and H (contains) can return \":no\"\n");
+            "6 column 21: found ':no'; expected \":final\" or no suffix; the suffix \":no\" is allowed only on C (cas) and H (contains)\n");
 }
 
 TEST(LectureReader, DeeplyNestedArraysAreRefusedNotOverflown) {

@@ -213,6 +213,15 @@ TEST(LectureSpellings, NilAndAnUnwrittenZeroAreTheInitialValueAndSurviveWriting)
   }
 }
 
+TEST(LectureSpellings, ExplanationsShowADeclaredInitialValue) {
+  EXPECT_EQ(spelled_operations("Initially x = y = 0\nA: W(x)1 R(y)0\n"), "A W(x)1; A R(y)0");
+}
+
+TEST(LectureSpellings, ASlashBetweenProcessesIsRejectedWithAHint) {
+  const std::string error = spelled_operations("A: W(x)1 / B: R(x)1\n");
+  EXPECT_NE(error.find("a line break before the next process"), std::string::npos) << error;
+}
+
 TEST(LectureSpellings, ExplanationsKeepTheSpellingOfTheInitialValue) {
   for (const std::string spelling : {"NIL", "⊥", "0", "null"}) {
     const std::string text = "A: R(x)" + spelling + "\n";
@@ -220,7 +229,7 @@ TEST(LectureSpellings, ExplanationsKeepTheSpellingOfTheInitialValue) {
     const History history = test::history_of(text);
     EXPECT_EQ(draw_lecture(history), text);
     EXPECT_EQ(history.header().notes,
-              std::vector{"the initial value is written as " + spelling + "; to change that, add a line \"# initial: VALUE\""});
+              std::vector{"assumed that the initial value is " + spelling + "; to change that, add a line \"# initial: VALUE\""});
   }
 }
 

@@ -185,19 +185,19 @@ std::string message_of(std::string_view rule, const char* picture) {
 TEST(Lint, MessagesSayWhatIsMeant) {
   EXPECT_EQ(message_of("unwritten-values", "# initial: null\nP1: R(x)0 R(y)0 W(x)1"), "2 operations returned a value that nobody wrote (first: operation 0 of key \"x\"): this violates every model");
   EXPECT_EQ(message_of("initial-value", "# initial: null\nP1: R(x)0 R(y)0 W(x)1"),
-            "2 initial reads found 0, which nobody had written yet (first: operation 0 at x): if that is the initial value of the keys, declare it with --initial 0, or in the header");
+            "2 initial reads found 0, which nobody had written yet (first: operation 0 on key x): if that is the initial value of the keys, declare it with --initial 0, or in the header");
   EXPECT_NE(message_of("initial-value", "P1: R(x)\"0\"").find("--initial '\"0\"',"), std::string::npos);
   EXPECT_EQ(message_of("earlier-data", "P1: R(x)7 R(y)8"),
-            "2 initial reads found data that no operation in this history had written yet (first: operation 0 at x found 7): was it left by an earlier run? Start "
+            "2 initial reads found data that no operation in this history had written yet (first: operation 0 on key x found 7): was it left by an earlier run? Start "
             "each run with an empty store or new keys, or declare each key's initial value, as in --initial '{\"x\":1}'");
   EXPECT_EQ(message_of("number-and-text", "P1: W(x)1 R(x)\"1\""),
-            "1 was written but \"1\" was read at x (operation 1): a number never equals a string; did the recorder or the client convert one into the other?");
-  EXPECT_EQ(message_of("other-key", "P1: W(b)16 W(c)1 R(c)16"), "16 was written to b, but never to c, where operation 2 read it: were keys mixed up, in the store or in the recording?");
-  EXPECT_NE(message_of("other-key", "P1: W(\"7\")16 W(7)1 R(7)16").find("16 was written to \"7\", but never to 7, where operation 2 read it: a number never equals a string"), std::string::npos);
+            "1 was written but \"1\" was read on key x (operation 1): a number never equals a string; did the recorder or the client convert one into the other?");
+  EXPECT_EQ(message_of("other-key", "P1: W(b)16 W(c)1 R(c)16"), "16 was written to key b, but never to key c, yet operation 2 read it from that key: were keys mixed up, in the store or in the recording?");
+  EXPECT_NE(message_of("other-key", "P1: W(\"7\")16 W(7)1 R(7)16").find("16 was written to key \"7\", but never to key 7, yet operation 2 read it from that key: a number never equals a string"), std::string::npos);
   const std::vector<LintFinding> repeated = lint(history_of("P1: W(x)1 W(x)1 R(x)1"));
   ASSERT_EQ(repeated.size(), 1u);
   EXPECT_EQ(repeated[0].message,
-            "1 write repeats a value that the same key had or may have had (first: operation 1 of key \"x\" writes the same value as operation 0): a read of a repeated value has several possible sources, so violations can go undetected and the check may be slower");
+            "1 write repeats a value on the same key (first: operation 1 of key \"x\" writes the same value as operation 0): a read of a repeated value has several possible sources, so violations can go undetected and the check may be slower");
 }
 
 TEST(Lint, PassesOnWhatTheReaderNoted) {

@@ -81,7 +81,7 @@ TEST(VendorCodes, AreNoSuccessesOfHttp) {
 TEST(SideOperations, CanBeIgnored) {
   const std::string rows = "client,op,value,start,end\na,put,1,0,1\nb,compact,,2,3\nb,get,,4,5\n";
   EXPECT_EQ(verdicts_of_readings(rows), "asks: violated");
-  EXPECT_TRUE(answer_to(rows, typed_options("ignore=compact")).says("skipped 1 operation 'compact'"));
+  EXPECT_TRUE(answer_to(rows, typed_options("ignore=compact")).says("skipped 1 'compact' operation"));
   const std::string events = "client,type,op,value\na,invoke,put,1\nb,invoke,ping,\na,ok,,\nb,ok,,\nb,invoke,get,\nb,ok,,\n";
   EXPECT_EQ(answer_to(events, typed_options("ignore=ping")).verdict, "violated");
   EXPECT_EQ(answer_to(rows, typed_options("ignore=compact,ignore=get")).verdict, "violated");  // it touches the data

@@ -72,7 +72,7 @@ TEST(Names, RefuseAMappingThatIsNone) {
             "node, version, result, type, time, error, ignore, duration, from, to, prefix, limit, where, descending, answer, final, exact, "
             "loose, ties, an operation (read, write, ...), begin, commit, rollback, or ok, no, fail, unknown or invoke");
   EXPECT_EQ(Names({.columns = {{"read", "x"}, {"write", "x"}}}).wrong(),
-            "found 'x' twice in the mapping, the second time as write; expected one meaning");
+            "found 'x' mapped both to write and to another name; keep only one of these entries");
 }
 
 TEST(Names, TellUnits) {

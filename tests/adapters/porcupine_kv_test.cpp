@@ -32,7 +32,7 @@ TEST(PorcupineKv, OptionsSayWhatKeysHoldFirst) {
   EXPECT_EQ(read->value_at(read->initial(read->key(id_at<OpId>(1)))), Value("s"));
   const HistoryOrErrors wrong = read_porcupine_kv(kKvLog, {.initial = Value(1)});
   ASSERT_FALSE(wrong);
-  EXPECT_EQ(wrong.error().front().message, "the requested initial value is 1; expected a string for a text");
+  EXPECT_EQ(wrong.error().front().message, "the requested initial value is 1; expected a string for a text object");
 }
 
 TEST(PorcupineKv, RecognisesItselfByContent) {

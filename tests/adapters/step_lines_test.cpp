@@ -97,7 +97,7 @@ TEST(StepLines, WhatIsNotUnderstoodIsRefusedWithAWayOn) {
   for (const auto& [step, advice] : {std::pair<const char*, const char*>{"3. B: get x -> ErrNoKey", "-> nil"},
                                      {"3. B: get x again", "'again'"},
                                      {"3. B: get x -> nil!", "with # before"},
-                                     {"3. B: get x -> \"2\"", "quoted either in all steps or in none"},
+                                     {"3. B: get x -> \"2\"", "always with quotes, or always without"},
                                      {"3. B: get x -> \"\"", "-> nil"},
                                      {"3. B: get x", "-> VALUE"},
                                      {"3. B: get -> 1", "a key in every step"},
@@ -107,7 +107,7 @@ TEST(StepLines, WhatIsNotUnderstoodIsRefusedWithAWayOn) {
                                      {"3. B: pop x -> 2", "the same type of object"},
                                      {"3. Meanwhile get x -> 1", "one step such as"},
                                      {"3. the leader crashes", "with # before"},
-                                     {"3. Client A: get x -> 1", "the same name"},
+                                     {"3. Client A: get x -> 1", "the client's full name"},
                                      {"2. B: get x -> 1", "a step number higher"}}) {
     EXPECT_TRUE(report_is_refused(std::string("1. A: put x 1\n2. A: put x 2\n") + step, advice));
   }

@@ -39,12 +39,15 @@ TEST(TableRules, MakeAWriteWithAConditionACas) {
   expect_judged(table, "x,,412", "x,z,200", options);
   expect_judged(table, "y,z,200", "y,,412", options);
   EXPECT_TRUE(answer_to(table + "x,z,200\n", typed_options("cas.expected=if_match,value=etag")).says("write.expected=if_match"));
-  EXPECT_TRUE(answer_to(table + "x,z,200\n", typed_options("put.if_version=if_match", "versioned-register")).says("expected a number"));
+  EXPECT_TRUE(answer_to(table + "x,z,200\n", typed_options("put.if_version=if_match", "versioned-register"))
+                  .says("expected an integer, because the object versioned-register"));
 }
 
 TEST(TableRules, AreRefusedIfTheyNameNothing) {
-  for (const std::string mapping : {"frob.value=v", "cas.colour=v", "cas.value=missing", "write.returns.ok=200"})
+  for (const std::string mapping : {"frob.value=v", "cas.colour=v"})
     EXPECT_TRUE(answer_to("client,op,v\nc,put,1\n", typed_options(mapping)).says(" in the mapping; expected ")) << mapping;
+  for (const std::string mapping : {"cas.value=missing", "write.returns.ok=200"})
+    EXPECT_TRUE(answer_to("client,op,v\nc,put,1\n", typed_options(mapping)).says(" in the mapping; this entry ")) << mapping;
   EXPECT_TRUE(answer_to("{:process 0, :type :invoke, :f :read}\n", typed_options("no=412")).says("only to tables"));
 }
 

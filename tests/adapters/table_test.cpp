@@ -95,14 +95,18 @@ TEST(Table, AddsUpATimeAndADuration) {
             "{\"process\":0,\"op\":\"write\",\"value\":1,\"call\":1766045701,\"return\":1766045703}\n");
   EXPECT_EQ(read("process,op,value,start,took\n0,write,1,1970-01-01T00:00:00Z,2\n", {.columns = {{"duration_us", "took"}}}),
             "{\"process\":0,\"op\":\"write\",\"value\":1,\"call\":0,\"return\":2000}\n");
-  EXPECT_EQ(read("process,op,value,start,took\n0,write,1,1766045701,2\n"),
-            "found durations without a unit in the column 'took'; expected duration_s, duration_ms, duration_us or duration_ns.\n  - "
-            "If they are milliseconds: clio check --columns duration_ms=took FILE");
+  EXPECT_EQ(
+      read("process,op,value,start,took\n0,write,1,1766045701,2\n"),
+      "found durations without a unit in the column 'took'; map the column as duration_s, duration_ms, duration_us or duration_ns.\n  - "
+      "If they are milliseconds: clio check --columns duration_ms=took FILE");
   EXPECT_EQ(read("process,op,value,start,took_ms\n0,write,1,5,2\n"),
-            "found times without a unit in the column 'start', but durations with a unit in 'took_ms'; expected call_s, call_ms and so "
-            "on.\n  - If they are milliseconds: clio check --columns call_ms=start FILE");
+            "found times without a unit in the column 'start', but durations with a unit in 'took_ms'; map the times with their unit, as "
+            "call_s, call_ms and so "
+            "on.\n  - If the times are in milliseconds: clio check --columns call_ms=start FILE");
   EXPECT_TRUE(
-      notes("process,op,value,ts,latency\n0,write,1,5,2\n").front().ends_with("add --columns return=ts (usual for logs), or call=COLUMN"));
+      notes("process,op,value,ts,latency\n0,write,1,5,2\n")
+          .front()
+          .ends_with("add --columns return=ts ; otherwise map call=COLUMN. Clio then computes the other time from the column 'latency'"));
 }
 
 TEST(Table, SaysWhyTimesCannotBeRead) {
@@ -142,7 +146,8 @@ TEST(Table, TakesATextInErrorForAnUnknownOutcome) {
             "\"call\":6,\"return\":9}\n");
   EXPECT_EQ(notes(text),
             std::vector<std::string>{"1 operation is treated as unknown, because the column 'error' reports an error, such as "
-                                     "'refused'; if an error guarantees that the operation had no effect, add --columns fail=WORD"});
+                                     "'refused'; if an error guarantees that the operation had no effect, add --columns fail=WORD "
+                                     "(or no=WORD if the error means \"not found\")"});
   EXPECT_TRUE(read(text, {.columns = {{"fail", "refused"}}})
                   .starts_with("{\"process\":0,\"op\":\"write\",\"value\":1,\"call\":0,\"return\":5,\"status\":\"fail\"}\n"));
 }
@@ -244,7 +249,8 @@ TEST(Table, TakesWhatALogCallsAnErrorForUnknownWhereNothingElseSaysHowItEnded) {
             "{\"process\":1,\"op\":\"write\",\"value\":1}\n{\"process\":1,\"op\":\"write\",\"value\":2,\"status\":\"unknown\"}\n");
   EXPECT_EQ(notes(alone),
             std::vector<std::string>({"1 operation is treated as unknown, because the column 'level' reports an error, such as "
-                                      "'error'; if an error guarantees that the operation had no effect, add --columns fail=WORD",
+                                      "'error'; if an error guarantees that the operation had no effect, add --columns fail=WORD "
+                                      "(or no=WORD if the error means \"not found\")",
                                       "no columns contain call and return times, so linearizable and all other real-time models are "
                                       "skipped: map the columns with --columns call=COLUMN,return=COLUMN"}));
 }
@@ -252,15 +258,16 @@ TEST(Table, TakesWhatALogCallsAnErrorForUnknownWhereNothingElseSaysHowItEnded) {
 TEST(Table, TellsThreadsOfSeveralMachinesApart) {
   const std::string expected = "{\"process\":\"a/1\",\"op\":\"write\",\"value\":1}\n{\"process\":\"b/1\",\"op\":\"read\",\"value\":1}\n";
   EXPECT_EQ(read("host,thread,op,value\na,1,write,1\nb,1,read,1\n"),
-            "found rows with the same 'thread' but different values in the column 'host'.\n  - If these are different clients: clio check "
+            "found rows with the same value in the column 'thread' but different values in the column 'host'.\n  - If these are different "
+            "clients: clio check "
             "--columns process=host,process=thread FILE\n  - If it is one client that used several servers: clio check --columns "
             "process=thread FILE");
   EXPECT_EQ(read("node_name,client,op,value\na,1,write,1\nb,1,read,1\n", {.columns = {{"process", "node_name\nclient"}}}), expected);
   EXPECT_EQ(read("host,thread,op,value\na,1,write,1\nb,2,read,1\n"),
             "{\"process\":1,\"op\":\"write\",\"value\":1}\n{\"process\":2,\"op\":\"read\",\"value\":1}\n")
       << "who has a number of his own keeps it";
-  EXPECT_TRUE(
-      read("host,client,op,value\na,1,write,1\nb,1,read,1\n").starts_with("found rows with the same 'client' but different values"));
+  EXPECT_TRUE(read("host,client,op,value\na,1,write,1\nb,1,read,1\n")
+                  .starts_with("found rows with the same value in the column 'client' but different values"));
 }
 
 TEST(Table, PutsDaysBeforeTimesOfDay) {

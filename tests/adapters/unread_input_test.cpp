@@ -78,10 +78,11 @@ TEST(UnreadInput, AnEventThatSaysFalseIsNoSuccess) {
   const std::string cas = ":f :cas, :value [nil 2]";
   EXPECT_EQ(outcome_of_text(events(cas, ":success false")), "violated");
   EXPECT_EQ(outcome_of_text(events(cas, ":success true")), "satisfied");
-  EXPECT_TRUE(begins_with(outcome_of_text(events(cas, ":swapped? false")), "2: found :swapped? false together with :ok"));
+  EXPECT_TRUE(begins_with(outcome_of_text(events(cas, ":swapped? false")), "2: found :swapped? set to false in an event of type :ok"));
   EXPECT_EQ(outcome_of_text(events(cas, ":swapped? false"), mapping_of("success", "swapped?")), "violated");
   EXPECT_EQ(outcome_of_text(events(cas, ":swapped? false"), mapping_of("ignore", "swapped?")), "satisfied");
-  EXPECT_TRUE(begins_with(outcome_of_text(events(":f :write, :value 2", ":ok? false")), "2: found :ok? false together with :ok"));
+  EXPECT_TRUE(
+      begins_with(outcome_of_text(events(":f :write, :value 2", ":ok? false")), "2: found :ok? set to false in an event of type :ok"));
 }
 
 TEST(UnreadInput, ARowThatSaysFalseIsNoSuccess) {

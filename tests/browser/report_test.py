@@ -219,7 +219,7 @@ class LectureTest(ReportTest):
             {"process": 1, "op": "write", "key": "x", "value": 1, "call": 1000, "return": 1010, "node": "n0", "version": 1},
             {"process": 2, "op": "read", "key": "x", "value": None, "call": 1100, "return": 1110, "node": "n1", "version": 0}])
         self.open(self.report(path))
-        self.assertEqual(self.text(".violation.current .cause"), "Cause: n1 was one version behind (0 of 1).")
+        self.assertEqual(self.text(".violation.current .cause"), "Cause: n1 was one version behind (0 instead of 1).")
         self.assertEqual(self.text(".violation.current .meanwhile"), "Meanwhile: crash of <b>n1</b>, ended 12 ms before the read")
         tops = [self.value(f"document.querySelector('{part}').getBoundingClientRect().top") for part in (".headline", ".explanation", ".lattice")]
         self.assertEqual(tops, sorted(tops))
@@ -531,11 +531,13 @@ class WitnessTest(ReportTest):
         self.assertEqual([at for _, at, _ in points], sorted(at for _, at, _ in points))
 
     def test_playing_goes_on_until_it_is_stopped(self):
-        self.open(self.lecture("P1: W(x)1 W(x)2 W(x)3\n"))
+        # A short replay could end before the second click, which would then start it again.
+        self.open(self.lecture("P1:" + "".join(f" W(x){value}" for value in range(1, 101)) + "\n"))
         self.browser.click(".slot button")
         self.browser.run_async("const done = arguments[0], page = clioReport.page; const look = () => (page.replay.at >= 2 ? done() : setTimeout(look, 20)); look()")
         self.browser.click(".slot button")
         self.assertIsNone(self.value("page.playing"))
+        self.assertLess(self.value("page.replay.at"), 100)
 
 
 class DrawingTest(ReportTest):
@@ -698,7 +700,7 @@ class TraceTest(ReportTest):
         self.open(self.url)
         read = self.value("page.history.id[page.trace.missed[0].read]")
         self.browser.press_at(*self.place_of(read))
-        self.assertIn("It missed", self.text(".details"))
+        self.assertIn("This read missed", self.text(".details"))
         self.browser.click(".details button.action")
         chosen = self.value("timeline.chosen")
         self.assertEqual(chosen["kind"], "message")

@@ -142,7 +142,8 @@ class StoryTest(ReportTest):
         self.browser.click(".story-losses button")
         self.assertIn("my vote", " ".join(self.in_view()))
         self.browser.click(".story-links button")
-        self.assertRegex(self.text("[aria-current] .story-known"), "(?s)The first messages between n0 and n1.*after n0 acknowledged.*write 2 to k0.*you are in sync")
+        self.assertRegex(self.text("[aria-current] .story-known"),
+                         "(?s)n0 acknowledged.*write 2 to k0.*The next messages between n0 and n1.*you are in sync")
 
     def test_a_run_that_did_not_recover_leads_with_that(self):
         found = {"at": 10_000_000, "event": "found", "text": "the servers did not recover: n1 is silent", "kind": "not-available"}

@@ -114,7 +114,7 @@ class Pipe(unittest.TestCase):
     def test_a_result_is_not_ignored(self):
         status, said = self.check(self.register, self.HISTORY.replace('"number":0', '"number":0,"result":1'))
         self.assertEqual(status, 2)
-        self.assertIn("found an operation with a result", said)
+        self.assertIn("an operation has a result; omit it", said)
 
     def test_descriptors_must_be_open(self):
         for descriptors, phrase in (("x", "expected two file descriptors"), ("0,1", "expected two"), ("77,78", "77 is not open for reading")):

@@ -22,7 +22,7 @@ class Comparison {
   /// What no limit excuses but the engine says that it cannot tell: whose element a value is that was appended to a list twice, and
   /// whether a compare-and-set has written in a transaction that timed out.
   [[nodiscard]] bool may_be_open(std::string_view reason) const {
-    if (reason.starts_with("the model is violated if a compare-and-set")) return true;
+    if (reason.starts_with("a timed-out transaction contains a compare-and-set")) return true;
     return history_.object() == Object::list && reason.find("appended to a list twice") != std::string_view::npos;
   }
 

@@ -163,7 +163,7 @@ class ProgramsTest(PlatformTest):
             with self.subTest(arguments):
                 status, out, err = self.run_command(POSIX, *arguments)
                 self.assertNotEqual(status, 0)
-                self.assertRegex(out + err, "(needs|requires) Linux")
+                self.assertIn("requires Linux", out + err)
 
 
 class OwnProgramTest(PlatformTest):

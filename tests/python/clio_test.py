@@ -369,7 +369,7 @@ class JudgingTest(ClioTest):
         history = [{"annotation": "crash of n1", "begin": 7, "end": 8}, {**STALE[0], "node": "n0", "version": 1}, {**STALE[1], "node": "n1", "version": 0}]
         for clio in self.ways.values():
             verdict = clio.check(history, "linearizable")
-            self.assertEqual((verdict.cause, verdict.meanwhile), ("n1 was one version behind (0 of 1).", ["crash of n1, during the read"]))
+            self.assertEqual((verdict.cause, verdict.meanwhile), ("n1 was one version behind (0 instead of 1).", ["crash of n1, during the read"]))
             self.assertEqual((verdict.blamed["op"], [each["id"] for each in verdict.shown]), ("read", [0, 1]))
             holds = clio.check(history, "sequential")
             self.assertEqual((holds.cause, holds.meanwhile, holds.remarks, holds.proof, holds.blamed, holds.shown), ("", [], [], "", None, []))

@@ -105,6 +105,9 @@ class Holds(unittest.TestCase):
         holds = re.finditer(r"a thread of n0 paused for [^;]+? at store\.cpp:(\d+)", said)  # another one may only set the timing
         sentence = next((hold for hold in holds if int(hold[1]) in window), None)
         self.assertIsNotNone(sentence, said)
+        length = re.search(r"for (?:less than )?([\d.]+) ms", sentence[0])
+        rows = re.findall(r"([\d.]+)(?: to ([\d.]+))? s paused thread on n0", said)
+        self.assertTrue(any(abs((float(end or begin) - float(begin)) * 1000 - float(length[1])) < 2 for begin, end in rows), said)
         script = next(self.folder.glob("clio-gate/latest/**/repro.sh"))
         self.assertIn(sentence[0], script.with_name("report.html").read_text())
         self.run_program(script, statuses=[1])
@@ -115,7 +118,7 @@ class Holds(unittest.TestCase):
 
     def test_a_green_gate_says_whether_races_were_looked_for(self):
         said = self.gate(STORE + "none", 0, seeds=8, options=["--verbose"])
-        self.assertRegex(said, r"threads of the server were paused at [1-9]\d* of \d+ sites with a lock")
+        self.assertRegex(said, r"threads of the server were paused at [1-9]\d* of \d+ code locations with a lock")
         self.assertRegex(self.gate(STORE + "none", 0, faults="swarm", seeds=1), "not tested: .*race conditions")
 
     def test_a_server_without_sites_is_not_counted(self):

@@ -30,7 +30,7 @@ NEVER_REFUSED = ("native.jsonl", "recording.rec", "C interface", "Python", "watc
 
 def holds(answer, reason):
     """Whether a history was tested enough depends on how its object is written. That is no difference between roads."""
-    return "satisfied" if answer == "unknown" and "it is not tested" in reason else answer
+    return "satisfied" if answer == "unknown" and "the model is not tested" in reason else answer
 
 
 def verdicts(judged):

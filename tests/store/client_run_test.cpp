@@ -231,7 +231,7 @@ TEST_F(ClientRuns, DoNotBeginWhereAKeyCannotBeRead) {
   const auto result = run(answering(R"(*read*) echo "{\"id\":$n,\"status\":\"unknown\",\"why\":\"no leader\"}";;)"));
   ASSERT_FALSE(result.has_value());
   if (result.error().find("did not answer within 200 ms") != std::string::npos) return;  // which is as true, on a machine that is so busy
-  EXPECT_EQ(result.error(), "the initial value of k0 could not be read within 200 ms; the last response was unknown, \"no leader\" (for a missing key, the client must return ok with the value null)");
+  EXPECT_EQ(result.error(), "the initial value of k0 could not be read within 200 ms; the last response had the status \"unknown\" and the reason \"no leader\" (for a missing key, the client must return \"ok\" with the value null)");
 }
 
 TEST_F(ClientRuns, TakeAKeyWhoseReadsFailForOneThatHoldsNothing) {
@@ -277,7 +277,7 @@ TEST_F(ClientRuns, TakeWhatReplicasDisagreeAboutForAWriteUnderWay) {
   EXPECT_EQ(result->unknown, 1u);
   EXPECT_EQ(count(Status::unknown), 1u);
   ASSERT_FALSE(result->notes.empty());
-  EXPECT_NE(result->notes.front().find("records this value as a write by session 2"), std::string::npos) << result->notes.front();
+  EXPECT_NE(result->notes.front().find("records it as a write with an unknown outcome by session 2"), std::string::npos) << result->notes.front();
   EXPECT_EQ(check(history_, kCausal).answer, Answer::satisfied);
 }
 

@@ -47,9 +47,10 @@ TEST(ComparedSystems, CountAndNameTheRunsThatFailed) {
   EXPECT_EQ(table.at(0, "runs").text(), "1");
   EXPECT_EQ(table.at(0, "failed").text(), "2");
   EXPECT_EQ(table.at(1, "failed").text(), "0");
-  EXPECT_EQ(table.settings.back(),
-            "warning: redis with reads primary was not checked in 2 runs (seed 900002, 900003); in the first run: no server came up: port "
-            "in use");
+  EXPECT_EQ(
+      table.settings.back(),
+      "warning: redis with --reads primary was not checked in 2 runs (seed 900002, 900003); in the first run: no server came up: port "
+      "in use");
 }
 
 TEST(ComparedSystems, StateTheStalenessBoundThatHoldsInAllRuns) {
@@ -145,11 +146,11 @@ TEST(ComparedSystems, CountUnknownNeitherAsHeldNorAsViolated) {
   EXPECT_EQ(held_violated_unknown(table), "1 0 1");
   EXPECT_EQ(table.at(0, "holds").text(), "sequential");
   EXPECT_EQ(table.at(0, "undecided").text(), "eventual");
-  EXPECT_EQ(
-      table.settings.back(),
-      "unknown: the guarantee of zookeeper with reads sticky could not be decided in 1 run (seed 900021); in the first run: durable: a key "
-      "that was "
-      "written has no final read");
+  EXPECT_EQ(table.settings.back(),
+            "unknown: the guarantee of zookeeper with --reads sticky could not be decided in 1 run (seed 900021); in the first run: "
+            "durable: a key "
+            "that was "
+            "written has no final read");
   const Table unrecovered = row_over(kRowOfZookeeperSticky, {{2, 1, false}});
   EXPECT_EQ(held_violated_unknown(unrecovered), "0 1 0") << "a violation needs no final reads";
 }
@@ -182,8 +183,8 @@ TEST(ComparedSystems, RepeatARunOnlyIfItRecordedNothing) {
     };
     const Table table = compare_made_up(900'051, 1, record, {kRowOfRedis});
     EXPECT_EQ(table.at(0, "failed").text(), began ? "1" : "0");
-    EXPECT_EQ(table.settings.back(), std::string(began ? "warning: redis with reads primary was not checked"
-                                                       : "note: redis with reads primary failed to start and was retried") +
+    EXPECT_EQ(table.settings.back(), std::string(began ? "warning: redis with --reads primary was not checked"
+                                                       : "note: redis with --reads primary failed to start and was retried") +
                                          " in 1 run (seed 900051); in the first run: too slow");
   }
 }

@@ -59,7 +59,7 @@ TEST_F(DiskTest, SaysWhereAFileIsNoDatabase) {
   std::ofstream(file()) << "this is no database, and is long enough not to be taken for an empty one";
   const auto disk = Disk::open(file());
   ASSERT_FALSE(disk.has_value());
-  EXPECT_NE(disk.error().find("is not a node's database"), std::string::npos) << disk.error();
+  EXPECT_NE(disk.error().find("cannot be used as a node's database"), std::string::npos) << disk.error();
 }
 
 }  // namespace

@@ -87,7 +87,7 @@ TEST(FaultTable, WarnsOfEachLengthWithoutItsFault) {
     scenario.faults.*type.pace.length = 7 * kSecond;
     const std::vector<Warning> warnings = faults_without_effect(scenario, true);
     ASSERT_EQ(warnings.size(), 1U) << type.name;
-    EXPECT_TRUE(warnings.front().text.starts_with("the parameters of the " + std::string(type.name) + " fault have no effect"));
+    EXPECT_TRUE(warnings.front().text.starts_with("the parameters of the \"" + std::string(type.name) + "\" fault have no effect"));
   }
 }
 

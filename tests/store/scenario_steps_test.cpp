@@ -56,7 +56,7 @@ TEST(ScenarioSteps, HaveThreeClientsOrAsManyAsTheyName) {
 
 TEST(ScenarioSteps, ThatAreImpossibleAreNamedWithTheReason) {
   EXPECT_EQ(fault_of_steps(kPaxosByHand, R"(["propose c0 n0 1", "drop prepare n0 n1", "deliver prepare n0 n1"])"),
-            R"(steps[2] is "deliver prepare n0 n1", but no prepare from n0 to n1 is in flight)");
+            R"(steps[2] is "deliver prepare n0 n1", but no "prepare" message from n0 to n1 is in flight)");
 }
 
 TEST(ScenarioSteps, ThatAreNoStepsGetTheForms) {
@@ -81,7 +81,8 @@ TEST(ScenarioSteps, ExcludeWhatBelongsToTimedRuns) {
 
 TEST(ScenarioSteps, NeedASmallRunOfAProtocolThatRunsByHand) {
   EXPECT_TRUE(fault_of_steps(R"("protocol": "causal")", "[]").starts_with("settings: causal cannot run step by step"));
-  EXPECT_EQ(fault_of_steps(R"("protocol": "paxos", "nodes": 8)", "[]"), "settings: a step-by-step run has at most 7 nodes, not 8");
+  EXPECT_EQ(fault_of_steps(R"("protocol": "paxos", "nodes": 8)", "[]"),
+            "settings: a step-by-step run supports at most 7 nodes, but this run has 8");
   EXPECT_EQ(read_scenario_of_servers(R"({"steps": []})", RuntimeKind::sim).error(),
             "\"steps\" applies only to the included store, and cannot be used with --server or --system");
 }

@@ -80,21 +80,22 @@ TEST(ServerFaults, AreRefusedWithWhatToType) {
   EXPECT_EQ(server_faults("down_max=2s"), "found \"down_max=2s\"; expected down_max= with a whole number");
   EXPECT_EQ(server_faults("in-sync=30"), "found \"in-sync=30\"; expected in_sync= with a fraction from 0 to 1");
   for (const std::string kind : {"clock", "disk", "loss", "duplication", "reordering"})
-    EXPECT_EQ(server_faults("crash," + kind), "the " + kind + " fault needs --runtime sim");
-  EXPECT_EQ(server_faults("torn=0.5"), "the disk fault needs --runtime sim");
-  EXPECT_EQ(server_faults("clock_every=7", RuntimeKind::sim), "clock_every requires clock_jump; use clock,clock_every=7");
+    EXPECT_EQ(server_faults("crash," + kind), "the \"" + kind + "\" fault needs --runtime sim");
+  EXPECT_EQ(server_faults("torn=0.5"), "the \"disk\" fault needs --runtime sim");
+  EXPECT_EQ(server_faults("clock_every=7", RuntimeKind::sim),
+            "\"clock_every\" requires \"clock_jump\"; use the fault list \"clock,clock_every=7\"");
 }
 
 TEST(ServerFaults, AreHeldAgainstTheRuntime) {
   EXPECT_EQ(beyond_runtime(servers_with(3, "all"), RuntimeKind::sim), std::nullopt);
-  EXPECT_EQ(beyond_runtime(servers_with(3, "crash,disk"), RuntimeKind::tcp), "the disk fault needs --runtime sim");
+  EXPECT_EQ(beyond_runtime(servers_with(3, "crash,disk"), RuntimeKind::tcp), "the \"disk\" fault needs --runtime sim");
   store::RunConfig config = servers_with(3, "crash");
   EXPECT_EQ(beyond_runtime(config, RuntimeKind::tcp), std::nullopt);
   config.schedule = {{.kind = run::Fault::Kind::clock}};
   EXPECT_EQ(beyond_runtime(config, RuntimeKind::sim), std::nullopt);
-  EXPECT_EQ(beyond_runtime(config, RuntimeKind::tcp), "the clock fault needs --runtime sim");
+  EXPECT_EQ(beyond_runtime(config, RuntimeKind::tcp), "the \"clock\" fault needs --runtime sim");
   config.schedule = {{.kind = run::Fault::Kind::leave}};
-  EXPECT_EQ(beyond_runtime(config, RuntimeKind::sim), "the leave fault is not supported for servers");
+  EXPECT_EQ(beyond_runtime(config, RuntimeKind::sim), "the \"leave\" fault is not supported for servers");
 }
 
 TEST(ServerFaults, AreRefusedByTheIncludedStore) {
@@ -103,7 +104,7 @@ TEST(ServerFaults, AreRefusedByTheIncludedStore) {
   EXPECT_EQ(contradiction_in(config), std::nullopt);
   for (const std::string_view member : {"reset_every=5", "clock_every=5", "forgets=1", "split=0.1", "full_every=5"}) {
     config.faults = *run::faults_named(member);
-    EXPECT_NE(contradiction_in(config).value_or("").find("it applies only to --server"), std::string::npos) << member;
+    EXPECT_NE(contradiction_in(config).value_or("").find("which applies only to --server"), std::string::npos) << member;
   }
 }
 

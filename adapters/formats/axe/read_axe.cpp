@@ -136,7 +136,7 @@ class AxeReader {
     }
     if (!errors_.empty()) return Unexpected(std::move(errors_));
     add_finals();
-    if (timed_) builder_.header().notes.emplace_back("times were ignored: only some operations have them, and each thread may have its own clock");
+    if (timed_) builder_.header().notes.emplace_back("times were ignored: the format makes them optional, and threads may not share a clock");
     return std::move(builder_).build(options_.errors_max);
   }
 

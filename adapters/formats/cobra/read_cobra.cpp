@@ -127,7 +127,7 @@ bool CobraReader::record(std::string_view bytes, std::size_t& at, const Value& s
   } else if (kind == 'W') {
     const Logged write{true, *open_, number(0), number(1), number(2)};
     if (write.id == kOfTheBeginning || write.id == kOfNothing) {
-      return wrong(at, "found a write with the id " + std::to_string(write.id) + ", which is reserved for \"no write\"; expected a different id");
+      return wrong(at, "found a write with the id " + std::to_string(write.id) + ", which Cobra reserves for reads of an initial or missing value; expected a different id");
     }
     if (write.id == kOfADelete) found_[write.key].deleted = true;
     else written_.try_emplace(write.id, Written{write.transaction, write.hash});

@@ -119,7 +119,7 @@ class ColumnarReader {
     for (count = 0; !rest.empty(); ++count) {
       const std::optional<Value> value = columnar::take(rest);
       if (!value) return wrong_in(section, "entry " + std::to_string(count) + " is not a valid value");
-      if (intern(*value) != count) return wrong_in(section, "entry " + std::to_string(count) + ", " + shortened(value->to_json(), 40) + ", is a duplicate or a value that is never stored in this table");
+      if (intern(*value) != count) return wrong_in(section, "entry " + std::to_string(count) + ", " + shortened(value->to_json(), 40) + ", repeats an earlier entry or is not allowed in this section");
     }
     return true;
   }
@@ -226,7 +226,7 @@ class ColumnarReader {
       const auto wrong_here = [&](Section section, std::string_view message) { return wrong_in(section, "operation " + std::to_string(i) + std::string(message)); };
       if (!asks && (columns_.flags[i] & 4u) == 0) return wrong_here(Section::flags, " has the result false, which only cas and contains can have");
       if (silent && columns_.value[i] != kNull) return wrong_here(Section::value, " has a value; expected null");
-      if (!columns_.expected.empty() && kind != Kind::cas && columns_.expected[i] != kNull) return wrong_here(Section::expected, " has an expected value; expected null, because it is not a cas");
+      if (!columns_.expected.empty() && kind != Kind::cas && columns_.expected[i] != kNull) return wrong_here(Section::expected, " has a value to compare with, which only a cas can have");
       const bool unknown = (columns_.flags[i] & 3u) == static_cast<unsigned>(Status::unknown);
       if (unknown && !columns_.response.empty() && columns_.response[i] != kNever) return wrong_here(Section::response, " has an unknown outcome and a return time; expected no return time");
     }
@@ -241,12 +241,12 @@ class ColumnarReader {
     std::vector<TxnId> of(head_.operations);
     for (std::size_t t = 0; t + 1 < begins.size(); ++t) {
       const std::size_t first = index(begins[t]), end = index(begins[t + 1]);
-      if (first >= end || end > head_.operations) return wrong_in(Section::transactions, "transaction " + std::to_string(t) + " has no operation");
+      if (first >= end || end > head_.operations) return wrong_in(Section::transactions, "transaction " + std::to_string(t) + " is empty, or ends after the last operation");
       for (std::size_t i = first; i < end; ++i) {
         of[i] = id_at<TxnId>(t);
         const bool alike = columns_.process[i] == columns_.process[first] && ((columns_.flags[i] ^ columns_.flags[first]) & 3u) == 0 &&
                            (columns_.call.empty() || (columns_.call[i] == columns_.call[first] && columns_.response[i] == columns_.response[first]));
-        if (!alike) return wrong_in(Section::transactions, "operation " + std::to_string(i) + " belongs to transaction " + std::to_string(t) + ", but has a different process, status or time");
+        if (!alike) return wrong_in(Section::transactions, "operation " + std::to_string(i) + " belongs to transaction " + std::to_string(t) + ", but its process, status or times differ from those of the transaction's first operation");
       }
     }
     columns_.txn_of = HistoryColumn<TxnId>(std::move(of));

@@ -283,7 +283,7 @@ class CsvSource : public table::Source {
     if (names_.size() > 1 && rows_.next(row_) && !is_empty(row_) && says_units(row_, units)) {
       begin_rows();
       if (units.size() > 1 && name_fault_.empty())
-        name_fault_ = "found a row of mixed units below the header row; expected each unit in its column's name, such as start_s and latency_ms";
+        name_fault_ = "the row below the header lists time units that differ between columns; put each unit in its column's name instead, as in start_s and latency_ms";
     }
     rows_.go_to(first_row_, first_line_);
   }

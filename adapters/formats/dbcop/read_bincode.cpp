@@ -67,7 +67,7 @@ class DbcopBincodeReader {
     }
     if (at_ != bytes_.size()) return wrong("found extra bytes; expected the end of the file after the last session");
     if (answered_ || builder_.size() == 0) return true;
-    error_ = "found no event that succeeded; expected the history of a run (dbcop writes the planned operations to hist-00000.bincode and the results to history.bincode)";
+    error_ = "found no event that succeeded, so this file may be a test plan (such as hist-00000.bincode); expected the results of a run, which dbcop writes to history.bincode";
     return false;
   }
 

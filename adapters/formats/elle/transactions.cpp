@@ -102,7 +102,7 @@ bool TransactionReader::read_map(Value::Array& pairs) {
 
 /// [:rp [:mod 2 0] {:x 4}], at its predicate.
 bool TransactionReader::predicate_read(bool answers, std::vector<Operation>& rows) {
-  if (apart_) return wrong("found a predicate read in a history with independent keys; expected predicate reads only in a history of a single database");
+  if (apart_) return wrong("found a predicate read in a history with independent keys (jepsen.independent); Clio supports predicate reads only in a history of a single database");
   Value::Members request;
   if (lexer_.token() != Token::keyword || lexer_.text() != "true") {
     const std::optional<ValueId> predicate = values_.value(lexer_);
@@ -119,13 +119,13 @@ bool TransactionReader::predicate_read(bool answers, std::vector<Operation>& row
     lexer_.skip();
   }
   if (has_third && lexer_.next() != Token::close)
-    return wrong("found " + lexer_.description() + " as the fourth element of a predicate read; expected :rp, a predicate and the rows");
+    return wrong("found " + lexer_.description() + " as the fourth element of a predicate read; expected only three elements: :rp, a predicate and the rows");
   rows.push_back(row);
   return true;
 }
 
 bool TransactionReader::read_initial(const Recorded& recorded) {
-  if (recorded.outcome != Outcome::ok) return wrong("found an :init that was not ok; expected an ok :init, which sets the initial values of the keys");
+  if (recorded.outcome != Outcome::ok) return wrong("found an :init operation that did not complete with :ok; :init must succeed, because it sets the initial values of the keys");
   lexer_.restart((recorded.asked.absent() ? recorded.answered : recorded.asked).of(text_));
   lexer_.next();
   Value::Array pairs;
@@ -149,7 +149,7 @@ bool TransactionReader::row_of(bool answers, std::vector<Operation>& rows) {
     return wrong("found " + lexer_.description() + " at the beginning of a micro-operation; expected " + (edn ? ":r, :w, :append, :insert, :delete or :rp" : "\"r\", \"w\", \"append\", \"insert\" or \"delete\""));
   }
   if (*kind == Kind::erase && !builder_.header().initial.is_null())
-    return wrong("found a delete in a history with an initial value, so a read of nil may mean either a deleted key or the initial value; expected keys that start empty");
+    return wrong("found a delete in a history with an initial value, so a read of nil could mean either a deleted key or the initial value. Clio supports deletes only if keys start empty");
   Operation row{.kind = *kind};
   const auto short_of = [&] { return wrong("found a micro-operation with fewer than three elements; expected its name, a key and a value"); };
   if (lexer_.next() == Token::close) return short_of();
@@ -209,7 +209,7 @@ bool TransactionReader::read(const Recorded& recorded, std::vector<Operation>& r
   if (asked && !rows_of(recorded.asked.of(text_), false, ok ? asked_ : rows)) return false;
   if (!ok) {
     if (asked || recorded.outcome == Outcome::fail) return true;
-    return wrong("found a transaction that may have taken effect but has no value; expected its micro-operations");
+    return wrong("found a transaction with an unknown outcome and no value; expected a value that lists its micro-operations, because they may have taken effect");
   }
   if (!says(recorded.answered)) return wrong("found an ok transaction without a value; expected its micro-operations with the values that were read");
   if (!rows_of(recorded.answered.of(text_), true, rows)) return false;

@@ -85,7 +85,7 @@ class CallMaker {
     if (error_) return Unexpected(std::vector{*error_});
     if (without_effect_ > 0) {
       builder_.header().notes.push_back(counted(without_effect_, "request without a response is", "requests without a response are") +
-                                        " skipped, because no response can depend on " + (without_effect_ == 1 ? "it" : "them"));
+                                        " skipped, because " + (without_effect_ == 1 ? "it" : "they") + " cannot have affected any result");
     }
     return std::move(builder_).build();
   }

@@ -66,11 +66,10 @@ HistoryOrErrors read_etcd(std::string_view text, const ReadOptions& options) {
   // A client goes on under a new id after an unanswered request, so one client's requests are known by not overlapping.
   const auto overlap = [](const etcd::Request& a, const etcd::Request& b) { return b.call < a.response && a.client != b.client; };
   if (!report.requests.empty() && std::adjacent_find(report.requests.begin(), report.requests.end(), overlap) == report.requests.end()) {
-    coded_notes.push_back(
-        {"one-client",
-         "this file may contain only one client's requests; if other clients ran at the same time, check the report's directory, "
-         "which contains all clients",
-         "this file may have only one client; check the report's directory to include all clients"});
+    coded_notes.push_back({"one-client",
+                           "this file may contain only one client's requests; if other clients ran at the same time, pass the whole report "
+                           "directory, which contains the requests of all clients",
+                           "this file may cover only one client; to check all clients, pass the report's directory"});
   }
   return etcd::history_of(report.requests, options.object, etcd::notes_on_members(report), coded_notes);
 }

@@ -64,7 +64,8 @@ class RequestReader {
     const auto has_integer = [&](std::string_view name) { return member(json, name).scalar.as_int() != nullptr; };
     if (!has_integer("ClientId") || !has_integer("Call") || !has_integer("Return") || member(json, "Output").type != Json::Type::object ||
         member(member(json, "Input"), "Type").type != Json::Type::string) {
-      throw BadRequest("found something that is not an etcd request; expected ClientId, Input with its Type, Call, Output and Return");
+      throw BadRequest(
+          "found something that is not an etcd request; expected an object with the fields ClientId, Input.Type, Call, Output and Return");
     }
     expect(json, "a request", {"ClientId", "Input", "Call", "Output", "Return", "Metadata"});  // Metadata is a copy of Output
     Request request;
@@ -88,8 +89,8 @@ class RequestReader {
     for (const Json::Member& found : json.members) {
       if (std::find(known.begin(), known.end(), found.name) != known.end()) continue;
       if (!is_zero(found.value)) {
-        throw BadRequest("found the field " + quoted_word(found.name) + " in " + std::string(name) +
-                         ", whose meaning Clio does not know; the report may be from a newer etcd");
+        throw BadRequest("found the unknown field " + quoted_word(found.name) + " in " + std::string(name) +
+                         "; the report may be from a newer version of etcd");
       }
       unknown_members_->insert(found.name);
     }
@@ -191,7 +192,7 @@ class RequestReader {
     if (names_revision && error.ends_with("required revision has been compacted")) return Request::Outcome::compacted;
     if (names_revision && error.ends_with("required revision is a future revision")) return Request::Outcome::future;
     throw BadRequest("found the ClientError " + quoted_word(error) +
-                     "; expected only a compacted-revision or future-revision error for a range or compact request");
+                     "; Clio supports a ClientError only if a range or compact request asked for a compacted or future revision");
   }
 
   void read_output(const Json& output, Request& request) {

@@ -133,7 +133,8 @@ std::string IntervalObject::take_values(LineCursor& cursor, std::string_view met
     bool succeeded = false;
     if (std::string wrong = take_answer(cursor, succeeded); !wrong.empty()) return wrong;
     const bool raises = method == "incr";
-    if (raises && !succeeded) return "found an INCR that did not succeed; expected 1, because this semaphore has no upper limit";
+    if (raises && !succeeded)
+      return "found an INCR with the result 0 (failed); expected 1 (succeeded), because the semaphore has no upper limit";
     row.kind = raises ? Kind::enqueue : Kind::dequeue;
     row.value = succeeded ? builder_.value(1) : kNull;
     return {};
@@ -174,7 +175,8 @@ std::string IntervalObject::take_values(LineCursor& cursor, std::string_view met
   if (method == kPeek && *value != kTakenFromNothing) {
     const std::string name = tool_ == IntervalTool::fastlin ? "peek" : "PEEK";
     return "found a " + name + " of " + std::to_string(*value) + "; expected " + methods(false) +
-           ": Clio cannot yet check reading an element without removing it. To check the rest, remove the lines with " + name;
+           ": Clio cannot yet check reading an element without removing it. To check the rest, remove the lines that contain '" + name +
+           "'";
   }
   row.kind = queue ? (gives ? Kind::enqueue : Kind::dequeue) : (gives ? Kind::push : Kind::pop);
   row.value = *value == kTakenFromNothing ? kNull : builder_.value(*value);
@@ -205,7 +207,8 @@ std::string take_interval(LineCursor& cursor, Operation& row) {
   if (!end) return cursor.wrong("the end time (a 64-bit integer)");
   if (*end < *start)
     return "found the end time " + std::to_string(*end) + "; expected a time that is not before the start time " + std::to_string(*start);
-  if (*start < -kTimeMax || *end > kTimeMax) return "found a time beyond " + std::to_string(kTimeMax) + "; expected a smaller one";
+  if (*start < -kTimeMax || *end > kTimeMax)
+    return "found a time that is out of range; expected an absolute value of at most " + std::to_string(kTimeMax);
   row.call = *start;
   row.response = *end;
   return {};
@@ -220,9 +223,9 @@ void put_ends_before_starts(std::vector<Operation>& rows, Header& header) {
                                   [&](const Operation& row) { return std::binary_search(starts.begin(), starts.end(), row.response); });
   if (meets == rows.end()) return;
   const Time shared = meets->response;
-  header.notes.push_back("times were tripled, so that an end comes before a start with the same time: the file's time " +
-                         std::to_string(shared) + " becomes " + std::to_string(3 * shared) + " for ends and " +
-                         std::to_string(3 * shared + 2) + " for starts");
+  header.notes.push_back("times were tripled to break ties, so that one operation ends before the next starts: the file's time " +
+                         std::to_string(shared) + " becomes " + std::to_string(3 * shared) + " as an end time and " +
+                         std::to_string(3 * shared + 2) + " as a start time");
   for (Operation& row : rows) {
     const bool at_once = row.call == row.response;
     row.call = 3 * row.call + (at_once ? 1 : 2);

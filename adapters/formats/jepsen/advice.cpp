@@ -80,10 +80,11 @@ std::optional<InputError> writes_that_may_add(const Log& log, const Form& form, 
   if (write == nullptr || read == nullptr) return std::nullopt;
   const std::string word = word_of_function(*write, text, lexer);
   if (names::Names(options).maps_operation(word)) return std::nullopt;
-  return InputError{read->line_completed, "found the result " + shown(read->answered.of(text)) +
-                                              ": all reads return collections, but only single values are written." +
-                                              table::offer(options, {{"a write adds an element to a set", {{"add", word}}},
-                                                                     {"a write replaces the value of a register", {{"write", word}}}})};
+  return InputError{read->line_completed,
+                    "found the result " + shown(read->answered.of(text)) +
+                        ": every read returns a collection but every write has a single value, so the object may be a set." +
+                        table::offer(options, {{"a write adds an element to a set", {{"add", word}}},
+                                               {"a write replaces the value of a register", {{"write", word}}}})};
 }
 
 std::optional<InputError> reads_that_may_be_initial(const Log& log, const Form& form, std::string_view text, edn::Lexer& lexer,

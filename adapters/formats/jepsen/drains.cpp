@@ -78,8 +78,8 @@ void note_lost(Log& log, const Recorded& drain, bool stack) {
   if (put <= taken) return;
   log.notes.push_back("at least " + std::to_string(put - taken) + (put - taken == 1 ? " element was" : " elements were") +
                       " added before the drain in line " + std::to_string(drain.line) +
-                      " and never removed. If the drain emptied the object, this is data loss; " +
-                      (stack ? "no model" : "the model 'eventual'") + " checks for such loss");
+                      " and never removed. If the drain emptied the object, this is data loss, which " +
+                      (stack ? "no model" : "the model 'eventual'") + " checks for");
 }
 
 }  // namespace

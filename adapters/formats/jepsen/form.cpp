@@ -171,7 +171,7 @@ class FormFinder {
           std::max(with, without),
           "found an operation that is invoked " + std::string(with > without ? "with" : "without") + " a key, but the operation in line " +
               std::to_string(std::min(with, without)) + (with > without ? " has none" : " has one") +
-              "; expected operations without an argument, such as reads, to use [KEY nil] either always or never"});
+              "; invoke either all reads (and other operations without an argument) with [KEY nil], or none of them"});
     }
     return without == 0 && (with != 0 || plain_keys);
   }

@@ -135,7 +135,7 @@ HistoryOrErrors HistoryReader::read(jepsen::Log log) {
       if (form_.versioned) jepsen::settle_versions(rows_, builder_);
       else if (const std::size_t settled = jepsen::settle_open_writes(rows_, builder_); settled != 0) {
         builder_.header().notes.push_back(std::to_string(settled) + (settled == 1 ? " write was" : " writes were") +
-                                          " invoked without a value and got no response: Clio assumes that such a write stored a value that some read returned and no other operation wrote");
+                                          " invoked without a value and got no response, so the written value is unknown. If a read returns a value with no known writer, Clio assumes that such a write stored it");
       }
       for (const Operation& row : rows_) builder_.add(row);
     }
@@ -364,7 +364,7 @@ bool HistoryReader::amount(const Recorded& recorded, Operation& row) {
     const bool answers = recorded.outcome == Outcome::ok && seek(recorded.answered) && lexer_.token() == Token::number;
     if (answers) {
       return wrong(recorded.line_completed, "found the result " + jepsen::shown(recorded.answered.of(text_)) + " of " + name_of(recorded) +
-                                                ", which was invoked without an amount, so the result may be either the amount or the counter's value; expected nil, or the amount in both events");
+                                                ", which was invoked without an amount. Clio cannot tell whether this result is the amount or the counter's value; record the amount in both the invocation and the completion, or nil in both");
     }
     row.value = builder_.value(1);
   } else if (!given(recorded, recorded.asked, row) || (recorded.outcome == Outcome::ok && recorded.called && !completed(recorded, true, row))) {

@@ -83,7 +83,7 @@ void note_tokens(Log& log, std::vector<Answer> answers) {
     log.notes.push_back("an acquire returned " + std::to_string(answer.number) + " (line " +
                         std::to_string(answer.acquire->line_completed) + ") after an earlier acquire returned " +
                         std::to_string(greatest->number) + " (line " + std::to_string(greatest->acquire->line_completed) +
-                        "): if these are fencing tokens, they must increase, but no model checks that");
+                        "): if these are fencing tokens, this is a bug, because tokens must increase. No model detects this bug");
     return;
   }
 }
@@ -145,8 +145,8 @@ void follow_locks(Log& log) {
     if (const auto same = same_as.find(recorded.process); same != same_as.end()) recorded.process = same->second;
   }
   log.notes.push_back("the process numbers suggest " + std::to_string(threads) + " threads, so Clio assumes that process " +
-                      std::to_string(same_as.begin()->first) + " is the same thread as process " + std::to_string(same_as.begin()->second) +
-                      " (which ended with :info) and may release its locks");
+                      std::to_string(same_as.begin()->first) + " runs on the same thread as process " +
+                      std::to_string(same_as.begin()->second) + " (which ended with :info) and may release that process's locks");
 }
 
 }  // namespace clio::jepsen

@@ -270,8 +270,8 @@ void LogBuilder::settle_mixtures() {
   if (invoked_) {
     const std::size_t later = std::max(first_with_process_, first_without_process_),
                       earlier = std::min(first_with_process_, first_without_process_);
-    error(later, later == first_with_process_ ? "found a process, but the event in line " + std::to_string(earlier) +
-                                                    " has none; expected processes on all events or on none"
+    error(later, later == first_with_process_ ? "found an event with " + field_text("process") + ", but the event in line " +
+                                                    std::to_string(earlier) + " has none; expected processes on all events or on none"
                                               : "found an event without " + field_text("process") + ", but the event in line " +
                                                     std::to_string(earlier) + " has one; expected processes on all events or on none");
     return;

@@ -384,8 +384,8 @@ void MapReader::take_result() {
           "; expected the result in only one of them." +
           table::offer(options_, {{field_text(name) + " does not matter", {{"ignore", name}}}}));
   } else if (!reads && result_left_out_.empty() && !words_.names().outcome(result.substr(result.starts_with(':') ? 1 : 0))) {
-    result_left_out_ = "the results of updates in " + field_text(members_[static_cast<std::size_t>(Field::result)].name) +
-                       " were ignored, such as " + shown(result);
+    result_left_out_ = "the results of updates, in the field " + field_text(members_[static_cast<std::size_t>(Field::result)].name) +
+                       ", were ignored; one example is " + shown(result);
   }
 }
 
@@ -401,7 +401,7 @@ void MapReader::take_success() {
     const std::string& name = denied ? members_[static_cast<std::size_t>(Field::success)].name : denial_;
     std::vector<table::Reading> readings{{"this field does not matter", {{"ignore", name}}}};
     if (cas) readings.insert(readings.begin(), {"this field says whether the cas succeeded", {{"success", name}}});
-    error("found " + field_text(name) + " false together with " + field_text("ok") + "; expected " + field_text("fail") +
+    error("found " + field_text(name) + " set to false in an event of type " + field_text("ok") + "; expected " + field_text("fail") +
           " if the operation did not happen." + table::offer(options_, readings));
   }
 }

@@ -101,8 +101,7 @@ std::string why_positions(const Log& log, const std::string& field) {
   if (log.events == 0) return {};
   if (missing == log.events) return "no event has a " + field;
   if (missing != 0) return std::to_string(missing) + of_all + "no " + field;
-  if (log.minus_ones != 0 && log.earliest == -1)
-    return std::to_string(log.minus_ones) + of_all + "the " + field + " -1, which means that the time is unknown";
+  if (log.minus_ones != 0 && log.earliest == -1) return std::to_string(log.minus_ones) + of_all + "the " + field + " -1 (an unknown time)";
   return log.earliest == log.latest && log.operations.size() > 1 ? "all events have the " + field + " " + std::to_string(log.latest)
                                                                  : std::string();
 }
@@ -130,9 +129,10 @@ std::string hand_out_times(Log& log, const std::string& field, Time& moved) {
   std::string why = why_positions(log, field);
   const std::size_t missing = place_missing_calls(log);
   if (missing != 0) {
-    log.notes.push_back(std::to_string(missing) + " of " + std::to_string(log.operations.size()) +
-                        " operations have no invocation: they may have been called at any time since their process's previous response, or "
-                        "since the beginning of the file");
+    log.notes.push_back(
+        std::to_string(missing) + " of " + std::to_string(log.operations.size()) +
+        " operations have no invocation: Clio assumes that each may have begun at any time after its process's previous response (or, "
+        "if there is none, after the start of the history)");
   }
   const bool as_it_stands = missing == 0 && !log.drained;
   if (!why.empty() && as_it_stands) {
@@ -152,7 +152,7 @@ void vet_guessed_unit(Log& log, const ReadOptions& options) {
   if (!counts_nanoseconds(log, kSureOperation)) {
     log.time_unit = TimeUnit{};
   } else if (!counts_nanoseconds(log, kNever)) {  // they do not count from 1970
-    add_note(log, {"assumed-unit", "times were read as nanoseconds; if that is correct, pass --columns time_ns=time"});
+    add_note(log, {"assumed-unit", "times were assumed to be in nanoseconds; to confirm that, pass --columns time_ns=time"});
   }
 }
 
@@ -167,7 +167,7 @@ void settle_times(Log& log, edn::Syntax syntax, Header& header) {
     if (header.order_for_times.empty() && !log.time_unit && counts_nanoseconds(log)) header.time_unit.exponent = -9;
     if (!header.order_for_times.empty() && log.index_line != 0) {
       log.notes.push_back(field("index") + " does not increase from event to event (first in line " + std::to_string(log.index_line) +
-                          "), as if each client had its own counter: events are read in file order");
+                          "), so Clio ignores this field and uses the order in the file; perhaps each client numbers its own events");
     }
   } else {
     add_note(log, {"no-invocations",

@@ -199,7 +199,7 @@ std::vector<std::string> ValueReader::spelling_errors() const {
       if (!both.empty()) both += " and ";
       both += std::string(known.what) + (known.bit == kAsString ? Value(shown).to_json() : std::string(known.before) + shown);
     }
-    errors.push_back("found " + both + " as values or keys; expected only one of these spellings, because Clio reads both as " + Value(shown).to_json());
+    errors.push_back("found " + both + " as values or keys; Clio cannot distinguish them, because it reads each as " + Value(shown).to_json() + ". Use only one spelling");
   }
   std::sort(errors.begin(), errors.end());
   return errors;

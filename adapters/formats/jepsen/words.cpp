@@ -112,7 +112,8 @@ bool Words::skips(std::string_view name, const Event& event) {
 Warning Words::skipped() const {
   std::vector<std::string> counts;
   for (const auto& [word, skipped] : skipped_)
-    counts.push_back(counted(std::max(skipped.invocations, skipped.completions), "operation", "operations") + " " + table::shown(word));
+    counts.push_back(
+        counted(std::max(skipped.invocations, skipped.completions), table::shown(word) + " operation", table::shown(word) + " operations"));
   return {"skipped-operations", counts.empty() ? "" : "skipped " + listed(counts) + ", as --columns specifies"};
 }
 

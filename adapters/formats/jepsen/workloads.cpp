@@ -83,7 +83,7 @@ class BankHistory {
     }
     const Balances& first = *candidates_.begin();
     if (const Recorded* read = transfers_.empty() ? nullptr : first_read(is_overdrawn)) {
-      return Unexpected(ask + "cannot tell whether accounts may be overdrawn (line " + std::to_string(read->line_completed) +
+      return Unexpected(ask + "Clio cannot tell whether accounts may be overdrawn (line " + std::to_string(read->line_completed) +
                         " has a negative balance); pass --initial '" + balances_text(first, true) +
                         "' if overdrafts are allowed, or --initial '" + balances_text(first) + "' if not");
     }
@@ -92,9 +92,10 @@ class BankHistory {
                                    ? "taken from the read in line " + std::to_string(shown_by_->line_completed) + ", before any transfer"
                                    : "inferred from the first reads and transfers";
     std::string note = "this is a history of bank accounts, checked with --object bank. The initial balances are " + balances_text(first) +
-                       " (" + source + "), and accounts cannot be overdrawn; --initial overrides both";
+                       " (" + source + "), and accounts cannot be overdrawn; pass --initial to change the balances or to allow overdrafts";
     if (const Recorded* read = first_read([&](const Balances& balances) { return money_in(balances) != money_in(first); }))
-      note += ". The read in line " + std::to_string(read->line_completed) + " has a different total, which no transfer explains";
+      note += ". The read in line " + std::to_string(read->line_completed) +
+              " returns a different total balance, although transfers cannot change the total";
     return Workload{std::move(options), std::move(note),
                     "checked with --object bank and initial balances from the file; --initial overrides them"};
   }

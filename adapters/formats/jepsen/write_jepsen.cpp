@@ -155,7 +155,7 @@ class Objections {
     std::sort(at_once.begin(), at_once.end());
     const auto several = std::adjacent_find(at_once.begin(), at_once.end(), [](const auto& a, const auto& b) { return a.first == b.first && a.second != b.second; });
     if (several != at_once.end()) {
-      add("several processes that each end one operation and begin the next at time " + std::to_string(several->first) + ", because the file would have to put one process first");
+      add("the tie at time " + std::to_string(several->first) + ", when several processes each end one operation and begin the next (the file would impose an order on them)");
     }
   }
 
@@ -215,7 +215,7 @@ class Objections {
     if (history_.header().user) return about_calls();
     if (!tells_object()) add("the object type " + std::string(name_of(history_.object())) + ", because it cannot be inferred from the operations");
     if (history_.empty() || history_.transactional()) return;
-    if (reads_arrays_of_single_values()) add("the object type register, because writes of single values and reads of arrays look like a set");
+    if (reads_arrays_of_single_values()) add("the object type register, because a history that writes single values and reads arrays looks like a history of a set");
     if (!history_.key_name(history_.key(id_at<OpId>(0))).is_null()) return;
     const auto tuple = [&](OpId op) {
       if (!gives(history_.kind(op))) return false;

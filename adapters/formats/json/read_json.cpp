@@ -307,7 +307,7 @@ class JsonSource : public table::Source {
     } else if (outer_.operation && !names_a_list(name)) {
       return refuse(
           "found objects in the field " + table::shown(name) +
-          ", which may be a transaction or a sequence of operations; if they are a sequence, rename the field to \"operations\"." +
+          "; they may be a transaction or a sequence of separate operations. For a sequence, rename the field to \"operations\"." +
           table::offer(options_, {{"they form a transaction", {{"txn", name}}}}));
     }
     description_.clear();

@@ -187,8 +187,8 @@ std::optional<InputError> error_as_answer(const History& history) {
     if (history.object() != Object::register_ || history.status(op) != Status::ok || written.contains(history.value(op))) continue;
     const Value answer = history.value_at(history.value(op));
     if (answer.as_string() == nullptr || !(names::hints_at_error(*answer.as_string()) || names::says_not_found(*answer.as_string()))) continue;
-    return InputError{history.line(op), "found the result " + answer.to_json() + ", which looks like an error message, and no operation writes it; expected a value. "
-                                        "If each line is one step, number the lines: 1. 2."};
+    return InputError{history.line(op), "found the result " + answer.to_json() + ", which no operation writes and which looks like an error message rather than a value. "
+                                        "If each line is one step of a sequence, number the lines (\"1.\", \"2.\" and so on)"};
   }
   return std::nullopt;
 }
@@ -222,9 +222,9 @@ HistoryOrErrors LectureReader::read_diagram_or_steps(std::string_view text) {
     reader.steps_.emplace(reader.diagram_, reader.builder_.header());
     if (history) {
       add_note(reader.diagram_, {"steps-or-diagram",
-                                 "each client has one line, and the lines were read as steps from top to bottom; if the operations are "
+                                 "each line was read as a step that ends before the next line begins; if the operations are "
                                  "concurrent, draw them as in \"A: W(x)1\" or \"A: |--put x 1--|\"",
-                                 "the lines were read as steps in order; if concurrent, write \"A: |--put x 1--|\""});
+                                 "the lines were read as sequential steps; to show overlap, write \"A: |--put x 1--|\""});
     }
     if (HistoryOrErrors steps = reader.read(text); steps || !history) {
       if (places_ != nullptr) *places_ = std::move(places);
@@ -480,7 +480,7 @@ void LectureReader::finish_diagram() {
     if (!timing.note.empty()) header.notes.push_back(timing.note);
     if (!timing.ambiguity.text.empty()) add_note(header, timing.ambiguity);
     if (timing.by_text && header.object == Object::register_ && !diagram_.program) header.notes.emplace_back("the subscripts were read as process numbers; if they are transaction numbers, pass --format schedule");
-    if (header.staleness && !timing.columns) errors_.push_back({0, "found \"# staleness:\", which counts columns; expected a diagram in which columns represent time"});
+    if (header.staleness && !timing.columns) errors_.push_back({0, "\"# staleness:\" is measured in columns, but the columns of this diagram do not represent time"});
   }
   for (const Value& process : diagram_.processes) (void)builder_.process(process);
   for (const lecture::Entry& entry : diagram_.entries) add(entry);

@@ -420,7 +420,7 @@ class RowReader {
                            "; expected the value that was returned, because the transaction is not marked as unknown (?) or failed (!)";
         }
         if (cursor_.peek() == '?' || cursor_.peek() == '!' || cursor_.peek() == '-') {
-          fail("this mark after the transaction's ']', because the outcome and the duration apply to the whole transaction");
+          fail("a space or ']'; put ?, ! and dashes after the transaction's ']', because they apply to the whole transaction");
         } else if (!cursor_.at_end() && cursor_.peek() != ' ' && cursor_.peek() != ']') {
           fail("a space between operations, or ']' at the end of the transaction");
         }
@@ -498,9 +498,8 @@ class RowReader {
       // A step's number, or a head such as "operation", must not pass for the process.
       const Value named = entry->process.is_null() && is_axis_word(label_text(label_)) ? label_ : entry->process;
       if (!named.is_null() && !fits_subscript(named, own)) {
-        return fail_at(entry->in_file.begin,
-                       "found the subscript " + own + " for the process " + shortened(label_text(named), 40) +
-                           "; expected a matching subscript, or subscripts without a process label, as in w1(x)1 r2(x)1");
+        return fail_at(entry->in_file.begin, "found the subscript " + own + " for the process " + shortened(label_text(named), 40) +
+                                                 "; make the subscript match the process, or omit the process name, as in w1(x)1 r2(x)1");
       }
       if (!entry->process.is_null()) {
         diagram_.by_head = true;
@@ -508,7 +507,8 @@ class RowReader {
         entry->process = label_;
         if (mixed)
           return fail_at(entry->in_file.begin,
-                         "found different subscripts in the line of one process; expected equal subscripts, or no process label");
+                         "found operations with different subscripts on one process's line; use the same subscript for all of them, or "
+                         "omit the process name");
       } else if (!own.empty()) {
         entry->process = own.front() <= '9' ? "P" + own : own;
         diagram_.by_subscript = true;

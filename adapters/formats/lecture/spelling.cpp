@@ -162,8 +162,9 @@ class OperationSpelling {
   [[nodiscard]] std::string instead_of_operation() const {
     if (Cursor at = cursor_; take_acknowledgement(at))
       return R"x(an arrow before a result, or the call and the response on separate lines, as in "P: x.write(1)" and "P: x:void")x";
+    if (Cursor at = cursor_; at.take('/')) return "another operation, or a line break before the next process";
     if (Cursor at = cursor_; take_word(at, {"append"}) && context_.object == Object::register_)
-      return R"("# object: text" or "# object: list" above the operations)";
+      return R"(an operation of a register; to use append, add "# object: text" or "# object: list" above the operations)";
     return "an operation of a " + std::string(name_of(context_.object)) + ": " + letters_of(context_.object) +
            ", followed by its key in parentheses";
   }
@@ -398,8 +399,8 @@ class OperationSpelling {
       }
     }
     if (cursor_.peek() == ':' && !cursor_.rest().starts_with(kFinalMark)) {
-      if (!answers) return fail(R"(":final" or no colon, since only C (cas) and H (contains) can return ":no")");
-      if (!take_any(cursor_, {":no"})) return fail(R"(":no", ":final" or no colon)");
+      if (!answers) return fail(R"(":final" or no suffix; the suffix ":no" is allowed only on C (cas) and H (contains))");
+      if (!take_any(cursor_, {":no"})) return fail(R"(the suffix ":no" or ":final", or no suffix)");
       result_.success = false;
     }
     result_.final = take_any(cursor_, {kFinalMark});

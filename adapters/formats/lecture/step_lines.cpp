@@ -288,10 +288,11 @@ class WrittenInSteps {
   [[nodiscard]] std::string doubt_about(const SpelledValue& result, Object object) const {
     const std::string text = unquoted(result.value);
     if (values_.contains(result.value) || (text.empty() && object == Object::text)) return {};
-    if (text.empty()) return R"(found "", which no step writes; expected "-> nil" if nothing was found)";
+    if (text.empty())
+      return R"(found the result "" (an empty string), which no step writes; write "-> nil" if the operation found no value)";
     const bool similar = looks_.contains(look_of(text));
     if (similar && text.find_first_not_of("-.0123456789") == std::string::npos)
-      return step_error(result.value.to_json(), "this number to be quoted either in all steps or in none");
+      return step_error(result.value.to_json(), "the same spelling of this number in every step: always with quotes, or always without");
     const bool joined = object == Object::text && std::all_of(text.begin(), text.end(), [&](char c) { return letters_.contains(c); });
     if (!result.bare || similar || (joined && !names::hints_at_error(text))) return {};
     return step_error(text,
@@ -395,12 +396,12 @@ std::vector<InputError> StepLines::finish() {
       operation.value.form = SpelledValue::Form::dash;
     std::string wrong = written.doubt_about(operation.value, diagram_.object);
     if (short_names.contains(unquoted(entry.process)))
-      wrong = step_error(unquoted(entry.process), "the same name for this client in all steps");
+      wrong = step_error(unquoted(entry.process), "the client's full name, as in the other steps");
     if (keys && operation.key.is_null())
       wrong = "found a step that is missing its key or its value; expected a key in every step, or in none";
     if (!letter_of(diagram_.object, operation.kind))
-      wrong = step_error(name_of(operation.kind), "all steps to use the same type of object; a " + std::string(name_of(diagram_.object)) +
-                                                      " supports " + letters_of(diagram_.object));
+      wrong = step_error(name_of(operation.kind), "an operation of a " + std::string(name_of(diagram_.object)) + ": " +
+                                                      letters_of(diagram_.object) + ". All steps must use the same type of object");
     if (!wrong.empty()) errors.push_back({entry.line, std::move(wrong)});
   }
   return errors;

@@ -85,8 +85,8 @@ Warning ambiguous_line(const Diagram& diagram) {
       return {
           "ambiguous-line",
           place +
-              "the dashes were read as the duration of the operation before them; if they are only a drawn line, replace them with spaces",
-          place + "the dashes were read as a duration; if they are not, use spaces"};
+              "the dashes were read as the duration of the operation before them; if they only draw a timeline, replace them with spaces",
+          place + "the dashes were read as a duration; use spaces for idle time"};
     }
     return {"ambiguous-line",
             place + "the drawn line was not read as the duration of the operation before it; to draw a duration, use a bar: |--W(x)1--|",
@@ -109,7 +109,7 @@ Timing assign_times(Diagram& diagram) {
   if (diagram.shared_line) return without_times("several processes share a line");
   if (diagram.empty_bars || (diagram.dotted && diagram.time_lines.empty())) {
     const std::string why = diagram.empty_bars ? "a bar has no operation in it" : "dots follow an operation";
-    return {.timed = false, .columns = false, .note = "real time is ignored, because " + why + "; write |--W(x)1--|"};
+    return {.timed = false, .columns = false, .note = "real time is ignored, because " + why + "; draw operations as |--W(x)1--|"};
   }
   if (diagram.by_head) {
     if (any_neighbours(entries, [](const Entry& a, const Entry& b) { return a.process == b.process; }))

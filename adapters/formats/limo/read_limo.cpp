@@ -76,7 +76,7 @@ class LimoReader {
   }
 
   std::string read_object(LineCursor& cursor) {
-    if (object_line_ != 0) return cursor.wrong("no second @object, because line " + std::to_string(object_line_) + " has the first");
+    if (object_line_ != 0) return cursor.wrong("only one @object, and line " + std::to_string(object_line_) + " already has one");
     (void)cursor.at_end();
     const std::size_t place = cursor.position();
     (void)cursor.take(kAtomic);

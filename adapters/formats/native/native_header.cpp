@@ -198,7 +198,7 @@ void read_header(const Json& json, Header& header, std::vector<std::string>& err
 std::string wrong_as_initial(Object object, const Value& initial) {
   if (initial.is_null() || object == Object::register_ || object == Object::user) return {};
   if (object == Object::counter) return initial.as_int() ? std::string() : "is " + initial.to_json() + "; expected an integer for a counter";
-  if (object == Object::text) return initial.as_string() ? std::string() : "is " + initial.to_json() + "; expected a string for a text";
+  if (object == Object::text) return initial.as_string() ? std::string() : "is " + initial.to_json() + "; expected a string for a text object";
   const std::string state = object == Object::mutex ? "free" : "empty";
   return "is " + initial.to_json() + "; expected no initial value, because a " + std::string(clio::name_of(object)) + " is " + state + " before any operation";
 }

@@ -214,7 +214,7 @@ class NativeReader {
       error(times_.wanted() ? "\"call\" is missing, but " + times_.first_line() + " has it; expected times on all operations or on none"
                             : "found \"call\", but " + times_.first_line() + " has none; expected times on all operations or on none");
     } else if (!timed && line_.seen.has(Field::response) && line_.rows.front().status != Status::unknown) {
-      error("\"return\" is null, but the status is " + std::string(clio::name_of(line_.rows.front().status)) + "; expected the status unknown, or no \"return\" field");
+      error("\"return\" is null, but the status is " + std::string(clio::name_of(line_.rows.front().status)) + "; set \"status\" to \"unknown\", or remove \"return\"");
     }
     bool key_error = false;
     for (std::size_t i = 0; i < line_.rows.size() && !key_error; ++i) {

@@ -169,7 +169,7 @@ class RecordingReader {
     if (!begun_) {
       begun_ = true;
       if (!json->find("invoke") && !json->find("complete") && (json->find("clio") || json->find("op"))) {
-        return error("found a finished history; expected a recording. To check a history, run 'clio check FILE'");
+        return error("found a history in the native format; expected a recording of invocations and completions. To check a history, run 'clio check FILE'");
       }
       error("found no header; expected one on the first line: {\"clio_recording\":1} (is the beginning of the file missing?)");
     }

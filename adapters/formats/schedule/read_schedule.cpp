@@ -134,7 +134,8 @@ class ScheduleReader {
   /// Returns what is wrong with the step's place, or nothing.
   std::string keep(Step step) {
     if (ended_.contains(step.transaction))
-      return "found a step of " + transaction_name(step) + " after its commit or abort; expected a different transaction number";
+      return "found a step of " + transaction_name(step) +
+             " after its commit or abort; if this step begins a new transaction, give it a new number";
     if (last_steps_.contains(step.transaction) && step.does == Step::Does::begin)
       return "found b" + std::to_string(step.transaction) + " after a step of " + transaction_name(step) +
              "; expected the begin step before the transaction's other steps";
@@ -185,7 +186,7 @@ class ScheduleReader {
       const std::string* const word = step.value ? step.value->as_string() : nullptr;
       if (reads_have_values && lacks_value(step)) {
         lines_.error_at(step.line, "found a step of " + transaction_name(step) +
-                                       " without a value; expected either values in all reads and writes, or no values in reads");
+                                       " without a value; if any read has a value, every read and write must have one");
       } else if (!is_plain_key(step.key)) {
         lines_.error_at(step.line, "found the key " + shortened(step.key, kQuotedMax) + "; expected one word, as in w1(A)");
       } else if (word != nullptr && keys.contains(*word)) {
@@ -220,7 +221,7 @@ class ScheduleReader {
       if (!step.value) step.value = name_of_write(step, count);
       before.push_back(&step);
     }
-    add_note(builder_.header(), {"no-values", "each read sees the last write before it; A1 is the value that T1 writes to A"});
+    add_note(builder_.header(), {"no-values", "each read is assumed to see the last write; A1 stands for the value that T1 writes to A"});
   }
 
   void add_steps() {
@@ -265,8 +266,8 @@ class ScheduleReader {
     add_note(
         builder_.header(),
         has_commits
-            ? Warning{"no-end", which + "; only committed transactions must be serializable, so add c" + std::to_string(open->transaction)}
-            : Warning{"implied-commits", "no commits found, so each transaction that does not abort commits after its last step"});
+            ? Warning{"no-end", which + "; only committed transactions are checked, so add \"c" + std::to_string(open->transaction) + '"'}
+            : Warning{"implied-commits", "no commits found, so each transaction is assumed to commit at its end unless it aborts"});
   }
 
   const ReadOptions& options_;

@@ -111,7 +111,7 @@ class TimeKillerReader {
       return walk_.wrong(lists ? "found a write, but the file's keys are lists; expected reads and appends" : "found an append, but the file's keys are registers; expected reads and writes");
     }
     if (type == TimekillerType::read) {
-      if (lists && value && !array) return walk_.wrong("found a read without an array, but the file's keys are lists; expected the whole list");
+      if (lists && value && !array) return walk_.wrong("found a read whose value is not an array, but the file's keys are lists; expected an array with the whole list");
       if (!value) value = builder_.value(lists ? Value(Value::Array()) : builder_.header().initial);
     } else if (!value) {
       if (lists) return walk_.wrong("found an append without \"v\"; expected the appended value");

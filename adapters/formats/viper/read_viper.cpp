@@ -361,10 +361,10 @@ HistoryOrErrors ViperReader::finish() {
   settle_reads();
   look_for_missed_keys();
   if (has_final_)
-    builder_.header().notes.emplace_back("the final transaction was read like any other: Clio does not use the fact that it came last");
+    builder_.header().notes.emplace_back("the final transaction is treated like any other: Clio does not assume that it ran last");
   if (has_times_)
     builder_.header().notes.emplace_back(
-        "times were ignored: a transaction's first recorded time is the time of its first operation, which is later than its start");
+        "times were ignored: the log does not record when each transaction started");
   const ValueId nothing = builder_.value(builder_.header().initial);
   std::vector<Operation> rows;
   std::size_t range = 0;

@@ -43,7 +43,7 @@ std::vector<OpId> certain_reads_and_sources(const Sources& certain) {
 /// over all writes would cost as much as the first guess, which usually decides.
 Finding judge_certain_reads(const Candidates& candidates, const CertainSources& certain, const Model& model, Budget& budget) {
   constexpr std::size_t kManyOpenReads = 50'000;
-  constexpr const char* kAmbiguous = "some reads have several possible sources";
+  constexpr const char* kAmbiguous = "some reads could have read from more than one write";
   const char* const engine = engine_of(model);
   budget.phase(engine);
   if (budget.spent_now()) return Finding::unknown(engine, budget.reason());

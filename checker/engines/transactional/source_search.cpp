@@ -97,7 +97,7 @@ Finding try_likeliest_sources(const Accesses& accesses, const Model& model, Budg
     sources[read] = certain == kOpen ? problem.best(read) : certain;
   }
   SourceRuling ruling = problem.judge(sources, {}, budget);
-  if (ruling.spent || !ruling.conflicts.empty()) return Finding::unknown(engine, "the likeliest sources of the reads do not satisfy the model");
+  if (ruling.spent || !ruling.conflicts.empty()) return Finding::unknown(engine, "the most likely way to match reads with writes does not satisfy the model");
   return problem.satisfied(engine, std::move(sources), std::move(ruling.order));
 }
 

@@ -137,11 +137,11 @@ Finding unless_undecidable(const Accesses& accesses, SerialOrders& serial_orders
       serial.sources_in_time = !order_reads_the_future(accesses.relations(), serial.witness);
       if (model.agreed_by != Agreement::everyone) serial.witness = {};
       return serial;
-    case Answer::violated: return Finding::unknown(std::move(finding.engine), accesses.undecidable() + ", and no serial order explains the history");
+    case Answer::violated: return Finding::unknown(std::move(finding.engine), accesses.undecidable() + ". In that case Clio needs a serial order to prove that the model holds, and none exists");
     case Answer::unknown: break;
   }
   if (!serial.reason.empty()) return serial;
-  return Finding::unknown(std::move(finding.engine), accesses.undecidable() + ", and a search of " + std::to_string(kSerialStatesMax) + " states found no serial order that explains the history");
+  return Finding::unknown(std::move(finding.engine), accesses.undecidable() + ". In that case Clio needs a serial order to prove that the model holds, and a search of " + std::to_string(kSerialStatesMax) + " states found none");
 }
 
 /// Transactions of one operation: their orders are those of operations, for which there are quicker engines. Nothing where these do not settle the row.
@@ -229,7 +229,7 @@ bool any_certain(const Accesses& accesses) {
 }  // namespace
 
 Finding TransactionalEngine::Derived::on_plain_lists(const Model& model, Budget& budget, Path path) {
-  Finding finding = path == Path::guess ? Finding::unknown("growing sets", "there are no sources to guess") : decide_growing_sets(growing_sets(), model, budget);
+  Finding finding = path == Path::guess ? Finding::unknown("growing sets", "the heuristic that matches reads with writes does not apply") : decide_growing_sets(growing_sets(), model, budget);
   if (finding.answer == Answer::violated || !growing_sets().has_ambiguous_read() || budget.spent_now()) return finding;
   if (path == Path::fast) return Finding::unknown(std::move(finding.engine), accesses().undecidable());
   if (path == Path::guess || path == Path::automatic) {
@@ -288,7 +288,7 @@ Finding TransactionalEngine::decide_from_sources(const Model& model, Budget& bud
   }
   const Reservation reservation(budget, accesses.bytes() + Transactions::bytes(accesses));
   if (path == Path::guess) {
-    if (accesses.all_certain() || !accesses.inconsistencies().empty()) return Finding::unknown(engine, "there are no sources to guess");
+    if (accesses.all_certain() || !accesses.inconsistencies().empty()) return Finding::unknown(engine, "the heuristic that matches reads with writes does not apply");
     const std::span<const OpId> time = searches_order(model) ? derived.time(budget) : std::span<const OpId>();  // weaker rows often do without
     Budget turn(budget, short_turn(relations_->participant_count()));
     return try_likeliest_sources(accesses, with_sessions(model), turn, time);
@@ -296,7 +296,7 @@ Finding TransactionalEngine::decide_from_sources(const Model& model, Budget& bud
   if (!accesses.inconsistencies().empty()) return Finding::violated("values", accesses.closed(accesses.inconsistencies().front().operations));
   if (is_session_guarantee(model) && accesses.shows_own_future() != kNoOp) return Finding::violated("values", accesses.closed({accesses.shows_own_future()}));
   if (path == Path::fast) {
-    Finding ambiguous = Finding::unknown(engine, accesses.all_certain() ? accesses.undecidable() : "some reads have several possible sources");
+    Finding ambiguous = Finding::unknown(engine, accesses.all_certain() ? accesses.undecidable() : "some reads could have read from more than one write");
     const bool by_versions = relations_->history().header().version_order;
     if (by_versions && !accesses.all_certain() && versions::ignores_hidden_writes(model, relations_->history())) {
       Budget turn(budget, short_turn(relations_->participant_count()));

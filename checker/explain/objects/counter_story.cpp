@@ -183,7 +183,8 @@ class CounterTeller : public KeyTeller {
     story.explanation += ", as if " + clause;
     story.shown.push_back(suspects.back());
     if (suspects.size() > 1)
-      story.remarks.push_back(how_many(suspects.size() - 1, "earlier addition") + " could explain the result equally well.");
+      story.remarks.push_back((suspects.size() > 2 ? "Any one of " : "") + how_many(suspects.size() - 1, "earlier addition") +
+                              " could explain the result equally well.");
   }
 
   void tell_missed(const Error& error, const std::vector<OpId>& missed, Story& story) const {
@@ -328,7 +329,7 @@ class CounterTeller : public KeyTeller {
     const OpId only_a = a.read == b.read ? kNoOp : counted_alone(a, b);
     if (only_a == kNoOp) return std::nullopt;
     const auto needs = [&](OpId read, OpId with, OpId without) {
-      return deed(read) + place(read) + ", which counts " + addition(with) + " but not " + addition(without);
+      return deed(read) + place(read) + ", which includes " + addition(with) + " but not " + addition(without);
     };
     if (const OpId only_b = counted_alone(b, a); only_b != kNoOp) {
       const std::string first = needs(a.read, only_a, only_b), second = needs(b.read, only_b, only_a);

@@ -206,7 +206,7 @@ Story ElementTeller::stale(const Miss& miss) const {
     return told;
   }
   std::string sentence = misses(read, what) + despite(update, read, verb(update) + " it");
-  if (kind(update) == Kind::write) sentence = finds(read, "an overwritten text") + despite(update, read, "written " + what);
+  if (kind(update) == Kind::write) sentence = finds(read, "a stale value") + despite(update, read, "written " + what);
   if (repeated)
     sentence = misses(read, "one copy of " + what) + ", most likely from " + short_name(update) + ", which had been acknowledged";
   Story told = make_story(judged_over_transactions(model_, history_) ? Anomaly::read_your_writes_violation : Anomaly::stale_read, sentence,
@@ -255,7 +255,7 @@ std::string ElementTeller::others_missing(OpId read) const {
 Story ElementTeller::went_back(OpId earlier, OpId read, ValueId id) const {
   Story told = make_story(going_back(), misses(read, label(id)) + despite(earlier, read, "seen it"), read, {earlier, read, only_put(id)});
   prove(told, earlier, read, Relation::anti_dependency,
-        "only the first read shows " + label(id) + ", and nobody can have removed it in between");
+        "only the first read shows " + label(id) + ", and no operation can have removed it in between");
   return told;
 }
 

@@ -366,14 +366,16 @@ class ListTeller : ElementTeller {
     if (old.base != cut.base) {
       if (old.base == kNoOp || !after_base(cut.base, old.base)) return std::nullopt;
       return make_story(going_back(),
-                        finds(cut.read, "an overwritten text") + despite(old.read, cut.read, "seen the newer " + label(value(old.base))),
+                        finds(cut.read, "a stale value") + despite(old.read, cut.read, "seen the newer " + label(value(old.base))),
                         cut.read, {cut.base, old.base, old.read, cut.read});
     }
     if (old.elements.size() <= cut.elements.size()) return std::nullopt;
     const ValueId id = old.elements[cut.elements.size()];
     if (only_put(id) != kNoOp && !has_value(cut, only_put(id))) return went_back(old.read, cut.read, id);
-    return make_story(going_back(), name(cut.read) + " is too short" + despite(old.read, cut.read, "seen an additional " + label(id)),
-                      cut.read, {old.read, cut.read});
+    return make_story(
+        going_back(),
+        name(cut.read) + " returned too few elements" + despite(old.read, cut.read, "seen one more element (" + label(id) + ")"), cut.read,
+        {old.read, cut.read});
   }
 
   /// Two reads that show different elements at one place.

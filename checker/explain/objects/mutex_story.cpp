@@ -125,7 +125,7 @@ class MutexTeller : public KeyTeller {
     const std::string waited = intruder + " had not released it when " + holder + " acquired it";
     if (fault.release != kNoOp) story.shown.push_back(fault.release);
     story.proof = as_steps({act(fault.other), "The lock was not free for " + intruder + " afterwards: " + kept,
-                            intruder + " cannot have held the lock earlier either: " + waited});
+                            intruder + " cannot have held the lock before " + holder + " either: " + waited});
     story.cycle = each_first(fault.other, fault.op, waited, kept);
     return story;
   }

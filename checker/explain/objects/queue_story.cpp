@@ -102,7 +102,7 @@ class QueueTeller : public KeyTeller {
     const std::string times = how_often(in_all ? copies.takes.size() : in + 1);
     return text(value(take)) +
            (in_all ? " was " + taken_word() + " " + times + " but " + put_word()
-                   : " had been " + taken_word() + " " + times + " when it had been " + put_word()) +
+                   : " had been " + taken_word() + " " + times + " at a time when it had been " + put_word()) +
            " only " + how_often(in);
   }
 
@@ -167,8 +167,8 @@ class QueueTeller : public KeyTeller {
     }
     if (const std::size_t timed_out = whole_.timed_out_takes().not_after(skip.take); timed_out > 0) {
       const bool too_few = !skip.taken_later && skip.missing > timed_out;
-      story.remarks.push_back(how_many(timed_out, "timed-out " + take_noun()) + " cannot account for " +
-                              (too_few ? how_many(skip.missing, "missing value") : "this") + ".");
+      story.remarks.push_back("The " + how_many(timed_out, "timed-out " + take_noun()) + " cannot account for " +
+                              (too_few ? how_many(skip.missing, "missing value") : "the violation") + ".");
     }
     return story;
   }
@@ -193,7 +193,8 @@ class QueueTeller : public KeyTeller {
     if (skip.source == kNoOp) {
       sign += " later found the " + container() + " empty" + where(skip.take);
     } else {
-      sign = words_.event(skip.take) + (queue() ? ", which was enqueued after it" : ", which was below it") + place(skip.source);
+      sign = words_.event(skip.take) + (queue() ? ", which was enqueued" : ", which was pushed") + place(skip.source) +
+             (queue() ? " after " : " before ") + text(value(skip.skipped));
     }
     if (copies.takes.size() > 0) {
       sign += "; " + text(value(skip.skipped)) + " was " + put_word() + " " + how_often(copies.puts.size()) + " and " + taken_word() + " " +
@@ -236,7 +237,7 @@ class QueueTeller : public KeyTeller {
     }
     steps.push_back("Each later value was " + put_word() + " while an earlier value was still present, so the " + container() +
                     " was never empty in between");
-    const std::string values = run.size() > kValuesListedMax ? how_many(run.size(), "value") : listed(names);
+    const std::string values = run.size() > kValuesListedMax ? how_many(run.size(), "value") : "the values " + listed(names);
     const auto told = [&](Anomaly anomaly, OpId take, const std::string& rest) {
       Story story{.anomaly = anomaly, .explanation = opening(take) + rest, .proof = as_steps(steps), .blamed = take};
       if (core_.size() > kShownOperationsMax) story.shown = {run.front(), run.back(), take};
@@ -266,7 +267,8 @@ class QueueTeller : public KeyTeller {
                 : " The stack was never empty in between, so the value that was pushed first had to be popped last.";
     Story story = told(Anomaly::order_violation, last, rest);
     if (bottoms.size() > 1) {
-      story.remarks.push_back("Any of " + (bottoms.size() > kValuesListedMax ? how_many(bottoms.size(), "value") : listed(bottoms)) +
+      story.remarks.push_back("Any of " +
+                              (bottoms.size() > kValuesListedMax ? how_many(bottoms.size(), "value") : "the values " + listed(bottoms)) +
                               " may have been pushed first, but all of them were popped before " + stayed + ".");
     }
     if (!story.shown.empty() && take_of(top) != kNoOp) story.shown.push_back(take_of(top));

@@ -97,7 +97,7 @@ class SetTeller : ElementTeller {
   [[nodiscard]] Story still_there(OpId read, OpId remove) const {
     const std::string what = label(value(remove));
     Story told = make_story(Anomaly::stale_read, finds(read, what) + despite(remove, read, "removed it"), read, {remove, read});
-    prove(told, remove, read, Relation::anti_dependency, "the read shows " + what + ", and nobody can have added it in between");
+    prove(told, remove, read, Relation::anti_dependency, "the read shows " + what + ", and no operation can have added it in between");
     return told;
   }
 
@@ -114,7 +114,7 @@ class SetTeller : ElementTeller {
       const bool vanished = std::binary_search(old.begin(), old.end(), id);
       if (!(vanished ? element(id).removes : element(id).puts).none_between(earlier, read)) continue;
       Story told = vanished ? went_back(earlier, read, id) : came_back(earlier, read, id);
-      if (!vanished) told.remarks = {"Nobody can have added it in between."};
+      if (!vanished) told.remarks = {"No operation can have added the element between the two reads."};
       return Fault{std::move(told), id};
     }
     return std::nullopt;

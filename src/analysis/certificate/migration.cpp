@@ -29,7 +29,7 @@ verify::Answer migrated(const History& history, std::string_view certificate, ve
   if (model == kBoundedStaleness) asked = with_staleness(std::move(asked), std::stoll(field_of(certificate, "staleness")));
   const Limits limits{.search_time = std::chrono::seconds(60), .explain_briefly = true};
   const Verdict verdict = check(asked, model, {.limits = limits, .witness = true});
-  const std::string old = "certificate breaks a rule that was added after it was written (" + refusal.message + ")";
+  const std::string old = "certificate was written under older rules, and breaks a newer rule (" + refusal.message + ")";
   if (verdict.answer == Answer::violated) {
     refusal.message =
         "the " + old + ". Under the current rules, " + std::string(model.id) + " is violated. " + verdict.counterexample->explanation;

@@ -55,7 +55,7 @@ void add_staleness(const Staleness& staleness, const std::string& unit, std::vec
   }
   const double others = std::accumulate(counts.begin() + 1, counts.end(), rest);
   const bool hides = others > 0 && counts[0] > kHides * others;
-  if (hides) versions.count += ", " + std::to_string(static_cast<std::size_t>(counts[0])) + " of them 0 versions behind (not shown)";
+  if (hides) versions.count += "; the plot omits " + std::to_string(static_cast<std::size_t>(counts[0])) + " that may be up to date";
   for (std::size_t v = hides ? 1 : 0; v < counts.size(); ++v) {
     bars.points.emplace_back(static_cast<double>(v), counts[v]);
     versions.x_ticks.emplace_back(static_cast<double>(v), std::to_string(v));

@@ -169,7 +169,9 @@ CheckerResult check_counter(const CheckerInput& input) {
   for (const Recorded& add : input.log.operations) {
     if (!input.is(add, "add")) continue;
     const std::int64_t amount = integer_in_line(input.value(add.asked), add.line);
-    if (amount < 0) throw Unjudgeable("found a negative add" + in_line(add.line) + "; 'clio check -m regular' can check such a counter");
+    if (amount < 0)
+      throw Unjudgeable("found a negative add" + in_line(add.line) +
+                        ", which this checker does not support; use 'clio check -m regular' instead");
     if (add.outcome != Outcome::fail) attempted[add.called_at] = amount;
     if (add.outcome == Outcome::ok) acknowledged[add.returned_at] = integer_in_line(input.value(add.answered), add.line_completed);
   }
@@ -245,7 +247,7 @@ CheckerResult check_long_fork(const CheckerInput& input) {
       const GroupRead &a = reads[i - 1], &b = reads[i];
       if (const std::size_t key = read_differently(a, b); key < keys.size()) {
         two_values = read_in_line(*a.operation) + " and " + read_in_line(*b.operation) + " found different values for key " +
-                     keys[key].to_json() + "; expected at most one write per key";
+                     keys[key].to_json() + ", but this workload must write each key at most once";
       }
       const std::size_t only_a = seen_only_by(a, b);
       if (only_a == keys.size()) continue;

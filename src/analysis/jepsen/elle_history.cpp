@@ -188,7 +188,7 @@ History with_unseen_writes(History registers) {
   if (!writes.empty()) {
     // Unknown operations precede nothing, so one process holds them without ordering them.
     registers = with_implied(registers, writes, {.kind = Kind::write, .status = Status::unknown},
-                             "they write the values that were read but never written in the file");
+                             "each writes a value that the file reads but never writes");
   }
   if (lone_reads.empty()) return registers;
   std::vector<OpId> kept;
@@ -205,7 +205,9 @@ History with_own_appends_read(History lists) {
     if (lists.status(lists.first_of(txn)) == Status::ok) add_lists_with_own_appends(lists, txn, reads);
   }
   if (reads.empty()) return lists;
-  return with_implied(lists, reads, {.kind = Kind::read}, "they repeat the reads that show a transaction's own appends");
+  return with_implied(lists, reads, {.kind = Kind::read},
+                      "where a transaction appends to a list and then reads it, Clio adds a copy of the read, extended with the "
+                      "transaction's later appends");
 }
 
 bool appends_twice(const History& history) {
@@ -257,7 +259,7 @@ History write_orders_alone(const History& history) {
   });
   if (reads.empty()) return sub_history(history, writes).history;
   for (std::size_t i = 0; i < reads.size(); ++i) writes.push_back(id_at<OpId>(history.size() + i));
-  const std::string note = "they replace the file's reads, and show the order of the appends in the longest read of each list";
+  const std::string note = "each is a read that replaces all reads of one list, and keeps the order of the elements in the longest of them";
   return sub_history(with_implied(history, reads, {.kind = Kind::read}, note), writes).history;
 }
 

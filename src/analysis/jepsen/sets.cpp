@@ -135,7 +135,7 @@ void follow_adds(const CheckerInput& input, SetElements<ElementTimeline>& elemen
     if (!input.is(add, input.add) || add.outcome == Outcome::open) continue;
     ElementTimeline& element = elements[elements.added(add.answered)];
     if (element.added_at == 0)
-      throw Unjudgeable("the completion of an add has an element that appears in no invocation of an add" + in_line(add.line_completed));
+      throw Unjudgeable("an add" + in_line(add.line_completed) + " completed with an element that no client tried to add");
     if (add.outcome == Outcome::ok) element.learn(add);
   }
 }
@@ -253,7 +253,8 @@ CheckerResult check_set_full(const CheckerInput& input) {
   }
   const std::size_t attempts = stable_latencies.size() + lost.size() + never_read.size();
   result.answer = !lost.empty() ? Answer::violated : stable_latencies.empty() ? Answer::unknown : Answer::satisfied;
-  if (result.answer == Answer::unknown) result.explanation = "no element was lost, but no element was confirmed by a later read either";
+  if (result.answer == Answer::unknown)
+    result.explanation = "no element is known to be lost, but no read confirms that any added element stayed in the set";
   result.fields = {{"attempt-count", std::uint64_t{attempts}}, {"stable-count", std::uint64_t{stable_latencies.size()}}};
   for (const auto& [name, group] : {std::pair{"lost", &lost}, {"never-read", &never_read}, {"stale", &stale}}) {
     result.fields.emplace_back(std::string(name) + "-count", element_count(*group));

@@ -78,8 +78,8 @@ class Hardness {
   void look_at_register_reads() {
     if (history_.header().version_order) {
       facts_.emplace_back(
-          "Even with the version order, Clio must search to place timed-out writes, operations without a version, and reads that found "
-          "nothing at version 0.");
+          "The version order leaves some operations unordered, so Clio has to search for their positions. These are timed-out writes, "
+          "operations without a version, and reads that found no value at version 0.");
       return;
     }
     std::size_t reads = 0;
@@ -106,7 +106,9 @@ class Hardness {
       found_values = found_values || history_.kind(op) != Kind::read || history_.value(op) != kNull;
     }
     if (ambiguous > 0 && !found_values) {
-      facts_.push_back(share_of(ambiguous, reads, "read") + " found no value, and each has several possible sources.");
+      facts_.push_back(
+          share_of(ambiguous, reads, "read") +
+          " found no value. Each of these reads has several possible sources, such as the initial state, a delete or a write of null.");
     } else if (ambiguous > 0) {
       const std::string few = values.size() == 1 ? "only one value is" : "only " + std::to_string(values.size()) + " different values are";
       facts_.push_back(share_of(ambiguous, reads, "read") +
@@ -117,9 +119,9 @@ class Hardness {
                        " fast to check.");
     }
     if (failed > 0) {
-      facts_.push_back(
-          counted(failed, "compare-and-set") +
-          " failed without reporting the key's current value. If the store returns that value, record the operation as a read instead.");
+      facts_.push_back(counted(failed, "compare-and-set") +
+                       " failed without reporting the key's current value, which makes the search larger. If the store returns that value, "
+                       "record each failed compare-and-set as a read of it.");
     }
   }
 
@@ -135,8 +137,8 @@ class Hardness {
       values.insert(packed(history_.key(op), history_.value(op)));
     }
     if (values.size() == updates) return;
-    facts_.push_back(share_of(updates - values.size(), updates, noun) + " reused a value, so a result does not show which " +
-                     std::string(noun) + " it saw. A unique value for each " + std::string(noun) + " makes the search much smaller.");
+    facts_.push_back(share_of(updates - values.size(), updates, noun) + " reused a value, so Clio cannot tell which " + std::string(noun) +
+                     " an operation saw. A unique value for each " + std::string(noun) + " makes the search much smaller.");
   }
 
   void look_at_timeouts() {

@@ -98,19 +98,19 @@ std::vector<Warning> warnings_beside_eventual(const Judgement& judgement) {
   const History& history = judgement.history();
   if (const std::vector<OpId> duplicates = duplicate_dequeues(history); !duplicates.empty()) {
     return {Warning{"duplicate-dequeues", counted(duplicates.size(), "dequeue") +
-                                              " returned a duplicate, which eventual allows: " + some_operations(history, duplicates)}};
+                                              " returned a duplicate, which 'eventual' allows: " + some_operations(history, duplicates)}};
   }
   if (verdict->answer != Answer::satisfied || (history.object() != Object::register_ && history.object() != Object::set)) return {};
   const std::optional<LostWrites> lost = lost_writes(history);
   if (!lost || lost->count == 0) return {};
   return {Warning{"lost-writes", counted(lost->count, "acknowledged write") +
-                                     " overridden by an older write, which eventual allows: " + some_operations(history, lost->writes)}};
+                                     " overridden by an older write, which 'eventual' allows: " + some_operations(history, lost->writes)}};
 }
 
 void warn_of_unused_durations(Judgement& judgement, const ReadOptions& reading) {
   const auto warn_unless_judged = [&](const std::string& flag, const Model& model, const char* otherwise) {
     if (!judgement.judged() || verdict_on(judgement, model) != nullptr) return;
-    std::string why = judgement.classified ? not_applicable(judgement.history(), model) : "add it to -m";
+    std::string why = judgement.classified ? not_applicable(judgement.history(), model) : "add that model to -m";
     const std::string start = flag + " has no effect, because ";
     std::string brief;
     if (why.empty()) {
@@ -119,7 +119,7 @@ void warn_of_unused_durations(Judgement& judgement, const ReadOptions& reading) 
     } else if (judgement.classified && model == kEventual && final_reads(judgement.history()).reads.empty()) {
       brief = start + "there are no final reads";
     }
-    judgement.warnings.push_back({"unused-duration", start + std::string(model.id) + " was not checked: " + why, brief});
+    judgement.warnings.push_back({"unused-duration", start + "'" + std::string(model.id) + "' was not checked: " + why, brief});
   };
   if (reading.staleness) warn_unless_judged("--staleness", kBoundedStaleness, "select it with -m");
   if (reading.settled_after) warn_unless_judged("--settled-after", kEventual, "a key that was written has no final read");

@@ -41,10 +41,11 @@ std::optional<Warning> warning_on_equal_times(const History& history, const Verd
       if (!are_tied || !holds_if_swapped(history, *verdict.model, operations, a, b)) continue;
       const std::string what = "the violation shown depends on the order of lines " + std::to_string(history.line(a)) + " and " +
                                std::to_string(history.line(b));
-      return Warning{"equal-times",
-                     what + ", which have the same process and the same times. If the file was sorted afterwards, use the original. " +
-                         "If the file is a table with one row per operation, add --columns ties=concurrent to ignore their order",
-                     what + ", which have equal times"};
+      return Warning{
+          "equal-times",
+          what + ", which have the same process and the same times. If the file was sorted after recording, check the unsorted file. " +
+              "If the file is a table with one row per operation, add --columns ties=concurrent to treat the two as concurrent",
+          what + ", which have equal times"};
     }
   }
   return std::nullopt;

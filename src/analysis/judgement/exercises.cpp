@@ -45,14 +45,14 @@ std::optional<Warning> warning_on_layout(const Judgement& judgement) {
   const bool in_any_layout = linearizable->counterexample && sequential != nullptr && sequential->answer == Answer::violated;
   if (in_any_layout && linearizable->counterexample->anomaly != Anomaly::future_read) return std::nullopt;
   if (has_one_operation_a_line(judgement.history())) {
-    const char* const text = "all rows start at the left, so they are concurrent; to order them, number them 1. 2. 3.";
+    const char* const text = "all rows are concurrent; to order them, start the lines with 1., 2., 3.";
     return Warning{"rows-start-together", text, text};
   }
-  return Warning{
-      "rows-start-together",
-      "all rows start at the left, so they run at the same time; if you did not intend that, indent the later operations, or write "
-      "\"# untimed\" above the rows",
-      "all rows start at the left, so they overlap; indent later steps, or write \"# untimed\""};
+  return Warning{"rows-start-together",
+                 "rows with the same indentation start at the same time, because columns represent time. To order the operations, indent "
+                 "the later ones. To "
+                 "ignore time, write \"# untimed\" above the rows",
+                 "all rows start at the same time; indent later operations, or write \"# untimed\""};
 }
 
 std::optional<Warning> warning_on_serializable(const Judgement& judgement, Limits limits) {
@@ -68,7 +68,7 @@ std::optional<Warning> warning_on_serializable(const Judgement& judgement, Limit
   const Answer view = answer_of(kViewSerializable);
   if (ours->answer == Answer::violated) {
     if (view != Answer::satisfied) return std::nullopt;
-    return warning("view-serializable holds, but serializable also checks reads of uncommitted writes");
+    return warning("view-serializable holds: unlike serializable, it ignores reads of uncommitted writes");
   }
   if (view == Answer::violated) return warning("serializable, but not view-serializable, which also checks reads-from and final writes");
   if (answer_of(kConflictSerializable) != Answer::violated) return std::nullopt;

@@ -145,10 +145,10 @@ void require_same_spellings(const std::vector<JoinedFile>& files) {
       if (spellings.empty()) continue;
       const auto& [known, where] = first.try_emplace(number, spellings, &file).first->second;
       if (known == spellings) continue;
-      throw CannotJoin("found " + joined(known, " and ") + " in " + where->path + ", but " + joined(spellings, " and ") + " in " +
-                       file.path +
-                       ", which are equal as numbers but not as text. Add --columns exact=COLUMN to compare them as text, or loose=COLUMN "
-                       "to compare them as numbers");
+      throw CannotJoin(
+          "found " + joined(known, " and ") + " in " + where->path + ", but " + joined(spellings, " and ") + " in " + file.path +
+          ". These values are equal as numbers but not as text. Add --columns exact=COLUMN to compare them as text, or loose=COLUMN "
+          "to compare them as numbers");
     }
   }
 }
@@ -163,8 +163,8 @@ void find_common_scale(std::vector<JoinedFile>& files) {
       scale = input ? time_scale_of(file.history, input->text()) : std::nullopt;
     }
     if (!scale) {
-      throw CannotJoin("the times of " + file.path +
-                       " were adjusted when the file was read, so they cannot be compared with the times of other files. "
+      throw CannotJoin("Clio had to adjust the times of " + file.path +
+                       " while reading it (for example, to break ties), so they cannot be compared with the times of other files. "
                        "Write times as plain numbers or dates, and add --columns ties=concurrent if events have equal times. To check "
                        "without real time, add --join-times none");
     }
@@ -272,8 +272,9 @@ class Joiner {
     }
     HistoryOrErrors built = std::move(builder).build();
     if (!built) {
-      throw CannotJoin(built.error().front().message +
-                       (per_file_ ? "" : " (--join-processes per-file treats the same name in different files as different clients)"));
+      throw CannotJoin(
+          built.error().front().message +
+          (per_file_ ? "" : " (if different files use the same process name for different clients, add --join-processes per-file)"));
     }
     built = with_asked_durations(*std::move(built), nullptr, reading);
     if (!built) throw CannotJoin(built.error().front().message);
@@ -288,7 +289,7 @@ class Joiner {
       const auto [file, line] = places_.of_operation[id];
       all.push_back(std::to_string(id) + " is in " + places_.paths[file] + (line != 0 ? ":" + std::to_string(line) : ""));
     }
-    return "Operation " + joined(all, ", ") + ".";
+    return "Operation " + joined(all, "; operation ") + ".";
   }
   [[nodiscard]] FilePlaces all_places() && { return std::move(places_); }
   [[nodiscard]] const std::vector<Warning>& warnings() const { return warnings_; }

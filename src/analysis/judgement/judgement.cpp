@@ -56,7 +56,7 @@ void warn(Judgement& judgement, const Question& question, const std::vector<Lint
   if (!question.slice.everything()) {
     const std::string what = "only a slice was checked (" + describe(question.slice) + ")";
     judgement.warnings.push_back(
-        {"slice", what + ": a slice can hide violations or cause false ones", what + ", which can hide or falsely report violations"});
+        {"slice", what + ": a slice can hide violations or cause false ones", what + ", which can hide violations or cause false ones"});
   }
   if (judgement.history().empty()) judgement.warnings.push_back(no_operations());
   if (const std::string ids = given_up(judgement); !ids.empty()) {
@@ -135,9 +135,9 @@ void compare_with_elle(Judgement& judgement, const BaseRelations& relations, con
     if (!question.warn || ours == nullptr || ours->answer != Answer::violated || !holds(*pair.theirs, *ours)) continue;
     judgement.warnings.push_back({"holds-for-elle",
                                   std::string(pair.ours->id) + " is violated, but " + std::string(pair.theirs->id) + " (" +
-                                      std::string(pair.class_of_adya) + ") holds, which is what Elle and its users call " +
-                                      std::string(pair.name) + ": " + std::string(pair.difference),
-                                  std::string(pair.theirs->id) + " holds, which is what Elle calls " + std::string(pair.name)});
+                                      std::string(pair.class_of_adya) + ") holds. Elle and its users call the latter model '" +
+                                      std::string(pair.name) + "'. " + std::string(pair.difference),
+                                  std::string(pair.theirs->id) + " holds; Elle calls that model '" + std::string(pair.name) + "'"});
     return;  // of the weaker model the same is true
   }
 }
@@ -151,7 +151,7 @@ void suggest_version_order(Judgement& judgement, const BaseRelations& relations)
   if (relations.all_distinct() && std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(), is_open)) return;
   for (std::size_t i = 0; i < history.size(); ++i) {
     if (!versions::of_update(history, id_at<OpId>(i))) continue;
-    const std::string advice = "add --version-order if the versions order the updates of each key";
+    const std::string advice = "add --version-order if each key is updated in version order";
     const std::string why = relations.all_distinct() ? "a model is undecided; " : "repeated values can hide violations; ";
     return judgement.warnings.push_back({"unused-versions", why + advice, (relations.all_distinct() ? why : "") + advice});
   }

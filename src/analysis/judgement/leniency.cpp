@@ -50,24 +50,23 @@ std::vector<Warning> warnings_on_leniency(std::span<const Verdict> verdicts, boo
     const auto told = std::find_if(verdicts.rbegin(), verdicts.rend(), [](const Verdict& v) { return v.without_future_reads.has_value(); });
     const std::string story = told == verdicts.rend() ? "" : told->without_future_reads->explanation;
     warnings.push_back({kNeedsFutureRead,
-                        holding(models) + " only if a read returns a write that was called after the read had returned. " +
-                            (story.empty() ? "" : "Without such reads: " + story + " ") +
-                            "If the times are correct, use clio check --no-future-reads",
-                        "a verdict relies on a read from the future; to see the read, add --no-future-reads"});
+                        holding(models) + " only if a read saw a write that began after the read had ended (a read from the future). " +
+                            (story.empty() ? "" : "If reads from the future are forbidden, this is the violation: " + story + " ") +
+                            "If the recorded times are correct, use clio check --no-future-reads",
+                        "a model holds only if a read saw a future write; to forbid that, add --no-future-reads"});
   }
   if (const std::vector<const Model*> models = models_with(verdicts, FutureRead::undecided); !models.empty()) {
     warnings.push_back({kFutureReadUndecided,
-                        holding(models) +
-                            ", but a short search could not rule out that this requires a read from the future; for a full search, "
-                            "use clio check --no-future-reads",
-                        "a verdict may rely on a read from the future; to find out, add --no-future-reads"});
+                        holding(models) + ", but perhaps only if a read saw a write that began after the read had ended. A short search "
+                                          "could not decide this; for a full search, "
+                                          "use clio check --no-future-reads",
+                        "a model may hold only if a read saw a future write; to find out, add --no-future-reads"});
   }
   if (named && has_four_guarantees_apart(verdicts)) {
     warnings.push_back({kFourGuarantees,
-                        "the four session guarantees were checked separately, each with its own write order, which is weaker than Terry's "
-                        "combined guarantees; "
-                        "causal-convergent checks them with a single order",
-                        "session guarantees checked one by one are weaker than Terry's; try -m causal-convergent"});
+                        "the four session guarantees were checked separately, so each may hold with a different write order. Terry et al. "
+                        "require one order for all four; to check them with a single order, use -m causal-convergent",
+                        "each session guarantee was checked alone; to combine them, use -m causal-convergent"});
   }
   return warnings;
 }

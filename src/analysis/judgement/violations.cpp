@@ -151,7 +151,7 @@ std::string fault_in_words(const History& history, const Model& model, const Cou
   if (counterexample.blamed != kNoOp) {
     const Kind kind = history.kind(counterexample.blamed);
     const bool twice = counterexample.anomaly == Anomaly::double_success;
-    if (twice && kind == Kind::acquire) return "two holders";
+    if (twice && kind == Kind::acquire) return "two lock holders";
     if (twice && (kind == Kind::dequeue || kind == Kind::pop)) return "delivered twice";
     if (counterexample.anomaly == Anomaly::order_violation && kind == Kind::call) return "wrong answer";
   }

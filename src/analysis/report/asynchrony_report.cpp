@@ -21,7 +21,7 @@ NumberText least_bound_text(const History& history, const LeastStaleness& least)
       text.lines = {least.at_least == 0 ? "0: linearizable"
                                         : typable_time(least.at_least, unit, Rounding::up) + ": bounded-staleness holds with this bound" +
                                               (is_round ? " but with no smaller one" : " (rounded up)")};
-      if (least.at_least > 0 && !read.empty()) text.lines.push_back("this bound is needed for " + read);
+      if (least.at_least > 0 && !read.empty()) text.lines.push_back("the read that requires this bound is " + read);
       break;
     case LeastStaleness::Outcome::none:
       text.lines = {"none: bounded-staleness is violated with every bound"};
@@ -41,7 +41,7 @@ NumberText visible_after_text(const History& history, const Spread& spread, cons
   const auto time = [&](Time length) { return measured_time(length, history.header().time_unit); };
   NumberText text{.label = "visible in",
                   .lines = {"median " + time(spread.p50) + ", p99 " + time(spread.p99) + ", max " + time(spread.max) +
-                            " (lower bounds, over " + counted(spread.count, "write") + ")"}};
+                            " (lower bounds, from " + counted(spread.count, "write") + ")"}};
   if (slowest.read == kNoOp) return text;
   text.lines.push_back("slowest: " + some_operations(history, {slowest.write}) + ", missed by " + some_operations(history, {slowest.read}));
   return text;
@@ -88,8 +88,8 @@ std::vector<NumberText> asynchrony_text(const History& history, const Asynchrony
   if (measured.visible_after) numbers.push_back(visible_after_text(history, *measured.visible_after, measured.slowest));
   if (measured.lost) numbers.push_back(lost_writes_text(history, *measured.lost));
   if (measured.lacks_final_reads) {
-    const std::string how = history.timed() ? "mark them, or pass --settled-after DURATION" : "mark them in the file";
-    numbers.push_back({.label = "lost writes", .lines = {"not measured without final reads: " + how}});
+    const std::string how = history.timed() ? "mark reads as final, or pass --settled-after DURATION" : "mark reads as final in the file";
+    numbers.push_back({.label = "lost writes", .lines = {"not measured: no final reads; " + how}});
   }
   if (!measured.duplicates.empty()) {
     numbers.push_back(

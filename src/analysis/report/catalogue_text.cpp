@@ -70,13 +70,13 @@ std::string_view text_of(Agreement agreement) {
 
 /// What a row asks, by its columns.
 std::string definition_text(const Model& model) {
-  if (model == kKafka) return "checks the offsets that sends and polls returned; needs final polls; only the object kafka";
+  if (model == kKafka) return "checks the offsets that sends and polls returned; needs final polls; applies only to --object kafka";
   if (textbook::is_schedule_model(model)) return "checks the order of the steps of committed transactions; needs a schedule, such as r1(A) w2(A) w1(A)";
   switch (model.change) {
     case Change::none: break;
-    case Change::each_read_alone: return "linearizable when each read is checked on its own; per key; needs times; any object with reads";
-    case Change::reads_earlier: return "linearizable when each read may start earlier by the bound; per key; needs times and a bound (--staleness); any object with reads";
-    case Change::settled: return "the final reads must see all ok updates, applied in any order; per key; needs final reads (marks or --settled-after); any object with reads, and queues";
+    case Change::each_read_alone: return "like linearizable, but each read is checked on its own; per key; needs times; any object with reads";
+    case Change::reads_earlier: return "like linearizable, but a read may be stale by up to the bound; per key; needs times and a bound (--staleness); any object with reads";
+    case Change::settled: return "the final reads must see all successful updates, applied in any order; per key; needs final reads (marked in the file, or by --settled-after); any object with reads, and queues";
   }
   return "a read must see " + text_of(model) + "; arb extends " + std::string(text_of(model.extends)) + "; one arb for " + std::string(text_of(model.agreed_by)) + "; " +
          (model.scope == Scope::per_key ? "per key" : "over all keys") + (model.needs_times ? "; needs times" : "") +
@@ -174,7 +174,8 @@ std::string aliases_text() {
 std::string lattice_text() { return LatticeDrawing().draw(); }
 
 std::string catalogue_text(const Palette& palette) {
-  std::string text;
+  std::string text = "The last line of each entry defines the model in the notation of docs/semantics.md: so is session order,\n"
+                     "wr is reads-from, ww is write order, rt is real-time order, and arb is a total (arbitration) order.\n\n";
   for (const Model* model : catalogue()) {
     if (model == operation_models().front()) text += palette.strong("Models of single operations") + "\n";
     if (*model == kStrictSerializable) text += "\n" + palette.strong("Models of transactions (some of the models above also apply to transactions)") + "\n";

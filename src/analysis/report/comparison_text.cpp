@@ -65,7 +65,7 @@ std::string direction_sentence(const ModelRelation& relation) {
     case Implies::no: return from + " does not imply " + to + ".";
     case Implies::unknown: break;
   }
-  return "Clio does not know whether " + from + " implies " + to + "; none of Clio's examples disproves that.";
+  return "Clio does not know whether " + from + " implies " + to + ", but has no counterexample.";
 }
 
 std::string comparison_answer(const ModelRelation& forth, const ModelRelation& back) {
@@ -73,7 +73,7 @@ std::string comparison_answer(const ModelRelation& forth, const ModelRelation& b
   if (*forth.from == *forth.to) return "These are the same model.";
   if (*forth.from == kKafka || *forth.to == kKafka) {
     return first + " and " + second +
-           " cannot be compared: kafka applies only to logs with offsets, and no other model applies to such logs.";
+           " cannot be compared: the model 'kafka' applies only to logs with offsets, and no other model applies to such logs.";
   }
   if (textbook::is_schedule_model(*forth.from) != textbook::is_schedule_model(*forth.to)) {
     return first + " and " + second +
@@ -103,7 +103,7 @@ std::string comparison_answer(const ModelRelation& forth, const ModelRelation& b
       text += " The implication may fail if a compare-and-set has an unknown outcome.";
     if (*relation->to == kEventual) text += " The implication may fail for a queue that was not fully drained.";
   }
-  if (*forth.from == kEventual || *forth.to == kEventual) text += " eventual applies only to histories with final reads.";
+  if (*forth.from == kEventual || *forth.to == kEventual) text += " The model 'eventual' applies only to histories with final reads.";
   if (*forth.from == kBoundedStaleness || *forth.to == kBoundedStaleness)
     text += " bounded-staleness depends on its bound; with a bound of 0 it equals linearizable.";
   return text;
@@ -119,7 +119,8 @@ std::string separation_text(const ModelRelation& relation, const Palette& palett
   text += "\n" + violation_headline(example.history, *relation.to, {}, example.violation, {.palette = palette});
   text += comparison_lines(example.violation.explanation, "    ");
   if (!BaseRelations(example.history).gaps())
-    text += comparison_lines("Operations of one process share a column here, so real time does not order them.");
+    text += comparison_lines(
+        "In this example, a process calls an operation at the instant when its previous one returns, so real time does not order the two.");
   if (!example.smallest_among.empty())
     text += comparison_lines("This example is minimal: no shorter history of " + example.smallest_among + " separates the two models.");
   return text;

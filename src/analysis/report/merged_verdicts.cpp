@@ -105,12 +105,12 @@ std::vector<Warning> warnings_of_shares(const std::vector<Share>& shares, std::u
   if (operations == 0) warnings.push_back(no_operations());
   if (!unidentified.empty() && shares.size() > 1) {
     const std::string what =
-        (unidentified.size() == 1 ? "shard " : "shards ") + listed(unidentified) + " could not be compared with the others";
+        (unidentified.size() == 1 ? "shard " : "shards ") + listed(unidentified) + " used the same input and options as the others";
     warnings.push_back({"shards-not-compared",
-                        "the content and options of " + what +
-                            "; only the file's name and size were compared, because a shard has no digest if it was read from a pipe or "
-                            "checked by an earlier version of Clio",
-                        what + ", except by name and size"});
+                        "cannot confirm that " + what +
+                            ". A shard that read from a pipe, or ran with an earlier version of Clio, records no digest of its input "
+                            "and options. Only the file's name and size were compared",
+                        "cannot confirm that " + what});
   }
   return warnings;
 }

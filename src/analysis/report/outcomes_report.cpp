@@ -116,13 +116,13 @@ class OutcomesPrinter {
     print_headings();
     for (std::size_t i = 0; i < shown; ++i) print_row(rows[i]);
     const auto dash = [](const Heading& heading) { return heading.values.front() == "-"; };
-    std::string legend = "✓ allowed, ✗ forbidden (with the number of its reason)";
+    std::string legend = "✓ allowed, ✗ forbidden (the number refers to a reason below)";
     if (std::any_of(headings_.begin(), headings_.end(), dash)) legend += "; a dash means the initial value";
     out_ << '\n' << "  " << form_.palette.faint(legend) << '\n';
     if (shown == space_.size()) return;
     print_paragraph("The table shows " + (shown < rows.size() ? "the first " + std::to_string(shown) + " of " : std::string()) + "the " +
                     counted(rows.size(), "outcome") + " that " +
-                    std::string(table_.columns.size() == 1 ? table_.columns.front().model->id : "some model") +
+                    std::string(table_.columns.size() == 1 ? table_.columns.front().model->id : "at least one model") +
                     " allows; --all prints all " + std::to_string(space_.size()) + ".");
   }
 

@@ -73,7 +73,7 @@ std::string staleness_rows(const Palette& palette, const Staleness& staleness, b
   std::string text =
       row(palette, "staleness",
           counted(staleness.reads, "read") + ", " + std::to_string(staleness.stale.size()) + " certainly stale" +
-              (staleness.without_source == 0 ? "" : ", " + std::to_string(staleness.without_source) + " more that match no write"));
+              (staleness.without_source == 0 ? "" : "; not measured: " + std::to_string(staleness.without_source) + " whose value matches no write"));
   if (staleness.stale.empty()) return text;
   std::vector<std::int64_t> ages;
   for (const StaleRead& read : staleness.stale) ages.push_back(read.time);

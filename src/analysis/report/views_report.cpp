@@ -18,11 +18,15 @@ bool holds_with_views(const Verdict& verdict) { return verdict.answer == Answer:
 
 /// What a read must see in a row that orders only writes.
 std::string sight_text(const Model& model) {
-  if (model == kReadYourWrites) return "the earlier writes of its process";
-  if (model == kMonotonicReads) return "the writes that its process has already read";
-  if (model == kMonotonicWrites) return "any write that a process issued before another write that the reader has read";
-  if (model == kWritesFollowReads) return "any write that a process had read before issuing a write that the reader has read";
-  return "the writes that causally precede it";
+  if (model == kReadYourWrites) return "In that order, a process never reads a write older than its own earlier writes";
+  if (model == kMonotonicReads) return "In that order, a process never reads a write older than one that it has already read";
+  if (model == kMonotonicWrites)
+    return "Suppose that a process made write A and then write B. In the order shown, a process that has read B never reads a write older "
+           "than A";
+  if (model == kWritesFollowReads)
+    return "Suppose that a process read write A and then made write B. In the order shown, a process that has read B never reads a write "
+           "older than A";
+  return "In that order, a read never returns a write older than the writes that causally precede the read";
 }
 
 }  // namespace
@@ -38,11 +42,8 @@ std::string views_heading(const ProcessViews& views) {
         "key. ";
   }
   if (!std::all_of(all.begin(), all.end(), serial)) {
-    text +=
-        "On a line with \"for\", only the writes are ordered, as the model requires no more. Each read after \"for\" returns a write no "
-        "older "
-        "than " +
-        sight_text(model) + ". ";
+    text += "A line \"WRITES for READS\" shows an order of the writes that explains those reads; the model does not order reads. " +
+            sight_text(model) + ". ";
   }
   if (std::adjacent_find(all.begin(), all.end(), [](const ProcessView& a, const ProcessView& b) { return a.process == b.process; }) !=
       all.end()) {
@@ -109,7 +110,7 @@ std::string model_views_text(const History& history, const ProcessViews& views, 
   for (const ProcessView& view : shown) label_width = std::max(label_width, columns(label(view)));
   ViewLines lines(history, options.width);
   if (!views.witness.agreed.empty()) {
-    lines.begin("everyone agrees on", 0);
+    lines.begin("shared write order", 0);
     lines.add(views.witness.agreed, std::nullopt);
   }
   for (const ProcessView& view : shown) {
@@ -183,7 +184,7 @@ std::string views_text(const Judgement& judgement, const Limits& limits, const T
       missing[views.missing].emplace_back(verdict.model->id);
       if (verdict.witness.empty() || judged_over_transactions(*verdict.model, judgement.history())) continue;
       ViewLines lines(judgement.history(), options.width);
-      lines.begin("everyone agrees on", 0);
+      lines.begin("shared write order", 0);
       lines.add(verdict.witness, std::nullopt);
       text += "\n  " + std::string(verdict.model->id) + " holds in this order of the writes:\n" + lines.text();
     }

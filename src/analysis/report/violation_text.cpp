@@ -111,7 +111,7 @@ class ViolationBlock {
     std::string blamed;
     const bool blames = counterexample_.blamed != kNoOp;
     if (const OpId op = counterexample_.blamed; form_.folder && !is_joined() && blames && history_.line(op) != 0) {
-      return "line " + std::to_string(history_.line(op)) + " of the file with the operations of " +
+      return "line " + std::to_string(history_.line(op)) + " of the file that has the operations of " +
              clipped(printable(describe(history_, history_.process(op))), 20);
     }
     if (is_joined()) {
@@ -144,7 +144,7 @@ class ViolationBlock {
     switch (counterexample_.unvalidated) {
       case Counterexample::Unvalidated::too_large: return "too large to validate";
       case Counterexample::Unvalidated::out_of_time: return "no time to validate";
-      case Counterexample::Unvalidated::only_as_built_in: return "validated without the script";
+      case Counterexample::Unvalidated::only_as_built_in: return "not validated against the script";
       case Counterexample::Unvalidated::other: break;
     }
     return "not validated";
@@ -173,7 +173,7 @@ class ViolationBlock {
     }
     const std::vector<OpId>& all = counterexample_.operations;
     text += std::string(kBodyIndent) +
-            (all.size() == 1 ? "this operation alone violates" : "these " + counted(all.size(), "operation") + " alone violate") +
+            (all.size() == 1 ? "this operation alone violates" : "these " + counted(all.size(), "operation") + " are enough to violate") +
             " the model:\n";
     const std::vector<OpId> listed(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(std::min(all.size(), kListedMax)));
     const ShortValues short_values(history_, listed);

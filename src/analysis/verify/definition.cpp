@@ -53,7 +53,7 @@ struct View {
     for (const Index u : order) look_at_base(u);
     for (std::size_t cell = 0; cell < f.cells.size(); ++cell)
       for (std::size_t i = 0; i < f.cells[cell].version.size(); ++i)
-        require(i < writers[cell].size() && order[writers[cell][i]] == f.cells[cell].version[i], "an order contradicts the order of the appends that a list shows");
+        require(i < writers[cell].size() && order[writers[cell][i]] == f.cells[cell].version[i], "the certificate's order contradicts the order of elements in a list read");
     if (f.follows_versions()) steps.take(f.readings.size() + order.size()), require_versions(f, f.marks(source), &place);
     const auto in_session = [&](Index r) { return std::tuple(f.process(f.readings[r].unit), f.units[f.readings[r].unit].rank, r); };
     std::sort(readings.begin(), readings.end(), [&](Index a, Index b) { return in_session(a) < in_session(b); });
@@ -78,7 +78,7 @@ struct View {
       steps.take(1 + f.units[at].readings.size());
       const auto precedes = [&](Index before, std::string_view why) { require(before == kNone || place[before] < place[u], why); };
       if (at != u && place[at] != kNone) return precedes(at, "an order contradicts the session order of a process");
-      for (const Index r : f.units[at].readings) precedes(f.extends('r') ? source[r] : kNone, "an order puts a read before its source");
+      for (const Index r : f.units[at].readings) precedes(f.extends('r') ? source[r] : kNone, "an order puts a read before the write that it reads from");
     }
   }
 
@@ -87,7 +87,7 @@ struct View {
     const Index w = source[r], own = f.readings[r].unit, cell = f.readings[r].cell;
     const auto look_at = [&](Index other) {
       const bool late = other != w && other != own && (w == kNone || place[other] > place[w]);
-      if (late) require(false, "operation " + std::to_string(index(f.readings[r].op)) + " must see a write that is ordered after its source");
+      if (late) require(false, "operation " + std::to_string(index(f.readings[r].op)) + " is stale in the certificate's order: it must see a later write than its source");
     };
     if (f.row.sees == "+" && past_writes(own, cell)) look_at(order[last_in_past[cell]]);
     for (std::string_view paths = f.row.sees; f.row.sees != "+" && !paths.empty();) {
@@ -100,7 +100,7 @@ struct View {
         if (path[0] == 'a') last = std::max(last, place[u]);
       }
       if (path[0] != 'a' || seen.empty()) continue;
-      require(path != "a" || w == kNone || place[w] < last, "a read is ordered before its source");
+      require(path != "a" || w == kNone || place[w] < last, "a read is ordered before the write that it reads from");
       auto writer = std::upper_bound(writers[cell].begin(), writers[cell].end(), last);
       if (writer != writers[cell].begin() && order[*(writer - 1)] == own) --writer;
       if (writer != writers[cell].begin()) look_at(order[*(writer - 1)]);
@@ -153,7 +153,7 @@ Facts::Facts(const History& h, const Row& r, Steps& steps)
     : Footprints(h, {.unknown_cas_read = !r.over_transactions(h) && r.agreed == Row::everyone, .sessions_of_keys = r.per_key, .readings_max = steps.left / 100,
                      .poll = steps.poll, .no_own_future = r.base == "s" && !r.first_rules}), row(r) {
   require(unusable.empty(), unusable);
-  require(!replayed() || (r.agreed == Row::everyone && r.sees == "a"), sourceless + ", but the model requires sources");
+  require(!replayed() || (r.agreed == Row::everyone && r.sees == "a"), sourceless + "; this model needs to know which write each read saw");
   const bool any_object = r.over_transactions(h) || r.judges == Row::operations || h.object() == Object::register_;
   require(any_object && (r.over_transactions(h) || !h.transactional()), "the model is not defined for this history");
   require(!extends('t') || h.timed() || h.empty(), "the model needs times, and the history has none");
@@ -181,7 +181,7 @@ void require_satisfied(const Facts& f, const Execution& execution, Steps& steps)
   // Views that share an order are checked together, unless each has its own reads in it.
   std::map<std::pair<std::size_t, Index>, std::vector<Index>> groups;  // by order and view: the readings to explain
   const auto group_of = [&](Index view) -> std::vector<Index>& {
-    require(execution.order_of.contains(view), "an order is missing");
+    require(execution.order_of.contains(view), "the certificate is missing the \"order\" line of a view");
     return groups[{execution.order_of.at(view), f.row.sees == "a" ? view : 0}];
   };
   for (Index r = 0; r < f.readings.size(); ++r) {
@@ -191,8 +191,8 @@ void require_satisfied(const Facts& f, const Execution& execution, Steps& steps)
     const bool has_source = named != execution.source.end();
     if (has_source) source[r] = named->second;
     const bool possible = f.may_be_source(r, source[r]) && (source[r] == kNone || effective[source[r]]);
-    std::string wrong = !reading.wrong.empty() ? reading.wrong : !has_source ? "it has no source" : possible ? "" : "it cannot have read from the stated source";
-    if (wrong.empty() && f.own_future(r, source[r])) wrong = "its source is a later write of its own process";
+    std::string wrong = !reading.wrong.empty() ? reading.wrong : !has_source ? "it has no \"source\" line" : possible ? "" : "it cannot have read from the stated source";
+    if (wrong.empty() && f.own_future(r, source[r])) wrong = "it would read from a later write of its own process";
     require(wrong.empty(), "operation " + std::to_string(index(reading.op)) + " cannot be explained: " + wrong);
     group_of(f.view_of(r)).push_back(r);
   }

@@ -58,7 +58,7 @@ void require_replay(const Facts& f, const std::vector<Index>& order, Steps& step
   for (const Index u : order)
     for (const OpId op : f.operations(u)) {
       steps.take(objects.size_for(op));
-      if (!objects.take(op)) require(false, "operation " + std::to_string(index(op)) + " cannot have its recorded result at this position");
+      if (!objects.take(op)) require(false, "operation " + std::to_string(index(op)) + " does not return its recorded result when the certificate's order is replayed");
     }
 }
 
@@ -77,7 +77,7 @@ static OpId first_needed(const Facts& f, const History& rules, const std::set<Op
 std::string require_unexplained(const Facts& f, const std::set<OpId>& named, Steps& steps) {
   const OpId needed = first_needed(f, f.history, named);
   const bool recognised = needed != kNoOp && f.built_in && first_needed(f, *f.built_in, named) == kNoOp;
-  require(needed == kNoOp || f.history.object() == Object::user, "operation " + std::to_string(index(needed)) + " is not listed, but a listed operation may depend on it");
+  require(needed == kNoOp || f.history.object() == Object::user, "operation " + std::to_string(index(needed)) + " is omitted, but may affect a listed operation's result");
   // A stored certificate may leave operations out because its script was recognised as a text. Then the search also gets all operations on
   // the named keys that may come before a named one, so it would find the beginning of any order that explains the history.
   std::set<OpId> searched = named;
@@ -85,7 +85,7 @@ std::string require_unexplained(const Facts& f, const std::set<OpId>& named, Ste
     if (f.unit_of[i] != kNone && std::any_of(named.begin(), named.end(), [&](OpId op) { return f.history.key(op) == f.history.key(id_at<OpId>(i)); }) &&
         !std::all_of(named.begin(), named.end(), [&](OpId op) { return f.precedes(f.unit_of[index(op)], f.unit_of[i]); })) searched.insert(id_at<OpId>(i));
   require(!explained(f, searched, named, steps), "the listed operations are not a violation: they have a valid order");
-  return !recognised ? "" : ", if the script behaves like the built-in " + std::string(name_of(f.built_in->object())) + ": the omitted operations were not run on the script";
+  return !recognised ? "" : ", if the script behaves like the built-in " + std::string(name_of(f.built_in->object())) + " (omitted operations were not checked against the script)";
 }
 
 }  // namespace clio::verify

@@ -161,26 +161,26 @@ class Reader {
   using Atom = std::array<Index, 4>;
   void require_of_plain_lists(bool satisfied) {
     const ListFinding found = judge_plain_lists(f_.history, f_.row.sees.substr(0, f_.row.sees.find(' ')), [&](std::size_t count) { steps_.take(count); });
-    if (satisfied) require(!found.is_violation(), "operation " + std::to_string(index(found.read)) + " cannot be explained: its list does not match the appends it must see");
-    else require(found.is_violation(), "the model holds: without transactions, a list need not be a prefix of the longest list");
+    if (satisfied) require(!found.is_violation(), "operation " + std::to_string(index(found.read)) + " returned a list that does not match the appends that it must see");
+    else require(found.is_violation(), "the certificate claims a violation, but the model holds: without transactions, a list read need not be a prefix of the longest one");
   }
   std::string_view word() { return take(words_, ' '); }
   Index unit(std::string_view word) const {
     const Index op = number(word), u = op < f_.unit_of.size() ? f_.unit_of[op] : kNone;
-    require(u != kNone && index(f_.units[u].first) == op, "the number on this line is not the first operation of a transaction that may have taken effect");
+    require(u != kNone && index(f_.units[u].first) == op, "invalid transaction number; expected the first operation of a transaction that may have taken effect");
     return u;
   }
   Index source(std::string_view word) const { return word == "initial" ? kNone : unit(word); }
   Index reading(std::string_view word) const {
     const OpId op{number(take(word, '.'))};
     const auto found = f_.reading_of.find({op, word.empty() ? kNull : ValueId{number(word)}});
-    require(found != f_.reading_of.end(), "the number on this line is not an operation that reads from outside its own transaction");
+    require(found != f_.reading_of.end(), "this line has an invalid read number; expected the number of an external read (one that does not read its own transaction's write)");
     return found->second;
   }
   Index view(std::string_view word) const {
     if (f_.row.agreed == Row::each_read) return reading(word);
     const Index view = number(word);
-    require(view < (f_.row.agreed == Row::everyone ? 1 : f_.history.process_count()), "there is no such view");
+    require(view < (f_.row.agreed == Row::everyone ? 1 : f_.history.process_count()), "the view number on this line is out of range");
     return view;
   }
 
@@ -191,15 +191,15 @@ class Reader {
     if (atom[0] == kBefore) atom[1] = view(word());
     atom[2] = atom[0] == kSource ? reading(word()) : unit(word());
     if (atom[0] != kEffective) atom[3] = source(word());
-    require(!proof_, "atoms must be declared first");
+    require(!proof_, "\"atom\" lines must come before all clauses");
     require(atoms_.try_emplace(atom, static_cast<int>(atoms_.size() + 1)).second, "this atom is already declared");
   }
   /// Operations of a violation that shows in what the objects answer.
   void only() {
-    require(f_.replayed(), "the reads of this history have sources, so a violation must be proved with clauses");
+    require(f_.replayed(), "an \"only\" line is not allowed for this history: its reads can be matched to writes, so the proof must use clauses");
     do {
       const Index op = number(word());
-      require(op < f_.unit_of.size() && f_.unit_of[op] != kNone, "the number on this line is not an operation that may have taken effect");
+      require(op < f_.unit_of.size() && f_.unit_of[op] != kNone, "this line has an invalid operation number; expected the number of an operation that may have taken effect");
       require(only_.insert(OpId{op}).second, "this operation is already listed");
       steps_.take(f_.history.size() * SequentialObjects::size_of(f_.history, OpId{op}));  // which every other one is compared with
     } while (!words_.empty());
@@ -209,7 +209,7 @@ class Reader {
     return atoms_.at(atom);
   }
   int before(Index v, Index a, Index b) const {
-    require(a != b && f_.ordered(v, a) && f_.ordered(v, b), "the order does not contain both operations");
+    require(a != b && f_.ordered(v, a) && f_.ordered(v, b), "this line must name two different operations that are both in the view's order");
     const auto known = atoms_.find({kBefore, v, a, b});
     return known != atoms_.end() ? known->second : -literal({kBefore, v, b, a});
   }
@@ -220,7 +220,7 @@ class Reader {
   void learn() {
     while (!words_.empty()) {
       const int literal = number<int>(word()), most = static_cast<int>(atoms_.size());
-      require(literal != 0 && -most <= literal && literal <= most, "there is no such atom");
+      require(literal != 0 && -most <= literal && literal <= most, "this clause uses an atom number that is not declared");
       clause_.push_back(literal);
     }
     require(proof_->derived(clause_), "the clause does not follow by unit propagation");
@@ -248,7 +248,7 @@ class Reader {
     const std::string_view by = word();
     const Index r = by == "-" ? kNone : reading(by);
     const Version version = r == kNone ? f_.version_of(w, cell) : f_.version_seen(r);
-    require(version && (r == kNone || f_.readings[r].cell == cell), "this operation has no version on that key");
+    require(version && (r == kNone || f_.readings[r].cell == cell), "an operation on this line has no version for the key being compared");
     if (r != kNone) clause_.push_back(-read_from(r, w));
     return {cell, *version, r, w};
   }
@@ -275,7 +275,7 @@ class Reader {
   void sees(Index v) {
     const Index r = reading(word()), w = source(word()), other = unit(word()), own = f_.readings[r].unit, end = follow(v, other, r);
     const bool possible = v == f_.view_of(r) && end == own && other != own && other != w && f_.writes(other, f_.readings[r].cell);
-    require(possible, "the path does not lead from another write of the key to this read in the read's view");
+    require(possible, "this line must use the read's view, and its path must lead to the read from another write of the same key");
     const bool causal = f_.row.sees == "+" && letters_.find_first_not_of("sr") == letters_.npos;
     const bool named = (" " + std::string(f_.row.sees) + " ").find(" " + letters_ + " ") != letters_.npos;
     require(!letters_.empty() && (causal || named), "the model does not require the read to see this write");
@@ -353,7 +353,7 @@ std::string checked(const History& recorded, std::string_view text, Steps& steps
   }
   line = 0;
   return std::string(row->id) + " is " + std::string(verdict) + (bound ? " with the bound " + duration_text(*bound, history.header().time_unit) : "") +
-         (by_versions ? " with the version order" : recorded.header().version_order ? " without the version order" : "") + reader.conclude(satisfied);
+         (by_versions ? ", using the version order" : recorded.header().version_order ? ", ignoring the version order" : "") + reader.conclude(satisfied);
 }
 
 }  // namespace

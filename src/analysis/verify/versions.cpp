@@ -91,8 +91,9 @@ void require_versions(const Facts& f, const std::vector<Mark>& marks, const std:
       passed.merge(current);
     }
     current.insert(mark.unit);
-    require(!passed.contains(mark.unit), "a read's source is not the latest write up to its version");
-    require(place == nullptr || mark.unit == kNone || (*place)[mark.unit] >= last_passed, "an order contradicts the versions");
+    require(!passed.contains(mark.unit), "a read did not return the latest write at or below the version that the read reported");
+    require(place == nullptr || mark.unit == kNone || (*place)[mark.unit] >= last_passed,
+            "an order in the certificate contradicts the recorded versions");
   }
 }
 

@@ -114,8 +114,8 @@ Violation Watch::explained(const History& held, const Model& model, std::size_t 
   if (Verdict& told = judgement.verdicts.front(); overwritten_or_never_written && told.counterexample) {
     told.counterexample->anomaly = Anomaly::order_violation;
     told.counterexample->explanation =
-        "The key did not have this value when it was read: either the value was overwritten so long ago that Clio has "
-        "dropped the write, or it was never written.";
+        "The read returned a value that the key did not have at that time. Either the value was never written, or it was "
+        "overwritten so long ago that Clio no longer has the write in memory.";
     told.counterexample->proof.clear();
     told.counterexample->remarks.clear();
   }

@@ -132,9 +132,10 @@ std::optional<InputError> Watch::refusal(const History& history) const {
     const OpId op = id_at<OpId>(i);
     if (history.call(op) >= horizon_) continue;
     return InputError{.line = history.line(op),
-                      .message = "an operation is invoked at " + std::to_string(history.call(op)) + ", but everything up to " +
-                                 std::to_string(horizon_) + " has already been checked; an invocation may appear at most " +
-                                 std::to_string(settings_.late_operations) + " operations late ('clio check' accepts any order)"};
+                      .message = "this invocation appears too late in the file: its time is " + std::to_string(history.call(op)) +
+                                 ", but everything up to time " + std::to_string(horizon_) +
+                                 " has already been checked. 'clio watch' accepts invocations that are at most " +
+                                 std::to_string(settings_.late_operations) + " operations out of order; 'clio check' accepts any order"};
   }
   return std::nullopt;
 }

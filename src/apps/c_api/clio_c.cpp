@@ -74,7 +74,7 @@ clio::Limits limits_of(const clio_options* options) {
   limits.gauge = clio::process_memory;
   limits.explain_briefly = true;
   if (options == nullptr) return limits;
-  if (std::isnan(options->timeout_seconds) || options->timeout_seconds < 0) throw BadArgument("the timeout is negative");
+  if (std::isnan(options->timeout_seconds) || options->timeout_seconds < 0) throw BadArgument("the timeout is negative or NaN");
   if (options->timeout_seconds > 0) {
     limits.time = std::chrono::nanoseconds(static_cast<std::int64_t>(std::min(options->timeout_seconds * 1e9, 9e18)));
     limits.explain_time = std::min(*limits.explain_time, *limits.time);
@@ -177,7 +177,7 @@ int clio_object_from_lua(const char* name, const char* text, clio_object** objec
 
 int clio_object_from_functions(const char* name, const clio_object_functions* functions, clio_object** object, char** error) {
   return hand_out_object(object, error, [&] {
-    if (name == nullptr || functions == nullptr || functions->initial == nullptr || functions->step == nullptr) throw BadArgument("the name or a function is null");
+    if (name == nullptr || functions == nullptr || functions->initial == nullptr || functions->step == nullptr) throw BadArgument("the name, functions, functions->initial and functions->step must not be null");
     return clio::function_object(name, *functions);
   });
 }

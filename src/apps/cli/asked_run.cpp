@@ -59,8 +59,8 @@ TestDescription test_named(const RecordRequest& request) {
   if (!has_clients && request.setting("protocol").empty()) servers.system = system_of_urls(servers.at);
   if (servers.system.empty() && (request.launch || !servers.at.empty())) {
     throw UsageError(
-        has_clients ? "--launch and --at require --system. With --server, Clio always starts the servers; with --client alone, your client "
-                      "must find them itself"
+        has_clients ? "--launch and --at require --system. Omit them to test your own server: Clio starts it if you pass --server, "
+                      "and otherwise your client must know its address"
                     : "--launch and --at require --system: redis, postgres, etcd or zookeeper. You can omit --system only if --at has a "
                       "redis://, rediss:// or postgresql:// URL");
   }
@@ -100,7 +100,7 @@ std::vector<std::string> warnings_without_servers(const RecordRequest& request) 
   std::vector<std::string> warnings;
   if (request.runtime == "sim") warnings.emplace_back("--runtime sim needs --server or --launch; this run is in real time");
   if (const std::optional<std::string> placeholder = server_placeholder_in(request.servers.client))
-    warnings.push_back(*placeholder + " in --client is not replaced, because this placeholder requires --server");
+    warnings.push_back(*placeholder + " in --client is left as it is, because Clio replaces this placeholder only if you pass --server");
   return warnings;
 }
 

@@ -56,11 +56,11 @@ constexpr const char* kCheckFooter = R"(Examples:
   clio check --join logs/                         combine the clients' logs into one history
   clio check -m bounded-staleness --staleness 500ms history.jsonl
 
-Exit status (if histories differ, the order of precedence is 4, 2, 1, 3, 0):
+Exit status (if several apply, the order of precedence is 4, 2, 1, 3, 0):
   0  every model passed with -m holds; without -m, all models were decided (satisfied or violated)
   1  a model passed with -m is violated
   2  bad usage, unreadable input, or a model passed with -m does not apply to the history or
-     could not have been violated by it (see --allow-untested)
+     is untested, for example because there are no reads (see --allow-untested)
   3  a model is undecided, because a limit was reached or the check was interrupted
   4  internal error)";
 
@@ -130,12 +130,12 @@ class CheckCommand final : public Command {
     CLI::Option* json_file = command.add_option("--json-file", json_file_, "Write the verdicts as JSON, in addition to the usual output")->type_name("OUT")->group(kOutput);
     command.add_option("--junit", junit_, "Write the verdicts as JUnit XML")->type_name("OUT")->group(kOutput);
     command.add_flag("--allow-untested", allow_untested_, "With -m, do not fail if the history could not have violated the model, for example because it has no reads");
-    command.add_flag("--no-future-reads", no_future_reads_, "Do not allow a read to return the value of a write that began after the read ended. A model that holds only with such a read counts as violated")
+    command.add_flag("--no-future-reads", no_future_reads_, "Add this rule to every model: a read must not return the value of a write that began after the read ended")
         ->excludes("--certificate");
     colour_.add(command);
     limits_.add(command);
     const auto search = std::chrono::duration_cast<std::chrono::seconds>(*limits_.limits_of_classifying().search_time);
-    command.get_option("--timeout")->default_str("no limit with -m; without -m, a search that may take exponential time stops after " + std::to_string(search.count()) + " seconds");
+    command.get_option("--timeout")->default_str("no limit with -m; without -m, " + std::to_string(search.count()) + " seconds for a search that may take exponential time");
     CLI::Option* memory = command.get_option("--memory");
     memory->default_str(memory->get_default_str() + "; without -m, a search that may take exponential time is also limited to half of the machine's memory");
     input_.add_reading(command);
@@ -290,8 +290,8 @@ class CheckCommand final : public Command {
     if (question.models.empty()) throw UsageError("--shard requires -m with a model that can be checked one key at a time: linearizable, cache, regular or bounded-staleness");
     for (const Model* model : question.models) {
       if (*model == kLinearizable || *model == kCache || *model == kRegular || *model == kBoundedStaleness) continue;
-      const char* const why = *model == kEventual ? " needs the final reads of all keys" : " depends on all keys together";
-      throw UsageError("--shard: " + std::string(model->id) + why + ", so it cannot be checked in shards; only linearizable, cache, regular and bounded-staleness can be checked one key at a time");
+      const char* const why = *model == kEventual ? " needs the final reads of all keys" : " depends on the order of operations across keys";
+      throw UsageError("--shard: " + std::string(model->id) + why + ", so it cannot be checked in shards. Only linearizable, cache, regular and bounded-staleness can be checked one key at a time");
     }
     for (const std::string* output : {&certificate_, &report_, &dot_, &junit_}) {
       if (!output->empty()) throw UsageError("--shard cannot be used with --certificate, --report, --dot or --junit, because a shard only prints a partial result for --merge");

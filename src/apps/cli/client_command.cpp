@@ -29,7 +29,7 @@ class ClientCommand final : public Command {
     if (text == nullptr) throw UsageError("this command is internal; see 'clio try --help'");
     const api::Api api = api::api_in(Members(parsed(text), "api"), warm_up_ms_ ? api::Rules::optional : api::Rules::required);
     const std::vector<std::string> addresses = split_at_commas(addresses_);
-    if (addresses.empty()) throw UsageError("\"addresses\" contains no address");
+    if (addresses.empty()) throw UsageError("--addresses is empty; expected addresses separated by commas");
     if (!warm_up_ms_) {
       api::serve_session(api, addresses, session_, std::cin, console.raw->out);
       return ExitStatus::holds;

@@ -60,7 +60,8 @@ class DebugCommand final : public Command {
     command.add_flag("--gdb", visit_.gdb, "Stop the node and attach gdb to it");
     add("--core", visit_.core, "FILE", "Write a core dump of the node, for a debugger such as gdb or delve");
     command.add_flag("--when", when_,
-                     "Find when the failure became inevitable. Clio continues the run from many points with new random choices, and "
+                     "Find when the failure became inevitable. Clio replays the run up to many points, and continues from each with new "
+                     "random choices. It "
                      "reports the first point from which every attempt fails");
     command.add_flag("--json", json_, "With --when, print the result as JSON");
     command.add_flag("--whole", whole_, "Use the original failing run instead of the smallest run that shrinking found");
@@ -127,7 +128,7 @@ class DebugCommand final : public Command {
     const std::string microseconds = in_microseconds(at_);
     if (run::Time at = 0; (microseconds != at_ || at_ == "0") && read_number_text(microseconds, at) && at >= 0 && at <= kDay) return at;
     throw UsageError("--at is \"" + at_ +
-                     "\"; expected a time with its unit such as 2500ms, a line of the history such as line:5, or the word violation");
+                     "\"; expected a time with its unit such as 2500ms, a line of the history such as line:5, or the word 'violation'");
   }
 
   [[nodiscard]] std::size_t node(const Replayed& replayed) const {
@@ -182,7 +183,9 @@ class DebugCommand final : public Command {
     (void)!std::system(line.c_str());  // NOLINT(cert-env33-c)
     if (int status = 0; std::ifstream(visit_.done) >> status) return static_cast<ExitStatus>(status);
     const run::Time last = replayed.steps.empty() ? 0 : replayed.steps.back().at;
-    if (visit_.at <= last) throw UsageError(kept.name() + " did not reach the requested time:\n" + run::output_end(folder.path() / "said"));
+    if (visit_.at <= last)
+      throw UsageError("the replay of " + kept.name() + " stopped before the requested time. Its output ends with:\n" +
+                       run::output_end(folder.path() / "said"));
     throw UsageError(kept.name() + " ended before the requested time; its last step is at " + time_text(last) +
                      (kept.is_smallest() ? ". To use the times of the original run, pass --whole" : ""));
   }
@@ -192,7 +195,7 @@ class DebugCommand final : public Command {
     for (run::Time& at : moments) at = std::max<run::Time>(0, at - replayed.origin);
     std::optional<WorkProgress> progress(console);
     const auto watch = [&](std::size_t runs, std::size_t runs_max) {
-      progress->show([&](double seconds) { return "branching  " + runs_text(seconds, runs, runs_max); });
+      progress->show([&](double seconds) { return "trying alternative runs  " + runs_text(seconds, runs, runs_max); });
     };
     run::When when = when_it_went_wrong(kept.subject(), replayed.scenario, *replayed.finding, moments,
                                         {.site = kept.site(), .check = kept.check_options(false), .watch = watch});

@@ -129,7 +129,7 @@ class DrawCommand final : public Command {
     if (!undecided.empty() && (!model_.empty() || what_ == "counterexample")) return Unexpected("nothing to draw: " + undecided);
     if (what_ == "counterexample") return Unexpected("nothing to draw: " + (model_.empty() ? "no model is violated" : model_ + " is not violated") + ", so there is no counterexample");
     if (judgement.verdicts.size() == 1 && judgement.verdicts.front().answer == Answer::violated) return Unexpected("nothing to draw: " + model_ + " is violated, so there is no witness");
-    return Unexpected("nothing to draw: " + (model_.empty() ? std::string("no satisfied model has a witness that is") : model_ + " is satisfied, but its witness is not") + " a single order of all operations");
+    return Unexpected("nothing to draw: a witness is drawn as a single order of all operations, but " + (model_.empty() ? std::string("Clio found no such order for any model") : "Clio found no such order for " + model_ + ", although the model holds"));
   }
 
   [[nodiscard]] std::string rendered(const draw::Picture& picture, const std::string& form, Console& console) const {

@@ -118,9 +118,9 @@ std::string ignored_operations(const WorkloadChecker& checker, const jepsen::Che
   const std::vector<jepsen::Recorded>& all = input.log.operations;
   const auto first = std::find_if(all.begin(), all.end(), is_other);
   if (checker.update.empty() || first == all.end()) return {};
-  return "--model " + std::string(checker.name) + " ignores " +
-         counted(static_cast<std::uint64_t>(std::count_if(first, all.end(), is_other)), "operation") + " other than read and " +
-         std::string(checker.update) + "; the first is on line " + std::to_string(first->line);
+  return "--model " + std::string(checker.name) + " checks only 'read' and '" + std::string(checker.update) + "', so it ignores " +
+         counted(static_cast<std::uint64_t>(std::count_if(first, all.end(), is_other)), "operation") + "; the first is on line " +
+         std::to_string(first->line);
 }
 
 class ElleCliCommand final : public Command {
@@ -140,9 +140,9 @@ class ElleCliCommand final : public Command {
         ->capture_default_str()
         ->take_last();
     command
-        .add_option(
-            "-a,--anomalies", anomalies_,
-            "For list-append and rw-register, anomalies that must not occur. Each must be forbidden by one of the --consistency-models")
+        .add_option("-a,--anomalies", anomalies_,
+                    "For list-append and rw-register, anomalies that must not occur. You can list only anomalies that --consistency-models "
+                    "already forbids")
         ->type_name("ANOMALIES")
         ->take_last();
     add_choice(command, "-f,--format", format_, {"edn", "json"}, "The format of the files")->default_str("detected")->take_last();
@@ -295,10 +295,10 @@ class ElleCliCommand final : public Command {
     if (judged.answer != Answer::satisfied || !readings->as_elle) return judged;
     HistoryOrErrors& other = *readings->as_elle;
     if (other && judge_history(file, std::move(other).value(), checker, asked_, false).answer == Answer::satisfied) return judged;
-    console.err
-        << file
-        << ": unknown, because elle-cli may interpret the file differently. elle-cli derives real-time order from the order of the events "
-        << "instead of :time, and trusts the reads of :info transactions. 'clio check' does neither.\n";
+    console.err << file
+                << ": unknown, because Clio finds the history valid but elle-cli may not. Unlike 'clio check', elle-cli derives real-time "
+                   "order from "
+                << "the order of the events instead of :time, and trusts the reads of :info transactions.\n";
     judged.answer = Answer::unknown;
     return judged;
   }

@@ -88,8 +88,8 @@ void require_ruled_out(const std::string& anomalies, std::span<const ElleModel> 
     const std::vector<ElleModel> all = elle_models();
     const auto weakest =
         std::find_if(all.begin(), all.end(), [&](const ElleModel& model) { return model.violated_with == row && model.holds_with == row; });
-    throw UsageError("--anomalies " + name + " is not supported, because the selected consistency models allow this anomaly; " +
-                     std::string(weakest->name) + " forbids it");
+    throw UsageError("--anomalies " + name + " is not supported, because the selected consistency models allow this anomaly; add " +
+                     std::string(weakest->name) + " to --consistency-models to forbid it");
   }
 }
 

@@ -102,8 +102,8 @@ void refuse_models_that_do_not_apply(const ExploreRequest& request) {
   const History history = history_of(sample, request.config, header_by_hand(request.config));
   for (const Model* model : request.models) {
     std::string why = not_applicable(history, *model);
-    if (*model == kEventual) why = "a schedule has no final reads";
-    if (*model == kBoundedStaleness) why = "steps have no duration";
+    if (*model == kEventual) why = "this model needs reads after the replicas have converged, and a schedule has no such reads";
+    if (*model == kBoundedStaleness) why = "this model needs timestamps, and the search does not model time";
     if (!why.empty()) throw UsageError(std::string(model->id) + " cannot be explored: " + why + "; try -m linearizable or -m sequential");
   }
 }
@@ -190,10 +190,11 @@ class ExploreCommand final : public Command {
           ->group(kBounds);
     };
     add("--crashes", bounds_.crashes, 0, 9, "Maximum number of crashes; a crashed node may restart or stay down");
-    add("--timeouts", bounds_.timeouts, 0, 9, "Maximum number of timers that fire and have an effect");
+    add("--timeouts", bounds_.timeouts, 0, 9, "Maximum number of timeouts in a schedule. A timeout that changes nothing is not counted");
     command_.get_option("--timeouts")->default_str("0 for quorum; else " + std::to_string(bounds_.timeouts));
     add("--waits", bounds_.waits, 0, 9,
-        "For protocols with a manager, how many times the manager may wait long enough to detect failed nodes and create a new view");
+        "For protocols with a membership manager, how many times the manager's timeout may expire, which lets it detect and replace failed "
+        "nodes");
     add("--isolations", bounds_.isolations, 0, 9,
         "For protocols with a manager, how many times a running node may be disconnected from the manager");
     add("--steps", bounds_.steps, 1, 250, "Maximum number of steps in a schedule");
@@ -205,7 +206,7 @@ class ExploreCommand final : public Command {
     if (id.empty()) throw UsageError("--protocol is missing; expected " + listed(known, "or"));
     const store::Entry* protocol = store::protocol_named(id);
     if (protocol == nullptr) throw UsageError("--protocol is \"" + id + "\"; " + expected_word(id, known));
-    if (!protocol->by_hand) throw UsageError(id + " cannot be explored; expected " + listed(known, "or"));
+    if (!protocol->by_hand) throw UsageError("the protocol " + id + " cannot be explored; choose " + listed(known, "or"));
     for (const CLI::Option* option : command_.get_options()) {
       if (option->count() > 0 && !option_matters_to(*protocol, option->get_single_name()))
         throw UsageError(option->get_name() + " does not apply to " + id + "; omit it");

@@ -41,20 +41,20 @@ std::string explored_bounds(const ExploreRequest& request) {
   std::vector<std::string> parts{std::to_string(bounds.crashes) + (bounds.crashes == 1 ? " crash" : " crashes"),
                                  counted(bounds.timeouts, "timeout")};
   if (request.config.protocol->managed) {
-    parts.push_back(counted(bounds.waits, "wait") + " for the manager");
-    parts.push_back(counted(bounds.isolations, "isolation"));
+    parts.push_back(counted(bounds.waits, "manager timeout"));
+    parts.push_back(counted(bounds.isolations, "disconnection") + " from the manager");
   }
   parts.push_back(counted(bounds.steps, "step"));
   return "at most " + listed(parts) + "." + (bounds.crashes > 0 ? " A crashed node may restart or stay down." : "") +
          " Messages may be delayed, lost or duplicated any number of times." +
-         (request.config.protocol->managed ? " Heartbeats arrive immediately, unless the node is isolated." : "");
+         (request.config.protocol->managed ? " Heartbeats arrive immediately, unless the node is disconnected." : "");
 }
 
 std::string explored_without_failure(const ExploreRequest& request, const store::Exploration& search) {
   const store::Entry& protocol = *request.config.protocol;
   std::vector<std::string> checked{"the clients' history satisfies " + listed_ids(request.models)};
-  if (decides_once(protocol)) checked.emplace_back("no two values are decided");
-  if (!protocol.managed) checked.emplace_back("no client was found to be stuck while a majority is running");
+  if (decides_once(protocol)) checked.emplace_back("at most one value is decided");
+  if (!protocol.managed) checked.emplace_back("no client appears to be stuck while a majority is running");
   std::string text = explore_paragraph("Checked in every state: " + listed(checked) + ".");
   if (search.cut_by_steps)
     text += explore_paragraph("Schedules of more than " + counted(request.bounds.steps, "step") + " were not tried; raise --steps.");

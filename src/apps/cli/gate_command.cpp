@@ -68,7 +68,7 @@ class GateCommand final : public Command {
     if (configured + self_test_ + !recheck_.empty() + !merge_.empty() != 1) throw UsageError("expected exactly one of CONFIG, --self-test, --recheck FOLDER or --merge DIR");
     std::optional<gate::GateResult> base;
     if (!base_.empty()) base = base_result();
-    if (base && !recheck_.empty()) throw UsageError("--base cannot be used with --recheck, because a gate saves only some of its runs");
+    if (base && !recheck_.empty()) throw UsageError("--base cannot be used with --recheck, because the comparison needs all runs, and a gate saves only some of them");
     if (only_ && (base || !shard_.empty() || !merge_.empty() || !recheck_.empty())) throw UsageError("--only cannot be used with --base, --shard, --merge or --recheck");
     if (shrink_ && !configured && !self_test_) throw UsageError("--shrink requires CONFIG or --self-test");
     rerun_.has_summary = recheck_.empty();

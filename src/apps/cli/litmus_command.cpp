@@ -169,10 +169,10 @@ class LitmusCommand final : public Command {
       const Verdict& verdict = row.judgement.verdicts[i];
       if (!(*verdict.model == model)) continue;
       const std::string expected = row.expected[i] ? "yes" : "no";
-      const std::string where = printable(row.judgement.path) + ": " + std::string(model.id) + " expected " + expected + ", ";
+      const std::string where = printable(row.judgement.path) + ": " + std::string(model.id) + ": expected " + expected + ", ";
       if (verdict.answer == Answer::unknown) {
         outcome_ = worse(outcome_, ExitStatus::undecided);
-        surprises_.push_back(where + "undecided: " + verdict.reason);
+        surprises_.push_back(where + "but the verdict is unknown: " + verdict.reason);
         return {palette_.doubtful("?"), 1};
       }
       const bool holds = verdict.answer == Answer::satisfied;
@@ -192,7 +192,7 @@ class LitmusCommand final : public Command {
     if (!surprises_.empty()) console.out << '\n';
     for (const std::string& surprise : surprises_) console.out << surprise << '\n';
     console.out << '\n'
-                << counted(files, "history") << ", " << counted(as_expected_, "verdict") << " as expected, " << mismatches_ << " not";
+                << counted(files, "history") << ", " << counted(as_expected_, "verdict") << " as expected, " << mismatches_ << " unexpected";
     if (without_expectation_ > 0) console.out << "; " << counted(without_expectation_, "history") << " without expectations";
     console.out << '\n';
   }

@@ -73,8 +73,9 @@ std::string first_lines(const Request& request, std::uint64_t seed, std::size_t 
   std::string text = "Testing " + shell_quoted(test.bin) + " with " + std::string(name_of(test.workload)) + " on " +
                      counted(test.nodes.size(), "node") + ", ";
   text += count == 1 ? "seed " + std::to_string(seed) : "seeds " + std::to_string(seed) + " to " + std::to_string(seed + count - 1);
-  text += test.runtime == RuntimeKind::sim ? ".\nTime is simulated, so --seed reproduces a run.\n"
-                                           : ".\nTime is real, so --seed does not reproduce a run exactly: " + request.why_real + ".\n";
+  text += test.runtime == RuntimeKind::sim
+              ? ".\nTime is simulated, so --seed reproduces a run.\n"
+              : ".\nThe test runs in real time (" + request.why_real + "), so --seed does not reproduce a run exactly.\n";
   const std::string faults = test.swarm ? test.swarm->list + ", at a time scale of " + milliseconds_text(test.swarm->scale)
                                         : joined(test.nemeses, ", ", nemesis_name);
   text += "Faults: " + (test.scenario ? "from the scenario" : faults.empty() ? "none" : faults) + ".\n";
@@ -154,7 +155,8 @@ std::optional<JudgedRun> SeedRun::find_smallest(const run::Subject& nodes) {
   const std::vector<Finding>& findings = whole_.analysis.findings;
   run::RunRecord record = record_of(test_, whole_.run, findings);
   const std::string limit = short_decimals(static_cast<double>(request_.shrink_limit.count()) / 1000, 3);
-  say("\nShrinking " + scenario_size(as_run({}, record)) + " for up to " + limit + " s (--shrink-limit; Ctrl-C stops shrinking).\n");
+  say("\nShrinking a run of " + scenario_size(as_run({}, record)) + " for up to " + limit +
+      " s (set by --shrink-limit). Ctrl-C stops shrinking.\n");
 
   record = record_of(test_, whole_.run, findings, record.findings.front().code);
   const run::Finding finding = record.findings.front();
@@ -162,7 +164,8 @@ std::optional<JudgedRun> SeedRun::find_smallest(const run::Subject& nodes) {
                                    .limit = request_.shrink_limit};
   const run::Shrunk shrunk = shrink(nodes, test_.as_scenario(), {run::Trial::Outcome::fails, std::move(record), finding}, options);
   if (shrunk.repeats && shrunk.smallest == shrunk.whole) {
-    say("No smaller run fails in the same way" + (shrunk.unfinished.empty() ? "" : " so far: " + shrunk.unfinished) + ".\n");
+    say("Clio found no smaller run that fails in the same way" +
+        (shrunk.unfinished.empty() ? "" : ". A smaller run may still exist: " + shrunk.unfinished) + ".\n");
     return std::nullopt;
   }
   signals.emplace();  // forgets a signal, so that the smallest run so far can be made once more

@@ -86,7 +86,7 @@ void say_what_is_left_out(const std::string& folder, const FolderContents& conte
   }
   if (!contents.of_runs.empty()) {
     console.err << printable(folder) << ": using only the history file of each Jepsen run; skipped " << counted(contents.of_runs.size(), "file")
-                << " in which Jepsen records the same events\n";
+                << " with another copy of the same events\n";
   }
   console.err << std::flush;
 }
@@ -159,9 +159,9 @@ void InputOptions::add_reading(CLI::App& command, FormatOption format) {
   command.add_option("--object", object_, "The type of object that the operations act on: a name from 'clio models', or a Lua script that describes it")->default_str("detected")->type_name("FILE|NAME")->group(kReading);
   add_choice(command, "--read-nil", read_nil_, {"unknown", "initial"}, "In Jepsen histories, what it means if a read returns nil: the result is unknown, or the key has its initial value")->default_str("initial")->group(kReading);
   add_choice(command, "--fail-cas", fail_cas_, {"mismatch", "none"},
-             "In Jepsen histories, whether a failed cas found a different value (mismatch) or was not executed (none)")->default_str("inferred from the operation's :error and the file format")
+             "In Jepsen histories, what it means if a cas fails: the key had a different value (mismatch), or the cas was not executed (none)")->default_str("inferred from the operation's :error and the file format")
       ->group(kReading);
-  command.add_option("--columns", columns_, "The names that your CSV or JSON uses for Clio's fields and operations. For example, process=client,write=save means that the column 'client' has the process, and that 'save' is a write. You can also pass a JSON file with the mapping")->default_str("detected")->type_name("MAPPING|FILE")->group(kReading);
+  command.add_option("--columns", columns_, "The names that your CSV or JSON uses for Clio's fields and operations. For example, process=client,write=save means that the column 'client' identifies the process, and that the operation 'save' is a write. You can also pass a JSON file with the mapping")->default_str("detected")->type_name("MAPPING|FILE")->group(kReading);
   command.add_flag("--version-order", version_order_, "Use the store's version numbers to order the updates of each key, and to identify the update that each read observed")->group(kReading);
   const auto duration = [](const std::string& text) {
     const Result<Duration, std::string> read = duration_of(text);
@@ -171,7 +171,7 @@ void InputOptions::add_reading(CLI::App& command, FormatOption format) {
       ->type_name("DURATION")
       ->group(kAsynchronous)
       ->check(duration);
-  command.add_option("--settled-after", settled_after_, "For eventual, treat a read as final if it began at least this long after the last successful update of its key")->default_str("only reads marked as final in the file")
+  command.add_option("--settled-after", settled_after_, "For the model eventual, how long replicas may take to converge. A read is treated as a final read if it began at least this long after the last successful update of its key")->default_str("only reads marked as final in the file")
       ->type_name("DURATION")
       ->group(kAsynchronous)
       ->check(duration);
@@ -186,7 +186,7 @@ ReadOptions InputOptions::read_options() const {
     if (!json && (!object_.empty() || initial_.starts_with('{'))) {  // the state of a user's object, such as the accounts of a bank
       if (const Result<Json, JsonFault> members = parse_json(initial_)) json = to_value(*members);
     }
-    if (!json && initial_.find_first_of("{[\"") == 0) throw UsageError("--initial: " + initial_ + " is neither a JSON value nor a plain word");
+    if (!json && initial_.find_first_of("{[\"") == 0) throw UsageError("--initial: " + initial_ + " starts like JSON, but is not a JSON value that Clio supports");
     options.initial = json ? *json : Value(initial_);
   }
   if (object_.starts_with(kPipedModel) && object_.find_first_of("./") == std::string::npos) {  // else it is a script's file

@@ -159,7 +159,7 @@ std::string advice(const Output& output, const std::string& beginning, const std
     if (is_derived(*output.kind, input, held) || (called_like(*output.kind, input) && !holds_history(input, held))) return "did you mean " + output.option + " " + shell_quoted(input) + " " + path + "?";
   }
   if (holds_history(output.path, beginning)) return "did you mean " + output.option + " " + std::string(names_of(*output.kind).example) + " " + path + "?";
-  return "choose another file, or remove this one first";
+  return "choose another file name, or remove the existing file first";
 }
 
 }  // namespace

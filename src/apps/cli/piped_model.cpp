@@ -46,10 +46,10 @@ std::optional<std::uint32_t> number_in_text(std::string_view text) {
 std::uint32_t number_of_operation(const UserObject::Call& call) {
   const Value* const number = call.request.member("number");
   if (number == nullptr || !number->as_int() || *number->as_int() < 0 || !std::in_range<std::int32_t>(*number->as_int()))
-    throw UserObjectError("found an operation without a \"number\"; expected the number that identifies it in the model");
+    throw UserObjectError("an operation has no valid \"number\" field, which a pipe: model needs to identify the operation");
   if (call.answer != nullptr)
     throw UserObjectError(
-        "found an operation with a result; expected only its \"number\", which identifies both the request and the result");
+        "an operation has a result; omit it, because in a pipe: model the \"number\" field identifies both the request and the result");
   return static_cast<std::uint32_t>(*number->as_int());
 }
 
@@ -187,7 +187,7 @@ class PipedServer final : public UserObject::Server {
   explicit PipedServer(ModelPipe& pipe) : pipe_(pipe) {}
 
   std::string initial(const Value& /*key*/, const Value& given) override {
-    if (!given.is_null()) throw UserObjectError("found an initial value; expected none, since the model has its own initial state");
+    if (!given.is_null()) throw UserObjectError("an initial value cannot be used with a pipe: model, which defines its own initial state");
     return "0";
   }
   void step(std::string_view state, const UserObject::Call& call, std::vector<std::string>& after) override {

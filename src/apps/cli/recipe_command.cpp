@@ -156,7 +156,7 @@ class RecipeCommand final : public Command {
             "Run only the subject with this name. Pass 'promises' to check all guarantees, or 'losses' to reproduce all known issues")
         ->type_name("NAME");
     run_->add_option("--seeds", seeds_,
-                     "Check each guarantee with this many seeds, and try at most this many to reproduce each known issue")
+                     "The number of seeds for each guarantee, and the maximum number of seeds for reproducing each known issue")
         ->default_str("from the recipe")
         ->type_name("N")
         ->check(CLI::Range(1, kSeedsMax).description(""));
@@ -243,7 +243,8 @@ class RecipeCommand final : public Command {
       for (const gate::Case& one : side.config.cases) {
         if (one.canary != (side.file == Recipe::kLosses))
           throw UsageError(file + ": " + one.subject +
-                           (one.canary ? " is a canary; move it to losses.json" : " is not a canary; move it to gate.json"));
+                           (one.canary ? " is a canary (a subject that is expected to fail); move it to losses.json"
+                                       : " is not a canary (a subject that is expected to fail); move it to gate.json"));
         if (names.back() != one.subject) names.push_back(one.subject);
       }
       if (only_ && *only_ != side.name) std::erase_if(side.config.cases, [&](const gate::Case& one) { return one.subject != *only_; });

@@ -157,7 +157,7 @@ class ClientRecording {
       console_.err << "clio: no operation succeeded, so there is nothing to check; can the client reach the store?\n";
       if (servers_.are_own())
         console_.err << "The client must connect to " << (config_.roles.empty() ? "{ports} or {addresses}" : "{ROLE.addresses}")
-                     << ". If the client's responses have a \"why\" field, the summary shows that text.\n";
+                     << ". To see why operations fail, make the client put its error message in the \"why\" field of each response.\n";
       return ExitStatus::unusable;
     }
     if (!asked_.scenario_file.empty()) return compare_with(asked_.story, outcome, history, told);
@@ -262,8 +262,8 @@ class ClientRecording {
   void name_keys(const ClientRunHooks& hooks) const {
     const auto key = [&](std::size_t number) { return hooks.key_prefix + "k" + std::to_string(number) + hooks.keys_end; };
     const std::size_t keys = config_.workload.keys;
-    console_.err << "clio: this run uses the " << printable(keys == 1 ? "key " + key(0) : "keys " + key(0) + " to " + key(keys - 1))
-                 << (config_.workload.scans ? ", each followed by x and a number," : "") << " and no others\n"
+    console_.err << "clio: this run uses only the " << printable(keys == 1 ? "key " + key(0) : "keys " + key(0) + " to " + key(keys - 1))
+                 << (config_.workload.scans ? ", with the suffixes x1, x2 and so on" : "") << "\n"
                  << std::flush;
   }
 
@@ -333,10 +333,11 @@ class ClientRecording {
   [[nodiscard]] History recorded_history(const ClientRunResult& run) const {
     Result<Loaded, std::vector<InputError>> loaded = load_journal();
     if (!loaded && config_.plan)
-      throw UsageError("a request in the scenario cannot be checked: " + journal_->path() + ": " + loaded.error().front().message);
+      throw UsageError("the scenario has a request that is not valid in a history: " + journal_->path() + ": " +
+                       loaded.error().front().message);
     if (!loaded) {
       journal_->remove();  // nobody can read it
-      throw UsageError("a response from the client cannot be checked: " + loaded.error().front().message);
+      throw UsageError("the client sent a response that is not valid in a history: " + loaded.error().front().message);
     }
     History history = with_faults(with_final_marks(std::move(loaded->history), run.final_reads), run.faults, config_.roles);
     if (config_.workload.version_order && history.object() == Object::register_ && !history.has_scans())
@@ -382,12 +383,12 @@ class ClientRecording {
     }
     if (config_.faults.swarm) out << wrapped(world_text(config_), 100, "  ") << '\n';
     if (!config_.roles.empty()) print_lines("the nodes are " + joined(config_.roles, ", ", nodes_of_role), out);
-    for (const auto& [name, value] : run.choices.value_or(run::Choices())) print_lines("{" + name + "} is " + value, out);
+    for (const auto& [name, value] : run.choices.value_or(run::Choices())) print_lines("the choice {" + name + "} is '" + value + "'", out);
     for (const std::string& round : rounds_in_words(run.rounds, run.faults, config_.roles)) print_lines(round, out);
     print_lines(run::followed_lines(coverage), out);
     for (const std::string& event : run.events) print_lines(event, out);
     for (const std::string& note : run.notes) print_lines(note, out);
-    if (run.notes_left_out > 0) out << "  and " << counted(run.notes_left_out, "more such note") << '\n';
+    if (run.notes_left_out > 0) out << "  and " << counted(run.notes_left_out, "more note") << " about the clients (not shown)\n";
     print_lines(run::catching_up_text(coverage), out);
     print_lines(run::still_missing_text(coverage), out);
     print_troubles(run, out);

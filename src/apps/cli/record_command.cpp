@@ -54,9 +54,9 @@ Examples:
 
 Exit status:
   0  the run was recorded; use 'clio check' to see whether it is consistent
-  1  the run failed, but the history was still written. A run fails if an invariant of the
-     included store, a server's assertion or a scenario's expectation fails. Except with --system
-     in real time, it also fails if a server exits unexpectedly or the servers do not recover
+  1  the run failed, but the history was still written. Possible causes: a server's assertion or
+     the included store's invariant failed, a scenario had an unexpected result, a server exited, or
+     the servers did not recover. The last two are ignored with --system in real time
   2  bad usage, the run could not be executed, or no client operation succeeded
   3  the scenario expects a verdict for a model, but that model is undecided
   4  internal error)";
@@ -111,7 +111,7 @@ class RecordCommand final : public Command {
     add_repeated("--fail-on", "TEXT", request_.fail_on, "Fail the run if a server logs a line with this text, or with this /regular expression/", checks);
     command.add_option("--finally", request_.servers.finally, "Run this command after the faults have healed, and fail the run unless the command succeeds within the --liveness timeout. NAME identifies the check in reports. May be repeated")
         ->type_name("NAME COMMAND")->allow_extra_args(false)->multi_option_policy(CLI::MultiOptionPolicy::TakeAll)->group(checks);
-    add_repeated("--agree", "/REGEX/", request_.rules.agree, "Fail the run if the servers' logs disagree. With two capture groups, matching lines that have the same first group must have the same second group. With one group, lines that have the same group must come from the same node (docs/assertions.md)", checks);
+    add_repeated("--agree", "/REGEX/", request_.rules.agree, "Fail the run if the servers' logs disagree. With two capture groups, as in /entry ([0-9]+) is (.*)/, all nodes must log the same value for each entry. With one group, as in /leads term ([0-9]+)/, only one node may log each term (docs/assertions.md)", checks);
     add_repeated("--never-falls", "/REGEX/", request_.rules.never_falls, "Capture a number from each server's log with this expression, and fail the run if the number decreases while the server keeps running", checks);
     CLI::Option* faults = command.get_option("--faults");
     faults->description(faults->get_description() + ". " + kinds_of_faults_text());
@@ -220,7 +220,7 @@ class RecordCommand final : public Command {
     if (scenario.config.faults.swarm) out << wrapped(world_text(scenario.config, scenario.config.protocol->managed), 100, "  ") << '\n';
     for (const run::Fault& fault : faults_begun(run, scenario.config)) out << "  " << fault_in_words(fault) << '\n';
     if (scenario.config.workload.final_reads && !store::has_final_reads(scenario.config)) {
-      out << "  the last reads are not marked final, because replicas may need longer to converge; pass --settle " << store::settling_time(scenario.config) << " or more\n";
+      out << "  the replicas may not have converged, so the last reads are not final reads;\n  to check the model 'eventual', pass --settle " << store::settling_time(scenario.config) << " or more\n";
     }
     if (!run.broken.empty()) out << "  an invariant broke " << run.broken << '\n';
     if (!run.unavailable.empty()) out << "  the store was not available: " << run.unavailable << '\n';

@@ -71,16 +71,19 @@ void refuse_change_of_scenario(std::string_view setting) {
 
 ExitStatus compare_with(const ScenarioStory& scenario, RunOutcome outcome, const History& history, std::ostream& out) {
   ExitStatus status = ExitStatus::holds;
-  const auto line = [&](const std::string& what, const std::string& found, bool as_expected) {
-    out << "  " << padded(what, 22) << padded(found, 11) << (as_expected ? "as expected" : "NOT as expected") << '\n';
-    if (!as_expected) status = worse(status, ExitStatus::violated);
+  const auto line = [&](const std::string& what, const std::string& found, const std::string& required) {
+    out << "  " << padded(what, 22) << padded(found, 11)
+        << (found == required ? "as expected" : "FAILED: the scenario requires '" + required + "'") << '\n';
+    if (found != required) status = worse(status, ExitStatus::violated);
   };
+  const auto held = [](bool is_true) { return is_true ? "held" : "broken"; };
+  const auto yes = [](bool is_true) { return is_true ? "yes" : "no"; };
   if (!outcome.of_servers || outcome.only_asserts) {
-    line(outcome.of_servers ? "assertions" : "invariants", outcome.intact ? "held" : "broken", outcome.intact == scenario.invariants);
+    line(outcome.of_servers ? "assertions" : "invariants", held(outcome.intact), held(scenario.invariants));
   } else {
-    line("servers kept running", outcome.intact ? "yes" : "no", outcome.intact == scenario.invariants);
+    line("servers kept running", yes(outcome.intact), yes(scenario.invariants));
   }
-  line("store recovered", outcome.available ? "yes" : "no", outcome.available == scenario.available);
+  line("store recovered", yes(outcome.available), yes(scenario.available));
 
   std::vector<const Model*> models;
   models.reserve(scenario.expect.size());
@@ -89,7 +92,7 @@ ExitStatus compare_with(const ScenarioStory& scenario, RunOutcome outcome, const
   for (std::size_t i = 0; i < verdicts.size(); ++i) {
     if (verdicts[i].answer == Answer::unknown) status = worse(status, ExitStatus::undecided);
     line(std::string(models[i]->id), std::string(name_of(verdicts[i].answer)),
-         verdicts[i].answer == (scenario.expect[i].second ? Answer::satisfied : Answer::violated));
+         std::string(name_of(scenario.expect[i].second ? Answer::satisfied : Answer::violated)));
   }
   return status;
 }

@@ -23,7 +23,7 @@ inline void add_start_options(CLI::App& command, ServersToRun& servers, const st
       ->group(group);
   command
       .add_flag("--own-directory", servers.start.own_directory,
-                "Use each node's {folder} as its working directory. Clio fills it with links to the files in the current directory")
+                "Use each node's {folder} as its working directory. Clio fills {folder} with links to the files in your current directory")
       ->group(group);
 }
 

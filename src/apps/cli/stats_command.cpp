@@ -44,7 +44,7 @@ class StatsCommand final : public Command {
     limits_.add(command);
     command.get_option("--timeout")
         ->description("Stop each search after this time")
-        ->default_str("no limit for k-atomicity; the search for the smallest staleness bound gets " + std::to_string(kLeastBoundTime.count()) + " s plus " + std::to_string(kLeastBoundReadings) + " times as long as loading the history took");
+        ->default_str("no limit for k-atomicity; for the smallest staleness bound, " + std::to_string(kLeastBoundTime.count()) + " s plus " + std::to_string(kLeastBoundReadings) + " times the history's loading time");
     command.get_option("--memory")->description("Stop a search that needs more memory than this");
     input_.add_reading(command);
     command.footer(kStatsFooter);

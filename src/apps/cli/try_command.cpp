@@ -3,6 +3,7 @@
 // Tested by tests/simulator/api/try_test.py.
 
 #include <algorithm>
+#include <cmath>
 #include <ostream>
 #include <set>
 
@@ -26,7 +27,7 @@ namespace {
 
 constexpr const char* kTryFooter = R"(Placeholders in --server:
   {id}, {nodes}         this node's number, counting from 0; the number of nodes
-  {folder}              this node's data directory; if it is not used, --own-directory is implied
+  {folder}              this node's data directory; omitting {folder} enables --own-directory
   {port}, {address}     where this node listens for clients: its port, or 127.0.0.1:PORT
   {ports}, {addresses}  the same for all nodes, separated by commas; {ports[0]} is one entry
   {other_addresses}     the addresses of all other nodes; also {other_ports} and {other_ids}
@@ -77,9 +78,9 @@ std::string weaker_models_text(const gate::CaseResult& one) {
     const auto is_stronger = [&](const Model* other) { return other != model && implies(*other, *model); };
     if (model == &kEventual || std::ranges::none_of(held, is_stronger)) strongest.push_back(model);
   }
-  if (strongest.empty()) return "The store failed without any fault, and no weaker model held in that run.";
-  return "The store failed without any fault. Weaker models held in that run: " + listed_ids(strongest) +
-         ". If the store guarantees no more than that, pass a model such as --keeps " + std::string(strongest.back()->id) + ".";
+  if (strongest.empty()) return "The test failed even with no faults injected, and that run satisfied no weaker model either.";
+  return "The test failed even with no faults injected, but that run satisfied these weaker models: " + listed_ids(strongest) +
+         ". If your store guarantees only a weaker model, name that model, as in --keeps " + std::string(strongest.back()->id) + ".";
 }
 
 class TryCommand final : public Command {
@@ -118,7 +119,8 @@ class TryCommand final : public Command {
                                                {mismatch, "This response means that a compare-and-set found a different value"},
                                                {unknown, "This response means that the operation may or may not have taken effect"}})
       add_repeated("--" + name_of(meaning), api_.rules[meaning], "PATTERN", description, rules);
-    add_repeated("--varies", hints_.varying_fields, "FIELD", "Allow the number in this field to vary between responses", rules);
+    add_repeated("--varies", hints_.varying_fields, "FIELD",
+                 "Ignore the number in this field, such as a replica count, when matching responses against the patterns", rules);
     command
         .add_flag("--no-missing", hints_.no_missing,
                   "Check only the reads that return a value. Use this option if no response reliably means that a key is missing")
@@ -155,19 +157,25 @@ class TryCommand final : public Command {
     const std::string path = save_gate(text, save_), command = "clio gate " + shell_quoted(path);
 
     gate::GateResult result;
-    gate::Rerun rerun;
+    gate::Rerun rerun{.command = command};
     for (const gate::Case& one : config.cases) {
       gate::Config stage = config;
       stage.cases = {one};
-      if (one.faults == kWithoutFaults && config.cases.size() > 1) stage.seeds.count = 1;
+      const bool runs_once = one.faults == kWithoutFaults && config.cases.size() > 1;
+      if (runs_once) stage.seeds.count = 1;
       GateSession session(console, out_of_time_);
       try {
         result = gate::run_gate(stage, text, path, session.options("clio-gate", limits_.jobs()));
       } catch (const gate::UnwritableEvidence& unwritable) {
         throw UsageError(unwritable.what());
       }
-      rerun = session.rerun(command);
+      // The saved gate runs every case with all seeds, in parallel.
+      const gate::Rerun measured = session.rerun(command);
+      const double repetitions = runs_once ? std::ceil(static_cast<double>(gate_.seeds) / limits_.jobs()) : 1;
+      rerun.calibration_seconds += measured.calibration_seconds;
+      rerun.runs_seconds += repetitions * measured.runs_seconds;
       if (exit_status_of(result) != ExitStatus::holds) break;
+      if (runs_once) console.out << "One run without faults passed. Clio now injects faults.\n" << std::flush;
     }
     return report(result, rerun, console);
   }

@@ -46,9 +46,9 @@ std::string save_gate(const std::string& text, const std::string& path) {
       const bool is_written = std::fputs(text.c_str(), file) >= 0;
       if (std::fclose(file) == 0 && is_written) return name;
     }
-    if (errno != EEXIST) throw UsageError(name + " cannot be written: " + std::strerror(errno) + "; pass another file as --save");
+    if (errno != EEXIST) throw UsageError(name + " cannot be written: " + std::strerror(errno) + "; choose another file with --save");
     if (std::error_code unknown; std::filesystem::is_regular_file(name, unknown) && run::file_text(name) == text) return name;
-    if (!path.empty()) throw UsageError(path + " already exists with different contents; delete it, or pass another name as --save");
+    if (!path.empty()) throw UsageError(path + " already exists with different contents; delete it, or choose another file with --save");
   }
 }
 

@@ -23,11 +23,12 @@ std::vector<std::string> unanswered_warning(const ClientRunResult& run, const Hi
   const bool is_most = run::is_mostly_unanswered({run.ok + unanswered, run.ok}, !run.rounds.empty());
   if (!is_most && only_failed_updates(history).value_or(0) == 0) return {};
   std::string headline = is_most ? "most operations did not succeed (" : "no write succeeded (";
-  headline += std::to_string(run.failed) + " failed and " + std::to_string(run.unknown) + " unknown of " +
-              std::to_string(run.ok + unanswered) + "), so this run tests very little";
+  headline += "of " + counted(run.ok + unanswered, "operation") + ", " + std::to_string(run.failed) + " failed and " +
+              std::to_string(run.unknown) + " had an unknown outcome), so this run tests very little";
   if (run.coverage.slowest_us >= run::kMillisecond)
-    headline += "; syncs took up to " + milliseconds_text(run.coverage.slowest_us) + " (lower slow_sync to shorten them)";
-  if (!run.faults.empty()) headline += "; if faults are the cause, try fewer or shorter faults";
+    headline +=
+        ". Disk syncs could take up to " + milliseconds_text(run.coverage.slowest_us) + "; to shorten them, reduce 'slow_sync' in --faults";
+  if (!run.faults.empty()) headline += ". If faults are the cause, try fewer or shorter faults";
   std::vector<std::string> lines{headline};
 
   std::vector<std::pair<std::string, std::size_t>> reasons(run.reasons.begin(), run.reasons.end());

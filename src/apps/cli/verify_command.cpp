@@ -73,8 +73,8 @@ class VerifyCommand final : public Command {
     if (!loaded) return std::nullopt;
     verify::Answer answer = verify::verify(loaded->history, certificate);
     if (answer.outcome != verify::Ruling::accepted) return std::nullopt;
-    answer.message += "\nThe certificate uses the object type 'etcd', which ignores versions, compactions, and the results of keys-only reads "
-                      "and of reads at old revisions. 'clio check' now uses 'etcd-mvcc', which checks these too.";
+    answer.message += "\nThe certificate uses the object type 'etcd', which does not check versions, compactions, keys-only reads "
+                      "or reads at old revisions. 'clio check' now uses 'etcd-mvcc', which checks all of these.";
     return answer;
   }
 

@@ -116,7 +116,7 @@ class WatchCommand final : public Command {
     if (!file) throw UsageError(path_ + ": " + file.error());
     if (watch.position() > 0) {
       const Result<bool, std::string> skipped = file->skip(watch.position(), watch.saved_digest());
-      if (!skipped) throw UsageError(path_ + ": " + skipped.error() + " (remove " + checkpoint_ + " to check this recording)");
+      if (!skipped) throw UsageError(path_ + ": " + skipped.error() + ". To start over with this recording, remove " + checkpoint_);
       console.err << printable(path_) << ": resuming after line " << watch.lines() << '\n';
     }
     const StopOnSignal stop;
@@ -149,7 +149,8 @@ class WatchCommand final : public Command {
     for (const Model* model : settings.models) {
       if (!watch::can_watch(*model)) {
         throw UsageError(std::string(model->id) + " can be checked only on a complete recording (use 'clio check -m " +
-                         std::string(model->id) + "'); expected linearizable, cache, causal-convergent or a session guarantee");
+                         std::string(model->id) +
+                         "'). 'clio watch' can check linearizable, cache, causal-convergent or a session guarantee");
       }
     }
     return settings;
@@ -281,9 +282,10 @@ class WatchCommand final : public Command {
                                   {"violations_are_told", standing.judged}})
                     << '\n';
       } else {
-        console.out << error_text(path_, {.line = standing.unknown_from,
-                                          .message = "from this line on, " + model_id(standing) + " is unknown" +
-                                                     (standing.judged ? " unless a violation is found" : "") + ": " + standing.why})
+        console.out << error_text(path_,
+                                  {.line = standing.unknown_from,
+                                   .message = "from this line on, the verdict for " + model_id(standing) + " is unknown: " + standing.why +
+                                              (standing.judged ? ". Clio still reports any violation that it finds" : "")})
                     << '\n';
       }
     }

@@ -13,12 +13,12 @@ namespace {
 
 std::string lasting_faults_text(const run::Faults& faults) {
   std::vector<std::string> all;
-  if (faults.slow_sync > 0) all.push_back("syncs of up to " + duration_text(std::chrono::microseconds(faults.slow_sync)));
+  if (faults.slow_sync > 0) all.push_back("disk syncs of up to " + duration_text(std::chrono::microseconds(faults.slow_sync)));
   const run::Time delay = faults.delay_mean + faults.lag - run::Faults().delay_mean;
-  if (delay > 0) all.push_back("a mean delay of " + duration_text(std::chrono::microseconds(delay)));
+  if (delay > 0) all.push_back("a mean network delay of " + duration_text(std::chrono::microseconds(delay)));
   for (const run::FaultType& type : run::fault_table()) {
     if (type.chance.ratio != nullptr && faults.*type.chance.ratio > 0)
-      all.push_back(std::string(type.name) + " of " + short_decimals(100 * faults.*type.chance.ratio, 1) + "%");
+      all.push_back("a '" + std::string(type.name) + "' rate of " + short_decimals(100 * faults.*type.chance.ratio, 1) + "%");
   }
   if (faults.old_duplicates != 0) all.emplace_back("old datagrams redelivered after restarts");
   if (faults.skew_max > 0) all.push_back("clocks up to " + milliseconds_text(faults.skew_max) + " apart");
@@ -29,9 +29,10 @@ std::string lasting_faults_text(const run::Faults& faults) {
 std::string recurring_faults_text(const run::Faults& faults, bool managed) {
   std::vector<std::string> all;
   for (const run::Fault::Kind kind : recurring_kinds(faults, managed))
-    all.push_back(std::string(name_of(kind)) + " every " + milliseconds_text(faults.*type_of(kind).pace.every));
+    all.push_back("'" + std::string(name_of(kind)) + "' every " + milliseconds_text(faults.*type_of(kind).pace.every));
   for (const std::string& name : faults.rounds ? std::vector<std::string>() : faults.commands)
-    all.push_back(name + (faults.upgrades_at_once ? " of all nodes at once" : "") + " every " + milliseconds_text(faults.command_every));
+    all.push_back("'" + name + (faults.upgrades_at_once ? "' of all nodes at once" : "'") + " every " +
+                  milliseconds_text(faults.command_every));
   return joined(all, ", ");
 }
 
@@ -66,8 +67,8 @@ std::string focus_text(const run::Scenario& scenario) {
 
 std::string world_text(const run::Scenario& scenario, bool managed) {
   const run::Faults& faults = scenario.faults;
-  std::vector<std::string> parts{scenario.workload.opening_reads ? "" : "active from start-up", rounds_text(scenario), focus_text(scenario),
-                                 lasting_faults_text(faults), recurring_faults_text(faults, managed)};
+  std::vector<std::string> parts{scenario.workload.opening_reads ? "" : "faults may begin during start-up", rounds_text(scenario),
+                                 focus_text(scenario), lasting_faults_text(faults), recurring_faults_text(faults, managed)};
   std::erase(parts, "");
   return "fault profile: " + (parts.empty() ? "no faults" : joined(parts, "; "));
 }

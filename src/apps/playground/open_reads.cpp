@@ -27,7 +27,8 @@ std::string outcomes_of_open_reads(std::string_view text) {
   if (!program || program->open_reads.empty() || program->history.object() != Object::register_) return {};
   const History& history = program->history;
   const char* const too_many =
-      "This program is too large to list its outcomes here. Fill in the results of some reads, or save the text and run clio outcomes.";
+      "This history is too large for this page to list the possible results of its reads. Fill in the results of some reads, or save the "
+      "history and run clio outcomes.";
   if (history.size() > kProgramOperationsMax || program->open_reads.size() > kOpenReadsMax) return too_many;
   const OutcomeSpace space(history, program->open_reads);
   if (space.size() > kListedOutcomesMax) return too_many;

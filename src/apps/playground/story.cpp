@@ -120,7 +120,7 @@ void StoreStory::tell(const std::vector<bool>& chosen) {
   std::size_t skipped = 0;
   const auto add = [&](std::string text, std::size_t over) {
     if (text.starts_with("the ")) text.front() = 'T';
-    sentences_.push_back((skipped == 0 ? "" : "The story skips " + counted(skipped, "moment") + ". ") + text + ".");
+    sentences_.push_back((skipped == 0 ? "" : "The playback skips " + counted(skipped, "step") + ". ") + text + ".");
     over_.push_back(over);
     skipped = 0;
   };

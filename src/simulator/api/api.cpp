@@ -16,7 +16,7 @@ void check_rules(const Api& api, Members& members, Rules rules) {
     const bool is_needed = rules == Rules::required && (meaning != Meaning::swapped || !api.cas.empty());
     if (is_needed && api.rules_for(meaning).empty())
       throw WrongMember{members.path(name_of(meaning)) +
-                        " is missing; run 'clio try' to learn the response patterns, because a gate cannot"};
+                        " is missing; a gate does not learn response patterns, so run 'clio try' to learn them"};
   }
   for (const std::string& rule : api.rules_for(Meaning::value)) {
     if (std::ranges::count_if(tokens_of(rule), &Token::is_value) != 1)

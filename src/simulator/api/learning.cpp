@@ -176,11 +176,11 @@ class Learner {
         if (&other == &shape || without_node_names(other) == without_node_names(shape)) continue;
         const std::vector<std::size_t> numbers = other_numbers(other.pattern, masked(one->response.text, one->request.key));
         const bool is_field = !numbers.empty() && numbers.front() > 0;
-        throw Question{std::string("the probe cannot determine whether these responses to ") + subject +
+        throw Question{std::string("cannot determine whether these responses to ") + subject +
                        " have the same meaning:" + quotation({other, shape}) + "\nIf they mean the same, pass " +
                        (is_field ? "--varies " + shell_quoted(field_of(shape.pattern, numbers.front())) : options(meaning, shapes)) +
-                       "\nIf the first response guarantees less, pass " + option(Meaning::unknown, other) +
-                       "\nIf the second response guarantees less, pass " + option(Meaning::unknown, shape)};
+                       "\nIf the first response guarantees less than the second, pass " + option(Meaning::unknown, other) +
+                       "\nIf the second response guarantees less than the first, pass " + option(Meaning::unknown, shape)};
       }
     }
     return shapes;
@@ -197,7 +197,7 @@ class Learner {
       with_effect.push_back(shape);
       if (looks_like_error(api_.protocol, shape.pattern)) continue;
       if (worst->effect == Effect::none) {
-        throw Question{std::string("the probe received the same response both when ") + subject + " took effect and when it did not:" +
+        throw Question{std::string("the store sent the same response both when ") + subject + " took effect and when it did not:" +
                        quotation({shape}) + "\nIf this response means success (and the store therefore lost an update), pass " +
                        option(meaning, shape) + "\nIf it guarantees nothing, pass " + option(Meaning::unknown, shape)};
       }
@@ -218,7 +218,7 @@ class Learner {
 
   [[nodiscard]] Shapes of_values(const Shapes& shapes) const {
     if (shapes.empty())
-      throw Question{"no read can be checked, because your --unknown or --missing patterns match every response with a value"};
+      throw Question{"no read can be checked, because your --unknown or --missing patterns match every response that contains a value"};
     return unambiguous(Meaning::value, "a read", shapes, [](const Shape& shape, const Observation& one) {
       return match(shape.pattern, masked(one.response.text, one.request.key)) == one.first_value;
     });
@@ -244,7 +244,8 @@ class Learner {
     const auto is_server_error = [&](const Shape& shape) { return api_.protocol == Protocol::http && shape.text().starts_with('5'); };
     if (!std::ranges::all_of(safe, is_server_error)) std::erase_if(safe, is_server_error);
     if (safe.empty() && !recurring.empty() && std::ranges::none_of(with_meaning(Kind::read, Meaning::unknown), is_evidence))
-      ask_about_missing(recurring.front(), "a node also sent this response for a key after it had returned a value for that key");
+      ask_about_missing(recurring.front(),
+                        "a node also sent this response for an existing key, whose value that node had already returned");
     for (const Shape& shape : safe) expect_no_other_meaning(shape, values);
     return unambiguous(Meaning::missing, "a read of a new key", safe, [](const Shape&, const Observation&) { return true; });
   }
@@ -261,7 +262,7 @@ class Learner {
       if (response.lines < std::max<std::size_t>(one->response.lines, 1) &&
           is_beginning_of(whole, masked(response.text, missing.seen.front()->request.key)))
         ask_about_missing(missing,
-                          "the following response would look the same if a crash truncated it:" + quotation({one}, text_of(whole)));
+                          "a crash could produce the same text by truncating this longer response:" + quotation({one}, text_of(whole)));
     }
   }
 
@@ -279,8 +280,9 @@ class Learner {
                        quotation({&one}, one.response.text) + "\nCheck --cas. If the template is correct, this is a bug in the store."};
     }
     if (std::ranges::all_of(with_meaning(Kind::write, Meaning::acknowledged), [](const Observation* one) { return one->first_value == 0; }))
-      throw Question{"no write to an existing key was acknowledged. The unmatched responses were" + quotation(unexplained(Kind::write)) +
-                     "\nThe --write request must work for both new and existing keys, and --acknowledged must match both responses."};
+      throw Question{
+          "no write to an existing key was acknowledged. The unmatched responses were" + quotation(unexplained(Kind::write)) +
+          "\nThe --write request must work for both new and existing keys, and --acknowledged must match the response in each case."};
   }
 
   /// The gate does not warn about these responses.

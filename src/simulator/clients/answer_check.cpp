@@ -16,7 +16,7 @@ std::string refusal_of_read(Object object, const Value& value) {
   const auto history = std::move(builder).build();
   if (history) return "";
   const char* const empty = object == Object::counter ? "0" : object == Object::text ? "\"\"" : "[]";
-  return history.error().front().message + (value.is_null() ? std::string(", and ") + empty + " for an empty key" : "");
+  return history.error().front().message + (value.is_null() ? std::string("; for an empty key, return ") + empty : "");
 }
 
 /// Why no history can hold these rows of a scan.

@@ -186,8 +186,9 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
       (void)log_.invoke(name, write);
       log_.complete(name, write, {.status = Status::unknown});
       sessions_.note("before the run, some sessions read " + shortened(value.to_json(), 40) + " from " + write.key +
-                     " and other sessions did not; Clio records this value as a write by session " + std::to_string(name) +
-                     " with an unknown outcome");
+                     " and other sessions did not. Clio assumes that an earlier write was still in progress, "
+                     "and records it as a write with an unknown outcome by session " +
+                     std::to_string(name));
     }
   }
 

@@ -30,8 +30,9 @@ void refuse_foreign_requests(const run::Plan& plan, const KeyObject& object, boo
     const std::string where = "plan[" + std::to_string(i) + "] of the scenario ";
     if (call.request.is_null()) continue;
     if (script == nullptr)
-      throw UsageError(where +
-                       "has a \"request\", which requires the \"object\" setting (and, for registers, the \"transactions\" setting)");
+      throw UsageError(
+          where +
+          "has a \"request\" field, which plain registers do not support; set \"object\". For registers, also set \"transactions\"");
     const std::vector<std::string>& known = script->operations();
     for (const Value& step : call.steps() != nullptr ? *call.steps() : Value::Array{call.request}) {
       const Value& op = *step.member("op");

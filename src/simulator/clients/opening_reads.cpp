@@ -69,9 +69,9 @@ void OpeningReads::answered(std::size_t place, run::Time since, const ClientAnsw
     return sessions_.alarm(place).after(ClientSessions::kRetryAfter, [this, place, since] { read(place, since); });
   } else if (need_values_) {
     return sessions_.give_up("the initial value of " + sessions_.name_of_key(key) + " could not be read within " +
-                             milliseconds_text(config_.liveness) + "; the last response was " + std::string(name_of(answer.status)) +
-                             (why.empty() ? "" : ", " + Value(why).to_json()) +
-                             " (for a missing key, the client must return ok with the value null)");
+                             milliseconds_text(config_.liveness) + "; the last response had the status \"" +
+                             std::string(name_of(answer.status)) + "\"" + (why.empty() ? "" : " and the reason " + Value(why).to_json()) +
+                             " (for a missing key, the client must return \"ok\" with the value null)");
   }
   ++reader.done;
   read_next(place);
@@ -85,7 +85,7 @@ void OpeningReads::note_refused_keys() {
   const std::string others = refused_.size() == 1 ? "" : " and " + counted(refused_.size() - 1, "other key");
   sessions_.note(place, "reads of " + sessions_.name_of_key(refused_.begin()->first) + others + " failed before the run" +
                             (why.empty() ? "" : " (" + why + ")") + ", so Clio assumes that there is no initial value" +
-                            (starts_servers_ ? "" : "; if an earlier run left data there, empty the store first"));
+                            (starts_servers_ ? "" : "; if an earlier run left data in the store, delete that data first"));
 }
 
 /// If sessions have read different values of a key, all read it again after `settle`.

@@ -70,7 +70,7 @@ std::vector<run::Finding> findings_of(const ClientRunResult& made, bool judges_s
     lack.code = "the majority does not serve", lack.what = made.unavailable;
   } else if (made.lacks_node) {
     lack.code = run::kNotBack, lack.what = shown(made.unavailable);
-    lack.remark = "If your store is not meant to tolerate this, set \"rejoin\" to \"no\".";
+    lack.remark = "If your store is not meant to accept updates while a minority of its nodes is paused, set \"rejoin\" to \"no\".";
   } else if (made.has_unreadable_keys) {
     lack.code = "keys stay unreadable", lack.output = shown(made.unavailable.substr(end + 1)) + "\n";
   } else {

@@ -49,7 +49,7 @@ std::string fault_label(const Fault& fault, const Roles& roles, const std::strin
   if (fault.kind == Fault::Kind::reset && !fault.side.empty())
     return text + " between " + node + " and " + node_set_text(fault.side, roles);
   if (fault.is_of_disk()) return text + (fault.kind == Fault::Kind::io_error ? " on " : " disk of ") + node;
-  text += (fault.kill ? " (kill) of " : " of ") + node + (fault.in_sync ? " at a sync" : "");
+  text += (fault.kill ? " (kill) of " : " of ") + node + (fault.in_sync ? " (waits for a sync or a timeout)" : "");
   return fault.kind == Fault::Kind::clock ? text + (fault.amount < 0 ? " behind by " : " ahead by ") + amount : text;
 }
 

@@ -36,7 +36,7 @@ class RoundWords {
     const Time end = place + 1 < rounds_.size() ? rounds_[place + 1].at : std::numeric_limits<Time>::max();
     const std::string before = leaders(round, -1, round.at), afterwards = leaders(round, round.until, end);
     std::vector<std::string> parts{listed(round.side, "and", [this](Node node) { return name(node); }) + " could talk",
-                                   before.empty() ? "" : "earlier, " + before,
+                                   before.empty() ? "" : "before this round, " + before,
                                    leaders(round, round.at, round.until),
                                    updates(round, true),
                                    updates(round, false),

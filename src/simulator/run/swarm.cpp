@@ -89,7 +89,7 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
     } else if (kind_named(offered, name) != nullptr) {
       (item.starts_with('-') ? left_out : added).insert(name);
     } else if (item == kRoundsName) {
-      return Unexpected<std::string>("found \"rounds\", which requires servers in the simulator; use \"swarm\" instead");
+      return Unexpected<std::string>("found \"rounds\", which works only with servers that run in the simulator; use \"swarm\" instead");
     } else if (is_word_of_swarm(name)) {
       continue;
     } else if (item != "swarm" && faults_named(item + "=0.5")) {
@@ -102,10 +102,10 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
   swarm.only_rounds = std::find(said.begin(), said.end(), "swarm") == said.end();
   for (const Swarm::Kind& kind : offered) {
     if (added.contains(kind.name) && left_out.contains(kind.name))
-      return Unexpected("found both " + kind.name + " and -" + kind.name + "; expected only one of them");
+      return Unexpected("found both \"" + kind.name + "\" and \"-" + kind.name + "\"; expected only one of them");
     const bool comes_by_clock = (kind.by_name && kind.name != "threads") || kind.name == "clog" || kind.name == "loss";
     if (swarm.only_rounds && comes_by_clock && added.contains(kind.name))
-      return Unexpected("found " + kind.name + ", which cannot be combined with rounds; use \"swarm," + kind.name +
+      return Unexpected("found \"" + kind.name + "\", which cannot be combined with \"rounds\"; use the fault list \"swarm," + kind.name +
                         "\" instead, which also injects faults outside rounds");
     if ((!kind.by_name || added.contains(kind.name)) && !left_out.contains(kind.name)) swarm.kinds.push_back(kind);
   }

@@ -29,9 +29,10 @@ void Flood::take_sample(const std::string& what, std::string_view bytes) {
   if (excess_ <= limit_) return;
   const auto& [who, most] = *std::max_element(samples_.begin(), samples_.end(),
                                               [](const auto& one, const auto& other) { return one.second.count < other.second.count; });
-  complaint_ = "too many messages: after " + milliseconds_text(counted_until_) + ", the run was " + std::to_string(limit_) +
-               " messages over the allowance for its duration and number of operations. The most frequent traffic: " + who +
-               (most.last.empty() ? "" : " (" + most.last + ")") +
+  complaint_ = "too many messages: after " + milliseconds_text(counted_until_) + ", the run had sent " + std::to_string(limit_) +
+               " more messages than its budget allows (the budget grows with simulated time and completed operations). "
+               "The most frequent traffic: " +
+               who + (most.last.empty() ? "" : " (" + most.last + ")") +
                ". Look for an endless loop of replies or forwarded messages, or raise CLIO_MESSAGE_LIMIT";
 }
 

@@ -111,7 +111,7 @@ Result<LineGroups, std::string> LineGroups::of(const std::string& pattern) {
   if (const Result<LinePatterns, std::string> valid = LinePatterns::of({pattern}); !valid) return Unexpected(valid.error());
   const std::shared_ptr<regex_t> expression = compiled_expression(pattern.substr(1, pattern.size() - 2)).value();
   if (expression->re_nsub == 0 || expression->re_nsub > kGroupsMax)
-    return Unexpected(found + "one or two groups in parentheses, not " + std::to_string(expression->re_nsub));
+    return Unexpected(found + "one or two capture groups in parentheses, but the pattern has " + std::to_string(expression->re_nsub));
   LineGroups groups;
   groups.search_ = [expression](std::string line) {
     std::replace(line.begin(), line.end(), '\0', ' ');

@@ -92,10 +92,12 @@ std::vector<Warning> RuleWatch::remarks() const {
   std::vector<Warning> all;
   for (const Rule& rule : rules_) {
     const auto add = [&](const char* code, const char* what) { all.push_back({code, "the rule " + rule.name + what}); };
-    if (rule.had_unreadable_number) add("rule-unreadable", " skipped some lines because the captured number is not decimal");
-    if (rule.had_long_line) add("rule-long-line", " skipped some lines because they are longer than 4,096 bytes; log a digest instead");
+    if (rule.had_unreadable_number) add("rule-unreadable", " skipped some lines because the text that it captured is not a decimal number");
+    if (rule.had_long_line)
+      add("rule-long-line", " skipped some lines because they are longer than 4,096 bytes; log a hash of each long value instead");
     if (rule.has_forgotten)
-      add("rule-forgot", " may miss violations: its first group captured more than 100,000 values in one run, so it forgot the oldest");
+      add("rule-forgot",
+          " may miss violations: its first group captured over 100,000 distinct values in one run, so Clio discarded the oldest values");
   }
   return all;
 }

@@ -165,10 +165,10 @@ Warning bypass_warning(const std::optional<std::string>& port, const std::string
   const std::string prefix = !port ? "NAME_" : port->empty() ? "" : *port + "_";
   return {"bypassed-proxy", from + " connects directly to " +
                                 (port ? other + "'s own {" + prefix + "port}" : "a port of " + other + " that Clio does not know") +
-                                ", so partitions and delays do not affect that traffic. " +
-                                (port ? "" : "List the port under \"ports\" in the server file. ") +
+                                ". That traffic bypasses Clio's proxy, so partitions and delays do not affect it. " +
+                                (port ? "" : "Choose a NAME for the port, and list it under \"ports\" in the server file. ") +
                                 "For the address that a node advertises to others, use {advertised_" + prefix + "address} or {advertised_" +
-                                prefix + "port}. If the server has no option for that, use --runtime sim"};
+                                prefix + "port}. If the server cannot advertise a different address, use --runtime sim"};
 }
 
 class RealRuntime final : public Runtime {

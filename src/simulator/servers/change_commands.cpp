@@ -126,7 +126,7 @@ void ChangeCommands::insist(run::Node node, bool adds) {
 
 void ChangeCommands::add_to(run::Coverage& coverage) const {
   for (const std::string& command : refused_)
-    coverage.unchecked["some membership changes, because the " + command + " command rejected them"] = 1;
+    coverage.unchecked["some membership changes, because the \"" + command + "\" command rejected them"] = 1;
   for (const auto& [name, effect] : effects_) coverage.faults[name] = effect;
   coverage.member_changes = of_members_;
   if (changes_.versions.nodes().empty()) return;

@@ -59,7 +59,7 @@ void add_names_of_changes(Members& file, std::vector<std::string>& faults) {
     for (const std::string& name : faults) {
       const run::FaultType* const type = run::fault_type_named(name);
       if (name == family || (type != nullptr && type->family == family))
-        expected("a name in faults", name, "a different name, because this name already refers to the file's field " + family);
+        expected("a name in faults", name, "a different name, because this name is reserved in a file that has \"" + family + "\"");
     }
     faults.push_back(family);
   };

@@ -31,23 +31,27 @@ std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has
   }
   const run::Faults& faults = config.faults;
   has_data = has_data && in_tmp.empty();
-  const Warning no_data{
-      "no-data", in_tmp.empty() ? "no server stores a file in its {folder}, so the disk and replace faults have no data to destroy. "
-                                  "If the store is meant to lose its data in a crash, set the faults to \"swarm,-crash\""
-                                : "a server stores more in /tmp than in its {folder}, such as " + in_tmp +
-                                      ", but the disk and replace faults do not affect /tmp; make the server store its data in {folder}"};
+  const Warning no_data{"no-data",
+                        in_tmp.empty()
+                            ? "no server stores a file in its {folder}, so the \"disk\" and \"replace\" faults have no data to destroy. "
+                              "If the store is meant to lose its data in a crash, set the faults to \"swarm,-crash\""
+                            : "a server stores more data in /tmp (for example, " + in_tmp +
+                                  ") than in its {folder}. The \"disk\" and \"replace\" faults do not affect /tmp, "
+                                  "so make the server store its data in {folder}"};
   if (faults.preempts == 0 && faults.threads_for > 0)
-    found.push_back({"fault-not-enabled", "threads_for has no effect without the threads fault; add \"threads\" to the faults"});
+    found.push_back(
+        {"fault-not-enabled", "the parameter \"threads_for\" has no effect without the \"threads\" fault; add \"threads\" to the faults"});
   if (faults.swarm)
     return has_data || faults.swarm->find("crash") == nullptr || faults.swarm->find("disk") == nullptr ? found : std::vector{no_data};
   for (const run::FaultType& type : run::fault_table()) {
     if (!is_tuned_in_vain(type, faults)) continue;
-    std::string text = "the parameters of the ";
-    found.push_back(
-        {"fault-not-enabled", text.append(type.name).append(" fault have no effect, because it is disabled; add it to the faults")});
+    std::string text = "the parameters of the \"";
+    found.push_back({"fault-not-enabled",
+                     text.append(type.name).append("\" fault have no effect, because that fault is disabled; add it to the faults")});
   }
   if (faults.forgets == 0 && (faults.kills > 0 || faults.torn > 0 || faults.garbage > 0))
-    found.push_back({"fault-not-enabled", "the parameters of the disk fault have no effect, because it is disabled; add it to the faults"});
+    found.push_back(
+        {"fault-not-enabled", "the parameters of the \"disk\" fault have no effect, because that fault is disabled; add it to the faults"});
   if (faults.forgets != 0 && faults.crash_every == 0)
     found.push_back({"disk-without-crash", "the disk fault loses data only in a crash; add \"crash\" to the faults"});
   if (!has_data && ((faults.forgets != 0 && faults.crash_every > 0) || faults.replace_every > 0)) found.push_back(no_data);

@@ -176,9 +176,10 @@ void HeldThreads::finish(ClientRunResult& result) {
   }
   if (!config_.schedule || !planned_.empty()) add_sites(result.coverage);
   if (holds_.size() < planned_.size()) {
-    result.remarks.push_back({"no-fault-met", std::to_string(planned_.size() - holds_.size()) +
-                                                  " of the scenario's \"threads\" faults did not pause a thread; their code addresses are "
-                                                  "valid for only one build of the program"});
+    result.remarks.push_back(
+        {"no-fault-met", std::to_string(planned_.size() - holds_.size()) +
+                             " of the scenario's \"threads\" faults did not pause a thread. These faults refer to code "
+                             "addresses, which may change when the program is rebuilt"});
   }
 }
 

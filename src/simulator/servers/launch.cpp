@@ -70,9 +70,9 @@ std::optional<std::string> Launch::fix(const std::string& assignment) {
     choice.values = {assignment.substr(choice.name.size() + 1)};
     return std::nullopt;
   }
-  return "cannot choose " + assignment + "; expected NAME=VALUE for one of the server file's choices, " +
-         (choices.empty() ? "but the file has no choices" : "which are " + joined(choices, ", ", &Choice::name)) +
-         (roles.empty() ? "" : ", or ROLE.nodes=N");
+  return "cannot choose " + assignment + "; expected " + (roles.empty() ? "" : "ROLE.nodes=N or ") +
+         "NAME=VALUE, where NAME is one of the server file's choices" +
+         (choices.empty() ? " (the file has no choices)" : ": " + joined(choices, ", ", &Choice::name));
 }
 
 Result<run::Choices, std::string> Launch::choose(const run::Scenario& scenario) {

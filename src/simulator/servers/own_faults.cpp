@@ -53,7 +53,7 @@ std::vector<Warning> OwnFaults::give_up() {
   for (const UnderWay& one : under_way_) {
     const std::string& name = one.own.name;
     if (one.undoing)
-      remarks.push_back({"undo-failed", "the undo command of the fault " + name + " did not succeed; see fault-" + name + ".log"});
+      remarks.push_back({"undo-failed", "the undo command of the fault \"" + name + "\" did not succeed; see fault-" + name + ".log"});
     if (runtime_.stop_signal() == 0) kill(one, "after the faults");
   }
   under_way_.clear();

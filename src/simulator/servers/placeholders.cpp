@@ -149,7 +149,7 @@ class PlaceholderFiller {
     if (!hint.empty()) throw std::runtime_error(shown + " is not a placeholder; " + hint);
     throw std::runtime_error(
         shown + " is not a placeholder; expected " + joined(known, ", ", braced) + ", or a form such as {other_addresses}" +
-        (of_roles.empty() ? "" : ", or one of these prefixed with a role, as in {" + launch_.roles.front().name + ".hosts}"));
+        (of_roles.empty() ? "" : ". A placeholder may also begin with a role, as in {" + launch_.roles.front().name + ".hosts}"));
   }
 
   [[nodiscard]] std::string id_text(std::size_t id) const { return std::to_string(launch_.start.first_id + id); }
@@ -172,8 +172,8 @@ class PlaceholderFiller {
     if (!cluster_.has_roles() || view_.node < launch_.nodes) return;
     const auto in_role = [&](const run::Role& role) { return "{" + role.name + "." + std::string(name) + "}"; };
     throw std::runtime_error(
-        "{" + std::string(name) + "} requires a role here; use " + listed(launch_.roles, "or", in_role) +
-        (launch_.roles.size() == 1 ? "" : ". Each placeholder covers only one role, so include every role that serves requests"));
+        "{" + std::string(name) + "} must begin with a role here; use " + listed(launch_.roles, "or", in_role) +
+        (launch_.roles.size() == 1 ? "" : ". If several roles serve requests, write one placeholder for each of those roles"));
   }
 
   std::optional<std::string> own_value_of(std::string_view inside, const std::string& shown) {
@@ -192,7 +192,7 @@ class PlaceholderFiller {
     std::string separator = ",";
     std::vector<std::string> entries = is_list_of_members(name) ? list_of_members(name, separator) : list(name, separator);
     if (const auto others = entries.empty() ? list_of_others(name, separator) : std::nullopt) {
-      if (others->empty() && !index.empty()) throw std::runtime_error(shown + " does not refer to a node, because there is only one node");
+      if (others->empty() && !index.empty()) throw std::runtime_error(shown + " refers to another node, but there is only one node");
       entries = *others;
     } else if (entries.empty()) {
       if (!looks_like_placeholder(name, known) && !(cluster_.has_roles() && names::plain_word(name) == "hostname")) return std::nullopt;
@@ -202,7 +202,7 @@ class PlaceholderFiller {
     std::size_t node = entries.size();
     const char* const end = std::from_chars(index.data() + 1, index.data() + index.size(), node).ptr;
     if (node >= entries.size() || std::string_view(end, index.data() + index.size()) != "]")
-      throw std::runtime_error(shown + " does not refer to a node; expected an index from 0 to " + std::to_string(entries.size() - 1));
+      throw std::runtime_error(shown + " has an invalid index; expected an index from 0 to " + std::to_string(entries.size() - 1));
     return entries[node];
   }
 
@@ -226,7 +226,8 @@ class PlaceholderFiller {
     for (const std::string& prefix : port_prefixes(launch_)) {
       if (name != prefix + "port" && name != prefix + "address") continue;
       if (node >= launch_.nodes)
-        throw NoOwnPort("{" + std::string(name) + "} is not available in a process that does not belong to a node; use a list placeholder");
+        throw NoOwnPort("{" + std::string(name) +
+                        "} is available only in a process that belongs to a node; use a list such as {addresses} instead");
       if (runtime_ == nullptr) return "";
       const std::string port = prefix.substr(0, prefix.size() - 1);
       const bool own = simulated || (!advertised && view_.at_home == node);
@@ -241,7 +242,7 @@ class PlaceholderFiller {
     std::vector<std::string> entries;
     for (const Launch::List& own : launch_.lists) {
       if (own.name != name) continue;
-      if (in_list_) throw std::runtime_error("the list {" + own.name + "} cannot be used inside a list");
+      if (in_list_) throw std::runtime_error("the list {" + own.name + "} cannot be used in the definition of a list");
       separator = own.separator;
       for (std::size_t id = 0; id < group().size; ++id) {
         PlaceholderFiller entry(launch_, runtime_,

@@ -88,7 +88,7 @@ std::string RunFolder::keep_logs() {
   std::error_code failed;
   std::filesystem::permissions(logs, std::filesystem::perms::owner_all, failed);  // as private as the temporary folder was
   std::filesystem::rename(logs, kept, failed);
-  return failed ? "a temporary directory that could not be kept (" + failed.message() + "); pass --folder" : kept;
+  return failed ? "a temporary directory that could not be kept (" + failed.message() + "); pass --folder to keep the logs" : kept;
 }
 
 }  // namespace clio

@@ -39,7 +39,7 @@ bool is_in_swarm(RuntimeKind runtime, const run::FaultType& type) {
   return type.in_servers && !type.by_name && (runtime == RuntimeKind::sim || type.real_time == InRealTime::in_all);
 }
 
-std::string needs_simulator(std::string_view kind) { return "the " + std::string(kind) + " fault needs --runtime sim"; }
+std::string needs_simulator(std::string_view kind) { return "the \"" + std::string(kind) + "\" fault needs --runtime sim"; }
 
 std::string no_server_fault(std::string_view item, RuntimeKind runtime, const std::vector<std::string>& own) {
   const std::size_t equals = item.find('=');
@@ -52,7 +52,7 @@ std::string no_server_fault(std::string_view item, RuntimeKind runtime, const st
     return "found \"" + std::string(item) + "\"; expected " + member + "= with " + value;
   }
   if (item.starts_with('-') || run::is_word_of_swarm(item))
-    return "found \"" + std::string(item) + "\", which is valid only with swarm, as in swarm,-clock";
+    return "found \"" + std::string(item) + "\", which is valid only in a fault list that has \"swarm\", such as \"swarm,-clock\"";
   std::vector<std::string_view> names;
   for (const run::FaultType& type : run::fault_table()) {
     if (type.in_servers && runtime_has(runtime, type)) names.push_back(type.name);
@@ -164,7 +164,8 @@ Result<run::Faults, std::string> faults_of_servers(std::string_view list, Runtim
   run::Faults faults = run::faults_named(joined(items, ",")).value_or(run::Faults());
   faults.commands = std::move(commands);
   if (faults.clock_every > 0 && faults.clock_jump == 0)
-    return Unexpected("clock_every requires clock_jump; use clock,clock_every=" + std::to_string(faults.clock_every));
+    return Unexpected(
+        "\"clock_every\" requires \"clock_jump\"; use the fault list \"clock,clock_every=" + std::to_string(faults.clock_every) + "\"");
   return faults;
 }
 
@@ -175,14 +176,14 @@ std::optional<std::string> beyond_runtime(const run::Scenario& config, RuntimeKi
   if (!config.schedule) return std::nullopt;
   for (const run::Fault& fault : *config.schedule) {
     const run::FaultType& type = type_of(fault.kind);
-    if ((type.scheduled & run::kOfServers) == 0) return "the " + std::string(type.name) + " fault is not supported for servers";
+    if ((type.scheduled & run::kOfServers) == 0) return "the \"" + std::string(type.name) + "\" fault is not supported for servers";
     if (runtime == RuntimeKind::sim) continue;
     if (!runtime_has(runtime, type)) return needs_simulator(type.name);
     if (fault.torn) return "a crash with a torn write needs --runtime sim";
     if (fault.in_sync) return "a crash during a sync needs --runtime sim";
     if (fault.with_clients) return "a partition that includes clients needs --runtime sim";
-    if (fault.kind == run::Fault::Kind::hold && fault.amount == 0) return "a hold fault without \"amount\" needs --runtime sim";
-    if (fault.kind == run::Fault::Kind::reset && !fault.side.empty()) return "a reset fault with \"side\" needs --runtime sim";
+    if (fault.kind == run::Fault::Kind::hold && fault.amount == 0) return "a \"hold\" fault without \"amount\" needs --runtime sim";
+    if (fault.kind == run::Fault::Kind::reset && !fault.side.empty()) return "a \"reset\" fault with \"side\" needs --runtime sim";
   }
   return std::nullopt;
 }

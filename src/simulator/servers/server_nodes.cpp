@@ -139,7 +139,7 @@ std::optional<Warning> data_outside(const std::deque<ServerNode>& nodes, tracer:
     const bool is_local = !relative.starts_with("../");
     const char* const advice = !is_local || node.runs_in_folder
                                    ? "make the server write to {folder}"
-                                   : "make the server write to {folder}, or set own_directory (--own-directory)";
+                                   : "make the server write to {folder}, or set \"own_directory\" (--own-directory on the command line)";
     return Warning{run::kDataOutside, "a server wrote " + (is_local ? relative : file.string()) +
                                           ", which is outside {folder}. All nodes and runs share that file, and power failures do not "
                                           "affect it. If the file contains the store's data, delete it and " +

@@ -179,12 +179,14 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   for (const std::string& pattern : launch.fail_on) result.coverage.fail_on[pattern] = 1;
   for (Warning& remark : runtime.remarks()) result.remarks.push_back(std::move(remark));
   if (run.runtime != RuntimeKind::sim && !launch.roles.empty()) {
-    result.remarks.push_back({"roles-in-real-time",
-                              "in real time, every {host} is 127.0.0.1 and every {port} is an arbitrary free port; host names and fixed "
-                              "ports need --runtime sim"});
+    result.remarks.push_back(
+        {"roles-in-real-time",
+         "without the simulator, every {host} is 127.0.0.1 and every {port} is an arbitrary free port; host names and fixed "
+         "ports need --runtime sim"});
   }
   if (const std::string obstacle = run.at_moment ? runtime.snapshots()->obstacle() : ""; !obstacle.empty())
-    result.remarks.push_back({run::kNoSnapshot, "runs are slower, because they cannot share a cluster start: " + obstacle});
+    result.remarks.push_back(
+        {run::kNoSnapshot, "runs are slower, because Clio cannot reuse a snapshot of the started cluster: " + obstacle});
   if (ran && result.is_intact() && result.unavailable.empty() && result.stopped.empty()) return result;
   const std::string logs = "the servers' logs are in " + folder.keep_logs();
   if (ran) {
@@ -274,7 +276,8 @@ Result<ClientRunResult, std::string> run_system(const run::Scenario& config, con
   if (servers.reads == "any") hooks.random_replicas = servers.at.empty() ? config.nodes : servers_in_urls(servers.at);
   if (!servers.at.empty()) return run_at(config, servers, std::move(hooks));
   if (!platform::is_linux())
-    return Unexpected<std::string>("starting servers needs Linux; start them yourself, and use --system with --at, or --client alone");
+    return Unexpected<std::string>(
+        "starting servers requires Linux. Start the servers yourself, then pass either --system with --at, or only --client");
   if (const std::optional<std::string> why = beyond_runtime(config, run.runtime)) return Unexpected(*why);
   if (!servers.path.empty()) {
     const Result<std::string, std::string> path = path_with(servers.path);

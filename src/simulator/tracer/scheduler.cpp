@@ -133,8 +133,8 @@ void Scheduler::run_turn() {
   } catch (const Tracee::Died& died) {
     kernel_.processes().died(thread, died.status);
   } catch (const Tracee::Stuck&) {
-    throw Error(thread_in_words(thread) + " is blocked in the real kernel, during or after " + last_call_of(thread) +
-                "; the simulator cannot unblock it");
+    throw Error(thread_in_words(thread) + " is blocked in the Linux kernel, outside the simulator, during or after " +
+                last_call_of(thread) + "; the simulator cannot unblock it");
   }
 }
 
@@ -266,12 +266,12 @@ void Scheduler::look_at_cpu_time(Thread& thread) {
   const Options& options = kernel_.options();
   if (options.interrupted && options.interrupted()) throw Error("the run was interrupted");
   if (!thread.idleness.has_used_up(options.spin_limit, cpu_time_of(thread.tracee.id()), kernel_.agenda().now())) return;
-  throw LimitReached(thread_in_words(thread) + " has used " + std::to_string(options.spin_limit.count()) +
-                     " ms of CPU time without waiting for anything" + stack_in_words(thread) + "; its last system call was " +
-                     last_call_of(thread) +
-                     ". If the thread is busy-waiting in a loop with a counter, make it sleep or yield, or disable busy polling. "
-                     "If it is only computing, raise CLIO_SPIN_LIMIT, as in CLIO_SPIN_LIMIT=60s" +
-                     (has_held_thread(thread.process) ? ". It may be waiting for a thread that the 'threads' fault has paused" : ""));
+  throw LimitReached(
+      thread_in_words(thread) + " has used " + std::to_string(options.spin_limit.count()) + " ms of CPU time without waiting for anything" +
+      stack_in_words(thread) + "; its last system call was " + last_call_of(thread) +
+      ". If the thread is busy-waiting, make it sleep or yield, or disable busy polling. "
+      "If it is only computing, raise CLIO_SPIN_LIMIT, as in CLIO_SPIN_LIMIT=60s" +
+      (has_held_thread(thread.process) ? ". The thread may be waiting for another thread that the 'threads' fault has paused" : ""));
 }
 
 }  // namespace clio::tracer

@@ -101,13 +101,14 @@ std::string why_no_tracing() {
 [[noreturn]] void refuse_spawn(int status, const std::string& folder) {
   switch (WIFEXITED(status) ? WEXITSTATUS(status) : 0) {
     case kEmulated:
-      throw Error("programs may not be traced here: this " + std::string(processor::kName) +
+      throw Error("the simulator cannot run, because programs may not be traced here: this " + std::string(processor::kName) +
                   " build of Clio is running under an emulator, such as QEMU or Rosetta. Use builds of Clio and your servers for this "
                   "machine's processor "
                   "(docs/install.md)");
-    case kNoTracing: throw Error("programs may not be traced here: " + why_no_tracing());
+    case kNoTracing: throw Error("the simulator cannot run, because programs may not be traced here: " + why_no_tracing());
     case kNoFolder: throw Error("a program cannot start in " + folder);
-    case kNoFilter: throw Error("programs may not be traced here: the kernel rejected the simulator's seccomp filter");
+    case kNoFilter:
+      throw Error("the simulator cannot run, because programs may not be traced here: the kernel rejected the simulator's seccomp filter");
     default: throw Error("/bin/sh cannot be started in the simulator");
   }
 }
@@ -182,7 +183,9 @@ Tracee Spawner::spawn(std::string line, const std::string& folder, std::vector<s
     kill(child, SIGKILL);
     reap(child);
     if (tracee.stack_pointer() == 0) refuse_spawn(W_EXITCODE(kEmulated, 0), folder);  // the kernel has no such registers
-    throw Error("programs may not be traced here: a security policy forbids process_vm_readv; a container may need --cap-add SYS_PTRACE");
+    throw Error(
+        "the simulator cannot run, because programs may not be traced here: a security policy forbids process_vm_readv; a container may "
+        "need --cap-add SYS_PTRACE");
   }
   return tracee;
 }

@@ -38,15 +38,16 @@ std::string HandRun::refusal(const RunConfig& config) {
     for (const Entry* one : protocols()) {
       if (one->by_hand) able.emplace_back(one->id);
     }
-    return std::string(config.protocol->id) + " cannot run step by step; the protocols that can are " +
+    return std::string(config.protocol->id) + " cannot run step by step; step-by-step runs support only " +
            list_words(able, [](const std::string& id) { return id; });
   }
   const auto too_many = [](const char* what, std::size_t most, std::size_t found) {
-    return "a step-by-step run has at most " + std::to_string(most) + ' ' + what + ", not " + std::to_string(found);
+    return "a step-by-step run supports at most " + std::to_string(most) + ' ' + what + ", but this run has " + std::to_string(found);
   };
   if (config.nodes > kHandNodesMax) return too_many("nodes", kHandNodesMax, config.nodes);
   if (config.workload.sessions > kHandClientsMax) return too_many("clients", kHandClientsMax, config.workload.sessions);
-  if (config.protocol->managed && config.options.members_min > config.nodes) return "a view cannot have more members than there are nodes";
+  if (config.protocol->managed && config.options.members_min > config.nodes)
+    return "members-min must not be greater than the number of nodes";
   return {};
 }
 
@@ -82,7 +83,7 @@ Step HandRun::step_on(std::size_t position, Step::What what) const {
 
 std::string HandRun::objection(const Step& step) const {
   const std::string node = node_name(step.node), client = client_name(step.client);
-  if (steps_.size() >= kHandStepsMax) return "a run has at most " + std::to_string(kHandStepsMax) + " steps";
+  if (steps_.size() >= kHandStepsMax) return "a step-by-step run supports at most " + std::to_string(kHandStepsMax) + " steps";
   if (index(step.node) >= cluster_.replicas())
     return "there is no " + node + "; the last node is " + node_name(node_at(cluster_.replicas() - 1));
   if (index(step.client) >= config_.workload.sessions) {
@@ -90,17 +91,17 @@ std::string HandRun::objection(const Step& step) const {
   }
   if (is_on_message(step.what)) {
     if (position_of(step)) return {};
-    const std::string link = step.message + " from " + node + " to " + node_name(step.to);
-    return step.nth == 1 ? "no " + link + " is in flight"
-                         : "fewer than " + std::to_string(step.nth) + " messages " + link + " are in flight";
+    const std::string link = " from " + node + " to " + node_name(step.to);
+    return step.nth == 1 ? "no \"" + step.message + "\" message" + link + " is in flight"
+                         : "fewer than " + std::to_string(step.nth) + " \"" + step.message + "\" messages" + link + " are in flight";
   }
   if (step.what == Step::What::give_up) return waiting(step.client) ? "" : client + " is not waiting for a response";
   if (begins_operation(step.what)) {
     if (step.what != Step::What::read && step.what != storing_step(*config_.protocol)) {
       return "clients of " + std::string(config_.protocol->id) +
-             (step.what == Step::What::write ? " use propose, not write" : " use write, not propose");
+             (step.what == Step::What::write ? " use the step \"propose\", not \"write\"" : " use the step \"write\", not \"propose\"");
     }
-    if (waiting(step.client)) return client + " is still waiting for a response; use give-up to stop waiting";
+    if (waiting(step.client)) return client + " is still waiting for a response; use the step \"give-up\" to stop waiting";
     return cluster_.runs(step.node) ? "" : node + " is down";
   }
   if (cluster_.allows(step.what, step.node)) return {};

@@ -121,10 +121,10 @@ void HandRun::Recorder::noted(Node node, const Note& note) {
     const Cluster::Host& host = run_.cluster_.host(one);
     const auto* replica = dynamic_cast<const Managed*>(host.protocol.get());
     const NodeSet silent = replica == nullptr || host.isolated ? NodeSet() : replica->inner().unreachable(host.clock);
-    if (!silent.empty()) tell(node_name(one) + " tells the manager that it has waited too long for " + list_words(silent, node_name));
+    if (!silent.empty()) tell(node_name(one) + " tells the manager that it timed out waiting for " + list_words(silent, node_name));
   }
   const View view = run_.cluster_.view();
-  tell("The manager creates view " + std::to_string(view.number) + " of " + list_words(view.members, node_name) + ", with " +
+  tell("The manager creates view " + std::to_string(view.number) + ", which contains " + list_words(view.members, node_name) + ", with " +
        node_name(view.primary) + " as primary");
 }
 

@@ -29,7 +29,7 @@ Result<std::unique_ptr<Disk>, std::string> Disk::open(const std::string& path) {
       "CREATE TABLE IF NOT EXISTS record (slot INTEGER PRIMARY KEY, bytes BLOB NOT NULL);"
       "CREATE TABLE IF NOT EXISTS life (number INTEGER NOT NULL);"
       "INSERT INTO life SELECT 0 WHERE NOT EXISTS (SELECT 1 FROM life); UPDATE life SET number = number + 1;";
-  if (sqlite3_exec(disk->database_, kSetUp, nullptr, nullptr, nullptr) != SQLITE_OK) return wrong("is not a node's database");
+  if (sqlite3_exec(disk->database_, kSetUp, nullptr, nullptr, nullptr) != SQLITE_OK) return wrong("cannot be used as a node's database");
 
   sqlite3_stmt* rows = nullptr;
   if (sqlite3_prepare_v2(disk->database_, "SELECT slot, bytes FROM record ORDER BY slot", -1, &rows, nullptr) != SQLITE_OK) return wrong("cannot be read");

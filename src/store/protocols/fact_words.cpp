@@ -81,7 +81,7 @@ std::vector<Fact> paxos::Replica::facts() const {
       case Phase::asking: return "reading, " + count + " responses";
       case Phase::preparing: return "preparing " + ballot_words(one.ballot) + ", has " + count + " promises";
       case Phase::accepting: return "proposing " + value_words(one.choice.value) + ", has " + count + " acceptances";
-      case Phase::backing_off: return "outbid, waiting for its timer";
+      case Phase::backing_off: return "proposal rejected, waiting to retry";
       case Phase::idle: break;
     }
     return "idle";

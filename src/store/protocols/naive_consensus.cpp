@@ -179,7 +179,7 @@ class NaiveReplica final : public ConsensusReplica {
       if (static_cast<std::size_t>(std::count(work.held.begin(), work.held.end(), choice)) < deciders_) continue;
       const bool nothing = choice.token.request == 0;
       const char* const who = acceptors_.size() == 1 ? "the only acceptor" : "a majority";
-      if (nothing) explain(effects, self_, " has heard from ", who, " that nothing is accepted");
+      if (nothing) explain(effects, self_, " now knows that ", who, " has not accepted any value");
       else explain(effects, self_, " now knows that ", who, " has accepted ", choice.value, ", and decides it");
       if (!nothing) decided_[work.request.command.key] = choice;
       effects.reply(work.request.token, nothing ? answer_undecided(work.request) : answer_of(work.request, choice));

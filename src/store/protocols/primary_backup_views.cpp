@@ -167,7 +167,7 @@ void PrimaryBackup::on(Time now, Node from, const Held& held, Effects& effects) 
   const bool news = !backup.brought || held.version > backup.held;
   backup.brought = true;
   if (!news) return explain(effects, self_, " ignores the message, which contains nothing new");
-  explain(effects, self_, " now knows that ", from, " has ", held.version == end() ? "its whole log" : "part of its log");
+  explain(effects, self_, " now knows that ", from, " has ", held.version == end() ? "the whole log" : "part of the log");
   backup.held = held.version;
   backup.waiting_since = now;
   establish_if_all_are_brought();

@@ -236,8 +236,8 @@ Table compare_failures(std::uint64_t seed, std::size_t seeds) {
   Table table{.id = "failures", .title = "Synchronous, asynchronous and consensus replication under the same faults", .settings = {}, .columns = {}, .rows = {}};
   table.settings = {
       seeds_text(seed, seeds) + "; 5 replicas, 10 clients that each send a request about every 30 ms for 4.5 s of virtual time, half reads, half writes; one-way latency is about 0.5 ms",
-      "faults: a backup is slow; the primary is partitioned from the other nodes for 40 ms (half of the clients still reach it), then it "
-      "crashes for 400 ms; the current primary crashes for 400 ms; the next primary pauses for 150 ms; a backup crashes for 300 ms (the quorum protocol has no primary, so the faults hit its nodes in turn)"};
+      "faults, in order: (1) a backup is slow; (2) the primary is partitioned from the other nodes and half of the clients for 40 ms, and then "
+      "crashes for 400 ms; (3) the current primary crashes for 400 ms; (4) the next primary pauses for 150 ms; (5) a backup crashes for 300 ms. The quorum protocol has no primary, so the faults hit its nodes in turn"};
   table.columns = {{"store", "replication", "how writes are replicated, and which nodes serve reads"},
                    {"write_p50", "write\np50", "median latency of successful writes without faults, in milliseconds"},
                    {"write_p99", "\np99", "99th percentile for writes without faults"},
@@ -249,8 +249,8 @@ Table compare_failures(std::uint64_t seed, std::size_t seeds) {
                    {"faults_read_p99", "\nr p99", "99th percentile for reads under faults"},
                    {"gap", "longest\ngap ms", "the longest time without a successful write after a crash of the primary, in milliseconds, over all runs"},
                    {"answered", "answered\n%", "percentage of operations that succeeded under faults before the client timed out (400 ms)"},
-                   {"lost", "writes\nlost", "acknowledged writes that a read did not find after all faults had healed, over all runs; only "
-                                            "writes to keys that are written once are counted, which are about a quarter of the operations"},
+                   {"lost", "writes\nlost", "acknowledged writes that a read did not find after all faults had healed, over all runs. Only "
+                                            "keys that are written exactly once are checked; their writes are about a quarter of all operations"},
                    {"keeps", "keeps", "the strongest models that the checker found satisfied in every run with faults"}};
   for (const FailuresWay& way : kFailuresWays) table.rows.push_back(measured(way, seed, seeds));
   return table;

@@ -119,8 +119,8 @@ Table compare_push_pull(std::uint64_t seed, std::size_t seeds) {
                    {"p50", "p50\nms", "median latency of reads, in milliseconds"},
                    {"p99", "p99\nms", "99th percentile of that latency"},
                    {"messages", "messages\nper op", "messages between nodes per operation (read or write)"},
-                   {"bytes", "bytes\nper op", "bytes in these messages; values are numbers of one or two bytes"},
-                   {"values", "values\nper op", "values in these messages; for larger values, add this number times the extra size to the bytes column"}};
+                   {"bytes", "bytes\nper op", "bytes sent between nodes per operation; each value takes only one or two bytes"},
+                   {"values", "values\nper op", "values sent between nodes per operation; if each value were N bytes larger, the bytes per operation would grow by N times this number"}};
   for (const double reads : {0.5, 0.9, 0.99}) {
     for (const PushPullWay& way : kPushPullWays) table.rows.push_back(measured(way, reads, seed, seeds));
   }

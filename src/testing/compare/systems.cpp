@@ -269,7 +269,7 @@ std::vector<Column> system_columns() {
           {"runs", "runs", "number of runs that were checked"},
           {"failed", "failed", "runs that could not be executed or checked; the other columns exclude them"},
           {"holds", "holds in all runs", "the strongest models that were satisfied in all runs"},
-          {"violation", "first anomaly", "the weakest violated model, even if the store does not guarantee it, and the anomaly"},
+          {"violation", "first anomaly", "the weakest violated model and its anomaly, whether or not the store guarantees that model"},
           {"operations", "opera-\ntions", "number of operations in the smallest counterexample for that anomaly"},
           {"staleness", "staleness",
            "the smallest bound with which bounded-staleness holds in all runs; 0 means that the runs are linearizable"},
@@ -286,9 +286,9 @@ std::vector<Column> system_columns() {
 }
 
 void add_remarks(Table& table, const SystemWay& way, const SystemRuns& runs) {
-  const std::string name = std::string(way.system) + " with reads " + way.reads;
+  const std::string name = std::string(way.system) + " with --reads " + way.reads;
   if (!runs.violated.seeds.empty())
-    table.settings.push_back("violated: " + name + " did not keep its guarantee in " + runs.violated.text() + ", saved as " +
+    table.settings.push_back("violated: " + name + " did not keep its guarantee in " + runs.violated.text() + ". That run is saved as " +
                              runs.recording);
   if (!runs.unknown.seeds.empty())
     table.settings.push_back("unknown: the guarantee of " + name + " could not be decided in " + runs.unknown.text());

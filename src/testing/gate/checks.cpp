@@ -49,13 +49,13 @@ class Checks {
     own_checks();
     if (one_.expect.available || runs(Grade::not_available) > 0)
       of_finding("answers everything once healed", Grade::not_available, CheckStanding::failed,
-                 one_.expect.majority ? "the cluster stopped serving requests while a minority of its nodes was disconnected, or some requests got no response after the faults were healed"
-                                      : "not every request got a response after the faults were healed");
+                 one_.expect.majority ? "the cluster stopped serving requests while a minority of its nodes was disconnected, or some requests got no response after the faults were healed. This happened"
+                                      : "not every request got a response after the faults were healed. This happened");
     if (one_.repeatable() || runs(Grade::not_the_same) > 0)
       of_finding("runs the same under the same seed", Grade::not_the_same, CheckStanding::failed, "the same seed produced a different run");
     complete();
     can_be_run();
-    of_finding("ends within its limit", Grade::cut_short, CheckStanding::not_judged, "the run reached a limit before it finished");
+    of_finding("ends within its limit", Grade::cut_short, CheckStanding::not_judged, "the run reached a limit before it finished. This happened");
     of_finding("does something", Grade::nothing_done, CheckStanding::not_judged, std::string(one_.is().nothing_done));
     decided();
     leftovers();
@@ -132,7 +132,7 @@ class Checks {
     Check& check = add("is caught at " + std::string(invariant_name(one_)));
     if (one_.runs == 0 || one_.broken > 0) return;
     std::string what(one_.is().never_broken);
-    for (const auto& [rule, lines] : one_.coverage.rules) what += lines == 0 ? ", and no log line matched the rule " + rule + "," : "";
+    for (const auto& [rule, lines] : one_.coverage.rules) what += lines == 0 ? ", and no log line matched the rule \"" + rule + "\"," : "";
     not_caught(check, what);
   }
 
@@ -142,7 +142,7 @@ class Checks {
     if (!has_failed) return;  // the check of what it is caught at says so
     Check& check = add("is caught " + how);
     if (one_.mechanism_seed) return;
-    not_caught(check, "it failed, but never in the required way (" + how + ")");
+    not_caught(check, "it failed in other ways, but the required failure (" + how + ") never occurred");
     for (const Failure& failure : one_.failures) {
       if (!failure.bug.empty()) check.failures.push_back(&failure);
     }
@@ -173,7 +173,7 @@ class Checks {
     if (one_.survey_failure.empty()) return;
     Check& check = add("passes the survey");
     check.standing = CheckStanding::failed;
-    check.message = "a calibration run of the swarm failed, and is reported in place of the first seed: " + one_.survey_failure;
+    check.message = "a calibration run of the swarm failed, so the report shows that run instead of the first seed's run. The failure: " + one_.survey_failure;
   }
 
   /// Their failures are among those of assertions. Without a model, a rule that no line has met leaves nothing that was tested.
@@ -255,7 +255,7 @@ class Checks {
     if (found != one_.runs && one_.runs > 0) {
       Check& check = add("has a finding for each run");
       check.standing = CheckStanding::not_judged;
-      check.message = std::to_string(found) + " of " + counted(one_.runs, "run") + (found == 1 ? " has" : " have") + " a recorded result";
+      check.message = "the gate recorded " + counted(found, "result") + " for " + counted(one_.runs, "run") + "; expected one result per run";
     }
   }
 

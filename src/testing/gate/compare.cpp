@@ -151,7 +151,7 @@ class Comparison {
     if (before.is().validates && now.is().validates) compare_maelstrom_promises(before, now, result_);
     if (now.runs == 0 && before.runs > 0) return not_judged(now.name + ": was run in the base, but not this time");
     if (before.runs == 0) return changed(now.name + ": was not run in the base, so there is nothing to compare it with");
-    if (now.canary && !before.canary) weakened(now.name + ": is now a canary, so it has fewer requirements than before");
+    if (now.canary && !before.canary) weakened(now.name + ": is now a canary (expected to fail), so the gate checks less than before");
     if (now.canary && before.canary) {
       canary(before, now);
       return expectations(before, now, {});
@@ -184,7 +184,7 @@ class Comparison {
     for (const char* member : {"fail_on", "agree", "never_falls"}) {
       const std::vector<std::string> are = values_below(now.description, member);
       for (const std::string& was : values_below(before.description, member)) {
-        if (std::ranges::count(are, was) == 0) weakened(now.name + ": its server file no longer has " + member + " " + quoted(was));
+        if (std::ranges::count(are, was) == 0) weakened(now.name + ": its server file no longer has the \"" + member + "\" pattern " + quoted(was));
       }
     }
     return std::none_of(all.begin(), all.end(), std::mem_fn(&Difference::changes_the_load));
@@ -196,7 +196,7 @@ class Comparison {
       const run::FaultType* const type = run::fault_type_named(kind);
       const bool can_be_asked = type != nullptr ? !type->about.empty() : !run::is_word_of_swarm(kind);
       if (can_be_asked && effect.came > 0 && now.coverage.runs > 0 && !now.coverage.faults.contains(kind))
-        weakened(now.name + ": no longer injects the fault " + kind);
+        weakened(now.name + ": no longer injects the fault \"" + kind + "\"");
     }
   }
 
@@ -233,7 +233,7 @@ class Comparison {
     flag(before.expect.invariants, now.expect.invariants, now.expect.breaks_invariant, std::string((before.expect.invariants ? before : now).is().kept));
     flag(before.expect.breaks_invariant, now.expect.breaks_invariant, now.expect.invariants, "violate " + std::string(invariant_name(now)));
     flag(before.expect.available, now.expect.available, false, "respond to every request after the faults are healed");
-    flag(before.expect.majority, now.expect.majority, false, "serve requests with only a majority");
+    flag(before.expect.majority, now.expect.majority, false, "serve requests while a minority of its nodes is disconnected");
     const auto flags = [&](const std::vector<std::string>& were, const std::vector<std::string>& are, const std::string& what) {
       std::set<std::string> all(were.begin(), were.end());
       all.insert(are.begin(), are.end());
@@ -242,14 +242,14 @@ class Comparison {
     for (const auto& [check, runs] : before.coverage.finally)
       flag(now.coverage.runs > 0 && !now.coverage.finally.contains(check), false, false, "pass the check \"" + check + "\"");
     flags(before.expect.fail_on, now.expect.fail_on, "avoid log lines that match the fail_on pattern");
-    for (const auto& [name, kind] : kLogRuleKinds) flags(before.expect.rules.*kind, now.expect.rules.*kind, "satisfy the rule " + std::string(name));
+    for (const auto& [name, kind] : kLogRuleKinds) flags(before.expect.rules.*kind, now.expect.rules.*kind, "satisfy the \"" + std::string(name) + "\" rule");
   }
 
   void canary(const CaseResult& before, const CaseResult& now) {
     const std::uint64_t was = seeds_until_caught(before, base_.seeds), is = seeds_until_caught(now, result_.seeds);
     if (was > 0 && is > 0 && was != is)
-      changed(now.name + ": caught after " + counted(was, "seed") + " before, after " + std::to_string(is) + " now");
-    if (was == 0 && is > 0) changed(now.name + ": survived before, caught after " + counted(is, "seed") + " now");
+      changed(now.name + ": the canary was caught after " + counted(was, "seed") + " in the base, and after " + std::to_string(is) + " now");
+    if (was == 0 && is > 0) changed(now.name + ": the canary was not caught in the base, but is now caught after " + counted(is, "seed"));
   }
 
   /// Classes seed by seed. Answers what runs have come down to.
@@ -260,9 +260,9 @@ class Comparison {
     const std::uint64_t known_to = std::min(was.known_to, is.known_to);
     if (known_to < common.to) {
       if (before.weaker != now.weaker || before.strongest != now.strongest) {
-        changed(now.name + ": too many runs are weaker to list them all; runs are compared individually for " +
-                (known_to > common.from ? "seeds below " + std::to_string(known_to) : "no seed") +
-                (before.runs == now.runs ? ", and the totals are compared for all seeds" : ""));
+        changed(now.name + ": there are too many runs with weaker consistency to record each one, so the seed-by-seed comparison covers " +
+                (known_to > common.from ? "only seeds below " + std::to_string(known_to) : "no seed") +
+                (before.runs == now.runs ? "; the totals are compared for all seeds" : ""));
       }
       if (before.runs == now.runs && common.size() == now.runs) sizes(before, now, down);
       common.to = std::max(known_to, common.from);
@@ -314,7 +314,7 @@ class Comparison {
     for (const std::string& strength : all) {
       const std::uint64_t was = at_most(before, weakness(strength)), is = at_most(now, weakness(strength));
       if (was == is) continue;
-      const std::string text = now.name + ": " + words(strength) + (strength == kNone ? " held in " : " or weaker in ") +
+      const std::string text = now.name + ": " + (strength == kNone ? "no model held in " : "the strongest model that held was " + strength + " or weaker in ") +
                                std::to_string(was) + " of " + counted(before.runs, "run") + " before, in " + std::to_string(is) + " now";
       if (is < was) {
         changed(text);
@@ -359,7 +359,7 @@ class Comparison {
     for (const Check& check : checks_of(now)) {
       const auto was = std::find_if(were.begin(), were.end(), [&](const Check& one) { return one.name == check.name; });
       if (was == were.end() || was->standing == check.standing) continue;
-      const std::string text = now.name + ": \"" + check.name + "\" was " + words(was->standing) + " before, is " + words(check.standing) +
+      const std::string text = now.name + ": the check \"" + check.name + "\" was " + words(was->standing) + " before, is " + words(check.standing) +
                                " now" + (check.message.empty() ? "" : ": " + check.message);
       if (was->standing != CheckStanding::met) {
         changed(text);

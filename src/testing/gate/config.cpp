@@ -64,7 +64,7 @@ class Reader {
     Members members(json, "seeds");
     config_.seeds.from = static_cast<std::uint64_t>(members.number("from", 0, std::numeric_limits<std::int64_t>::max() / 2, 1));
     const bool counted = members.find("count") != nullptr, timed = members.find("seconds") != nullptr;
-    if (counted == timed) throw WrongMember{"seeds has " + std::string(counted ? "both" : "neither") + " count " + (counted ? "and" : "nor") + " seconds; expected one of them"};
+    if (counted == timed) throw WrongMember{"seeds has " + std::string(counted ? "both" : "neither") + " \"count\" " + (counted ? "and" : "nor") + " \"seconds\"; set exactly one of them"};
     if (counted) config_.seeds.count = static_cast<std::uint64_t>(members.number("count", 1, std::numeric_limits<std::int32_t>::max()));
     if (timed) config_.seeds.budget = std::chrono::seconds(members.number("seconds", 1, 7 * kDay));
     members.nothing_else();

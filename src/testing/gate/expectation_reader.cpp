@@ -56,7 +56,7 @@ std::string staleness_in(Members& subject, const Case& one) {
 }
 
 void expect_final_reads(const Case& one) {
-  const std::string lacking = "\"" + one.name() + "\" checks eventual, but its runs have no final reads; set ";
+  const std::string lacking = "\"" + one.name() + "\" checks the model eventual, which requires final reads, but its runs have none; set ";
   if (!one.scenario.workload.final_reads) throw WrongMember{lacking + "\"final-reads\" to true"};
   if (one.is(kProtocol) && !one.scenario.faults.swarm && !store::has_final_reads(one.of_store()))
     throw WrongMember{lacking + "\"settle\" to at least " + std::to_string(store::settling_time(one.of_store())) + " (microseconds)"};
@@ -73,8 +73,9 @@ void read_invariants(Members& subject, Case& one) {
   expect.invariants = *said == true;
   expect.breaks_invariant = *said == "broken";
   if (expect.breaks_invariant || (source.has_invariants && said->is_boolean())) return;
-  expected(subject.path("invariants"), *said,
-           source.has_invariants ? "true, false or \"broken\"" : "\"broken\", because server assertions are always checked");
+  expected(
+      subject.path("invariants"), *said,
+      source.has_invariants ? "true, false or \"broken\"" : "\"broken\". Otherwise remove the field: server assertions are always checked");
 }
 
 void read_availability(Members& subject, Case& one) {
@@ -112,8 +113,8 @@ void read_expectation(Members& subject, Case& one) {
   for (const Model* model : expect.keeps) {
     for (const Model* other : expect.caught) {
       if (implies(*model, *other))
-        throw WrongMember{subject.path("caught") + " has \"" + std::string(other->id) + "\", which cannot be violated if \"" +
-                          std::string(model->id) + "\" from \"keeps\" is satisfied"};
+        throw WrongMember{subject.path("caught") + " expects a violation of \"" + std::string(other->id) + "\", but \"keeps\" requires \"" +
+                          std::string(model->id) + "\", which rules out that violation; remove one of the two"};
     }
   }
   if (expect.keeps.empty() && expect.caught.empty() && !expect.breaks_invariant && !one.is(kMaelstrom) && !has_own_checks(one))

@@ -21,7 +21,7 @@ namespace {
 
 constexpr const char* kIndent = "  ";
 
-/// "1 new bug in 48 runs, and 1 known (#412, in 4 runs)".
+/// "1 new bug in 48 runs, and 1 known failure (#412, in 4 runs)".
 std::string summary_text(const CaseResult& one) {
   const std::string bugs = counted(one.bugs.size(), one.expect.known.empty() ? "bug" : "new bug") + " in " + counted(one.runs, "run");
   const std::string others = findings_text(one, false);
@@ -29,7 +29,7 @@ std::string summary_text(const CaseResult& one) {
   if (one.bugs.empty() && !others.empty()) text = one.runs == 0 ? others : text + ", " + others;
   if (one.known.empty()) return text;
   const auto with_runs = [](const KnownRuns& seen) { return seen.name + ", in " + counted(seen.runs, "run"); };
-  return text + (one.bugs.empty() ? "" : ", and " + std::to_string(one.known.size()) + " known") + " (" +
+  return text + (one.bugs.empty() ? "" : ", and " + counted(one.known.size(), "known failure")) + " (" +
          joined(one.known, "; ", with_runs) + ")";
 }
 
@@ -56,7 +56,7 @@ std::string in_plural(const std::string& kind) {
                                       : (type->words.one.empty() ? kind : std::string(type->words.one)) + "s";
 }
 
-/// "smallest run: 7 operations, 2 crashes, 1 pause; it needs crashes, and perhaps pauses".
+/// "smallest run: 7 operations, 2 crashes, 1 pause; the failure needs crashes, and perhaps pauses".
 std::string faults_text(const Failure& failure) {
   const bool is_shrunk = failure.operations_before + failure.faults_before > 0;
   const std::string faults = failure.injected.empty() ? "no faults" : joined(failure.injected, ", ");
@@ -65,7 +65,7 @@ std::string faults_text(const Failure& failure) {
     return failure.injected.empty() ? why : "the whole run had " + faults + (why.empty() ? "" : "; " + why);
   }
   std::string text = "smallest run: " + counted(failure.operations_after, "operation") + ", " + faults;
-  if (const std::string needs = needed_kinds_text(failure); !needs.empty()) text += "; it needs " + needs;
+  if (const std::string needs = needed_kinds_text(failure); !needs.empty()) text += "; the failure needs " + needs;
   return failure.shrinking.empty() || failure.shrinking == run::kShrinkLimitReached ? text : text + "; " + failure.shrinking;
 }
 

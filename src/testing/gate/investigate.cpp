@@ -160,7 +160,7 @@ class Investigation {
     for (const auto& [finding, kind, identity] : run_.symptoms) {
       const bool is_violation = finding.grade == Grade::violated;
       if (is_violation && identity == run_.bug && small_history_ && !kind.empty() && !failure_.anomaly.empty() && kind != failure_.anomaly)
-        failure_.remarks.push_back("The anomaly is \"" + anomaly_in_words(kind) + "\" in the whole run, and \"" + anomaly_in_words(failure_.anomaly) + "\" in the smallest.");
+        failure_.remarks.push_back("The anomaly is \"" + anomaly_in_words(kind) + "\" in the whole run, and \"" + anomaly_in_words(failure_.anomaly) + "\" in the smallest run.");
       if (told.insert(identity).second && finding.reference() != run_.quoted) failure_.also.push_back(is_violation ? identity : finding.what);
     }
     const run::Finding* const hang = first_of(run_.findings, Grade::not_available);
@@ -208,7 +208,7 @@ class Investigation {
     if (record) take_course(*record, as_run(scenario, *record));
     if (!record || kept_.shrunk_under || (!of_model && (own == nullptr || own->grade == Grade::undecided))) return;
     if (!of_model && !own->repeats.empty() && own->what != run_.what) {
-      failure_.shrinking = "its message differs only in numbers from a known failure in the same run, so a smaller run might reproduce the known failure instead";
+      failure_.shrinking = "the run also has a known failure with the same message except for its numbers, and shrinking could confuse the two failures";
       return;
     }
     if (!run_.shrunk && (time_left().count() <= 0 || site.stopped())) {
@@ -224,13 +224,13 @@ class Investigation {
     const std::vector<run::Finding> findings = record->findings;
     run::Trial failing = trial_of(subject_, *std::move(record), wanted, options.check);
     if (failing.outcome != run::Trial::Outcome::fails) {
-      failure_.shrinking = site.stopped() ? run::kShrinkInterrupted : "no counterexample was found within limits.timeout";
+      failure_.shrinking = site.stopped() ? run::kShrinkInterrupted : "when the run was repeated, the checker did not confirm the failure within limits.timeout";
       return;
     }
     const run::Shrunk shrunk = run_.shrunk ? *run_.shrunk : shrink(subject_, scenario, std::move(failing), options);
     options.check = options_to_explain(kept_);
     if (kept_.gives_up) options.site.stop = kept_.gives_up;
-    if (!shrunk.why_slow.empty()) failure_.remarks.push_back("Shrinking: " + shrunk.why_slow + ".");
+    if (!shrunk.why_slow.empty()) failure_.remarks.push_back("During shrinking, " + shrunk.why_slow + ".");
     const std::optional<run::RunRecord> smallest = shrunk.repeats ? keep_smallest(subject_, shrunk.smallest, wanted, options) : std::nullopt;
     failure_.shrinking = shrunk.unfinished;
     if (shrunk.repeats && !smallest) failure_.shrinking = site.stopped() ? run::kShrinkInterrupted : "the shrunk run did not reproduce the failure when it was replayed";
@@ -279,6 +279,10 @@ class Investigation {
   /// The report is about this run from now on.
   void take_course(const run::RunRecord& record, const run::Scenario& scenario) {
     course_ = {record.schedule, record.contacts, scenario.roles, case_.simulated_servers() && scenario.faults.forgets != 0};
+    for (const run::HeldThread& held : record.held) {  // a thread is paused only from the moment when it reaches the fault's site
+      const auto fault = std::ranges::find(course_.faults, held.fault);
+      if (fault != course_.faults.end()) fault->at = held.from, fault->until = held.to;
+    }
     failure_.injected = injected_faults(record.coverage);
     for (const run::Calmer& lasting : calmer_forms(scenario)) {
       if (lasting.name != run::kPowerFailures && !record.coverage.faults.contains(lasting.name)) failure_.injected.push_back(lasting.name);

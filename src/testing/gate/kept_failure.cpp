@@ -23,7 +23,8 @@ fs::path folder_with_configuration(const fs::path& run) {
   for (fs::path folder = run; folder.has_relative_path(); folder = folder.parent_path()) {
     if (fs::exists(folder / "configuration.json")) return folder;
   }
-  throw UsageError(run.string() + " needs the configuration.json of its gate; copy that file into it, or move the gate's whole directory");
+  throw UsageError("cannot find the gate's configuration.json for the run " + run.string() +
+                   "; copy that file into the run's directory, or move the gate's whole directory instead of one run");
 }
 
 /// A result names its folder as the gate saw it. So the gate ran in what stands before that.
@@ -64,7 +65,7 @@ std::string run_near(const fs::path& path) {
 
 KeptFailure::KeptFailure(const fs::path& folder, bool whole, run::Site site) try : site_(std::move(site)) {
   if (!fs::exists(folder / "meta.json"))
-    throw UsageError(folder.string() + " is not the directory of a kept run; expected one such as " + run_near(folder));
+    throw UsageError(folder.string() + " is not the directory of a kept run; expected a path such as " + run_near(folder));
   folder_ = fs::canonical(folder);
   const fs::path gate_folder = folder_with_configuration(folder_);
   enter_project_of(gate_folder);
@@ -93,7 +94,7 @@ void KeptFailure::read_case(const fs::path& gate_folder) try {
   seed_ = static_cast<std::uint64_t>(members.number("seed", 0, std::numeric_limits<std::int64_t>::max()));
   if (!members.truth("simulated_servers", false)) {
     throw UsageError(source == name_of(Source::simulated)
-                         ? "this is a run of the included store; its report.html shows every event"
+                         ? "clio debug does not support runs of the included store; open the run's report.html, which shows every event"
                          : "this run was recorded in real time and cannot be replayed; set \"runtime\": \"sim\" in its subject");
   }
   config_ = usable(read_config(usable(configuration_text(configuration))), configuration + ": ");

@@ -28,7 +28,8 @@ namespace {
 constexpr std::size_t kIdentitiesMax = 250, kSamplesMax = 200;
 constexpr std::size_t kRunsAlwaysTried = 4;  // of a violation, whatever limits.shrink is
 constexpr const char* kPinned =
-    "this entry uses line numbers or offsets, because nothing else distinguishes this failure; editing the server may change them";
+    "this entry uses line numbers or offsets, because nothing else distinguishes this failure; the entry may stop matching if you edit the "
+    "server's code";
 
 bool has_place(const run::Finding& finding) { return !finding.frames.empty() || !with_places("", finding.fatal_line).empty(); }
 
@@ -39,7 +40,7 @@ std::string note_on_breadth(const run::Finding& finding) {
            "this hang";
   if (!has_place(finding)) return "this entry has no stack or source location, so it also matches other bugs with the same symptom";
   const bool has_function = !finding.frames.empty() && !finding.frames.front().function.empty();
-  return has_function ? "" : "this entry also matches the same message from any other place in that file";
+  return has_function ? "" : "this entry also matches the same message from any other line of the same source file";
 }
 
 /// Entries that match the symptom, the best first. Those that survive an edit of the server come before the others.
@@ -185,10 +186,11 @@ std::vector<ProposedEntry> KnownAdvice::by_faults(const KeptRun& kept, const Sam
   if (all.empty()) return {{{.as = {first.symptom.kind}}, first.seed, note_on_breadth(first.symptom.finding)}};
   const std::uint64_t runs = samples.kept.size() + samples.dropped;
   for (std::size_t i = 0; i < all.size(); ++i) {
-    all[i].note = "this entry matches " + std::to_string(matched[i]) + " of " + counted(tried, "run") +
+    all[i].note = "this entry matches " + std::to_string(matched[i]) + " of " + counted(tried, "affected run") +
                   (tried < runs ? " that were tried" : "") +
-                  (i == 0 ? ", and any " + anomaly_in_words(first.symptom.kind) + " that needs the same faults"
-                          : "; it needs different faults, so this may be a different bug");
+                  (i == 0 ? ", and any other " + anomaly_in_words(first.symptom.kind) +
+                                (all[i].entry.by.empty() ? " that also occurs without faults" : " that needs the same faults")
+                          : "; it lists different faults than the first entry, so it may describe a different bug");
   }
   return all;
 }

@@ -47,11 +47,14 @@ std::vector<KnownFailure> read_known(Members& subject, const Case& one) {
     if (entry.log.empty() && entry.as.empty() && entry.by.empty() && entry.stack.empty())
       throw WrongMember{where + R"( would match every failure; expected at least one of "log", "stack", "as" and "by")"};
     if (entry.only && !one.simulated())
-      throw WrongMember{members.path("only") + " needs a simulated subject, because only a replay shows which faults a run needs"};
-    if (std::ranges::count(entry.stack, "") > 0) expected(members.path("stack"), entry.stack, "the names of frames, the innermost first");
+      throw WrongMember{members.path("only") +
+                        " works only with a simulated subject, because Clio must replay a run to find out which faults cause its failure"};
+    if (std::ranges::count(entry.stack, "") > 0)
+      expected(members.path("stack"), entry.stack, "non-empty names of stack frames, the innermost first");
     const auto is_other_kind = [](const std::string& kind) { return std::ranges::count(kOtherKinds, kind) > 0; };
     if (!entry.log.empty() && !entry.as.empty() && std::ranges::none_of(entry.as, is_other_kind) && !one.is(kMaelstrom))
-      throw WrongMember{where + R"( can never match: "as" lists only anomalies, and these have no log line; remove "log" or "as")"};
+      throw WrongMember{where +
+                        R"( can never match: "as" lists only anomalies, and an anomaly has no log line to match; remove "log" or "as")"};
     all.push_back(std::move(entry));
   }
   return all;

@@ -100,7 +100,7 @@ std::string nemesis_option(std::string_view faults, RuntimeKind runtime, const s
 std::string options_of_case(const MaelstromOptions& subject, const MaelstromOptions& workload, const std::string& nemesis) {
   const std::vector<std::string> shared = words_between_spaces(workload.text);
   if (std::find(shared.begin(), shared.end(), "--") != shared.end())
-    throw WrongMember{workload.where + " has arguments for the node; expected them in " + subject.where};
+    throw WrongMember{workload.where + " has arguments for the node program (after \"--\"); move them to " + subject.where};
   refuse_what_the_gate_sets(subject);
   refuse_what_the_gate_sets(workload);
   for (const std::string& name : option_names(subject.text)) {

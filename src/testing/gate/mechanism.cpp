@@ -44,7 +44,8 @@ std::vector<std::string> read_kinds_of_faults(Members& members, const std::strin
     if (std::ranges::count(kinds, kind) == 0) expected(members.path(name), kind, "one of " + joined(kinds, ", "));
   }
   if (!given.empty() && !one.simulated())
-    throw WrongMember{members.path(name) + " needs a simulated subject, because only a replay shows which faults a run needs"};
+    throw WrongMember{members.path(name) +
+                      " works only with a simulated subject, because Clio must replay a run to find out which faults cause its failure"};
   return given;
 }
 
@@ -111,7 +112,7 @@ void match_faults(Run& run, const run::RunRecord& record, const Case& one, const
   const auto [needs_all, not_needed] = faults.includes(*wanted, one.expect.caught_by);
   run.shrunk = faults.shrunk();
   run.has_mechanism = needs_all;
-  if (!needs_all) report_as_other_bug(run, *wanted, not_needed.empty() ? bug : bug + ", even without " + not_needed);
+  if (!needs_all) report_as_other_bug(run, *wanted, not_needed.empty() ? bug : bug + ", even without the fault \"" + not_needed + "\"");
 }
 
 }  // namespace clio::gate

@@ -59,7 +59,7 @@ Kept kept_in(const fs::path& meta, const fs::path& folder) {
     kept.what = members.text("what"), kept.output = members.text("output"), kept.hash = members.text("hash");
     kept.known = members.texts("known");
     kept.ending = run::ending_in(json);
-    if (name.empty()) throw WrongMember{"case is missing"};
+    if (name.empty()) throw WrongMember{"the field \"case\" is missing"};
     kept.name = name;
   } catch (const WrongMember& wrong) {
     kept.what = meta.string() + ": " + wrong.message;
@@ -200,7 +200,7 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
 
   // What the gate itself came to: what cannot be seen in kept runs is taken from there.
   if (!then) {
-    result.interrupted = true, result.interruption = "something that stopped the gate before its result was written (" + then.error() + ")";
+    result.interrupted = true, result.interruption = "an unknown event before the gate wrote its result (" + then.error() + ")";
   } else {
     result.interrupted = then->interrupted, result.interruption = then->interruption;
     for (const CaseResult& before : then->cases) {

@@ -2,14 +2,8 @@
 // Tested by tests/testing/gate/released_entries_test.cpp.
 #include "src/testing/gate/released_wording.hpp"
 
-#include <string_view>
-
 namespace clio::gate {
 namespace {
-
-struct Rewording {
-  std::string_view today, released;
-};
 
 constexpr Rewording kRewordings[] = {
     // Clients of real stores
@@ -31,10 +25,6 @@ constexpr Rewording kRewordings[] = {
     {"client certificate, pass --tls-cert FILE", "client certificate, give --tls-cert FILE"},
     {"Clio supports only the digest scheme, which needs --user and a password",
      "Clio logs in with the scheme digest, given --user and a password"},
-    // The built-in client
-    {"supports only register operations that have a request template", "has only the operations of its templates, on registers"},
-    {"the built-in client does not support the", "a template cannot express the"},
-    {"the lines protocol does not support a key", "a line of text cannot carry a key"},
     // Servers that do not recover
     {"operations of the request, in the same order", "operations again"},
     {"in the response to a", "in the answer to a"},
@@ -91,6 +81,8 @@ void restore_wording(std::string& text) {
 }
 
 }  // namespace
+
+std::span<const Rewording> rewordings() { return kRewordings; }
 
 run::Finding with_released_wording(run::Finding finding) {
   restore_wording(finding.what);

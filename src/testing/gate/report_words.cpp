@@ -42,7 +42,7 @@ std::vector<std::string> warnings_about_known(const GateResult& result, const Ca
   for (const std::string& name : names_of_known(one.expect)) {
     const auto has_it = [&](const CaseResult& other) { return other.subject == one.subject && std::ranges::count(other.known, name, &KnownRuns::name) > 0; };
     if (std::ranges::none_of(result.cases, has_it))
-      all.push_back(one.subject + ": the known failure \"" + name + "\" matched no run; it may be fixed or too rare, or its entry may be too narrow");
+      all.push_back(one.subject + ": the known failure \"" + name + "\" matched no run; the bug may be fixed or rare, or its \"known\" entry may be too narrow");
   }
   return all;
 }
@@ -107,8 +107,8 @@ std::vector<std::string> warnings_of(const GateResult& result) {
     for (const std::string& warning : warnings_about_known(result, one)) all.push_back(warning);
     if (one.losing == 0) continue;
     all.push_back(one.name + ": " + std::to_string(one.losing) + " of " + counted(one.runs, "run") +
-                  " lost acknowledged writes, which older writes overwrote (first under seed " + std::to_string(one.first_losing) +
-                  "). The model eventual allows this; to treat it as a failure, add bounded-staleness or regular to \"keeps\"");
+                  " lost acknowledged writes, because older writes overwrote them (first under seed " + std::to_string(one.first_losing) +
+                  "). The model \"eventual\" allows this; to treat it as a failure, add \"bounded-staleness\" or \"regular\" to \"keeps\"");
   }
   return all;
 }
@@ -132,7 +132,7 @@ std::vector<std::string> calibration_advice(const GateResult& result) {
   }
   std::vector<std::string> lines;
   for (const auto& [subject, values] : by_subject) {
-    if (!in_conflict.contains(subject)) lines.push_back("to skip calibration, add to " + subject + ": \"calibration\": \"" + calibration_text(values) + "\"");
+    if (!in_conflict.contains(subject)) lines.push_back("to skip calibration, add to the subject \"" + subject + "\": \"calibration\": \"" + calibration_text(values) + "\"");
   }
   std::set<std::string> told;
   for (const CaseResult& one : result.cases) {
@@ -332,7 +332,7 @@ std::string violation_text(const GateResult& result, const Failure& failure) {
     text = (failure.model == nullptr ? "a model" : std::string(failure.model->id)) + " is violated";
     if (!failure.anomaly.empty()) text += " (" + failure.anomaly + ")";
   } else {
-    text = failure.grade == Grade::passed ? "the run that was caught" : meaning_of(failure.grade);
+    text = failure.grade == Grade::passed ? "the expected failure occurred" : meaning_of(failure.grade);
   }
   std::vector<std::string> where;
   if (!failure.key.empty()) where.push_back((failure.key.find(',') == std::string::npos ? "key " : "keys ") + failure.key);
@@ -349,7 +349,7 @@ std::string shrinking_text(const Failure& failure) {
   std::string text;
   if (failure.operations_before != failure.operations_after || failure.faults_before != failure.faults_after) {
     text = "shrunk from " + counted(failure.operations_before, "operation") + " and " + counted(failure.faults_before, "fault") + " to " +
-           std::to_string(failure.operations_after) + " and " + std::to_string(failure.faults_after);
+           counted(failure.operations_after, "operation") + " and " + counted(failure.faults_after, "fault");
   }
   if (!failure.shrinking.empty())
     text += (text.empty() ? "a smaller run may exist: " : "; a smaller run may exist: ") + failure.shrinking;

@@ -132,7 +132,8 @@ class SubjectReader {
         throw WrongMember{subject_.path(name) + " " + why_not_taken(test, name, spelling_of_members())};
     }
     if (!shared_.path.empty() && !takes(test, "path"))
-      throw WrongMember{"\"path\" has no effect on " + where_ + "; it is allowed only if Clio starts the servers of every subject"};
+      throw WrongMember{"the top-level \"path\" applies to every subject, but Clio starts no servers for " + where_ +
+                        "; remove \"path\", or move that subject to another configuration"};
   }
 
   void read_own_members(Case& one) {
@@ -196,7 +197,7 @@ class SubjectReader {
       const auto found = std::ranges::find(all, name, name_of_entry);
       if (found == all.end())
         expected(subject_.path(member), name,
-                 all.empty() ? "a name that is defined at the top level of the configuration, but none is defined"
+                 all.empty() ? "a name from the top-level \"" + std::string(member) + "\" field, but that field is missing or empty"
                              : "one of " + joined(all, ", ", name_of_entry));
       some.push_back(*found);
     }
@@ -228,7 +229,8 @@ class SubjectReader {
       set_value(setting, each, where, test);
       texts.push_back(setting_text(each, where));
       if (name == "object" && !object_named(texts.back()) && !shipped_object(texts.back()))
-        expected("an entry of " + where, each, "a name from 'clio models'; to use a script, put it in a separate subject");
+        expected("an entry of " + where, each,
+                 "a name from 'clio models'; a list cannot contain a script, so use a separate subject for the script");
     }
     set_value(setting, value.front(), where, test);
     test.given.lists.emplace_back(name, std::move(texts));
@@ -306,7 +308,8 @@ class SubjectReader {
       const MaelstromOptions shared{text.get<std::string>(), "workloads." + workload};
       const bool has_nemesis = own.has("--nemesis") || shared.has("--nemesis");
       if (has_nemesis && subject_.find("faults") != nullptr)
-        throw WrongMember{subject_.path("faults") + " lists fault sets, but the options include --nemesis; expected only one of them"};
+        throw WrongMember{subject_.path("faults") +
+                          " lists fault sets, but the Maelstrom options also choose faults with --nemesis; remove one of the two"};
       for (const Named& set : or_none(has_nemesis ? NamedValues() : chosen("faults", shared_.faults))) {
         const auto [faults, list] = set.value_or(NamedValues::value_type("", "none"));
         if (!list.is_string()) expected("faults." + faults, list, "a string in the format of --nemesis");

@@ -75,7 +75,7 @@ void add_faults(std::vector<TimelineRow>& rows, const Course& course) {
   if (faults.size() > kFaultsShown) {
     const run::Time first = std::ranges::min(faults, {}, &run::Fault::at).at;
     if (!rows.empty())
-      rows.push_back({first, first, "the first of " + counted(faults.size(), "fault") + " in this interval; see the report"});
+      rows.push_back({first, first, counted(faults.size(), "fault") + " occur in this interval, starting here; see the report"});
     return;
   }
   for (const run::Fault& fault : faults) rows.push_back({fault.at, fault.is_instant() ? fault.at : fault.until, fault_text(fault, course)});

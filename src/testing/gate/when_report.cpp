@@ -52,10 +52,10 @@ const RunStep* decisive_step(const WhenReport& report) {
 }
 
 std::string need_of_faults(const run::When& when) {
-  if (when.needs_no_fault) return "So did a run without faults: the failure needs no fault.";
+  if (when.needs_no_fault) return "A run without faults also failed, so the failure needs no fault.";
   if (when.needed_faults.empty()) return "However, a run without any fault did not reproduce the failure.";
-  return "However, every branch keeps the faults and choices that last for the whole run. The run passes without " +
-         listed(when.needed_faults, "or") + ".";
+  return "However, some faults and choices apply to the whole run, so every branch has them. The run passes if you remove " +
+         listed(when.needed_faults, "or", [](const std::string& name) { return "\"" + name + "\""; }) + ".";
 }
 
 std::string conclusion_of(const WhenReport& report) {
@@ -64,7 +64,7 @@ std::string conclusion_of(const WhenReport& report) {
   if (!when.uncertain) return "Every branch failed, even from the start. " + need_of_faults(when);
   const RunStep* const step = decisive_step(report);
   return "The failure became certain between " + moment_text(*when.uncertain) + " and " + moment_text(*when.certain) +
-         (step == nullptr ? "." : ". The first step at or after that time: " + step->text);
+         (step == nullptr ? "." : ". At " + moment_text(step->at) + ", " + step->text);
 }
 
 /// What happened around that moment, one step a line. The decisive one is marked.

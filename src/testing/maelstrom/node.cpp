@@ -286,9 +286,9 @@ void Node::finish() {
     note_unanswered_init();
   } else if (stuck && !unflushed_) {
     note({.kind = "not-back",
-          .text = std::string("had still not replied to ") + (init_ == Init::asked ? "init" : "topology") +
-                  " when the run ended, at least 10 s after its restart, so it received no requests." +
-                  (init_ == Init::asked ? " It had sent a message to a peer, and may have been waiting for that peer." : "") +
+          .text = std::string("was restarted, but had not replied to the ") + (init_ == Init::asked ? "init" : "topology") +
+                  " request when the run ended at least 10 s later. Clients therefore sent it no requests after the restart." +
+                  (init_ == Init::asked ? " The node had sent a message to a peer, and may have been waiting for that peer." : "") +
                   last_errors()});
   }
   for (const auto& [type, requests] : requests_) {

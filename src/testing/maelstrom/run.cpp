@@ -94,8 +94,8 @@ class Conductor final : private run::FaultRunner::Nodes {
     }
     if (storm()) {
       abandon("the nodes sent more than 5,000,000 messages" + network_.commonest_type() +
-              ". That is the limit of a simulated run. Look for nodes that forward or reply to each other's messages in an endless loop, "
-              "or lower --time-limit or --rate");
+              ". Clio stops a simulated run at that number of messages. Look for nodes that forward or reply to each other's "
+              "messages in an endless loop, or lower --time-limit or --rate");
     }
     return run_.abandoned.empty();
   }
@@ -106,8 +106,8 @@ class Conductor final : private run::FaultRunner::Nodes {
     if (elapsed < next_progress_) return;
     next_progress_ = elapsed + std::min<std::chrono::steady_clock::duration>(elapsed, 3 * outputs_.progress_after);
     *outputs_.progress << "Seed " + std::to_string(test_.seed) + " after " + std::to_string(elapsed / std::chrono::seconds(1)) +
-                              " s of real time: at " + decimals(static_cast<double>(runtime_.now()) / kSecond, 2) + " s of the run, " +
-                              counted(workers_->invoked().size(), "operation") + ", " +
+                              " s of real time: at " + decimals(static_cast<double>(runtime_.now()) / kSecond, 2) +
+                              " s of the run; so far " + counted(workers_->invoked().size(), "operation") + " and " +
                               counted(network_.traffic().servers.sent, "server message") + network_.commonest_type() + ".\n"
                        << std::flush;
   }
@@ -223,9 +223,9 @@ class Conductor final : private run::FaultRunner::Nodes {
     mistakes_.add({.kind = "restart-untested",
                    .node = test_.nodes[index(kill->node())],
                    .at = run_.began + kill->at,
-                   .text = "was killed, but no node received a client request after a restart, so this run does not test whether data "
-                           "survives a kill. Clients of a killed node wait until their request times out, usually after 5 s. Raise "
-                           "--time-limit or --concurrency, or lower --nemesis-interval."});
+                   .text = "was killed, but no restarted node received a client request, so this run does not test whether data "
+                           "survives a kill. The node's clients may still have been waiting for an earlier request to time out, which "
+                           "usually takes 5 s. Raise --time-limit or --concurrency, or lower --nemesis-interval."});
   }
 
   void announce(const Fault& fault, bool begins) override {

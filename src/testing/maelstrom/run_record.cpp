@@ -101,7 +101,7 @@ run::RunRecord record_of(const Test& test, const Run& run, const std::vector<Fin
   for (const Mistake& mistake : run.mistakes) {
     if (mistake.weight == Mistake::Weight::warning) {
       record.remarks.push_back({mistake.kind, "a node made a protocol mistake (" + mistake.kind +
-                                                  ") that does not invalidate the run; run clio maelstrom test for details"});
+                                                  ") that does not invalidate the run; for details, use 'clio maelstrom test'"});
     } else if (mistake.weight == Mistake::Weight::crash) {
       const std::string sentence = mistake.sentence();
       const std::size_t end = sentence.find('\n');

@@ -175,7 +175,7 @@ class ScenarioFileReader {
     const ScenarioJson* const groups = members.find("groups");
     const ScenarioJson* const blocked = members.find("blocked");
     if ((groups == nullptr) == (blocked == nullptr))
-      throw WrongMember{members.path("fault") + R"( is "partition", which takes either "groups" or "blocked")"};
+      throw WrongMember{members.path("fault") + R"( is "partition", which needs exactly one of the fields "groups" and "blocked")"};
     NodeGroups sides;
     std::vector<bool> placed(test_.nodes.size());
     each(groups, members.path("groups"), [&](const ScenarioJson& group, const std::string& where) {
@@ -186,7 +186,7 @@ class ScenarioFileReader {
     });
     if (const auto left = std::find(placed.begin(), placed.end(), false); groups != nullptr && left != placed.end()) {
       const std::string& name = test_.nodes[static_cast<std::size_t>(left - placed.begin())];
-      throw WrongMember{members.path("groups") + " is missing " + name + "; expected every node in one group"};
+      throw WrongMember{members.path("groups") + " is missing " + name + "; every node must be in exactly one of the groups"};
     }
     Fault::Links links = links_between_groups(sides);
     each(blocked, members.path("blocked"), [&](const ScenarioJson& link, const std::string& where) {

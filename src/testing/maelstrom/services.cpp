@@ -108,8 +108,8 @@ class SeqKvService {
     if (old_answers_ == 0) return {};
     return {"seq-kv served " + std::to_string(old_answers_) + " of " + counted(answers_, "request") + " from a stale state. The last was " +
             network.name(last_old_sender_) + "'s " + last_old_ +
-            ". Sequential consistency allows this, however long ago the write was. To get a fresh value, first write a new, unique value "
-            "to any key, or use lin-kv. A cas that changes nothing does not help."};
+            ". Sequential consistency allows stale reads of any age. To read the newest value, use lin-kv, or have the node write a new, "
+            "unique value to any key before it reads. A cas that leaves the value unchanged is not enough."};
   }
 
  private:

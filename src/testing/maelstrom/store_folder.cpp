@@ -49,7 +49,7 @@ void replace_store_link(const fs::path& link, const fs::path& target, const fs::
   std::error_code error;
   const fs::file_status status = fs::symlink_status(link, error);
   if (fs::exists(status) && !fs::is_symlink(status))
-    throw UnwritableStore(link, "it is not a link; move it away, or pass a different --store");
+    throw UnwritableStore(link, "it already exists and is not a symbolic link; move it away, or pass a different --store");
   fs::create_symlink(target, folder / ".link", error);
   if (!error) fs::rename(folder / ".link", link, error);
   if (error) throw UnwritableStore(link, error.message());
@@ -94,7 +94,8 @@ void read_run_file(const nlohmann::ordered_json& json, StoredRun& stored) {
   json.at("remarks").get_to(run.remarks);
   for (const nlohmann::ordered_json& one : json.at("mistakes")) {
     const auto* weight = std::find(kStoredWeights.begin(), kStoredWeights.end(), one.at("weight").get<std::string>());
-    if (weight == kStoredWeights.end()) throw std::runtime_error("a mistake has the weight " + one.at("weight").dump());
+    if (weight == kStoredWeights.end())
+      throw std::runtime_error(R"(an entry in "mistakes" has the unknown "weight" )" + one.at("weight").dump());
     run.mistakes.push_back({.kind = one.at("kind"),
                             .weight = static_cast<Mistake::Weight>(weight - kStoredWeights.begin()),
                             .node = one.at("node"),

@@ -35,7 +35,7 @@ Result<run::Swarm, std::string> swarm_of_nodes(std::string_view list) {
   const std::vector<std::string> items = split_at_commas(faults_in_microseconds(list));
   for (const std::string& item : items) {
     if (item.find('=') != std::string::npos && !item.starts_with("scale="))
-      return Unexpected("found \"" + item + "\"; the only swarm parameter that Maelstrom tests support is scale");
+      return Unexpected("found \"" + item + "\"; in a Maelstrom test, swarm accepts only the parameter scale");
   }
   std::vector<run::Swarm::Kind> kinds;
   for (const run::FaultType& type : run::fault_table()) {

@@ -318,15 +318,16 @@ std::optional<std::string> scenario_refusal(const Test& test, const Scenario& sc
     const Micros at = (*scenario.plan)[i].at;
     const Invocation planned = invocation_of((*scenario.plan)[i]);
     const auto refused = [&](const std::string& why) { return "operation " + std::to_string(i + 1) + " of the scenario " + why; };
-    if (at < earliest) return refused("is too early; expected operations sorted by time, starting at 0 or later");
+    if (at < earliest)
+      return refused("starts before the previous operation or before time 0; sort the operations by time, starting at 0 or later");
     earliest = at;
     if (planned.worker >= test.concurrency) {
       return refused("is for worker " + std::to_string(planned.worker) + ", but the last worker is " +
                      std::to_string(test.concurrency - 1) + "; pass the --concurrency of the run that the scenario came from");
     }
     if (const std::optional<std::string> expected = operations->objection(planned)) {
-      return refused("is " + excerpt(string_literal(planned.f)) + " with " + excerpt(planned.value.to_json()) + "; -w " +
-                     std::string(name_of(test.workload)) + " expects " + *expected);
+      return refused("is " + excerpt(string_literal(planned.f)) + " with the value " + excerpt(planned.value.to_json()) + ", but the " +
+                     std::string(name_of(test.workload)) + " workload accepts only " + *expected);
     }
   }
   return std::nullopt;
@@ -347,8 +348,8 @@ std::optional<std::string> Workers::refusal(const Test& test) {
     if (value == 0) return std::string(option) + " is 0; expected 1 or more";
   }
   if (const std::size_t group = 2 * test.nodes.size(); test.workload == Workload::lin_kv && test.concurrency % group != 0) {
-    return "lin-kv needs a reader and a writer at each node for each key, so the number of workers must be a multiple of " +
-           std::to_string(group) + ", but it is " + std::to_string(test.concurrency) + "; pass --concurrency 2n (or 4n, 6n, ...)";
+    return "the number of clients is " + std::to_string(test.concurrency) + ", but lin-kv needs a multiple of " + std::to_string(group) +
+           ", because each key has a reader and a writer at every node; pass --concurrency 2n (or 4n, 6n, ...)";
   }
   return test.scenario ? clients::scenario_refusal(test, *test.scenario) : std::nullopt;
 }

@@ -93,10 +93,10 @@ std::string why_not_taken(const TestDescription& test, std::string_view name, co
   const TestMember member = member_called(name);
   const std::string own(spelling.kinds.at(static_cast<std::size_t>(std::countr_zero(test.kind()))));
   if (name == "nodes" && !test.scenario.roles.empty())
-    return "cannot be used with a server file that has roles; to set a node count, use " + spelling.name("choose") + " with a value for " +
-           test.scenario.roles.front().name + ".nodes";
+    return "cannot be used with a server file that has roles; to set a node count, use " + spelling.name("choose") +
+           " with a value for \"" + test.scenario.roles.front().name + ".nodes\"";
   if (member.simulated == kProtocol) return "applies only to the included store, and cannot be used with " + own;
-  if (test.is(member.simulated)) return "needs " + std::string(spelling.simulator) + " with " + own;
+  if (test.is(member.simulated)) return "can be used with " + own + " only in the simulator (" + std::string(spelling.simulator) + ")";
   std::vector<std::string_view> kinds;
   for (std::size_t bit = 0; bit < spelling.kinds.size(); ++bit) {
     if ((member.simulated >> bit & 1) != 0 && !spelling.kinds.at(bit).empty()) kinds.push_back(spelling.kinds.at(bit));
@@ -149,7 +149,7 @@ std::optional<std::string> objection_to(const TestDescription& test, const Spell
   if (const std::optional<std::string> need = scenario.plan ? std::nullopt : need_of_majority(scenario))
     return "the check that a majority stays available needs " + *need;
   if (scenario.faults.swarm && scenario.faults.swarm->only_rounds && scenario.nodes < 2)
-    return "rounds need at least 2 nodes; for a single node, use \"swarm\" instead";
+    return "the fault setting \"rounds\" needs at least 2 nodes; for a single node, use \"swarm\" instead";
   if (!test.simulated() && scenario.date != run::kUsualDate) return name("date") + " needs " + std::string(spelling.simulator);
   if (!test.simulated() && scenario.cores && !scenario.plan) return name("cores") + " needs " + std::string(spelling.simulator);
   if (!test.simulated() && test.given.seeds_per_start > 1)

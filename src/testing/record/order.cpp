@@ -79,7 +79,8 @@ Order Order::read(const std::filesystem::path& file) try {
           .goes_on = json.at("goes_on"),
           .moments = json.at("moments")};
 } catch (const nlohmann::json::exception&) {
-  throw UsageError(file.string() + " is not an order file of this version of Clio");
+  throw UsageError(file.string() +
+                   " is not a valid --order file; this option is internal, and the same version of Clio must have written the file");
 }
 
 }  // namespace clio

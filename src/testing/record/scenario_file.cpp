@@ -185,7 +185,7 @@ void read_schedule(const OrderedJson& json, run::Scenario& config, const store::
     if (fault.kind == Kind::reset || fault.is_change_by_command()) fault.until = members.number("until", fault.at, kLongest + 1, fault.at + 1);
     else fault.until = fault.kind == Kind::join ? fault.at + 1 : members.number("until", fault.at + 1, kLongest);
     if ((fault.kind == Kind::leave || fault.kind == Kind::join) && !protocol->managed) {
-      throw WrongMember{where + ".fault is \"" + std::string(name_of(fault.kind)) + "\", but " + std::string(protocol->id) + " has no membership manager"};
+      throw WrongMember{where + ".fault is \"" + std::string(name_of(fault.kind)) + "\", which needs a membership manager, but the protocol " + std::string(protocol->id) + " has none"};
     }
     const bool of_some_links = fault.kind == Kind::reset && members.find("side") != nullptr;
     const bool several = fault.kind == Kind::partition || fault.kind == Kind::hold || fault.kind == Kind::round || of_some_links;
@@ -211,7 +211,7 @@ void read_schedule(const OrderedJson& json, run::Scenario& config, const store::
     if (fault.kind == Kind::crash) fault.torn = members.truth("torn", false);
     if (fault.kind == Kind::crash && servers) fault.kill = members.truth("kill", false), fault.in_sync = members.truth("in_sync", false);
     if (fault.in_sync) fault.amount = members.number("amount", 1, kLongest, 0);
-    if (fault.kill && fault.torn) throw WrongMember{where + " has both \"kill\" and \"torn\"; only a power failure causes torn writes"};
+    if (fault.kill && fault.torn) throw WrongMember{where + " has both \"kill\" and \"torn\"; torn writes need a power failure, but \"kill\" only kills the process"};
     if (fault.kind == Kind::partition && servers) fault.with_clients = members.truth("with_clients", false);
     if (fault.kind == Kind::command) fault.name = members.text("name");
     if (fault.kind == Kind::command && fault.name.empty()) throw WrongMember{where + ".name is missing; expected the name of a fault in the server file"};

@@ -112,9 +112,9 @@ const Setting kSettings[] = {
     {"bursts", "RATIO", kAsked, kWithWorkload, "Fraction of operations sent without a pause", CLIO_NUMBER(c.workload.bursts, 0.0, 1.0)},
     {"final-reads", "yes|no", kAsked, kWithWorkload, "Read every key at the end, after all faults have healed", CLIO_CHOICE(c.workload.final_reads, kYesNo)},
     {"opening-reads", "yes|no", kAsked, kStartedServers, "With --server or --launch, read every key before the run. With 'no', faults can also hit the servers during start-up, but all keys must be empty initially", CLIO_CHOICE(c.workload.opening_reads, kYesNo)},
-    {"on-demand", "yes|no", kAsked, kStartedServers, "In a run with rounds, clients send requests only when a round needs them. Then --ops is only a limit, and --think has no effect", CLIO_CHOICE(c.workload.on_demand, kYesNo)},
+    {"on-demand", "yes|no", kAsked, kStartedServers, "If faults are injected in rounds, let each round decide when the clients send requests. Then --ops is only an upper limit, and --think has no effect", CLIO_CHOICE(c.workload.on_demand, kYesNo)},
     {"majority-serves", "yes|no", kChecks, kStartedServers, "With --server or --launch, check that a majority accepts an update while the other nodes stay partitioned", CLIO_CHOICE(c.majority_serves, kYesNo)},
-    {"rejoin", "yes|no", kChecks, kStartedServers, "With --server or --launch, check that every node rejoins the cluster: at the end, different minorities are paused in turn, and the other nodes must accept an update. A swarm enables this check if the cluster passes it without faults", CLIO_CHOICE(c.rejoin, kYesNo)},
+    {"rejoin", "yes|no", kChecks, kStartedServers, "With --server or --launch, check that every node rejoins the cluster. At the end of the run, Clio pauses one minority after another, and each time the remaining nodes must accept an update. A swarm enables this check if the cluster passes it without faults", CLIO_CHOICE(c.rejoin, kYesNo)},
     {"faults", "none|all|swarm|LIST", kFaults, kWithFaults | kMaelstrom, "Faults to inject, separated by commas, such as crash,loss=0.05. With 'swarm' or 'rounds', the faults and the workload are generated from the seed",
      CLIO_READ { return run::text_of(c.faults); },
      CLIO_WRITE {
@@ -134,7 +134,7 @@ const Setting kSettings[] = {
        return std::nullopt;
      }},
     {"seed", "S", kFaults, kWithWorkload, "Seed for all random choices", CLIO_NUMBER(c.seed, 0, std::numeric_limits<std::uint64_t>::max())},
-    {"start-seed", "S", kFaults, kStartedServers, "With --server or --launch, use this seed to start the servers and clients. Runs with the same start seed can share a cluster start",
+    {"start-seed", "S", kFaults, kStartedServers, "With --server or --launch, use this seed to start the servers and clients. Runs with the same start seed can share a cluster start (the state of the servers after booting)",
      CLIO_READ { return c.start_seed ? number_as_text(*c.start_seed) : std::string(); },
      CLIO_WRITE { return read_number<std::uint64_t>(text, c.start_seed.emplace(), 0, std::numeric_limits<std::uint64_t>::max()); }},
     {"date", "DATE", kRunning, kStartedServers, "In the simulator, the date on which servers start: 2030-01-31, 2030-01-31T12:00:00Z or tomorrow",
@@ -172,7 +172,7 @@ const Setting kSettings[] = {
     {"deadline", "US", kLength, kWithWorkload, "A client gives up on an operation after this time", CLIO_MICROSECONDS(c.deadline, 1)},
     {"duration", "US", kLength, kWithFaults, "Stop injecting faults after this time, or when all operations are done", CLIO_MICROSECONDS(c.duration, 0)},
     {"settle", "US", kLength, kWithWorkload, "Pause between the last operation and the final reads", CLIO_MICROSECONDS(c.settle, 0)},
-    {"liveness", "US", kLength, kWithWorkload, "Time limit for the store to respond and catch up after the faults have healed; also limits a client's first response", CLIO_MICROSECONDS(c.liveness, 1)},
+    {"liveness", "US", kLength, kWithWorkload, "Time limit for the store to respond and catch up after the faults have healed. The same limit applies to a client program's first response", CLIO_MICROSECONDS(c.liveness, 1)},
 };
 
 #undef CLIO_READ
@@ -234,10 +234,10 @@ std::optional<std::string> contradiction_in(const RunConfig& config) {
   if (config.workload.cas > 0 && !protocol.cas) return name + " does not support compare-and-set";
   if (!config.workload.object.empty() || !config.workload.is_plain()) return "the included store supports only registers, not other objects, transactions or scans";
   if (const std::string_view member = run::member_only_for_servers(config.faults); !member.empty())
-    return "the included store does not support " + std::string(member) + "; it applies only to --server and --system";
+    return "the included store does not support \"" + std::string(member) + "\", which applies only to --server and --system";
   for (const Setting& setting : settings()) {
     if ((setting.kinds & kProtocol) == 0 && setting.get(config) != setting.get(run::Scenario()))
-      return "the included store does not support " + std::string(setting.name) + "; it applies only to --server and --system";
+      return "the included store does not support \"" + std::string(setting.name) + "\", which applies only to --server and --system";
   }
   const std::size_t most = std::max({config.options.read_quorum, config.options.write_quorum, config.options.wait_for, config.options.members_min});
   if (most > config.nodes) return "a quorum of " + std::to_string(most) + " is larger than the number of nodes (" + std::to_string(config.nodes) + ")";

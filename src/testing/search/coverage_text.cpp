@@ -43,13 +43,15 @@ std::vector<std::string> untried_disk_faults(const Coverage& coverage) {
 std::string untried_faults(const Coverage& coverage) {
   if (coverage.simulated_runs == 0) return "";
   const std::vector<std::string> kinds = untried_disk_faults(coverage);
+  const auto quoted = [](const std::string& name) { return "\"" + name + "\""; };
   std::vector<std::string> parts;
   if (!kinds.empty())
-    parts.push_back(listed(kinds) + "; if your store tolerates " + (kinds.size() == 1 ? "it" : "them") +
-                    ", use a fault list such as swarm," + kinds.back());
+    parts.push_back((kinds.size() == 1 ? "the disk fault " : "the disk faults ") + listed(kinds, "and", quoted) +
+                    "; if your store tolerates " + (kinds.size() == 1 ? "it" : "them") + ", use a fault list such as \"swarm," +
+                    kinds.back() + "\"");
   if (coverage.sites.empty())
-    parts.push_back(std::string(kinds.empty() ? "threads. " : "") + "Race conditions were not tested" +
-                    (coverage.faults.contains("threads") ? "" : "; use the fault list swarm,threads to test them"));
+    parts.push_back(std::string(kinds.empty() ? "the fault \"threads\". " : "") + "Race conditions were not tested" +
+                    (coverage.faults.contains("threads") ? "" : "; to test them, use the fault list \"swarm,threads\""));
   return joined(parts, ". ");
 }
 
@@ -75,12 +77,13 @@ std::string still_missing_text(const Coverage& coverage) {
   if (late.missing_us == 0) return "";
   std::string text = "a value stayed missing for " + milliseconds_text(late.missing_us) + " after the faults and updates had ended";
   if (4 * late.changed_us > 3 * late.missing_us)
-    return text + ", but other values were still arriving; the value may only be late, so raise the liveness setting";
-  text += ", and nothing else arrived " + (late.changed_us == 0 ? "meanwhile" : "after the first " + milliseconds_text(late.changed_us));
+    return text + ", but other values were still arriving; the value may only be late, so raise the setting \"liveness\"";
+  text +=
+      ", and no other value arrived " + (late.changed_us == 0 ? "in that time" : "after the first " + milliseconds_text(late.changed_us));
   const auto power = coverage.faults.find(kPowerFailures);
   if (power != coverage.faults.end() && power->second.had_effect > 0)
     return text + "; " + many(power->second.had_effect, "power failure") + " had discarded unsynced data";
-  return text + "; if your system retries later than that, raise the liveness setting";
+  return text + "; if your system retries later than that, raise the setting \"liveness\"";
 }
 
 std::string calibration_text(const Coverage& coverage) {
@@ -117,21 +120,21 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
                                  percentage(all) + " of " + many(all.asked, "operation") + " succeeded"};
   const bool has_roles = !coverage.nodes.empty() && coverage.nodes.begin()->first.find('-') != std::string::npos;
   if (const std::size_t serving = names_where(coverage.nodes, serves).size(); coverage.nodes.size() > 1)
-    lines.back() += ", at " + (serving == coverage.nodes.size() ? "all " : with_commas(serving) + " of ") +
-                    many(coverage.nodes.size(), "node") + (has_roles ? " that clients contact" : "");
+    lines.back() += "; " + (serving == coverage.nodes.size() ? "all " : with_commas(serving) + " of ") +
+                    many(coverage.nodes.size(), "node") + (has_roles ? " that clients contact" : "") + " served requests";
   if (const auto kinds = names_where(coverage.left_out, [](std::uint64_t runs) { return runs > 0; }); !kinds.empty())
     lines.push_back("no " + listed(kinds, "or") +
                     " operations; they are tested only if the client supports them and \"keeps\" has only linearizable or sequential");
   std::vector<std::string> at_end;
   if (const Coverage::Share& keys = coverage.written_keys; keys.answered > 0)
-    at_end.push_back("a final read of " + with_commas(keys.answered) + " of " + many(keys.asked, "written key"));
+    at_end.push_back(with_commas(keys.answered) + " of " + many(keys.asked, "written key") + " had a final read");
   if (const Coverage::Share& writes = coverage.write_after_faults; writes.asked > 0)
-    at_end.push_back("a successful write in " + with_commas(writes.answered) + " of " + many(writes.asked, "run"));
-  if (!at_end.empty()) lines.push_back("at the end, " + listed(at_end));
+    at_end.push_back("a write succeeded in " + with_commas(writes.answered) + " of " + many(writes.asked, "run"));
+  if (!at_end.empty()) lines.push_back("at the end, " + joined(at_end, ", and "));
   if (coverage.late.runs > 0) lines.push_back(catching_up_text(coverage));
   if (coverage.late.watched_us > 0)
-    lines.push_back("a duplicate that arrives more than " + milliseconds_text(coverage.late.watched_us) +
-                    " after the last update may be missed; raise the settle setting to wait longer");
+    lines.push_back("an update that is applied twice may go undetected if the duplicate arrives more than " +
+                    milliseconds_text(coverage.late.watched_us) + " after the last update; raise the setting \"settle\" to wait longer");
   if (const Coverage::Share& served = coverage.majority_served; served.asked > 0)
     lines.push_back("with a minority partitioned away, an update succeeded in " + with_commas(served.answered) + " of " +
                     many(served.asked, "run"));
@@ -141,11 +144,11 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
     lines.push_back("membership changes: " + with_commas(changes.answered) + " done, " + with_commas(changes.asked - changes.answered) +
                     " with an unknown outcome");
   if (const Coverage::Share& mixed = coverage.mixed_versions; mixed.asked > 0)
-    lines.push_back("mixed versions in " + with_commas(mixed.answered) + " of " + many(mixed.asked, "run"));
+    lines.push_back("nodes ran different versions at the same time in " + with_commas(mixed.answered) + " of " + many(mixed.asked, "run"));
   if (const Coverage::Share& whole = coverage.whole_upgrades; whole.asked > 0)
-    lines.push_back("all nodes on the newest version in " + with_commas(whole.answered) + " of " + many(whole.asked, "run"));
+    lines.push_back("all nodes ran the newest version in " + with_commas(whole.answered) + " of " + many(whole.asked, "run"));
   for (const auto& [check, runs] : coverage.finally)
-    lines.push_back("\"" + check + "\" passed in " + with_commas(runs.answered) + " of " + many(coverage.runs, "run"));
+    lines.push_back("the check \"" + check + "\" passed in " + with_commas(runs.answered) + " of " + many(coverage.runs, "run"));
   for (const auto& [pattern, runs] : coverage.fail_on)
     lines.push_back("the logs of " + many(runs, "run") + " were searched for \"" + pattern + "\"");
   for (std::string& line : unchecked_lines(coverage)) lines.push_back(std::move(line));
@@ -156,8 +159,8 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
       for (const std::string& site : *held) files.insert(site.substr(0, site.rfind('+')));
     }
     lines.push_back("threads of the " + role + " were paused at " + with_commas(sites.held_locks.size()) + " of " +
-                    many(sites.locks, "site") + " with a lock, and at " + with_commas(sites.held_others.size()) + " of " +
-                    many(sites.others, "other site") + (files.empty() ? "" : ", in " + joined(files, ", ")));
+                    many(sites.locks, "code location") + " with a lock, and at " + with_commas(sites.held_others.size()) + " of " +
+                    many(sites.others, "other location") + (files.empty() ? "" : "; the pauses were in " + joined(files, ", ")));
   }
   if (const std::string untried = untried_faults(coverage); !untried.empty()) lines.push_back("not tried: " + untried);
   if (!coverage.goals.empty()) {
@@ -165,7 +168,7 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
     lines.push_back(with_commas(met) + " of " + many(coverage.goals.size(), "server assertion") + " met in at least one run");
   }
   for (const auto& [rule, count] : coverage.rules) {
-    if (count > 0) lines.push_back(many(count, "log line") + " checked by " + rule);
+    if (count > 0) lines.push_back(many(count, "log line") + " checked by the rule \"" + rule + "\"");
   }
   if (!coverage.leader_lines.empty()) lines.push_back(followed_lines(coverage));
   return lines;
@@ -203,14 +206,15 @@ std::vector<std::string> untested_in_brief(const Coverage& coverage) {
     if (untried.empty() || !is_size_or_object(setting)) continue;
     const std::string role = setting.substr(0, setting.rfind("nodes"));
     all.push_back(setting == "object" ? listed(untried, "or", [](const std::string& object) { return object + "s"; })
-                                      : listed(untried, "or") + " nodes" + (role.empty() ? "" : " of " + role.substr(0, role.size() - 1)));
+                                      : listed(untried, "or") + " nodes" +
+                                            (role.empty() ? "" : " of the role \"" + role.substr(0, role.size() - 1) + "\""));
   }
   if (coverage.left_out.contains("cas") && !coverage.operations.contains("cas")) all.emplace_back("compare-and-set");
   if (coverage.simulated_runs > 0 && coverage.sites.empty()) all.emplace_back("race conditions");
   if (const std::vector<std::string> kinds = untried_disk_faults(coverage); !kinds.empty())
     all.push_back("disk errors (" + joined(kinds, ", ") + ")");
   if (coverage.late.watched_us > 0)
-    all.push_back("duplicates that arrive over " + milliseconds_text(coverage.late.watched_us) + " late (raise settle)");
+    all.push_back("duplicate updates that are over " + milliseconds_text(coverage.late.watched_us) + " late (raise \"settle\")");
   return all;
 }
 

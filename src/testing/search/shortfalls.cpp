@@ -32,13 +32,13 @@ std::string advice_on_starving(const Coverage& coverage) {
   std::string advice;
   const std::size_t serving = names_where(coverage.nodes, serves).size();
   if (serving > 0 && serving < coverage.nodes.size())
-    advice = "; some nodes served no requests, so make the client try another node when a request is rejected";
+    advice = ". Some nodes served no requests, so make the client try another node when a request is rejected";
   if (coverage.slowest_us >= kMillisecond) {
-    advice += "; syncs took up to " + milliseconds_text(coverage.slowest_us) +
-              "; if that is too slow, lower the parameter slow_sync in the fault list (for a swarm, the parameter slowest)";
+    advice += ". With injected delays, disk syncs could take up to " + milliseconds_text(coverage.slowest_us) +
+              "; if that is too slow, lower \"slow_sync\" in the fault list (or \"slowest\" for a swarm)";
   }
   const bool had_faults = std::any_of(coverage.faults.begin(), coverage.faults.end(), comes_and_goes);
-  return advice + (had_faults || advice.empty() ? "; if faults are the cause, try fewer or shorter ones" : "");
+  return advice + (had_faults || advice.empty() ? ". If faults are the cause, inject fewer or shorter faults" : "");
 }
 
 void add_shortfalls_of_operations(const Coverage& coverage, std::vector<Warning>& found) {
@@ -62,7 +62,8 @@ void add_shortfalls_of_operations(const Coverage& coverage, std::vector<Warning>
   if (!never.empty() && all.answered > 0)
     found.push_back(
         {"kind-unanswered",
-         "no " + listed(never, "or") + " ever succeeded; see the clients' \"why\" messages, or run more operations (ops) or more seeds"});
+         "no " + listed(never, "or") +
+             " operation ever succeeded; read the \"why\" field of the clients' responses, raise the setting \"ops\", or run more seeds"});
   if (!coverage.unmatched.empty() && !rules_are_in_doubt(coverage)) found.push_back({"unmatched-responses", unmatched_text(coverage)});
   if (!coverage.unusable_answers.empty() && coverage.unusable_ok == 0) found.push_back({"unusable-answers", unusable_text(coverage)});
 }
@@ -80,45 +81,47 @@ void add_shortfalls_of_nodes(const Coverage& coverage, bool compares_replicas, b
     const bool were_asked =
         std::all_of(idle.begin(), idle.end(), [&](const std::string& node) { return coverage.nodes.at(node).at_end.asked > 0; });
     found.push_back(
-        {"idle-node", were_asked ? listed(idle) + " only rejected requests; see the clients' \"why\" messages"
-                                 : "no response came from " + listed(idle, "or") +
-                                       "; let clients contact every node, or inject faults into the other nodes once all nodes are ready"});
+        {"idle-node", were_asked
+                          ? listed(idle) + " only rejected requests; read the \"why\" field of the clients' responses"
+                          : "no response came from " + listed(idle, "or") +
+                                "; let clients contact every node, or force a failover with faults that begin after all nodes are ready"});
   }
   const auto asked = names_where(coverage.nodes, [](const Coverage::OfNode& node) { return !node.operations.empty(); });
   if (asked.empty() && !coverage.nodes.empty() && coverage.all_operations().answered > 0)
     found.push_back({"no-node-asked", "no client sent anything to a node's port, so the responses may not come from the servers"});
   const auto unread = names_where(coverage.nodes, [](const Coverage::OfNode& node) { return node.final_reads == 0; });
   if (compares_replicas && unread != idle && !unread.empty() && unread.size() < coverage.nodes.size()) {
-    found.push_back({"few-final-readers", "no final read came from " + listed(unread, "or") +
-                                              ", so the model eventual was not checked for every node; let clients contact every node"});
+    found.push_back(
+        {"few-final-readers", "no final read came from " + listed(unread, "or") +
+                                  ", so the model \"eventual\" was not checked for every node; let clients contact every node"});
   }
   if (const std::vector<std::string> left(coverage.late.unconfirmed.begin(), coverage.late.unconfirmed.end()); !left.empty()) {
-    found.push_back({"replica-unconfirmed", "no final read reached " + listed(left, "or") +
-                                                " after the late updates had arrived, so a replica may never have caught up; let clients "
-                                                "read from every replica, or raise the settle setting"});
+    found.push_back({"replica-unconfirmed", "some updates became visible late, and no final read reached " + listed(left, "or") +
+                                                " after that, so a replica may still be out of date; let clients "
+                                                "read from every replica, or raise the setting \"settle\""});
   }
   const Coverage::Share& writes = coverage.write_after_faults;
   if (writes.asked > 0 && writes.answered == 0)
-    found.push_back(
-        {"recovery-untested",
-         "no update of the run's keys succeeded at the end, after all faults were healed, so nothing shows that the servers recover"});
+    found.push_back({"recovery-untested",
+                     "the servers may not have recovered: no update of the workload's keys succeeded after all faults were healed"});
 }
 
 void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& found) {
+  const auto quoted = [](const std::string& name) { return "\"" + name + (name == "split" ? "\" (split packets)" : "\""); };
   if (auto absent = names_where(coverage.faults, [](const FaultEffect& effect) { return effect.came == 0; }); !absent.empty()) {
     std::replace(absent.begin(), absent.end(), std::string(kPowerFailures), std::string("power failure"));
     const Time exposed = coverage.exposed_us / static_cast<Time>(coverage.runs);
     found.push_back(
-        {"no-fault-met", "no " + listed(absent, "or") + " occurred in the " + milliseconds_text(exposed) +
-                             (coverage.runs == 1 ? " in which the run" : " in which an average run") +
-                             " was exposed to faults; run a swarm with more seeds, inject faults more often, or make the runs longer with "
-                             "the setting ops or think (the setting duration can only shorten a run)" +
+        {"no-fault-met", "no " + listed(absent, "or", quoted) + " fault was injected; the fault phase lasted " +
+                             milliseconds_text(exposed) + (coverage.runs == 1 ? "" : " on average") +
+                             ". Run a swarm with more seeds, inject faults more often, or lengthen the runs with the setting \"ops\" or "
+                             "\"think\" (\"duration\" is only an upper limit)" +
                              (exposed < run::kMillisecond ? ". A duration is in microseconds unless it has a unit, as in 10s" : "")});
   }
   auto idle = names_where(coverage.faults, [](const FaultEffect& effect) { return effect.came > 0 && effect.had_effect == 0; });
   std::erase(idle, kPowerFailures);  // a server that syncs everything rightly loses nothing
   if (std::erase(idle, "stall") > 0)
-    found.push_back({"no-data", "the stall fault had no effect: it only delays file syncs, and no sync began during a stall"});
+    found.push_back({"no-data", "the fault \"stall\" had no effect: it only delays file syncs, and no sync began during a stall"});
   std::vector<std::string> own, of_files, of_links;
   for (const std::string& name : idle) {
     const FaultType* const type = fault_type_named(name);
@@ -128,25 +131,26 @@ void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& fo
         .push_back(name);
   }
   if (!own.empty())
-    found.push_back(
-        {"command-failed", "the command for the fault " + listed(own) + " never succeeded in time; its output is next to the server logs"});
+    found.push_back({"command-failed", "the command for the fault " + listed(own, "and", quoted) +
+                                           " never succeeded in time; its output is next to the server logs"});
   // The changes that restore the cluster after the faults count as effects above, but test little.
   if (coverage.member_changes.asked > 0 && coverage.member_changes.answered == 0) {
     found.push_back({"members-unchanged",
                      "no membership change succeeded during the faults; read the logs of the add and remove commands, or run more seeds"});
   }
   if (!of_files.empty()) {
-    found.push_back({"no-data", "no file was affected by " + listed(of_files, "or") +
+    found.push_back({"no-data", "no file was affected by the fault " + listed(of_files, "or", quoted) +
                                     "; check that the servers write to {folder} and that the runs are long enough"});
   }
   if (!of_links.empty()) {
     const bool misses_clients = coverage.simulated_runs > 0 && std::count(of_links.begin(), of_links.end(), "partition") > 0;
     found.push_back(
         {"no-traffic",
-         "no message was affected by " + listed(of_links, "or") +
+         "no message was affected by the fault " + listed(of_links, "or", quoted) +
              "; check that the nodes connect to each other at {ports} or {peer_ports} and that the runs are long enough" +
              (misses_clients
-                  ? ". Partitions do not affect clients by default; if only clients talk to the nodes, add with_clients=1 to the faults"
+                  ? ". Partitions do not affect clients by default; if only clients talk to the nodes, add \"with_clients=1\" to the "
+                    "fault list"
                   : "")});
   }
   for (const auto& [role, sites] : coverage.sites) {
@@ -160,8 +164,8 @@ void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& fo
   }
   if (coverage.mixed_versions.answered > 0 && coverage.whole_upgrades.asked > 0 && coverage.whole_upgrades.answered == 0) {
     found.push_back({"upgrade-unfinished",
-                     "not all nodes reached the newest version, so an old node may have hidden data loss from the upgrade; run more seeds, "
-                     "or make the runs longer"});
+                     "no run upgraded every node. If the upgrade loses data, a node on the old version may hide the loss by serving its "
+                     "own copy; run more seeds, or make the runs longer"});
   }
 }
 
@@ -171,7 +175,7 @@ void add_shortfalls_of_values(const Coverage& coverage, std::vector<Warning>& fo
     if (untried.empty()) continue;
     const bool is_size = setting == "nodes" || setting.ends_with(".nodes");
     found.push_back({is_size ? "size-not-tried" : "value-not-tried",
-                     "no run had " + setting + " = " + listed(untried, "or") + "; run more seeds, or lower seeds_per_start"});
+                     "no run had \"" + setting + "\" set to " + listed(untried, "or") + "; run more seeds, or lower \"seeds_per_start\""});
   }
 }
 
@@ -179,7 +183,7 @@ void add_shortfalls_of_hearing(const Coverage& coverage, std::vector<Warning>& f
   if (coverage.logs_heard.asked > 0 && coverage.logs_heard.answered == 0) {
     found.push_back(
         {"logs-unheard",
-         "no server printed a line, so fail_on and the log rules had nothing to check. Output to a pipe may wait in a buffer until the "
+         "no server printed a line, so \"fail_on\" and the log rules had nothing to check. Output to a pipe may wait in a buffer until the "
          "server is killed; flush each line or use standard error, and print a line at startup"});
   }
   if ((coverage.sdk_heard.asked > 0 && coverage.sdk_heard.answered == 0) || coverage.sdk_cut_off > 0) {
@@ -196,7 +200,7 @@ void add_shortfalls_of_assertions(const Coverage& coverage, std::vector<Warning>
   const std::size_t count = unmet.size();
   unmet.resize(std::min(count, kNamedMax));
   if (count == 0) return;
-  found.push_back({"not-reached", "not tested: " + many(count, "server assertion") + " never came true in any run: " +
+  found.push_back({"not-reached", "not tested: no run reached the situation described by " + many(count, "server assertion") + ": " +
                                       joined(unmet, ", ", [](const std::string& goal) { return "\"" + goal + "\""; }) +
                                       (count > kNamedMax ? ", and more (result.json and --tested list them all)" : "")});
 }
@@ -216,10 +220,11 @@ std::optional<Warning> why_untested(const Coverage& coverage, const Model& model
   if (need == nullptr) {
     const auto transactions = coverage.operations.find("txn");
     if (model.unit == Unit::transaction && (transactions == coverage.operations.end() || transactions->second.asked == 0)) {
-      return Warning{std::string(needs::kTransaction.code),
-                     std::string(model.id) +
-                         " is not tested: no run had a transaction of several operations; use the transactions setting, or choose a model "
-                         "for single operations, such as linearizable"};
+      return Warning{
+          std::string(needs::kTransaction.code),
+          std::string(model.id) +
+              " is not tested: no run had a transaction of several operations; use the setting \"transactions\", or choose a model "
+              "for single operations, such as linearizable"};
     }
     const auto reads = coverage.operations.find("read");
     if (reads == coverage.operations.end() || reads->second.answered > 0 || &model == &kEventual) return std::nullopt;
@@ -249,27 +254,28 @@ std::vector<Warning> shortfalls(const Coverage& coverage, std::span<const Model*
   add_shortfalls_of_nodes(coverage, is_kept(kEventual) && !is_kept(kLinearizable), all_took_part, found);
   if (const Coverage::Share& keys = coverage.written_keys; is_kept(kEventual) && keys.answered > 0 && keys.answered < keys.asked) {
     found.push_back({"few-final-reads", with_commas(keys.asked - keys.answered) + " of " + many(keys.asked, "written key") +
-                                            " had no final read, so the model eventual was not checked for these keys"});
+                                            " had no final read, so the model \"eventual\" was not checked for these keys"});
   }
   const auto is_isolation = [](const Model* model) { return model->unit == Unit::transaction; };
   if (coverage.overlaps.asked > 0 && coverage.overlaps.answered == 0 && std::any_of(keeps.begin(), keeps.end(), is_isolation))
-    found.push_back({"no-overlap", "no two transactions ever overlapped, so nothing shows that they are isolated; use more clients"});
+    found.push_back({"no-overlap", "no two transactions ever overlapped, so isolation was not tested; use more clients"});
   add_shortfalls_of_faults(coverage, found);
   add_shortfalls_of_values(coverage, found);
   add_shortfalls_of_hearing(coverage, found);
   add_shortfalls_of_assertions(coverage, found);
   for (const std::string& rule : names_where(coverage.rules, [](std::uint64_t lines) { return lines == 0; })) {
-    found.push_back(
-        {"rule-untested", "not tested: no complete log line matched the rule " + rule + "; servers must print such lines, and flush them"});
+    found.push_back({"rule-untested", "not tested: no complete log line matched the rule \"" + rule +
+                                          "\"; check that the servers print and flush matching lines"});
   }
   if (coverage.leader_named.asked > 0 && coverage.leader_named.answered == 0 && coverage.all_operations().answered > 0 &&
       !coverage.calibration.contains(kPeersTalk)) {
     found.push_back({"leader-unseen",
-                     "no log line announced a new leader, so Clio guessed the leader from the network traffic during rounds, which finds "
-                     "fewer bugs; set \"leader\" to text that a new leader logs, or to \"none\""});
+                     "no log line announced a new leader, so Clio guessed the leader from the network traffic and may find fewer bugs; "
+                     "set \"leader\" to text that a node logs when it becomes leader, or to \"none\""});
   }
   if (coverage.majority_served.asked > 0 && coverage.majority_served.answered == 0)
-    found.push_back({"majority-untested", "no update succeeded while a minority was partitioned away"});
+    found.push_back({"majority-untested",
+                     "no update succeeded while a minority was partitioned away; read the \"why\" field of the clients' responses"});
   return found;
 }
 

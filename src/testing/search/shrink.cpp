@@ -89,11 +89,12 @@ bool name_faults(Shrinker& shrinker, Shrunk& shrunk) {
   return false;
 }
 
-/// "20 of its scheduled faults; disk; loss".
+/// Returns a list such as `20 scheduled faults; "disk"; "loss"`.
 std::string counted_faults(std::vector<std::string> names, std::size_t scheduled) {
+  for (std::size_t i = scheduled; i < names.size(); ++i) names[i] = "\"" + names[i] + "\"";
   if (scheduled == 0) return joined(names, "; ");
   names.erase(names.begin() + 1, names.begin() + static_cast<std::ptrdiff_t>(scheduled));
-  names.front() = std::to_string(scheduled) + " of the scheduled faults";
+  names.front() = std::to_string(scheduled) + (scheduled == 1 ? " scheduled fault" : " scheduled faults");
   return joined(names, "; ");
 }
 
@@ -108,18 +109,19 @@ std::string Shrunk::needed_text() const {
     const auto has_it = [&](const Scenario& scenario) {
       return scenario.schedule && std::ranges::any_of(*scenario.schedule, [&](const Fault& fault) { return family_of(fault) == family; });
     };
-    if (has_it(whole) && !has_it(smallest)) sentences.push_back("The failure needs no change of " + family + ".");
+    if (has_it(whole) && !has_it(smallest)) sentences.push_back("The failure also occurs without a change of " + family + ".");
   }
-  if (needed.size() == 1) sentences.push_back("The smallest run does not fail without this fault: " + needed.front() + ".");
+  if (needed.size() == 1) sentences.push_back("To fail, the smallest run needs this fault: " + needed.front() + ".");
   const bool has_rounds = smallest.schedule && std::ranges::count(*smallest.schedule, Fault::Kind::round, &Fault::kind) > 0;
   if (needed.size() > kUntestedNamedMax && has_rounds)
-    sentences.push_back("The smallest run does not fail if any one of these is removed: " + counted_faults(needed, scheduled_needed) + ".");
+    sentences.push_back("To fail, the smallest run needs all of these faults: " + counted_faults(needed, scheduled_needed) + ".");
   else if (needed.size() > 1)
-    sentences.push_back("The smallest run does not fail if any one of these faults is removed: " + joined(needed, "; ") + ".");
+    sentences.push_back("To fail, the smallest run needs all of these faults: " + joined(needed, "; ") + ".");
   if (untested.size() > kUntestedNamedMax) {
-    sentences.push_back("No replay has shown whether the failure needs " + counted_faults(untested, scheduled_untested) + ".");
+    sentences.push_back("Clio did not determine whether the failure needs these faults: " + counted_faults(untested, scheduled_untested) +
+                        ".");
   } else if (!untested.empty()) {
-    sentences.push_back("No replay has shown whether the failure needs: " + joined(untested, "; ") + ".");
+    sentences.push_back("Clio did not determine whether the failure needs the following faults: " + joined(untested, "; ") + ".");
   }
   return joined(sentences, " ");
 }
@@ -157,7 +159,7 @@ Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, S
     name_faults(shrinker, shrunk);
   }
 
-  if (keeps_calls) shrunk.unfinished = "the finding depends on all operations of the run, so only faults were removed";
+  if (keeps_calls) shrunk.unfinished = "the failed check uses statistics over all operations, so shrinking removed only faults";
   if (late) shrunk.unfinished = kShrinkLimitReached;
   if (options.site.stopped()) shrunk.unfinished = kShrinkInterrupted;
   if (!shrunk.repeats) shrunk.unfinished = "the failure did not reproduce";

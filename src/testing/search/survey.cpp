@@ -83,7 +83,8 @@ RunRecord Survey::run(Scenario& scenario) try {
     record.invoked.clear();
     const std::string& cause = why->ending && !why->remark.empty() ? why->remark : why->what;
     if (!doubt_ && !site.stopped())
-      doubt_ = {kDoubtfulSurvey, "a calibration run did not finish, so the swarm may test less: " + cause.substr(0, cause.find('\n'))};
+      doubt_ = {kDoubtfulSurvey, "a calibration run did not finish, so the swarm may use unsuitable settings and find fewer bugs: " +
+                                     cause.substr(0, cause.find('\n'))};
   }
   has_run_ = has_run_ || record.why_unfinished() == nullptr;  // else the first seed's run says why
   claimants_ = claimants_.with(record.observed.claimants);
@@ -113,10 +114,10 @@ void Survey::judge(const Scenario& scenario, const RunRecord& record, bool is_al
   if (is_allowed)
     failure_ = {scenario, std::move(what), site_.first_seed};
   else
-    doubt_ = {
-        kDoubtfulSurvey,
-        "a calibration run failed, but does not fail the gate, because it used faults or extra clients that this gate does not allow: " +
-            what};
+    doubt_ = {kDoubtfulSurvey,
+              "a calibration run failed. The gate ignores this, because that run used faults or extra clients that the configuration does "
+              "not allow. The failure: " +
+                  what};
 }
 
 std::optional<bool> Survey::needs_some_minority(const Scenario& calm) {

@@ -29,8 +29,8 @@ std::string unmatched_text(const Coverage& coverage) {
              ". The store may have corrupted a value. If the response has another meaning, pass it as --missing or --unknown to clio try, "
              "or add it to the gate's rules";
     }
-    return "the response " + shell_quoted(response) + " differs from a rule only in the value after " + field +
-           ". If that value may vary, pass --varies " + shell_quoted(field) +
+    return "the response " + shell_quoted(response) + " differs from a rule only in the value after \"" + field +
+           "\". If that value may vary, pass --varies " + shell_quoted(field) +
            " to clio try, or replace the value with {word} in the gate's rules. If the response gives a weaker guarantee than the rule "
            "assumes, pass the response as --unknown, or add it to \"unknown\" in the gate";
   }

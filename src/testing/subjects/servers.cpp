@@ -55,7 +55,7 @@ ScenarioStory ServersSubject::story_of(const Site& site) const {
 void ServersSubject::confirm_rejoining(const Scenario& scenario, const Site& site, RunRecord& record) const {
   if (record.coverage.rejoined.asked == 0 && record.why_unfinished() == nullptr && worlds_.test().judges_servers() &&
       (scenario.nodes > 1 || scenario.rejoin))
-    record.coverage.unchecked["that every node rejoins the cluster, because " + worlds_.why_no_rejoining(scenario, record)] = 1;
+    record.coverage.unchecked["whether every node rejoins the cluster, because " + worlds_.why_no_rejoining(scenario, record)] = 1;
   const auto lack = std::ranges::find(record.findings, kNotBack, &Finding::code);
   if (lack == record.findings.end()) return;
   if (is_of_survey(scenario)) record.findings.erase(lack);  // it is run again for another finding
@@ -74,8 +74,8 @@ void ServersSubject::confirm_rejoining(const Scenario& scenario, const Site& sit
   record.findings.erase(lack);
   record.coverage.rejoined = {};
   record.remarks.push_back({"rejoin-untested",
-                            "in some runs, updates stop while a minority is paused even without faults, so these runs cannot check that "
-                            "every node rejoins the cluster"});
+                            "some runs could not check that every node rejoins the cluster. The check pauses a minority of the nodes, "
+                            "and the store then stops accepting updates even without faults"});
 }
 
 Order ServersSubject::order_of(const Scenario& scenario, const Site& site, const fs::path& folder, const fs::path& data) const {

@@ -132,7 +132,7 @@ class CauseSearch {
     const std::string replica = store::node_name(there), write = "the write of " + describe(history_.value_at(history_.value(id_at<OpId>(late_write_->id))));
     if (arrived != nullptr) chain(arrived->at, replica + " applies op " + std::to_string(late_write_->id));
     if (arrived == nullptr) cause_.sentence = replica + " never applied " + write + ".";
-    else if (arrived->at > answered.at) cause_.sentence = replica + " applied " + write + " too late, " + rounded_duration(answered.at, arrived->at, -6) + " after it had responded.";
+    else if (arrived->at > answered.at) cause_.sentence = replica + " applied " + write + " too late, " + rounded_duration(answered.at, arrived->at, -6) + " after it had responded to the client.";
     else cause_.sentence = replica + " had applied " + write + ", but lost it in a crash.";
     meanwhile(late_write_->invoked->at, std::max(answered.at, arrived == nullptr ? 0 : arrived->at));
   }
@@ -219,7 +219,7 @@ class CauseSearch {
       RunConfig sound = config_;
       sound.trace = false;
       sound.options.mutant.clear();
-      of_the_mutant = confirmed("without " + std::string(mutant->name), sound);
+      of_the_mutant = confirmed("without the mutant " + std::string(mutant->name), sound);
     }
     if (const std::optional<RunConfig> changed = of_the_mutant ? std::nullopt : synchronous()) cause_.asynchronous = confirmed("with synchronous replication", *changed);
     RunConfig changed = config_;

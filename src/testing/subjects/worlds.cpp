@@ -162,7 +162,7 @@ std::optional<std::string> Worlds::objection(const Spelling& spelling) const {
     const TestDescription test = of_seed(seed);
     found = objection_to(test, spelling);
     if (!found && test.is(kProtocol) && promise(test) != promise(first))
-      found = "the listed values of a setting give the protocol different guarantees; use a separate subject for each value";
+      found = "a setting lists several values, and the protocol's guarantees depend on the value; use a separate subject for each value";
   }
   return found;
 }
@@ -273,8 +273,8 @@ std::string Worlds::why_no_rejoining(const Scenario& scenario, const RunRecord& 
   if (std::ranges::none_of(cluster.groups(), [](const Cluster::Group& group) { return group.takes_faults() && group.minority() > 0; }))
     return "the check needs at least three nodes (of one role) that faults can target";
   if (!scenario.workload.final_reads) return "final reads are disabled";
-  if (!scenario.rejoin && (fixed_.contains("rejoin") || !swarm)) return "the rejoin setting is not enabled";
-  if (!scenario.rejoin && swarm->find("pause") == nullptr) return "the swarm does not include the pause fault";
+  if (!scenario.rejoin && (fixed_.contains("rejoin") || !swarm)) return "the setting \"rejoin\" is not enabled";
+  if (!scenario.rejoin && swarm->find("pause") == nullptr) return "the swarm does not include the fault \"pause\"";
   if (!scenario.rejoin && test_.given.calibration.contains("rejoin")) return "the configured calibration disables this check";
   if (!scenario.rejoin && is_rejoining_untested_) return "calibration could not test whether the store tolerates a paused minority";
   if (!scenario.rejoin) return "updates stop while a minority is paused, even without faults";
@@ -299,11 +299,12 @@ void Worlds::survey_servers(Survey& survey, Scenario calm, bool real_time) const
     draws_lists_ = is_given_or("lists", [&] { return (appends = survey.appends(calm, scale_)).has_it; });
     if (!draws_lists_ && test_.given.calibration.contains("lists")) {
       remarks_.push_back(
-          {kNoLists, "the configured calibration has lists=no, so the swarm uses only registers, where most lost writes go undetected"});
+          {kNoLists,
+           "the configured calibration has \"lists=no\", so the swarm uses only registers, where most lost writes go undetected"});
     } else if (!draws_lists_ && survey.has_run()) {
       remarks_.push_back({kNoLists,
                           "calibration could not append to a list and read it back, so the swarm uses only registers, where most lost "
-                          "writes go undetected. Implement append in the client (docs/clients.md), or set the object to register"});
+                          "writes go undetected. Implement append in the client (docs/clients.md), or set \"object\" to \"register\""});
     }
     if (!appends.trouble.empty()) remarks_.push_back({"append-failed", "when calibration tried an append, " + appends.trouble});
   }
@@ -314,8 +315,9 @@ void Worlds::survey_servers(Survey& survey, Scenario calm, bool real_time) const
     lacks_cas_ = !is_given_or("cas", [&] { return (cas = survey.cas(calm)).has_it; });
     if (!cas.trouble.empty())
       remarks_.push_back(
-          {"no-cas", "the swarm does not use cas, because a test of cas failed (fix this, or set cas-ratio to 0). During calibration, " +
-                         cas.trouble});
+          {"no-cas",
+           "compare-and-set (cas) did not work, so the swarm does not use it; fix cas, or set \"cas-ratio\" to 0. During calibration, " +
+               cas.trouble});
   }
   if (lacks_cas_ || !registers) fixed_.insert("cas-ratio");
 

@@ -121,7 +121,7 @@ TEST(EtcdReports, WithWhatClioDoesNotKnowAreRefused) {
     return history ? "none" : history.error().front().message;
   };
   EXPECT_EQ(error("\"LeaseID\":0", "\"IgnoreValue\":true"),
-            "found the field \"IgnoreValue\" in Put, whose meaning Clio does not know; the report may be from a newer etcd");
+            "found the unknown field \"IgnoreValue\" in Put; the report may be from a newer version of etcd");
   EXPECT_EQ(error("put-operation", "txn-operation"),
             "found the operation \"txn-operation\"; expected range-operation, put-operation or delete-operation");
   EXPECT_EQ(error("\"Revision\":2", "\"Revision\":\"2\""), "found the string \"2\" in Revision; expected an integer");

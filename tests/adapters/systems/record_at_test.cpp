@@ -3,6 +3,7 @@
 
 #include <filesystem>
 #include <memory>
+#include <regex>
 
 #include "adapters/text/shell_word.hpp"
 #include "src/simulator/servers/launch.hpp"
@@ -52,8 +53,8 @@ TEST_F(RecordAt, OneSessionThatIsTurnedAwayEndsTheRun) {
                            answering_script(R"(answer='"status":"ok","value":null'; [ -z "$id" ] || : >answered)"));
   const test::Printed run = record("--system other --at a:1,b:2");
   EXPECT_EQ(run.status, 2);
-  EXPECT_TRUE(run.text.ends_with("and no others\nb:2: go away\nclio: the run cannot begin because of the client's error shown above\n"))
-      << run.text;
+  const std::regex ending("uses only the keys .+\nb:2: go away\nclio: the run cannot begin because of the client's error shown above\n$");
+  EXPECT_TRUE(std::regex_search(run.text, ending)) << run.text;
 }
 
 TEST_F(RecordAt, UsageErrorsRepeatNoPassword) {
@@ -84,7 +85,7 @@ TEST_F(RecordAt, EachRunHasKeysOfItsOwnUnlessThePrefixIsEmpty) {
   add_program("other", answering_script(R"(answer='"status":"ok","value":null')"));
   const auto first_key = [&](const std::string& more) {
     const std::string said = record("--system other --at a:1 --read-ratio 1 " + more).text;
-    const std::size_t begin = said.find("uses the keys ") + 14;
+    const std::size_t begin = said.find("uses only the keys ") + 19;
     return said.substr(begin, said.find(' ', begin) - begin);
   };
   EXPECT_TRUE(first_key("").starts_with("clio-k0-"));

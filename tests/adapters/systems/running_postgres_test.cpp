@@ -68,7 +68,7 @@ TEST_F(RunningPostgres, KeepsItsRowsAndItsPassword) {
   ASSERT_EQ(printed_by(psql("INSERT INTO clio_values VALUES ('k0', 'a'), ('k1', 'b'), ('k2', 'c')")), "");
   for (const char* connection : {"user=clio password='hunter2 x' dbname=postgres", "postgresql://clio:hunter2@127.0.0.1/postgres"}) {
     const std::string said = record(connection);
-    EXPECT_NE(said.find("this run uses the keys clio-k0-"), std::string::npos) << said;
+    EXPECT_NE(said.find("this run uses only the keys clio-k0-"), std::string::npos) << said;
     EXPECT_NE(said.find(" to clio-k2-"), std::string::npos) << said;
     EXPECT_NE(said.find(R"("key":"clio-k0-)"), std::string::npos) << said;
     EXPECT_EQ(said.find("hunter2"), std::string::npos) << said;

@@ -39,7 +39,7 @@ TEST_P(SampleCertificates, AreMadeAndAcceptedForEveryModelThatIsJudged) {
       continue;
     }
     if (history.object() == Object::counter && model->unit == Unit::either) {
-      EXPECT_EQ(certificate ? "made" : certificate.error(), "the results of a counter do not identify their sources, but the model requires sources");
+      EXPECT_EQ(certificate ? "made" : certificate.error(), "the results of a counter do not reveal which operations they saw; this model needs to know which write each read saw");
       continue;
     }
     ASSERT_TRUE(certificate) << verdict.model->id << ": " << certificate.error();

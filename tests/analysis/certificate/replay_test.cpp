@@ -205,7 +205,7 @@ TEST_P(Replays, OfPartsProveNothingThatIsNotTrueOfTheWhole) {
         if (times % 2 == 0) part = closed(history, *model, std::move(part));
         const std::string text = certificate_for(history, *model, false, line("only", part));
         const verify::Answer answer = verify::verify(history, text);
-        const bool is_closed = answer.message.find("is not listed") == std::string::npos;
+        const bool is_closed = answer.message.find("is omitted, but may affect") == std::string::npos;
         ++pairs;
         closed_pairs += holds && is_closed && part.size() < all.size();
         ASSERT_TRUE(answer.outcome == Ruling::refused || !holds) << text << show(history);
@@ -288,40 +288,40 @@ TEST(Replay, IsRefusedWithWhatIsWrongAndWhere) {
       {kLost, &kSequential, false, "only 0 1 2 3 5 6\n", Ruling::accepted, 0, "sequential is violated"},
       {kLost, &kCache, false, "only 0 1 2 3 5 6\n", Ruling::accepted, 0, "cache is violated"},
       {kLost, &kSequential, false, "", Ruling::refused, 0, "the listed operations are not a violation"},
-      {kLost, &kSequential, false, "only 0 2\n", Ruling::refused, 0, "operation 1 is not listed, but a listed operation may depend on it"},
+      {kLost, &kSequential, false, "only 0 2\n", Ruling::refused, 0, "operation 1 is omitted, but may affect a listed operation's result"},
       {kLost, &kSequential, false, "only 0 1\n", Ruling::refused, 0, "the listed operations are not a violation"},
       {kLost, &kSequential, false, "only 3 5 6\n", Ruling::refused, 0, "the listed operations are not a violation"},
       {kLost, &kAdyaSerializable, false, "only 0 1 2\n", Ruling::refused, 0, "the listed operations are not a violation"},
       {kLost, &kSequential, false, "only 0 1 2 1\n", Ruling::refused, 5, "already listed"},
       {kLost, &kSequential, false, "only 0 1 2\nonly 2\n", Ruling::refused, 6, "already listed"},
-      {kLost, &kSequential, false, "only 0 1 2 7\n", Ruling::refused, 5, "the number on this line is not an operation that may have taken effect"},
-      {kLost, &kSequential, false, "only 0 1 2 4\n", Ruling::refused, 5, "the number on this line is not an operation that may have taken effect"},
+      {kLost, &kSequential, false, "only 0 1 2 7\n", Ruling::refused, 5, "this line has an invalid operation number; expected the number of an operation that may have taken effect"},
+      {kLost, &kSequential, false, "only 0 1 2 4\n", Ruling::refused, 5, "this line has an invalid operation number; expected the number of an operation that may have taken effect"},
       {kLost, &kSequential, false, "only 0 1 two\n", Ruling::unreadable, 5, "\"two\" is not allowed here"},
       {kLost, &kSequential, false, "only 0 1 99999999999\n", Ruling::unreadable, 5, "is not allowed here"},
       {kLost, &kSequential, false, "only\n", Ruling::unreadable, 5, "ends too early"},
       {kLost, &kSequential, false, "only 0 1  2\n", Ruling::unreadable, 5, "ends too early"},
       {kLost, &kSequential, false, "order 0 0 1 2 3 6\n", Ruling::unreadable, 5, "\"order\""},
-      {kLost, &kSequential, false, "read 2\n", Ruling::refused, 5, "the number on this line is not an operation that reads from outside its own transaction"},
+      {kLost, &kSequential, false, "read 2\n", Ruling::refused, 5, "this line has an invalid read number; expected the number of an external read"},
       {kLost, &kSequential, true, "only 0 1 2\n", Ruling::unreadable, 5, "\"only\""},
-      {kLost, &kSequential, true, "order 0 0 1 2 3 6\n", Ruling::refused, 0, "operation 2 cannot have its recorded result at this position"},
+      {kLost, &kSequential, true, "order 0 0 1 2 3 6\n", Ruling::refused, 0, "operation 2 does not return its recorded result when the certificate's order is replayed"},
       {kLost, &kAdyaSerializable, true, "order 0 1 2 0 3 6\n", Ruling::accepted, 0, "adya-serializable is satisfied"},
       {kLost, &kAdyaSerializable, true, "order 0 1 2 0 3 6 5\n", Ruling::accepted, 0, "adya-serializable is satisfied"},
-      {kLost, &kAdyaSerializable, true, "order 0 1 2 0 3 5 6\n", Ruling::refused, 0, "operation 6 cannot have its recorded result at this position"},
+      {kLost, &kAdyaSerializable, true, "order 0 1 2 0 3 5 6\n", Ruling::refused, 0, "operation 6 does not return its recorded result when the certificate's order is replayed"},
       {kLost, &kSerializable, true, "order 0 1 2 0 3 6\n", Ruling::refused, 0, "an order contradicts the session order of a process"},
       {kLost, &kAdyaSerializable, true, "order 0 1 0 3 6\n", Ruling::refused, 0, "an order omits an operation that took effect"},
       {kLost, &kAdyaSerializable, true, "order 0 1 2 0 3 6 6\n", Ruling::refused, 0, "an order contains a duplicate or an operation that does not belong in it"},
-      {kLost, &kAdyaSerializable, true, "order 0 1 2 0 3 6 4\n", Ruling::refused, 5, "the number on this line is not the first operation of a transaction"},
-      {kLost, &kAdyaSerializable, true, "source 2 1\norder 0 1 2 0 3 6\n", Ruling::refused, 5, "the number on this line is not an operation that reads from outside its own transaction"},
-      {kLost, &kAdyaSerializable, true, "", Ruling::refused, 0, "an order is missing"},
+      {kLost, &kAdyaSerializable, true, "order 0 1 2 0 3 6 4\n", Ruling::refused, 5, "invalid transaction number; expected the first operation of a transaction"},
+      {kLost, &kAdyaSerializable, true, "source 2 1\norder 0 1 2 0 3 6\n", Ruling::refused, 5, "this line has an invalid read number; expected the number of an external read"},
+      {kLost, &kAdyaSerializable, true, "", Ruling::refused, 0, "the certificate is missing the \"order\" line of a view"},
       {kLost, &kLinearizable, true, "order 0 6 3 0 1 2\n", Ruling::refused, 0, "real time"},
-      {kLost, &kSnapshotIsolation, false, "only 0 1 2\n", Ruling::refused, 4, "the results of a counter do not identify their sources, but the model requires sources"},
-      {kTaken, &kSequential, false, "only 0 1 2\n", Ruling::refused, 0, "operation 3 is not listed, but a listed operation may depend on it"},
+      {kLost, &kSnapshotIsolation, false, "only 0 1 2\n", Ruling::refused, 4, "the results of a counter do not reveal which operations they saw; this model needs to know which write each read saw"},
+      {kTaken, &kSequential, false, "only 0 1 2\n", Ruling::refused, 0, "operation 3 is omitted, but may affect a listed operation's result"},
       {kTaken, &kSequential, false, "only 0 1 2 3 4\n", Ruling::refused, 0, "the listed operations are not a violation"},
       {kMissed, &kSequential, false, "only 0 1 2 3\n", Ruling::accepted, 0, "sequential is violated"},
       {kMissed, &kCache, false, "only 0 1 2 3\n", Ruling::refused, 0, "the listed operations are not a violation"},
       {kMissed, &kCache, true, "order 0 1 3 0 2\n", Ruling::accepted, 0, "cache is satisfied"},
       {kMissed, &kSequential, true, "order 0 1 3 0 2\n", Ruling::refused, 0, "an order contradicts the session order of a process"},
-      {"P1: W(x)1 R(x)2", &kSequential, false, "only 1\n", Ruling::refused, 5, "the reads of this history have sources"},
+      {"P1: W(x)1 R(x)2", &kSequential, false, "only 1\n", Ruling::refused, 5, "is not allowed for this history: its reads can be matched to writes"},
   };
   for (const Bad& bad : cases) {
     const History history = test::history_of(bad.history);

@@ -35,10 +35,11 @@ TEST(TypedDiagram, GetsNoAdviceForRecordings) {
 }
 
 TEST(TypedDiagram, NamesRowsThatStartAtTheLeftWhereThatMatters) {
-  const std::string words = "all rows start at the left";
+  const std::string words = "all rows start at the same time", one_a_line = "all rows are concurrent";
   EXPECT_TRUE(says(answer_to("P1: W(x)1 W(y)2\nP2: R(y)2 R(x)1"), words));
   EXPECT_TRUE(says(answer_to("Alice: W(x)1 W(y)2\nBob: R(y)2 R(x)1"), words));
-  EXPECT_TRUE(says(answer_to("P1: W(x)1\nP2: R(x)-"), words));
+  EXPECT_TRUE(says(answer_to("P1: W(x)1\nP2: R(x)-"), one_a_line));
+  EXPECT_FALSE(says(answer_to("P1: W(x)1\nP2:       R(x)-"), one_a_line));
   EXPECT_FALSE(says(answer_to("P1: W(x)1\nP2:       R(x)-"), words));
   EXPECT_FALSE(says(answer_to("P1: W(x)1 R(y)-\nP2: W(y)1 R(x)-"), words));
   EXPECT_FALSE(says(answer_to("P1: W(x)1 W(y)2\nP2: R(y)2 R(x)1", {&kCausal}), words));

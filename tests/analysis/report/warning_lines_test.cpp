@@ -28,7 +28,7 @@ TEST(WarningLines, OfLintAreWholeSentencesWithTheirAdvice) {
            Case{"P1: W(x)1? R(x)-", "of the same process"},
            Case{"P1: W(x)0        W(x)1\nP2:       R(x)1", "do the clocks differ?"},
            Case{"P1: R(x)-:final W(x)1", "before the final reads"},
-           Case{"P1: W(x)1 W(y)1 R(x)1:final", "cannot be satisfied"},
+           Case{"P1: W(x)1 W(y)1 R(x)1:final", "eventual consistency cannot be confirmed"},
        }) {
     std::string lines;
     for (const LintFinding& finding : lint(test::history_of(one.picture))) {

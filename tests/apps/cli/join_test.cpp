@@ -77,7 +77,7 @@ TEST_F(JoinedLogs, AreNamedWhenJudgedAloneAndViolateTogether) {
     EXPECT_TRUE(said("look like parts of one run")) << said_;
   }
   EXPECT_EQ(check({"--join", "-m", "linearizable", folder_.path().string()}), 1) << said_;
-  EXPECT_TRUE(said("Operation 0 is in " + ann + ":2, 2 is in " + bob + ":3.")) << said_;
+  EXPECT_TRUE(said("Operation 0 is in " + ann + ":2; operation 2 is in " + bob + ":3.")) << said_;
   EXPECT_EQ(join("sequential", ann, bob), 0) << said_;
 }
 

@@ -52,7 +52,7 @@ TEST_F(Leniency, MergedShardsKeepTheWarning) {
   const std::string gate = folder_.write("gate.json", R"({"clio_gate": 1, "seeds": {"count": 2}, "subjects": [{"name": "q",
     "protocol": "causal", "keeps": ["read-your-writes", "monotonic-reads", "monotonic-writes", "writes-follow-reads"]}]})");
   for (const char* shard : {"1/2", "2/2"}) ASSERT_EQ(test::run_clio({"gate", gate, "--shard", shard, "--out", gate + ".shards"}).status, 0);
-  EXPECT_TRUE(has(test::run_clio({"gate", "--merge", gate + ".shards", "--out", gate + ".merged"}).text, "Terry's"));
+  EXPECT_TRUE(has(test::run_clio({"gate", "--merge", gate + ".shards", "--out", gate + ".merged"}).text, "Terry"));
 }
 
 TEST_F(Leniency, AGateIsRedIfClioTookTheTimes) {
@@ -82,8 +82,8 @@ TEST_F(Leniency, TheFourGuaranteesAreNotJudgedTogether) {
 
 TEST_F(Leniency, AStorySaysWhereAModelAsksMoreThanItsSource) {
   const auto story = [&](const char* model, const std::string& text) { return said(model, folder_.write("h.history", text)); };
-  EXPECT_TRUE(has(story("monotonic-writes", "P1: W(x)1 W(y)1\nP2: R(y)1 R(x)-\n"), "includes part of monotonic reads"));
-  EXPECT_FALSE(has(story("monotonic-writes", "P1: W(x)1 W(y)1\nP2: [R(y)1 R(x)-]\n"), "includes part of monotonic reads"));
+  EXPECT_TRUE(has(story("monotonic-writes", "P1: W(x)1 W(y)1\nP2: R(y)1 R(x)-\n"), "also constrains the reader's later reads"));
+  EXPECT_FALSE(has(story("monotonic-writes", "P1: W(x)1 W(y)1\nP2: [R(y)1 R(x)-]\n"), "also constrains the reader's later reads"));
   EXPECT_TRUE(has(story("prefix", "P1: [W(x)1] [R(x)-]\n"), "Cosmos DB"));
   EXPECT_TRUE(has(story("read-committed", "P1: W(x)1\nP2: [R(x)1 R(x)-]\n"), "holds-for-elle"));
 }

@@ -49,7 +49,7 @@ TEST_F(MergeOfShards, SaysThatShardsWithoutDigestsWereNotCompared) {
   older.erase(digests, older.find("\"operations\"") - digests);
   const test::Said said = merged(shard("1/2", '1'), older);
   EXPECT_EQ(said.status, 0);
-  EXPECT_NE(said.text.find("shard 2/2 could not be compared"), std::string::npos) << said.text;
+  EXPECT_NE(said.text.find("cannot confirm that shard 2/2 used the same input"), std::string::npos) << said.text;
 }
 
 }  // namespace

@@ -38,7 +38,7 @@ TEST_F(Unread, AnArgumentThatTheScriptNeverReadsKeepsAViolationOpen) {
   };
   const std::vector<std::string> options{"-m", "linearizable", "--object", "sorted-map"};
   EXPECT_EQ(check("h.jsonl", history("", R"(,"starting":"b")"), options), 2);
-  EXPECT_TRUE(says("never reads the field \"starting\" of scan"));
+  EXPECT_TRUE(says("never reads the field \"starting\" of the operation 'scan'"));
   EXPECT_EQ(check("h.jsonl", history(R"(,"span":7)", R"(,"span":8)"), options), 1);
   EXPECT_TRUE(says("never reads the field \"span\""));
 }
@@ -50,12 +50,12 @@ TEST_F(Unread, BoundsThatTheScriptNeverReadsKeepASuccessOpen) {
                   R"({"process":2,"op":"scan","end_key":5,"result":[[9,"i"]],"call":4,"return":5})",
                   {"-m", "linearizable", "--object", "sorted-map"}),
             2);
-  EXPECT_TRUE(says("never reads the field \"end_key\" of scan"));
+  EXPECT_TRUE(says("never reads the field \"end_key\" of the operation 'scan'"));
 }
 
 TEST_F(Unread, AnAddThatAnswersItsOwnAmountIsNamed) {
   EXPECT_EQ(check("h.csv", "process,op,value,result\na,add,2,2\na,add,2,2\na,read,,4\n", {"-m", "sequential"}), 0);
-  EXPECT_TRUE(says("were not checked; if they are the sums, add --object tally"));
+  EXPECT_TRUE(says("were not checked; if updates return the sums, add --object tally"));
 }
 
 TEST_F(Unread, ABoundIsReadAlthoughItLooksLikeTheRowsNumber) {
@@ -86,7 +86,7 @@ TEST_F(Unread, AnAnswerOfAnUpdateIsNamed) {
                   "{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :read :value 2}\n",
                   {"-m", "linearizable"}),
             0);
-  EXPECT_TRUE(says(":output were ignored"));
+  EXPECT_TRUE(says(":output, were ignored"));
 }
 
 TEST_F(Unread, RowsWithoutBracketsAreNoTransactions) {
@@ -146,7 +146,7 @@ TEST_F(Unread, ATableAsInitialValueNeedsAnObject) {
             0)
       << text_;
   EXPECT_EQ(check("h.history", "P1: W(x)1 R(x)1\n", options), 2);
-  EXPECT_TRUE(says("only for a user-defined object"));
+  EXPECT_TRUE(says("only as the state of a user-defined object"));
 }
 
 TEST_F(Unread, JepsensLogsMayBeginLateOrHaveNoOperations) {

@@ -91,7 +91,8 @@ TEST(Playground, ListsWhatReadsWithoutAnAnswerMayReturn) {
 TEST(Playground, DoesNotListTooManyOutcomes) {
   std::string text = "A: W(x)1 W(x)2 W(x)3\nB:";
   for (int i = 0; i < 10; ++i) text += " R(x)?";
-  EXPECT_TRUE(typed(text)["outcomes"].get<std::string>().starts_with("This program is too large to list its outcomes here."));
+  EXPECT_TRUE(typed(text)["outcomes"].get<std::string>().starts_with(
+      "This history is too large for this page to list the possible results of its reads."));
 }
 
 TEST(Playground, ReadsATypedScheduleAsOne) {

@@ -77,7 +77,7 @@ TEST_P(LectureStory, ChangesOneNodeAMomentAndNeverShowsTheFuture) {
       EXPECT_EQ(now.nodes[i].facts_before, before.nodes[i].facts);
       changed += now.nodes[i].facts == before.nodes[i].facts ? 0 : 1;
     }
-    if (!sentence.starts_with("The story skips")) {
+    if (!sentence.starts_with("The playback skips")) {
       EXPECT_LE(changed, 1U);
       EXPECT_GE(now.messages.size() + 1, before.messages.size());
     }
@@ -121,7 +121,7 @@ TEST(StoreStory, ShowsTheWriteThatWaitsForItsCause) {
 }
 
 TEST(StoreStory, SaysWhereItSkipsALongDuel) {
-  EXPECT_GT(moment_with("paxos_not_live", "The story skips")["position"], StoreStory::kMomentsInDetail);
+  EXPECT_GT(moment_with("paxos_not_live", "The playback skips")["position"], StoreStory::kMomentsInDetail);
 }
 
 TEST(StoreStory, RefusesARunThatIsTooLong) {

@@ -52,9 +52,10 @@ TEST(ReadProofs, OfSetsAndListsShowWhatMustBeThere) {
 TEST(ReadProofs, MustCoverEveryReadWithinItsInterval) {
   const History history = history_of("# object: set\nP1: A(s)1 R(s)[]");
   ReadProofs proofs(history);
-  EXPECT_EQ(proofs.check({.read = op(1), .instant = history.call(op(0))}), "operation 1 is not in progress at its linearization point");
+  EXPECT_EQ(proofs.check({.read = op(1), .instant = history.call(op(0))}),
+            "operation 1 has a linearization point that is not between its call and its return");
   EXPECT_EQ(proofs.check(sub_history(history, std::vector{op(1)}), std::vector{op(0)}), "an update of key \"s\" is missing from the proof");
-  EXPECT_EQ(proofs.check_complete(), "operation 1 has no proof");
+  EXPECT_EQ(proofs.check_complete(), "operation 1 is a successful read, but the witness does not explain its result");
 }
 
 TEST(CounterWentBack, OnlyIfNoAdditionMovesItThatWay) {

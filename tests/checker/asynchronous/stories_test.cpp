@@ -36,7 +36,7 @@ TEST(LostWrite, OfARegisterIsAFinalReadOfTheInitialValue) {
 TEST(LostWrite, OfACounterGivesTheRightSum) {
   EXPECT_EQ(story(kEventual, "# object: counter\nP1: A(c)3 A(c)4 A(c)2? R(c)4:final R(c)7:final"),
             "lost-write: P1 read 4 in its final read, but after the 2 acknowledged additions the counter should be at 7. | The 1 addition "
-            "that timed out cannot make up the difference. | P1's final read returned that sum.");
+            "that timed out cannot make up the difference. | P1's final read returned the expected sum.");
 }
 
 TEST(LostWrite, OfAQueueCountsTheDequeuesThatTimedOut) {
@@ -65,10 +65,10 @@ TEST(LostWrite, IsNotOneThatALaterReadShows) {
 TEST(Divergence, SaysInWhatTheReadsDiffer) {
   EXPECT_EQ(story(kEventual, "P1: W(x)1 W(x)2 R(x)1:final R(x)2:final"), "divergence: The final reads differ: P1 read 1, but P1 read 2.");
   EXPECT_EQ(story(kEventual, "# object: list\nP1: A(l)1 A(l)2 A(l)3 R(l)[1,2,3]:final R(l)[1,3,2]:final"),
-            "divergence: The final reads differ in 2 and 3: P1 has 2 and 3 in this order, but P1 has 3 and 2 in this order.");
+            "divergence: The final reads disagree about 2 and 3: P1 has 2 and 3 in this order, but P1 has 3 and 2 in this order.");
   EXPECT_EQ(story(kEventual, "# object: set\nP1: A(s)1 A(s)2? R(s)[1,2]:final R(s)[1]:final"),
-            "divergence: The final reads differ in 2: P1 has 2, but P1 does not have it. | A timed-out update that took effect late cannot "
-            "explain the difference.");
+            "divergence: The final reads disagree about 2: P1 has 2, but P1 does not have it. | The difference cannot be explained by "
+            "a timed-out update taking effect late.");
 }
 
 TEST(ReadFromNowhere, SaysWhatBecameOfTheWrite) {
@@ -78,12 +78,12 @@ TEST(ReadFromNowhere, SaysWhatBecameOfTheWrite) {
   EXPECT_EQ(story(kEventual, "# object: set\nP1: A(s)1 R(s)[1,1]:final"),
             "duplicate-elements: P1's final read shows 1 twice, but a set can contain it only once.");
   EXPECT_EQ(story(kEventual, "# object: counter\nP1: A(c)3 R(c)6:final"),
-            "thin-air-read: P1 read 6 in its final read, but the additions before it can bring the counter to at most 3.");
+            "thin-air-read: P1 read 6 in its final read, but the additions before that read cannot bring the counter above 3.");
 }
 
 TEST(LostDelete, IsNotToldAsAWriteOfNull) {
   const std::string text = story(kEventual, "# initial: 0\nP1: D(x) R(x)0:final");
-  EXPECT_TRUE(text.starts_with("lost-write: P1 read 0 in its final read, though it had deleted it and")) << text;
+  EXPECT_TRUE(text.starts_with("lost-write: P1 read 0 in its final read, though it had deleted the key and")) << text;
 }
 
 TEST(VanishedElement, IsToldWithoutTransactions) {
@@ -93,8 +93,9 @@ TEST(VanishedElement, IsToldWithoutTransactions) {
 
 TEST(TooStale, GivesTheBoundThatTheReadNeeds) {
   EXPECT_EQ(story(kBoundedStaleness, "# staleness: 3\nP1: W(x)1 W(x)2           R(x)1"),
-            "stale-read: P1 read 1, though it had written 2. The read is at least 12 stale, and the bound is 3.");
-  EXPECT_TRUE(story(kBoundedStaleness, "# staleness: 3\nP1: W(x)1 R(x)2").ends_with(" | No bound on staleness would allow this."));
+            "stale-read: P1 read 1, though it had written 2. The read is stale by at least 12, and the bound is 3.");
+  EXPECT_TRUE(
+      story(kBoundedStaleness, "# staleness: 3\nP1: W(x)1 R(x)2").ends_with(" | This would be a violation with any staleness bound."));
 }
 
 TEST(TooStale, GivesTheSumThatACounterMustHaveReached) {
@@ -104,7 +105,7 @@ TEST(TooStale, GivesTheSumThatACounterMustHaveReached) {
 
 TEST(TooStale, NamesTheElementThatAReadMisses) {
   EXPECT_EQ(story(kBoundedStaleness, "# object: set\n# staleness: 3\nP1: A(s)1 A(s)2           R(s)[1]"),
-            "stale-read: P1 did not find 2, though P1 itself had added it before. The read is at least 12 stale, and the bound is 3.");
+            "stale-read: P1 did not find 2, though P1 itself had added it before. The read is stale by at least 12, and the bound is 3.");
 }
 
 TEST(TooStale, GivesMoreDigitsCloseToTheBound) {
@@ -115,13 +116,13 @@ TEST(TooStale, GivesMoreDigitsCloseToTheBound) {
 )";
     return check(load_bytes("stale.jsonl", text).value().history, kBoundedStaleness).counterexample.value().explanation;
   };
-  EXPECT_TRUE(explanation("12.2s").ends_with(" The read is at least 12.4 s stale, and the bound is 12.2s.")) << explanation("12.2s");
+  EXPECT_TRUE(explanation("12.2s").ends_with(" The read is stale by at least 12.4 s, and the bound is 12.2s.")) << explanation("12.2s");
   EXPECT_TRUE(explanation("1s").ends_with(" The staleness bound is 1s.")) << explanation("1s");
 }
 
 TEST(Eventual, NeverPassesWithoutAFinalReadOfEveryWrittenKey) {
   EXPECT_TRUE(story(kEventual, "P1: W(x)1 R(x)1").starts_with("the history has no final read"));
-  EXPECT_TRUE(story(kEventual, "P1: R(x)-:final W(x)1").starts_with("no read counts as final"));
+  EXPECT_TRUE(story(kEventual, "P1: R(x)-:final W(x)1").starts_with("the reads marked final came too early"));
   EXPECT_EQ(story(kEventual, "P1: W(x)1 R(x):final?"), "none of the final reads returned a result");
   const History partly = history_of("P1: W(x)1 W(y)1 R(x)1:final");
   EXPECT_EQ(check(partly, kEventual).reason, "key y was written, but has no final read; the other keys show no violation");

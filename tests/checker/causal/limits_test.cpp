@@ -73,7 +73,7 @@ TEST_P(CausalLimits, EnoughOfBothIsNoReason) {
   Limits limits;
   limits.memory_bytes = 64u << 20;
   const Finding finding = decided(limits);
-  if (GetParam().path == Path::fast && GetParam().values != 0) EXPECT_EQ(finding.reason, "some reads have several possible sources");
+  if (GetParam().path == Path::fast && GetParam().values != 0) EXPECT_EQ(finding.reason, "some reads could have read from more than one write");
   else EXPECT_EQ(finding.answer, Answer::satisfied) << finding.reason;
 }
 

@@ -44,7 +44,7 @@ TEST(Arbitration, WithoutThemIsProvedBySearchingUpToABoundAndThenUndecided) {
 TEST(Arbitration, OfMoreThanTheClocksCanHoldIsUndecidedAlsoWithSources) {
   const WitnessCheck check = check_arbitration(history_of(kChoiceMatters), ids_at({0, 1, 2}), ids_at({kNoReading, kNoReading, kNoReading, 2, kNoReading}), {.work_max = 100});
   EXPECT_EQ(check.wrong, "");
-  EXPECT_EQ(check.undecided, "too many operations and processes to compare what each read saw");
+  EXPECT_EQ(check.undecided, "too many operations and processes to work out which writes each read must see");
 }
 
 TEST(Arbitration, WithManyUnknownCompareAndSetsLeftBehindNeedsClocksOfTheProcessesOnly) {
@@ -73,7 +73,7 @@ TEST(Arbitration, WhereAFailedCompareAndSetMayHaveMetTooManyWritesIsUndecidedUnl
   for (std::uint32_t i = 0; i < 141; ++i) order.push_back(i);
   std::vector<OpId> sources(history.size(), kNoOp);
   sources[141] = OpId{140};
-  EXPECT_EQ(check_arbitration(history, ids_at(order), {}).undecided, "too many writes that a read may have returned");
+  EXPECT_EQ(check_arbitration(history, ids_at(order), {}).undecided, "a read matches too many writes to try them all");
   const WitnessCheck given = check_arbitration(history, ids_at(order), sources);
   EXPECT_EQ(given.wrong + given.undecided, "");
 }

@@ -34,7 +34,7 @@ Counterexample stale_read(Where write, Where read) {
 }
 
 TEST(Causes, NameTheReplicaThatWasBehind) {
-  EXPECT_EQ(stale_read({"n1", 7}, {"n3", 3}).cause, "n3 was behind (version 3 of 7).");
+  EXPECT_EQ(stale_read({"n1", 7}, {"n3", 3}).cause, "n3 was behind (version 3 instead of 7).");
   EXPECT_EQ(stale_read({"n1", 7}, {"n1", 3}).cause, "n1 had gone back from version 7 to 3.");
 }
 
@@ -61,7 +61,7 @@ TEST(Causes, AreAboutTheStoryOfALargeCounterexampleOfAnyObject) {
       lines += R"({"process":1,"op":")" + std::string(update) + R"(","key":"x","node":"n0","value":)" + n + R"(,"version":)" + n + "}\n";
     }
     lines += R"({"process":1,"op":"read","key":"x","node":"n1","version":99,"value":)" + std::string(answer) + "}\n";
-    EXPECT_EQ(cause_in(lines), "n1 was one version behind (99 of 100).") << object;
+    EXPECT_EQ(cause_in(lines), "n1 was one version behind (99 instead of 100).") << object;
     EXPECT_EQ(cause_in(lines, {}, Anomaly::duplicate_elements), std::nullopt) << "lag doubles nothing";
   }
 }
@@ -131,7 +131,7 @@ TEST(Causes, TellOfAReadThatWentBack) {
   add(Kind::read, 2, 2, "n2", 2);
   add(Kind::read, 2, 1, "n3", 1);
   const auto built = std::move(builder).build();
-  EXPECT_EQ(explained(*built, kSequential).cause, "n3 was one version behind (1 of 2).");
+  EXPECT_EQ(explained(*built, kSequential).cause, "n3 was one version behind (1 instead of 2).");
 }
 
 }  // namespace

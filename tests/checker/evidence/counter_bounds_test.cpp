@@ -49,8 +49,8 @@ TEST(CounterBounds, AReadStaysWithinWhatTheAddsCanGive) {
 TEST(CounterBounds, NeedOneSignForEachKey) {
   EXPECT_EQ(said_of_counter(kReadYourWrites, "P1: A(c)1 A(c)0 A(d)-1 R(c)1 R(d)-1"), "satisfied");
   EXPECT_EQ(said_of_counter(kReadYourWrites, "P1: A(c)1 A(c)-1? R(c)1"),
-            "it is defined for a counter only if all adds have the same sign, but \"c\" has both positive and negative adds, so a read "
-            "does not show which adds it saw");
+            "the counter \"c\" has both positive and negative adds, so a read "
+            "does not reveal which adds it saw; this model needs all adds to have the same sign");
   EXPECT_EQ(said_of_counter(kMonotonicWrites, "P1: A(c)1"), "it is not defined for a counter");
   EXPECT_EQ(said_of_counter(kReadYourWrites, "P1: [A(c)1 R(c)1]"), "it is not defined for transactions on a counter");
 }

@@ -40,7 +40,7 @@ TEST(TextStory, NamesATornAppend) {
 
 TEST(TextStory, PrefersAnOldTextToAPieceFromTheFuture) {
   EXPECT_EQ(element_story("text", "P1: W(k)ab W(k)a R(k)ab A(k)b"),
-            "stale-read of 2: P1's read shows an overwritten text, though P1 itself had written a before.");
+            "stale-read of 2: P1's read shows a stale value, though P1 itself had written a before.");
 }
 
 TEST(ListStory, ShowsWhereLongElementsDiffer) {
@@ -61,7 +61,7 @@ TEST(TextStory, KnowsThatAWriteResetsTheText) {
   EXPECT_EQ(element_story("text", "P1: A(k)a W(k)w A(k)b A(k)c R(k)wb"),
             "stale-read of 4: P1's read misses c, though P1 itself had appended it before.");
   EXPECT_EQ(element_story("text", "P1: A(k)a W(k)w R(k)a R(k)w"),
-            "stale-read of 2: P1's read shows an overwritten text, though P1 itself had written w before.");
+            "stale-read of 2: P1's read shows a stale value, though P1 itself had written w before.");
   EXPECT_EQ(element_story("text", "P1: A(k)a W(k)w R(k)wa"),
             "order-violation of 2: P1's read shows w before a, which P1 had appended first.");
 }

@@ -114,7 +114,7 @@ TEST(FirstWrongAnswer, OfAScriptIsTheOneThatAllOrdersShowWithTheSameRightAnswers
       const Story story = story_of_first_wrong(prefixes, first, true, decide_by_schedule, budget);
       ASSERT_EQ(story.blamed, checked.back());
       ASSERT_EQ(story.explanation.find("expected") != std::string::npos, right.size() == 1) << story.explanation;
-      ASSERT_EQ(story.explanation.find("for example") != std::string::npos, right.size() > kRightAnswersMax) << story.explanation;
+      ASSERT_EQ(story.explanation.find("a result such as") != std::string::npos, right.size() > kRightAnswersMax) << story.explanation;
       ++by_right_answers[std::min(right.size(), kRightAnswersMax + 1)];
     }
   }
@@ -269,7 +269,7 @@ TEST(FirstWrongAnswer, IsNotClaimedIfTheEngineGivesUp) {
   const Decide never = [](const History&, const Model&, Budget&) { return Finding::unknown("none", "too hard"); };
   const Counterexample found = explain(history, kSequential, participants_of(history), never, Limits{});
   EXPECT_EQ(found.blamed, OpId{5});
-  EXPECT_NE(found.explanation.find("the first wrong result may be an earlier one"), std::string::npos) << found.explanation;
+  EXPECT_NE(found.explanation.find("an earlier result may be the wrong one"), std::string::npos) << found.explanation;
 }
 
 }  // namespace

@@ -193,7 +193,7 @@ TEST(StoriesOfObjects, NameTheValuesThatKeptAQueueFromBeingEmpty) {
       "P2:                   Q(q)1       Q(q)2\n"
       "P3:       Q(q)null---------------");
   EXPECT_EQ(explained(history, kLinearizable).explanation,
-            "P3 found the queue empty, but throughout that call the queue contained at least one of 1 and 2.");
+            "P3 found the queue empty, but throughout that call the queue contained at least one of the values 1 and 2.");
 }
 
 TEST(StoriesOfObjects, NameTheValueAtTheBottomOfAStack) {

@@ -13,7 +13,7 @@ namespace {
 TEST(RefutedEvidenceDeathTest, ACounterexampleIsAnInternalErrorWithOrWithoutAnExplanation) {
   const History history = history_of("P1: W(x)1 R(x)1");
   const std::vector core{op(0), op(1)};
-  const char* const message = "internal error: the validator accepts the counterexample of sequential";
+  const char* const message = "internal error: the claim that the validator accepts the counterexample of sequential";
   EXPECT_DEATH((void)explain(history, kSequential, core, decide_by_schedule, {}), message);
   EXPECT_DEATH((void)unexplained_core(history, kSequential, core, {}), message);
 }
@@ -21,7 +21,8 @@ TEST(RefutedEvidenceDeathTest, ACounterexampleIsAnInternalErrorWithOrWithoutAnEx
 TEST(RefutedEvidenceDeathTest, WrongSourcesOfCausalAreAnInternalError) {
   const History history = history_of("P1: W(x)1 W(x)2\nP2: R(x)1");
   const std::vector sources{kNoOp, kNoOp, op(1)};
-  EXPECT_DEATH((void)validate_by_views(BaseRelations(history), kCausal, sources, {}, kViewStepsMax), "internal error: views are valid");
+  EXPECT_DEATH((void)validate_by_views(BaseRelations(history), kCausal, sources, {}, kViewStepsMax),
+               "internal error: the claim that the per-process orders are valid");
 }
 
 TEST(SatisfiedWithoutOneOrder, IsValidatedOrMarked) {

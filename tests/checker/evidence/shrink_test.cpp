@@ -86,8 +86,9 @@ TEST(Shrinking, WithoutAnyTimeKeepsTheCoreAndSaysSo) {
   ASSERT_NE(found.blamed, kNoOp);
   EXPECT_EQ(history.kind(found.blamed), Kind::read);
   EXPECT_TRUE(found.explanation.starts_with(with_capital(describe(history, history.process(found.blamed))))) << found.explanation;
-  EXPECT_NE(found.degraded.find("not minimal: the time limit of 0 s was reached"), std::string::npos) << found.degraded;
-  EXPECT_NE(found.degraded.find("no cycle"), std::string::npos) << found.degraded;
+  EXPECT_NE(found.degraded.find("not minimal: Clio did not start shrinking"), std::string::npos) << found.degraded;
+  EXPECT_NE(found.degraded.find("operations: the time limit of 0 s was reached"), std::string::npos) << found.degraded;
+  EXPECT_NE(found.degraded.find("the search for a cycle did not finish"), std::string::npos) << found.degraded;
   EXPECT_NE(found.degraded.find("not validated"), std::string::npos) << found.degraded;
 }
 
@@ -135,7 +136,7 @@ TEST(Shrinking, NamesNoTimeLimitThatNobodySet) {
     return finding;
   };
   const Counterexample found = explain(history, kSequential, participants_of(history), slow, Limits{});
-  EXPECT_NE(found.degraded.find("(that attempt used up its share of the time limit for explaining)"), std::string::npos) << found.degraded;
+  EXPECT_NE(found.degraded.find("(checking it took too long)"), std::string::npos) << found.degraded;
 }
 
 TEST(Shrinking, AddsTheSourcesThatACoreForgot) {

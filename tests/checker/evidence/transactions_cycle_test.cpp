@@ -51,7 +51,7 @@ TEST(TransactionCycles, OfAFracturedReadAreThoseOfReadAtomicAndOfReadCommittedWh
     EXPECT_EQ(wrong(fractured, *model, {{0, 2, wr}, {3, 1, rw}}), "") << model->id;
   }
   EXPECT_EQ(wrong(fractured, kReadAtomic, {{0, 4, wr}, {3, 1, rw}}), "");
-  EXPECT_EQ(wrong(fractured, kReadCommitted, {{0, 4, wr}, {3, 1, rw}}), "the anti-dependency edge from operation 3 to operation 1 follows a reads-from edge whose read does not come earlier in the same transaction");
+  EXPECT_EQ(wrong(fractured, kReadCommitted, {{0, 4, wr}, {3, 1, rw}}), "the anti-dependency edge from operation 3 to operation 1 follows a reads-from edge that ends at operation 4, but read-committed requires that read to come before operation 3 in their transaction");
 }
 
 TEST(TransactionCycles, ThroughAThirdTransactionAreNotThoseOfReadAtomic) {

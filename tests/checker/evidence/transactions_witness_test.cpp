@@ -130,13 +130,13 @@ std::vector<WrongWitness> wrong_ones() {
   wrong.push_back({"a lost update", made_of({{0, {{R, "x", Value()}, {W, "x", 1}}}, {1, {{R, "x", Value()}, {W, "x", 2}}}}), &kAdyaSnapshotIsolation, {0, 2}, {},
                    "operation 2 returned a value that matches none of its transaction's possible snapshots"});
   wrong.push_back({"a source that comes later", made_of({{0, {{R, "x", 1}}}, {1, {{W, "x", 1}}}}), &kAdyaReadCommitted, {0, 1}, {},
-                   "operation 0 has no source that precedes its transaction in the order"});
+                   "operation 0 has a result that no earlier transaction in the order explains"});
   wrong.push_back({"an intermediate value", made_of({{0, {{W, "x", 1}, {W, "x", 2}}}, {1, {{R, "x", 1}}}}), &kAdyaReadCommitted, {0, 2}, {},
-                   "operation 2 has no source that precedes its transaction in the order"});
+                   "operation 2 has a result that no earlier transaction in the order explains"});
   wrong.push_back({"an own value ignored", made_of({{0, {{W, "x", 1}, {R, "x", 2}}}, {1, {{W, "x", 2}}}}), &kReadCommitted, {2, 0}, {},
                    "operation 1 does not return what its own transaction had written"});
   wrong.push_back({"an intermediate list", made_of({{0, {{A, "l", 1}, {A, "l", 2}}}, {1, {{R, "l", list_of({1})}}}}, Object::list), &kReadCommitted, {0, 2}, {},
-                   "operation 2 has no source that precedes its transaction in the order"});
+                   "operation 2 has a result that no earlier transaction in the order explains"});
   wrong.push_back({"a list that was appended to in another order", made_of({{0, {{A, "l", 1}}}, {1, {{A, "l", 2}}}, {2, {{R, "l", list_of({2, 1})}}}}, Object::list), &kReadCommitted,
                    {0, 1, 2}, {}, "operation 2 returned a list that is inconsistent with the witness's order"});
   wrong.push_back({"a list without its own append", made_of({{0, {{A, "l", 1}, {R, "l", list_of({})}}}}, Object::list), &kReadCommitted, {0}, {},
@@ -197,7 +197,7 @@ TEST(TransactionWitnesses, WhoseSourcesHaveToBeSearchedTooLongAreUndecidedAndDec
   }
   EXPECT_EQ(validate::check_transactions(history, kReadAtomic, ids_in_witness({0, 2, 4}), {}, {.steps_max = 1}).undecided, "too many ways to match reads with writes");
   EXPECT_EQ(validate::check_transactions(history, kCausalConvergent, ids_in_witness({0, 2, 4}), {}, {.work_max = 10}).undecided,
-            "too many operations and processes to compare what each read saw");
+            "too many operations and processes to work out which writes each read must see");
 }
 
 }  // namespace

@@ -38,8 +38,8 @@ TEST(VersionHeadlines, SayWhyAReadShouldHaveSeenAWrite) {
        {&kCausal, "P1: W(x)1\nP2: R(x)1 W(y)2\nP3: R(y)2 R(x)-",
         "P3 found no value in x after it had read 2 from y. P2 had read 1 from x before it wrote 2 to y."},
        {&kCausal, "P1: W(x)1\nP2: R(x)1 W(y)2\nP3: R(y)2 W(z)3\nP4: R(z)3 R(x)-",
-        "P4 found no value in x after it had read 3 from z. P3's write of 3 to z came after P1's write of 1 to x, by way "
-        "of P2, which read 1 from x."}},
+        "P4 found no value in x after it had read 3 from z. P3's write of 3 to z came after P1's write of 1 to x, because of "
+        "dependencies through P2, which read 1 from x."}},
       decide_by_search);
 }
 
@@ -53,7 +53,8 @@ TEST(VersionHeadlines, NameBothSidesOfACycle) {
         "P2 replaced 0 with 1 (line 2), and P3 replaced the same 0 with 2 (line 3)."},
        {&kSequential, "P1: W(x)1 R(x)2\nP2: W(x)2 R(x)1", "P1 read 2 after it had written 1, but P2 read 1 after it had written 2."},
        {&kSequential, "P1: W(x)1 R(y)-\nP2: W(y)2 R(z)-\nP3: W(z)3 R(x)-",
-        "P1 missed P2's write of 2 to y, and P3 missed P1's write of 1 to x. No single order allows these two reads and 1 similar read."},
+        "P1 missed P2's write of 2 to y, and P3 missed P1's write of 1 to x. No single order allows these two results and 1 similar "
+        "result."},
        {&kLinearizable, "P1: R(x)1\nP2:       W(x)1", "P1 read 1 (line 1) before P2's write of 1 (line 2) began."},
        {&kWeakCausal, "P1: R(x)1 W(y)2\nP2: R(y)2 W(x)1",
         "P2 read 2 from y, and P1 read 1 from x. Each saw the other's write before making its own."}},
@@ -86,7 +87,7 @@ TEST(VersionHeadlines, NameTheElementOfAnImpossibleRead) {
                     {&kSerializable, "# object: list\nP1: [A(l)1]\nP2: [A(l)2]\nP3: [R(l)[1,2,2]]",
                      "P3's read (line 4) shows 2 twice; it was appended once (line 3)."},
                     {&kSerializable, "# object: list\nP1: [A(l)1 A(l)2]\nP2: [A(l)3]\nP3: [R(l)[1,3,2]]",
-                     "P3's read (line 4) has 3 between 1 and 2, which P1 appended in one transaction (line 2)."},
+                     "P3's read (line 4) has 3 between 1 and 2, though P1 appended those two in one transaction (line 2)."},
                     {&kSerializable, "# object: list\nP1: [A(l)1]\nP2: [A(l)2]\nP3: [A(l)3]\nP4: [R(l)[1,2]]\nP5: [R(l)[1,3]]",
                      "P5's read (line 6) has 3 after 1, but P4's read (line 5) has 2 at that position."},
                     {&kSerializable, "# object: list\nP1: [A(l)1 A(l)2 R(l)[2,1]]",
@@ -97,9 +98,9 @@ TEST(VersionHeadlines, NameTheElementOfAnImpossibleRead) {
 TEST(VersionHeadlines, NameAPartOfALongCycleAndShowAllOfIt) {
   const Counterexample found =
       explained(history_of("P1: W(a)1 R(b)-\nP2: W(b)2 R(c)-\nP3: W(c)3 R(d)-\nP4: W(d)4 R(e)-\nP5: W(e)5 R(a)-\n"), kSequential);
-  EXPECT_EQ(
-      found.explanation,
-      "P1 missed P2's write of 2 to b, and P5 missed P1's write of 1 to a. No single order allows these two reads and 3 similar reads.");
+  EXPECT_EQ(found.explanation,
+            "P1 missed P2's write of 2 to b, and P5 missed P1's write of 1 to a. No single order allows these two results and 3 similar "
+            "results.");
   EXPECT_EQ(found.blamed, OpId{9});
   EXPECT_EQ(found.shown, found.operations);
 }
@@ -164,7 +165,7 @@ bool expect_words_for_contradiction(const History& history, const Model& model, 
   EXPECT_TRUE(
       std::any_of(operations.begin(), operations.end(), [&](OpId op) { return headline.find(words.process(op)) != std::string::npos; }));
   EXPECT_LE(std::count(headline.begin(), headline.end(), '.'), 1);
-  const bool names_more_reads = headline.find("matter") != std::string::npos || headline.find("also involves") != std::string::npos;
+  const bool names_more_reads = headline.find("; the violation also ") != std::string::npos;
   EXPECT_LT(std::count(headline.begin(), headline.end(), ' '), names_more_reads ? 75 : 50);
   for (const char* unwanted : {"(op ", "t=", "R(", "W(", "  ", "Suppose"}) EXPECT_EQ(headline.find(unwanted), std::string::npos);
   std::istringstream proof(sentence_of(at, *contradiction, words));

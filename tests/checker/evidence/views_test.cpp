@@ -128,22 +128,24 @@ TEST(Views, AreRejectedForEachKindOfFault) {
   EXPECT_EQ(with_order(kPram, {3, 4, 0, 1, 5}), "");
   EXPECT_EQ(with_order(kCausal, {3, 4, 0, 1, 5}), "operation 3 comes before a write that its process had read");
   EXPECT_EQ(with_order(kPram, {1, 3, 4, 5}), "operation 1 comes before an earlier operation of its process");
-  EXPECT_EQ(with_order(kPram, {3, 4, 0, 5, 1}), "operation 5 does not return the last write that precedes it in the view");
-  EXPECT_EQ(with_order(kCausal, {0, 1, 4, 3, 5}), "operation 4 comes before its source");
-  EXPECT_EQ(with_order(kCausal, {0, 1, 3, 4}), "operation 5 is missing from the view of its own process");
-  EXPECT_EQ(with_order(kCausal, {0, 1, 2, 3, 4, 5}), "operation 2 does not belong in the order");
-  EXPECT_EQ(with_order(kCausal, {0, 1, 1, 3, 4, 5}), "operation 1 does not belong in the order");
+  EXPECT_EQ(with_order(kPram, {3, 4, 0, 5, 1}), "operation 5 does not return the last write that precedes it in the order of its process");
+  EXPECT_EQ(with_order(kCausal, {0, 1, 4, 3, 5}), "operation 4 is ordered before the write that it read from");
+  EXPECT_EQ(with_order(kCausal, {0, 1, 3, 4}), "operation 5 is missing from the order of its own process");
+  EXPECT_EQ(with_order(kCausal, {0, 1, 2, 3, 4, 5}),
+            "operation 2 appears twice in a per-process order, or is neither a write nor one of that process's reads");
+  EXPECT_EQ(with_order(kCausal, {0, 1, 1, 3, 4, 5}),
+            "operation 1 appears twice in a per-process order, or is neither a write nor one of that process's reads");
   EXPECT_EQ(wrong(kCausal, [](ViewWitness& w) { w.sources[5] = test::op(0); }),
             "operation 5 cannot have read from the source that the witness claims");
   EXPECT_EQ(wrong(kCausal, [](ViewWitness& w) { w.sources[4] = test::op(0); }),
             "operation 4 cannot have read from the source that the witness claims");
-  EXPECT_EQ(wrong(kCausal, [](ViewWitness& w) { w.views.pop_back(); }), "no view explains operation 4");
-  EXPECT_EQ(wrong(kCausal, [](ViewWitness& w) { w.views[2].serial = false; }), "an order omits the reads of its process");
+  EXPECT_EQ(wrong(kCausal, [](ViewWitness& w) { w.views.pop_back(); }), "no per-process order explains the result of operation 4");
+  EXPECT_EQ(wrong(kCausal, [](ViewWitness& w) { w.views[2].serial = false; }), "a per-process order omits that process's reads");
   EXPECT_EQ(wrong(kCausalConvergent,
                   [](ViewWitness& w) {
                     w.agreed = view_ids({3, 0, 1});
                   }),
-            "a view contradicts the write order that all processes must share");
+            "a per-process order contradicts the write order that all processes must share");
 }
 
 TEST(Views, MustShowWhatTheWriterOfASourceHadRead) {
@@ -163,7 +165,7 @@ TEST(Views, OfWeakCausalMayBeSeveralForOneProcess) {
   EXPECT_EQ(witness.views[0].reads, view_ids({1, 2, 3}));
   EXPECT_EQ(witness.views[0].order, view_ids({0, 5}));
   EXPECT_EQ(witness.views[1].order, view_ids({5, 0}));
-  EXPECT_EQ(validate::wrong_views(history, kMonotonicReads, witness), "a process has two orders");
+  EXPECT_EQ(validate::wrong_views(history, kMonotonicReads, witness), "the witness has two orders for the same process");
 }
 
 TEST(Views, SayWhyTheyAreMissing) {

@@ -87,7 +87,7 @@ const Wrong kWrongWitnesses[] = {
     {"real time", "P1: W(x)1 W(y)1\nP2: W(x)2-----", &kLinearizable, {0, 2, 1}, ""},
     {"real time ignored", "P1: W(x)1\nP2:       W(x)2", &kLinearizable, {1, 0},
      "operation 0 returned before another operation was called, but is ordered after that operation"},
-    {"keys out of order", "P1: W(x)1 W(y)1", &kLinearizable, {1, 0}, "operation 0 is ordered after the operations of a later key"},
+    {"keys out of order", "P1: W(x)1 W(y)1", &kLinearizable, {1, 0}, "operation 0 is out of place: the witness must be sorted by key"},
     {"session order ignored", "P1: W(x)1 W(y)1", &kSequential, {1, 0}, "operation 0 is ordered after a later operation of its process"},
     {"an answer that cannot be", "P1: W(x)1 R(x)2\nP2: W(x)2", &kCache, {2, 0, 1}, "operation 1 cannot have its recorded result when key \"x\" is 1"},
     {"an unknown operation before its predecessor", "P1: W(x)1 W(x)2?\nP2:       R(x)2 R(x)1", &kSequential, {1, 2, 0, 3},

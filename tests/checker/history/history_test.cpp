@@ -59,7 +59,7 @@ TEST(HistoryBuilder, ReportsAResponseBeforeItsCall) {
 TEST(HistoryBuilder, ReportsAMissingResponse) {
   const auto history = history_from({{0, Kind::write, 1, 9, kNever}});
   ASSERT_FALSE(history.has_value());
-  EXPECT_EQ(history.error().front().message, "operation 0 of process 0 is ok but has no return time; expected a return time, or the status unknown");
+  EXPECT_EQ(history.error().front().message, "operation 0 of process 0 has the status ok but no return time; add a return time, or set the status to unknown");
 }
 
 TEST(HistoryBuilder, ReportsOverlappingOperationsOfAProcessWhateverTheirOrderInTheFile) {

@@ -96,8 +96,8 @@ TEST(KafkaModel, AnAssignKeepsThePositionsOfTheKeysThatStay) {
 TEST(KafkaModel, AFailedPollMayHaveAdvancedThePosition) {
   EXPECT_EQ(story_of_three({polled({{10, 1}}), polled({}, "fail"), polled({{30, 3}})}), "satisfied");
   EXPECT_TRUE(story_of_three({polled({{10, 1}}), polled({}, "fail"), asking(11, polled({{30, 3}}))}).ends_with("(poll-skip)."));
-  EXPECT_TRUE(
-      story({sent(1, 0), sent(2, 1), rewound(), polled({}, "fail"), polled({{1, 2}}), polled({})}).starts_with("1 acknowledged message ("));
+  EXPECT_TRUE(story({sent(1, 0), sent(2, 1), rewound(), polled({}, "fail"), polled({{1, 2}}), polled({})})
+                  .starts_with("1 acknowledged message did not appear"));
 }
 
 TEST(KafkaModel, SaysWhereItIsStricterThanMaelstrom) {
@@ -126,8 +126,8 @@ TEST(KafkaModel, AMessageThatNobodyPolledIsLostUnseenOrInDoubt) {
             "Process 0 sent 1 at offset 0 of key a. No poll returned it, and the last final poll of process 1 asked for offset 0 and got "
             "nothing (unseen). Anomalies found: 2 unseen.");
   const std::string doubt =
-      "1 acknowledged message (process 0 sent 2 at offset 1 of key a) did not appear in any poll, and no final poll reached that part of "
-      "the log";
+      "1 acknowledged message did not appear in any poll, and no final poll reached that part of the log (process 0 sent 2 at offset 1 of "
+      "key a)";
   EXPECT_EQ(story({sent(1, 0), sent(2, 1), rewound(), polled({}), polled({{0, 1}})}), doubt);
   EXPECT_EQ(story({sent(1, 0), sent(2, 1), assigned(), polled({{0, 1}}), polled({})}), doubt) << "the polls are not final";
   EXPECT_EQ(story({sent(1, 0), rewound(), polled({{0, 1}}), polled({}), sent(2, 1)}), doubt) << "they are too early";

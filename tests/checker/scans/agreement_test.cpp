@@ -141,9 +141,9 @@ class StaleTable {
 
 /// The cases that docs/models.md and docs/semantics.md leave unknown.
 bool may_stay_unknown(const Verdict& verdict) {
-  return verdict.reason.starts_with("a scan may have read a key from any of several writes") ||
-         verdict.reason.starts_with("the order that Clio found proves nothing") ||
-         verdict.reason.starts_with("the model is violated if a compare-and-set");
+  return verdict.reason.starts_with("more than one write matches what a scan returned for a key") ||
+         verdict.reason.starts_with("Clio found only an invalid order") ||
+         verdict.reason.starts_with("a timed-out transaction contains a compare-and-set");
 }
 
 /// The search may overlook an order only if it needs an operation that timed out.

@@ -160,10 +160,10 @@ TEST(ScanRequests, AreRefusedWhereTheyAreWrongOrAmbiguous) {
       {R"("limit":2,"value":[["b",1],["a",1]])", "ascending order"},
       {R"("limit":2,"descending":true,"value":[["a",1],["b",1]])", "descending order"},
       {R"("descending":"yes","value":[])", "true or false"},
-      {R"("value":[{"key":"b","value":1,"deleted":true}])", "keys with their values"},
-      {R"("value":[{"key":"b","version":1}])", "keys with their values"},
-      {R"("value":{"error":"timeout"})", "keys with their values"},
-      {R"("value":{"b":{"value":1}})", "keys with their values"},
+      {R"("value":[{"key":"b","value":1,"deleted":true}])", "expected a list of pairs"},
+      {R"("value":[{"key":"b","version":1}])", "expected a list of pairs"},
+      {R"("value":{"error":"timeout"})", "expected a list of pairs"},
+      {R"("value":{"b":{"value":1}})", "expected a list of pairs"},
       {R"("limit":0,"value":[])", "a positive integer"},
       {R"("from":"m","to":"a","value":[])", "the lower key in \"from\""},
       {R"("to":"","value":[])", "non-empty string"},
@@ -171,8 +171,8 @@ TEST(ScanRequests, AreRefusedWhereTheyAreWrongOrAmbiguous) {
       {R"("where":["mod",2,2],"value":[])", "a predicate on the value"},
       {R"("value":[["b",null]])", "a key whose value is null does not count as a row"},
       {R"("limit":2,"value":[[10,1],["b",1]])", "some keys are integers and others are strings"},
-      {R"("value":["b"])", "keys with their values"},
-      {R"("value":null)", "keys with their values"},
+      {R"("value":["b"])", "expected a list of pairs"},
+      {R"("value":null)", "expected a list of pairs"},
       {R"("from":"a")", "\"value\" of a scan is missing"},
       {R"("key":"a","value":[])", "expected from, to, prefix"},
       {R"("reverse":true,"value":[])", "found the field \"reverse\" in a scan"},
@@ -184,7 +184,7 @@ TEST(ScanRequests, AreRefusedWhereTheyAreWrongOrAmbiguous) {
   EXPECT_NE(test::refusal_of(R"({"initial":0})"
                              "\n"
                              R"({"process":1,"op":"scan","value":[]})")
-                .find("every key has the initial value"),
+                .find("cannot give every key the initial value"),
             std::string::npos);
   EXPECT_NE(test::refusal_of("process,op,key,lo,value\n1,write,b,,1\n1,scan,,c,[]\n").find("for a scan in the column 'lo'"),
             std::string::npos);

@@ -56,7 +56,7 @@ bool tells(const std::string& story, const History& history, OpId read) {
 }
 
 TEST(Stories, TellFactsThatContradictTheModelOnTheirOwn) {
-  const std::regex incomplete("similar read|other read");
+  const std::regex incomplete("similar result|other read");
   oracle::Dice dice(0x570);
   std::size_t told = 0;
   for (std::uint64_t left = oracle::random_count(1'500, 30'000); left > 0 && !HasFailure(); --left) {

@@ -113,7 +113,8 @@ TEST(TimedOrder, IsRefusedByTheValidatorIfItIsWrong) {
             "operation 1 returned before another transaction was called, but is ordered after that transaction");
   EXPECT_EQ(wrong({op(1), op(0), op(2), op(3)}), "operation 0 is ordered after a later transaction of its process");
   EXPECT_EQ(wrong({op(0), op(2), op(1)}), "operation 3 took effect, but is missing from the witness");
-  EXPECT_EQ(wrong({op(0), op(0)}), "operation 0 is not allowed at this position in the order");
+  EXPECT_EQ(wrong({op(0), op(0)}),
+            "operation 0 must not be in the witness: it failed, appears twice, or is not the first operation of a transaction");
 }
 
 }  // namespace

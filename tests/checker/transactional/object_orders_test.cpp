@@ -219,7 +219,7 @@ TEST(ObjectOrders, ASerialOrderProvesEveryRowOverListsToWhichOneValueWasAppended
       EXPECT_EQ(finding.answer, Answer::violated) << model->id;
     } else if (finding.answer == Answer::unknown) {
       EXPECT_NE(finding.reason.find("appended to a list twice"), std::string::npos) << model->id;
-      EXPECT_NE(finding.reason.find("no serial order"), std::string::npos) << model->id;
+      EXPECT_NE(finding.reason.find("needs a serial order to prove that the model holds"), std::string::npos) << model->id;
     } else {
       EXPECT_EQ(finding.answer, Answer::violated) << model->id << ": whatever source the first read has, the second one sees it";
     }
@@ -255,7 +255,7 @@ TEST(ObjectOrders, ASerialOrderIsSoughtOnceForAllRowsOfABaseAndItsLimitIsNamed) 
     Budget budget(Limits{.progress = &progress});
     const Finding finding = engine.decide(*model, budget);
     EXPECT_EQ(finding.answer, Answer::unknown) << model->id;
-    EXPECT_NE(finding.reason.find("a search of 100000 states found no serial order that explains the history"), std::string::npos) << model->id << ": " << finding.reason;
+    EXPECT_NE(finding.reason.find("a search of 100000 states found none"), std::string::npos) << model->id << ": " << finding.reason;
     searched.emplace_back(progress.phase.load());
   }
   EXPECT_EQ(searched[0], "searching by specification");
@@ -274,7 +274,7 @@ TEST(ObjectOrders, ASearchForASerialOrderThatIsCutShortSaysByWhatAndIsTakenUpAga
   EXPECT_EQ(cut.reason, little.reason());
   EXPECT_TRUE(little.spent_now());
   Budget plenty(Limits{});
-  EXPECT_NE(engine.decide(kAdyaReadCommitted, plenty).reason.find("no serial order"), std::string::npos);
+  EXPECT_NE(engine.decide(kAdyaReadCommitted, plenty).reason.find("needs a serial order to prove that the model holds"), std::string::npos);
 }
 
 }  // namespace

@@ -229,7 +229,7 @@ TEST_F(RecordServers, AScenarioIsComparedWithWhatItExpects) {
   EXPECT_TRUE(printed("crash of n0")) << printed_;
   EXPECT_EQ(header_of_file("run.jsonl")["expect"]["linearizable"], true);
   EXPECT_EQ(expecting("false"), 1) << printed_;
-  EXPECT_TRUE(printed("NOT as expected")) << printed_;
+  EXPECT_TRUE(printed("FAILED: the scenario requires")) << printed_;
 }
 
 TEST_F(RecordServers, TheLimitOnSpinningCanBeSet) {

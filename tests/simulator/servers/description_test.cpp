@@ -69,7 +69,7 @@ TEST(Description, SaysWhoTakesAMember) {
   const TestDescription client = description_of({.client = "c"}, std::nullopt), system = description_of({.system = "redis"}, std::nullopt);
   EXPECT_EQ(why_not_taken(client, "nodes", spelling_for_tests()), "requires P, S or Y; it cannot be used with C");
   EXPECT_FALSE(takes(system, "available"));
-  EXPECT_EQ(why_not_taken(system, "available", spelling_for_tests()), "needs sim with Y");
+  EXPECT_EQ(why_not_taken(system, "available", spelling_for_tests()), "can be used with Y only in the simulator (sim)");
 }
 
 TEST(Description, HasOneValidation) {

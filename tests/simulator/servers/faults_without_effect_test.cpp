@@ -26,7 +26,8 @@ TEST(FaultsWithoutEffect, AreNotClaimedOfAnOrdinaryRun) {
 }
 
 TEST(FaultsWithoutEffect, AreNamedWithWhatToChange) {
-  EXPECT_EQ(remarks_on("crash_for=1000"), "the parameters of the crash fault have no effect, because it is disabled; add it to the faults");
+  EXPECT_EQ(remarks_on("crash_for=1000"),
+            "the parameters of the \"crash\" fault have no effect, because that fault is disabled; add it to the faults");
   EXPECT_TRUE(remarks_on("disk,pause").ends_with("add \"crash\" to the faults"));
   EXPECT_TRUE(remarks_on("crash,disk", false).starts_with("no server stores a file"));
 }

@@ -74,8 +74,8 @@ TEST_F(Rules, NameALongLineOnlyIfItConcernsThem) {
 TEST_F(Rules, AreRefusedWithWhatToType) {
   const auto refusal = [](const std::string& pattern) { return wrong_rule_in({.never_falls = {pattern}}).value().second; };
   EXPECT_EQ(refusal("term (1)"), R"x(found "term (1)"; expected a regular expression between slashes, such as "/term ([0-9]+)/")x");
-  EXPECT_TRUE(refusal("/term/").ends_with("one or two groups in parentheses, not 0"));
-  EXPECT_TRUE(refusal("/(a)(b)(c)/").ends_with("not 3"));
+  EXPECT_TRUE(refusal("/term/").ends_with("one or two capture groups in parentheses, but the pattern has 0"));
+  EXPECT_TRUE(refusal("/(a)(b)(c)/").ends_with("but the pattern has 3"));
   EXPECT_TRUE(refusal(R"(/(\d+)/)").ends_with(R"((write [0-9] instead of \d))"));
   EXPECT_FALSE(wrong_rule_in({.agree = {"/(a)|(b)/"}}));
 }

@@ -52,10 +52,10 @@ TEST_F(Placeholders, RefuseNearMisses) {
   for (const std::string text :
        {"{prot}", "{PORT}", "{ID}", "{node}", "{peer-port}", "{adresses}", "{raft_port}", "{clustr}", "{data_dir}"})
     EXPECT_TRUE(refusal(text).starts_with(text + " is not a placeholder; expected {id}, {nodes}, {folder}, {port}, ")) << refusal(text);
-  EXPECT_EQ(refusal("{ports[2]}"), "{ports[2]} does not refer to a node; expected an index from 0 to 1");
-  EXPECT_EQ(refusal("{ports[}"), "{ports[} does not refer to a node; expected an index from 0 to 1");
+  EXPECT_EQ(refusal("{ports[2]}"), "{ports[2]} has an invalid index; expected an index from 0 to 1");
+  EXPECT_EQ(refusal("{ports[}"), "{ports[} has an invalid index; expected an index from 0 to 1");
   EXPECT_EQ(refusal("{port[0]}"), "{port[0]} has an index, but {port} is not a list");
-  EXPECT_EQ(refusal("{nested}"), "the list {cluster} cannot be used inside a list");
+  EXPECT_EQ(refusal("{nested}"), "the list {cluster} cannot be used in the definition of a list");
 }
 
 TEST(ReservedPorts, AreNotGivenToAnotherRunEvenIfNobodyListens) {

@@ -81,14 +81,14 @@ TEST_F(RolesOfServers, FillPlaceholdersWithNamesInTheSimulatorAndWithFreePortsIn
   EXPECT_EQ(filled("{id} {volume.address}", client), "6 volume-1:8080");
   EXPECT_EQ(filled("{{master.host}} {self.port} {.Name} {1..3} ${a.b}", client), "{master.host} {self.port} {.Name} {1..3} ${a.b}");
   EXPECT_EQ(filled("{addresses}", client),
-            "{addresses} requires a role here; use {master.addresses}, {volume.addresses} or {gate-way.addresses}. Each placeholder covers "
-            "only one role, so include every role that serves requests");
+            "{addresses} must begin with a role here; use {master.addresses}, {volume.addresses} or {gate-way.addresses}. If several roles "
+            "serve requests, write one placeholder for each of those roles");
   EXPECT_EQ(filled("{masters.host}", client),
             "{masters.host} does not name a role; expected one of master, volume, gate-way, as in {master.hosts[0]}");
   EXPECT_EQ(filled("{volume_address}", client), "{volume_address} is not a placeholder; did you mean {volume.address}?");
   EXPECT_TRUE(filled("{hostname}", volume).starts_with("{hostname} is not a placeholder"));
   EXPECT_TRUE(filled("{master.name}", client).starts_with("{master.name} is not a placeholder; "));
-  EXPECT_EQ(filled("{master.hosts[3]}", client), "{master.hosts[3]} does not refer to a node; expected an index from 0 to 2");
+  EXPECT_EQ(filled("{master.hosts[3]}", client), "{master.hosts[3]} has an invalid index; expected an index from 0 to 2");
 
   const std::unique_ptr<Runtime> real = real_runtime("/data");
   EXPECT_EQ(filled_in("{volume.host} {volume.address}", launch, *real, client),

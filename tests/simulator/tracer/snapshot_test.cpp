@@ -131,7 +131,7 @@ TEST_F(Branching, IsRefusedWithTheReasonAndTheRunGoesOn) {
   const std::string maps =
       "import mmap, time\nfile = open('f', O_RDWR | O_CREAT)\nwrite(file, b'a')\n"
       "memory = mmap.mmap(file, 1, mmap.MAP_PRIVATE)\nmemory[0] = 7\ntime.sleep(2)";
-  EXPECT_TRUE(told(python_with_os(maps), branches({0})).at(0).ends_with("has modified a private mapping of such a file"));
+  EXPECT_TRUE(told(python_with_os(maps), branches({0})).at(0).ends_with("has modified a private mapping of a file in that directory"));
   EXPECT_EQ(told("echo >" + notes_ / "outside" + "; sleep 2; echo done", branches({0})),
             (std::vector<std::string>{"a program writes to " + notes_ / "outside" + ", outside the data directory", "done\n"}));
 }

@@ -141,7 +141,7 @@ TEST_F(AssertingServers, ListWhatNoRunHasMet) {
   ASSERT_EQ(gate(), 0) << said();
   const run::Coverage::ByName<std::uint64_t> goals{{"a snapshot is sent", 0}, {"a vote is refused", 1}, {"logs differ", 0}};
   EXPECT_EQ(result().cases.at(0).coverage.goals, goals);
-  EXPECT_NE(said().find("not tested: 2 server assertions never came true in any run"), std::string::npos) << said();
+  EXPECT_TRUE(has_said("not tested: no run reached the situation described by 2 server assertions")) << said();
 }
 
 TEST(Bug, NeedsMoreCleanRunsTheRarerAndTheLessKnownItIs) {

@@ -61,7 +61,7 @@ class AsynchronousGate : public testing::Test {
     const bool simulated = result.cases[0].source == Source::simulated;
     EXPECT_EQ(status_of(failure.command), simulated ? 0 : 1) << failure.command << said();  // a scenario expects the violation
     EXPECT_EQ(status_of((kept / "repro.sh").string()), 1) << said();
-    EXPECT_EQ(said().find("NOT as expected"), std::string::npos) << said();
+    EXPECT_EQ(said().find("the scenario requires"), std::string::npos) << said();
     const fs::path core = kept / (model == kBoundedStaleness ? "core.jsonl" : "core.history");
     EXPECT_EQ(status_of(clio::test::clio_program() + " litmus " + core.string()), 0) << said();
     EXPECT_NE(text_of(kept / "result.json").find("\"violated\""), std::string::npos);
@@ -106,7 +106,7 @@ TEST_F(AsynchronousGate, ARunThatDoesNotConvergeIsShrunkWithItsFinalReads) {
   expect_evidence(result, kEventual);
   const Failure& failure = result.cases[0].failures.at(0);
   EXPECT_LE(failure.operations_after, 3u);
-  EXPECT_NE(failure.cause.find("without never-delivers-one"), std::string::npos) << failure.cause;
+  EXPECT_NE(failure.cause.find("without the mutant never-delivers-one"), std::string::npos) << failure.cause;
 }
 
 /// Times are in seconds, but the file does not say so. The first read is 0.75 stale, and the last one misses the write too.
@@ -204,9 +204,11 @@ TEST(AsynchronousConfig, NamesWhatIsMissing) {
       {R"("command": "x {out}", "keeps": ["bounded-staleness"], "staleness": -1)", R"(staleness: found "-1"; expected a duration)"},
       {R"("command": "x {out}", "keeps": ["eventual"], "settled_after": "soon")", R"(settled_after: found "soon"; expected a duration)"},
       {R"("client": "x", "keeps": ["eventual"], "settled_after": "1s")", "Clio does the final reads itself"},
-      {R"("client": "x", "keeps": ["eventual"], "settings": {"final-reads": false})", R"(no final reads; set "final-reads" to true)"},
+      {R"("client": "x", "keeps": ["eventual"], "settings": {"final-reads": false})",
+       R"(requires final reads, but its runs have none; set "final-reads" to true)"},
       {R"("protocol": "read-only-replicas", "settings": {"poll": "2h"})", "to 3600000000 (microseconds), or a time such as 200ms"},
-      {R"("protocol": "causal", "keeps": ["eventual"], "settings": {"settle": 1})", R"(no final reads; set "settle" to at least)"},
+      {R"("protocol": "causal", "keeps": ["eventual"], "settings": {"settle": 1})",
+       R"(requires final reads, but its runs have none; set "settle" to at least)"},
   };
   for (const auto& [members, message] : kWrong) {
     const Result<Config, std::string> config = read_config(with_one_subject(members));

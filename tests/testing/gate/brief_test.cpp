@@ -43,7 +43,7 @@ TEST_F(BriefReport, EstimatesTheNextCommandWithOneCalibration) {
 TEST_F(BriefReport, ListsAnUntriedSizeWithoutAWarning) {
   one().coverage.values = {{"nodes", {{"3", 100}, {"5", 0}}}};
   EXPECT_TRUE(has("in 100 runs on 3 nodes") && has("not tested: 5 nodes") && !has("warning")) << report();
-  EXPECT_TRUE(has("no run had nodes = 5", Detail::all)) << report(Detail::all);
+  EXPECT_TRUE(has("no run had \"nodes\" set to 5", Detail::all)) << report(Detail::all);
   EXPECT_NE(result_json(result_).find("size-not-tried"), std::string::npos);
 }
 
@@ -65,7 +65,7 @@ TEST_F(BriefReport, DoesNotLeaveOutAKindOfFaultThatMayBeNeeded) {
   Failure& failure = fail();
   failure.injected = {"1 held connection", "1 restart"};
   failure.needed_kinds = {"hold"}, failure.untested_kinds = {"restart"};
-  EXPECT_TRUE(has("it needs delayed connections, and perhaps restarts")) << report();
+  EXPECT_TRUE(has("the failure needs delayed connections, and perhaps restarts")) << report();
   EXPECT_FALSE(has("shrink further")) << report();
 }
 
@@ -91,7 +91,7 @@ TEST_F(BriefGate, NamesTheServingNodeInAFailureOfFewLines) {
   config_["faults"] = {{"f", kCrashes}};
   config_["workloads"]["w"].update({{"object", "register"}, {"keys", 1}});
   ASSERT_EQ(gate("gate.json 2>/dev/null"), 1) << said();
-  EXPECT_TRUE(has_said("client 0 at n0") && has_said("smallest.jsonl:") && has_said("it needs crashes")) << said();
+  EXPECT_TRUE(has_said("client 0 at n0") && has_said("smallest.jsonl:") && has_said("the failure needs crashes")) << said();
   const std::string bug = said().substr(0, said().find("\n\n"));
   EXPECT_LE(std::ranges::count(bug, '\n'), 15) << said();
 }

@@ -42,7 +42,7 @@ TEST_F(CalibratedGate, MakesTheSameRunsWithThePrintedValues) {
   ASSERT_EQ(gate(), 0) << said();
   const CaseResult measured = result().cases.at(0);
   const std::string values = calibration_text(measured.calibration);
-  ASSERT_TRUE(has_said("add to tiny: \"calibration\": \"" + values + "\"")) << said();
+  ASSERT_TRUE(has_said("add to the subject \"tiny\": \"calibration\": \"" + values + "\"")) << said();
   subject()["calibration"] = values;
   ASSERT_EQ(gate(), 0) << said();
   EXPECT_TRUE(has_said("uses the configured \"calibration\"") && !has_said("to skip calibration")) << said();

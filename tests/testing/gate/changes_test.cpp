@@ -73,7 +73,7 @@ TEST_F(ChangingServers, GiveUpARefusedRemovalButNoAddition) {
   ASSERT_EQ(record(entry("remove", 2, 100)), 0) << said();
   EXPECT_EQ(asked(), "2") << "it was not emptied";
   expect_said("removal of n2 is abandoned");
-  expect_said("the command for the fault remove never succeeded");
+  expect_said("the command for the fault \"remove\" never succeeded");
   file_["members"].update({{"add", "printf {identity} >>asked; exit 75"}, {"remove", "true"}});
   EXPECT_EQ(record(entry("remove", 2, 100)), 1);
   EXPECT_TRUE(std::regex_match(asked(), std::regex("55+"))) << asked();
@@ -157,9 +157,9 @@ TEST_F(ChangingServers, AreWarnedOfAnUnfinishedUpgrade) {
   add_helper("echo runs {version}; exec sleep 1000");
   const std::string two = entry("upgrade", 1, 100, 200) + "," + entry("upgrade", 2, 300, 400);
   ASSERT_EQ(record(two), 0) << said();
-  expect_said("not all nodes reached the newest version");
+  expect_said("no run upgraded every node");
   ASSERT_EQ(record(two + "," + entry("upgrade", 0, 500, 600)), 0) << said();
-  EXPECT_EQ(said().find("not all nodes reached"), std::string::npos) << said();
+  EXPECT_EQ(said().find("no run upgraded"), std::string::npos) << said();
 }
 
 TEST_F(ChangingServers, AreCountedByAGreenGateAndNamedByARedOne) {
@@ -171,12 +171,13 @@ TEST_F(ChangingServers, AreCountedByAGreenGateAndNamedByARedOne) {
   subject().erase("client");
   config_["faults"]["f"] = "members,versions,command_every=1s,command_for=200ms";
   ASSERT_EQ(gate("gate.json --verbose"), 0) << said();
-  for (const char* text : {" done, 0 with an unknown outcome", "mixed versions in 1 of 1 run", "not tried: corrupt, io-error and full"})
+  for (const char* text : {" done, 0 with an unknown outcome", "nodes ran different versions at the same time in 1 of 1 run",
+                           "not tried: the disk faults \"corrupt\", \"io-error\" and \"full\""})
     expect_said(text);
   subject()["fail_on"] = {"runs b"};
   ASSERT_EQ(gate(), 1) << said();
-  expect_said("it needs a change of versions");
-  EXPECT_NE(failure().cause.find("The failure needs no change of members."), std::string::npos) << failure().cause;
+  expect_said("the failure needs a change of versions");
+  EXPECT_NE(failure().cause.find("The failure also occurs without a change of members."), std::string::npos) << failure().cause;
 }
 
 TEST_F(ChangingServers, AreRefusedWithTheMistakeInTheirFile) {

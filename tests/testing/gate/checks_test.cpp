@@ -122,7 +122,7 @@ TEST(Checks, AreNotMetByRunsThatCouldNotBeJudged) {
 TEST(Checks, FailWhereRunsHaveNoFinding) {
   CaseResult one = test::made_case();
   one.grades = {{Grade::passed, 60}};
-  EXPECT_EQ(complaints_of(one), (std::vector<std::string>{"60 of 100 runs have a recorded result"}));
+  EXPECT_EQ(complaints_of(one), (std::vector<std::string>{"the gate recorded 60 results for 100 runs; expected one result per run"}));
 }
 
 TEST(Checks, LoseNoFindingThatNoExpectationSpeaksOf) {

@@ -86,13 +86,13 @@ INSTANTIATE_TEST_SUITE_P(
         Row{"fewer weaker seeds, of which others are listed",
             [](CaseResult& one) { one.strongest = {{"linearizable", 70}, {"sequential", 30}}, one.weaker = {{17, "sequential"}, {20, "sequential"}}; },
             [](CaseResult& one) { one.strongest = {{"linearizable", 75}, {"sequential", 25}}, one.weaker = {{20, "sequential"}, {44, "sequential"}}; }, {},
-            {"too many runs are weaker to list them all; runs are compared individually for seeds below 21, and the totals are compared for all seeds",
-             "sequential or weaker in 30 of 100 runs before, in 25 now", "sequential before, linearizable now (seed 17)"}},
+            {"there are too many runs with weaker consistency to record each one, so the seed-by-seed comparison covers only seeds below 21; the totals are compared for all seeds",
+             "the strongest model that held was sequential or weaker in 30 of 100 runs before, in 25 now", "sequential before, linearizable now (seed 17)"}},
         Row{"more weaker seeds than are listed",
             [](CaseResult& one) { one.strongest = {{"linearizable", 70}, {"sequential", 30}}, one.weaker = {{17, "sequential"}, {20, "sequential"}}; },
             [](CaseResult& one) { one.strongest = {{"linearizable", 60}, {"sequential", 40}}, one.weaker = {{17, "sequential"}, {18, "sequential"}}; },
-            {"sequential or weaker in 30 of 100 runs before, in 40 now", "linearizable before, sequential now (seed 18)"},
-            {"too many runs are weaker to list them all; runs are compared individually for seeds below 19, and the totals are compared for all seeds"}},
+            {"the strongest model that held was sequential or weaker in 30 of 100 runs before, in 40 now", "linearizable before, sequential now (seed 18)"},
+            {"there are too many runs with weaker consistency to record each one, so the seed-by-seed comparison covers only seeds below 19; the totals are compared for all seeds"}},
         Row{"every seed stronger", [](CaseResult& one) { one.strongest = {{"causal", 100}}; }, nothing, {}, {"causal before, linearizable now (seeds 1, 2 and 98 more)"}},
         Row{"a seed undecided", nothing, [](CaseResult& one) { weaker(one, {{5, "undecided"}}); }, {}, {"linearizable before, undecided now (seed 5)"}},
         Row{"a kept model violated, which the class explains", nothing,
@@ -106,11 +106,11 @@ INSTANTIATE_TEST_SUITE_P(
             [](CaseResult& one) { violates(one, "causal-convergent", 2, 30); }, {"causal-convergent was never violated before, but is violated in 2 of 100 runs now (first under seed 30)"}, {}},
         Row{"a model violated that the base did not judge", nothing, [](CaseResult& one) { violates(one, "cache", 2, 30); }, {}, {}},
         Row{"an expectation no longer met", nothing, [](CaseResult& one) { one.grades = {{Grade::passed, 98}, {Grade::not_available, 2}}; },
-            {"\"answers everything once healed\" was met before, is not met now: not every request got a response after the faults were healed in 2 of 100 runs"}, {}},
+            {"the check \"answers everything once healed\" was met before, is not met now: not every request got a response after the faults were healed. This happened in 2 of 100 runs"}, {}},
         Row{"an expectation no longer judged", nothing, [](CaseResult& one) { one.grades = {{Grade::passed, 98}, {Grade::cut_short, 2}}; },
-            {"\"ends within its limit\" was met before, is inconclusive now: the run reached a limit before it finished in 2 of 100 runs"}, {}},
+            {"the check \"ends within its limit\" was met before, is inconclusive now: the run reached a limit before it finished. This happened in 2 of 100 runs"}, {}},
         Row{"an expectation met at last", [](CaseResult& one) { one.grades = {{Grade::passed, 98}, {Grade::not_available, 2}}; }, nothing, {},
-            {"\"answers everything once healed\" was not met before, is met now"}},
+            {"the check \"answers everything once healed\" was not met before, is met now"}},
         Row{"less asked", nothing, [](CaseResult& one) { one.expect.keeps = {&kSequential}, one.expect.available = false; },
             {"no longer has to satisfy linearizable", "no longer has to respond to every request after the faults are healed"}, {}},
         Row{"invariants asked no longer", nothing, [](CaseResult& one) { one.expect.invariants = false; }, {"no longer has to satisfy its invariants"}, {}},
@@ -127,7 +127,7 @@ INSTANTIATE_TEST_SUITE_P(
               one.violated["linearizable"] = 0;
               one.first_violated.clear();
             },
-            {"\"is caught at linearizable\" was met before, is not met now: the canary survives: linearizable was never violated in 100 runs"}, {}},
+            {"the check \"is caught at linearizable\" was met before, is not met now: the canary survives: linearizable was never violated in 100 runs"}, {}},
         Row{"a canary caught later", canary,
             [](CaseResult& one) {
               canary(one);
@@ -135,7 +135,7 @@ INSTANTIATE_TEST_SUITE_P(
               one.grades = {{Grade::passed, 9}};
               violates(one, "linearizable", 1, 9);
             },
-            {}, {"caught after 7 seeds before, after 9 now"}},
+            {}, {"the canary was caught after 7 seeds in the base, and after 9 now"}},
         Row{"less available", nothing, [](CaseResult& one) { one.answered = 910; }, {"availability 99.2% before, 91.0% now"}, {}},
         Row{"more available", [](CaseResult& one) { one.answered = 910; }, nothing, {}, {"availability 91.0% before, 99.2% now"}},
         Row{"hardly less available", nothing, [](CaseResult& one) { one.answered = 983; }, {}, {}},

@@ -76,7 +76,7 @@ TEST_F(GateOfServers, MaelstromPrintsTheWarningsOfAGate) {
   EXPECT_EQ(shell("\"$clio\" maelstrom test -w broadcast --bin /usr/bin/python3 --node-count 1 --time-limit 10 --rate 20 -- "
                   "-S \"$PWD/node.py\" turns-read-only"),
             0);
-  EXPECT_TRUE(has_said("no update of the run's keys succeeded")) << said();
+  EXPECT_TRUE(has_said("no update of the workload's keys succeeded")) << said();
 }
 
 TEST(Coverage, ARefusalOfALockIsAnAnswerButNoService) {
@@ -87,7 +87,7 @@ TEST(Coverage, ARefusalOfALockIsAnAnswerButNoService) {
   const std::string padded = text + std::string(kPaddingBytes, '\0');
   const History history = read_native(std::string_view(padded).substr(0, text.size())).value();
   const std::vector<std::string> nodes{"n0", "n1", "n2"};
-  EXPECT_EQ(coverage_lines(run::coverage_of(history, nodes)).at(1), "100 % of 2 operations succeeded, at 1 of 3 nodes");
+  EXPECT_EQ(coverage_lines(run::coverage_of(history, nodes)).at(1), "100 % of 2 operations succeeded; 1 of 3 nodes served requests");
 }
 
 TEST(Coverage, AGapOfOneRunIsClosedByAnother) {

@@ -182,7 +182,7 @@ TEST_F(CoveredGate, ComparesAndMergesOnlyWhatIsAlike) {
 
   config_["faults"]["f"] = "pause";
   ASSERT_EQ(gate("gate.json --base base"), 1) << said();
-  EXPECT_EQ(std::ranges::count(result().weakenings, "tiny / w / f: no longer injects the fault crash"), 1) << said();
+  EXPECT_EQ(std::ranges::count(result().weakenings, "tiny / w / f: no longer injects the fault \"crash\""), 1) << said();
   EXPECT_NE(said().find("server_file/processes/0/command was"), std::string::npos) << said();
 }
 

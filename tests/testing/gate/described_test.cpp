@@ -72,7 +72,7 @@ TEST(Accounts, NameEachKindOfFaultThatNeverCame) {
   TestDescription test = test_of_servers();
   test.own_faults = std::vector<std::string>{"compact"};
   ASSERT_FALSE(set_setting(test, *setting_named("faults"), "compact"));
-  EXPECT_NE(warnings_after_seed_1(test).find("no compact occurred"), std::string::npos);
+  EXPECT_NE(warnings_after_seed_1(test).find("no \"compact\" fault was injected"), std::string::npos);
 }
 
 TEST(Accounts, NameEachListedValueThatNoRunHad) {
@@ -80,12 +80,13 @@ TEST(Accounts, NameEachListedValueThatNoRunHad) {
     TestDescription test = test_of_servers();
     if (!may_be_list(setting.name) || !takes(test, setting.name) || setting.name == "seed") continue;
     test.given.lists = {{std::string(setting.name), {value_of(test, setting), other_value(test, setting)}}};
-    EXPECT_NE(warnings_after_seed_1(test).find("no run had " + std::string(setting.name) + " = "), std::string::npos) << setting.name;
+    EXPECT_NE(warnings_after_seed_1(test).find("no run had \"" + std::string(setting.name) + "\" set to "), std::string::npos)
+        << setting.name;
   }
   TestDescription test = test_of_servers();
   test.scenario.roles = {{.name = "db", .nodes = 3}};
   test.role_counts = {{3, 5}};
-  EXPECT_NE(warnings_after_seed_1(test).find("no run had db.nodes = "), std::string::npos);
+  EXPECT_NE(warnings_after_seed_1(test).find("no run had \"db.nodes\" set to "), std::string::npos);
 }
 
 TEST(Accounts, DescribeGivenValuesOfCalibration) {
@@ -96,17 +97,17 @@ TEST(Accounts, DescribeGivenValuesOfCalibration) {
 }
 
 TEST(Accounts, NameEachKindOfOperationThatNeverSucceeded) {
-  EXPECT_NE(warnings_after_seed_1(test_of_servers("swarm")).find("no cas or write ever succeeded"), std::string::npos);
+  EXPECT_NE(warnings_after_seed_1(test_of_servers("swarm")).find("no cas or write operation ever succeeded"), std::string::npos);
   TestDescription test = test_of_servers();
   test.scenario.workload.scans = true;
-  EXPECT_NE(warnings_after_seed_1(test).find("no scan or write ever succeeded"), std::string::npos);
+  EXPECT_NE(warnings_after_seed_1(test).find("no scan or write operation ever succeeded"), std::string::npos);
   test.scenario.workload.transaction_max = 3;
-  EXPECT_NE(warnings_after_seed_1(test).find("no txn ever succeeded"), std::string::npos);
+  EXPECT_NE(warnings_after_seed_1(test).find("no txn operation ever succeeded"), std::string::npos);
 }
 
 TEST(Accounts, NameEachPromiseThatWasNotPutToTheTest) {
   const auto warnings = [](const run::Coverage& coverage) { return warnings_after_seed_1(test_of_servers(), coverage); };
-  EXPECT_NE(warnings({.write_after_faults = {1, 0}}).find("nothing shows that the servers recover"), std::string::npos);
+  EXPECT_NE(warnings({.write_after_faults = {1, 0}}).find("the servers may not have recovered"), std::string::npos);
   EXPECT_NE(warnings({.majority_served = {1, 0}}).find("while a minority was partitioned away"), std::string::npos);
   EXPECT_NE(warnings({.rules = {{"agree /a/", 0}}}).find("agree /a/"), std::string::npos);
   EXPECT_NE(warnings({.logs_heard = {1, 0}}).find("fail_on"), std::string::npos);

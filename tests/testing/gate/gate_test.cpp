@@ -109,7 +109,7 @@ TEST_F(Gates, LeaveAScriptThatReproducesTheRunByteForByte) {
   EXPECT_EQ(WEXITSTATUS(status), 1) << text_of(folder_ / "out");
   const std::string said = text_of(folder_ / "out");
   EXPECT_NE(said.find("as expected"), std::string::npos) << said;
-  EXPECT_EQ(said.find("NOT as expected"), std::string::npos) << said;
+  EXPECT_EQ(said.find("the scenario requires"), std::string::npos) << said;
   EXPECT_EQ(said.find("differ"), std::string::npos) << said;
   EXPECT_NE(said.find("linearizable is violated"), std::string::npos) << said;
 }

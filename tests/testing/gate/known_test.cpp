@@ -18,7 +18,7 @@ TEST_F(KnownFailures, ACrashDoesNotExcuseALostWrite) {
   subject()["known"] = {{{"name", "#412"}, {"log", "/cannot write k[0-9]/"}}, {{"name", "#9"}, {"log", "listening"}}};
   ASSERT_EQ(gate(), 1) << said();
   EXPECT_EQ(failure().grade, Grade::violated);
-  EXPECT_TRUE(has_said("tiny / w: 1 new bug in 1 run, and 1 known (#412, in 1 run)")) << said();
+  EXPECT_TRUE(has_said("tiny / w: 1 new bug in 1 run, and 1 known failure (#412, in 1 run)")) << said();
   EXPECT_TRUE(has_said("the known failure \"#9\" matched no run")) << "another line of the log does not count";
 
   EXPECT_EQ(failure().entries.at(0).by, std::vector<std::string>()) << said();
@@ -112,14 +112,14 @@ TEST_F(KnownFailures, NeedTheirFaults) {
   config_.update({{"faults", {{"f", "crash,disk,kills=0,torn=0,crash_every=1s,crash_for=100ms"}}}, {"limits", {{"shrink", 60}}}});
   subject()["known"] = {{{"name", "other"}, {"by", {"pause"}}}};
   ASSERT_EQ(gate(), 1) << said();
-  EXPECT_TRUE(has_said("it needs power failures") && !has_said("also matches other bugs")) << said();
+  EXPECT_TRUE(has_said("the failure needs power failures") && !has_said("also matches other bugs")) << said();
   EXPECT_EQ(failure().entries.at(0).by, (std::vector<std::string>{"crash", "power failure"}));
   const std::string smallest = shell_quoted((latest() / failure().folder / "smallest.json").string());
   paste();
   EXPECT_EQ(shell("\"$clio\" record --scenario " + smallest + " --server " + shell_quoted(subject()["server"].get<std::string>()) +
                   " --client " + shell_quoted(subject()["client"].get<std::string>())),
             1);
-  EXPECT_TRUE(has_said("violated   NOT as expected")) << said();
+  EXPECT_TRUE(has_said("violated   FAILED: the scenario requires 'satisfied'")) << said();
   EXPECT_EQ(gate(), 0) << said();
   subject()["known"] = {{{"name", "among others"}, {"by", {"power failure"}}}};
   EXPECT_EQ(gate(), 0) << said();
@@ -175,7 +175,9 @@ TEST_F(KnownFailures, NameALineOnlyIfNothingElseTellsTwoApart) {
   std::vector<std::string> logs;
   for (const Failure kept = failure(); const KnownFailure& entry : kept.entries) logs.push_back(entry.log);
   EXPECT_EQ(logs, (std::vector<std::string>{"/^log.c:10: FATAL$/", "/^log.c:20: FATAL$/", "/^net.c:#: FATAL$/"}));
-  EXPECT_TRUE(has_said("editing the server may change them") && has_said("from any other place in that file")) << said();
+  EXPECT_TRUE(has_said("the entry may stop matching if you edit the server's code") &&
+              has_said("from any other line of the same source file"))
+      << said();
   EXPECT_EQ(failure().also.size(), 2U);
 }
 

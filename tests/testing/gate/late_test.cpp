@@ -53,7 +53,7 @@ TEST_F(LateUpdates, StillViolateLinearizability) {
   use("list");
   subject()["keeps"] = {"linearizable"};
   EXPECT_EQ(gate(), 1) << said();
-  EXPECT_FALSE(has_said("raise the liveness setting")) << said();
+  EXPECT_FALSE(has_said("raise the setting \"liveness\"")) << said();
 }
 
 TEST_F(LateUpdates, HideNoLoss) {
@@ -61,7 +61,7 @@ TEST_F(LateUpdates, HideNoLoss) {
     use(object, "loses");
     EXPECT_EQ(gate(), 1) << said();
     EXPECT_TRUE(has_said("stayed missing for 31000 ms")) << said();
-    EXPECT_TRUE(has_said("nothing else arrived after")) << said();
+    EXPECT_TRUE(has_said("no other value arrived after")) << said();
   }
 }
 
@@ -115,7 +115,7 @@ TEST_F(LateUpdates, WarnOfAReplicaThatCannotBeAskedAgain) {
   for (const char* moves : {"for-good", "proxy"}) {
     use_replica(moves, 8);
     ASSERT_EQ(gate(), 0) << said();
-    EXPECT_TRUE(has_said("no final read reached n1 after the late updates had arrived")) << said();
+    EXPECT_TRUE(has_said("some updates became visible late, and no final read reached n1 after that")) << said();
   }
 }
 
@@ -136,17 +136,17 @@ TEST_F(LateUpdates, SayHowToLookForALaterDuplicate) {
   use("list");
   workload()["settle"] = "10s";
   ASSERT_EQ(gate("gate.json --verbose"), 0) << said();
-  EXPECT_TRUE(has_said("raise the settle setting to wait longer")) << said();
+  EXPECT_TRUE(has_said("raise the setting \"settle\" to wait longer")) << said();
   workload()["settle"] = "30s";
   ASSERT_EQ(gate("gate.json --verbose"), 0) << said();
-  EXPECT_FALSE(has_said("raise the settle setting")) << said();
+  EXPECT_FALSE(has_said("raise the setting \"settle\"")) << said();
 }
 
 TEST_F(LateUpdates, AreSaidToBeArrivingWhenLivenessIsOver) {
   use("list");
   workload()["liveness"] = "4s";
   EXPECT_EQ(gate(), 1) << said();
-  EXPECT_TRUE(has_said("other values were still arriving; the value may only be late, so raise the liveness setting")) << said();
+  EXPECT_TRUE(has_said("other values were still arriving; the value may only be late, so raise the setting \"liveness\"")) << said();
 }
 
 TEST_F(LateUpdates, AreFollowedByAValueThatTheScenarioLacks) {

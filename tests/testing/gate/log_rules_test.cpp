@@ -37,12 +37,12 @@ TEST_F(GateOfRules, JudgesNoLineThatACrashHasCutOffAndNamesARuleThatMatchedNothi
   const CaseResult one = result().cases.at(0);
   EXPECT_GT(one.coverage.rules.at("never_falls /index ([0-9]+)/"), 1U);
   EXPECT_EQ(one.expect.rules.agree.size(), 1U);
-  EXPECT_TRUE(has_said("not tested: no complete log line matched the rule agree")) << said();
+  EXPECT_TRUE(has_said("not tested: no complete log line matched the rule \"agree")) << said();
 
   std::filesystem::copy(latest(), project_ / "base", std::filesystem::copy_options::recursive);
   subject().erase("never_falls");
   EXPECT_EQ(gate("gate.json --base base"), 1);
-  EXPECT_TRUE(has_said("no longer has to satisfy the rule never_falls")) << said();
+  EXPECT_TRUE(has_said("no longer has to satisfy the \"never_falls\" rule")) << said();
 }
 
 TEST_F(GateOfRules, SaysThatLinesWithoutADecimalNumberWereNotJudged) {
@@ -56,7 +56,7 @@ TEST_F(GateOfRules, NamesTheMisspeltRuleOfACanaryThatSurvives) {
   set_server("true");
   subject().update({{"canary", true}, {"invariants", "broken"}, {"agree", {"/entri ([0-9]+) is (.*)/"}}});
   EXPECT_EQ(gate(), 1);
-  EXPECT_NE(result().cases.at(0).complaints.at(0).find("no log line matched the rule agree /entri "), std::string::npos) << said();
+  EXPECT_NE(result().cases.at(0).complaints.at(0).find("no log line matched the rule \"agree /entri "), std::string::npos) << said();
 }
 
 TEST_F(GateOfRules, TakesRulesFromTheServerFileAndComparesNodes) {

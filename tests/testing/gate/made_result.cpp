@@ -48,7 +48,7 @@ Failure made_violation() {
   failure.title = "linearizable is violated: stale read";
   failure.picture = failure.core;
   failure.shown_lines = failure.lines;
-  failure.recorded_cause = "n3 was one version behind (0 of 1).";
+  failure.recorded_cause = "n3 was one version behind (0 instead of 1).";
   failure.meanwhile = "clog of n3, during the read";
   failure.cause = "Asynchronous replication: n3 applied the write of 1 only 110 us after it had answered.";
   failure.chain = {"t=100 n1 received W(k0)1", "t=120 n1 acknowledged it", "t=200 n3 answered the read", "t=310 n3 applied the write"};

@@ -53,7 +53,7 @@ TEST_F(MaelstromAgainstBase, FailsOnALostModelOnlyIfItIsKept) {
   EXPECT_EQ(result_.changes, Texts{"s: linearizable before, sequential now (seed 3)"});
   before_.expect.keeps = now_.expect.keeps = {&kLinearizable};
   ASSERT_EQ(weakenings().size(), 1U);
-  EXPECT_TRUE(weakenings()[0].starts_with("s: \"keeps linearizable\" was met before, is not met now"));
+  EXPECT_TRUE(weakenings()[0].starts_with("s: the check \"keeps linearizable\" was met before, is not met now"));
 }
 
 TEST_F(MaelstromAgainstBase, OnlyListsAStalenessBound) {

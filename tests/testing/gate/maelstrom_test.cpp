@@ -55,7 +55,7 @@ TEST(MaelstromSubject, IsRefusedWithTheReason) {
            {R"("maelstrom": "./maelstrom test --bin n")", "begins with a command"},
            {R"("maelstrom": "-w echo")", "has no --bin"},
            {R"("maelstrom": "--bin n --rate 5")", "subjects[0].maelstrom and workloads.fast both set --rate"},
-           {R"("maelstrom": "--bin n --nemesis kill", "faults": ["none"])", "but the options include --nemesis"},
+           {R"("maelstrom": "--bin n --nemesis kill", "faults": ["none"])", "but the Maelstrom options also choose faults with --nemesis"},
            {R"("maelstrom": "--bin n", "workloads": ["plain"])", "expected a string of Maelstrom's options"},
            {R"("maelstrom": "--bin n", "available": true)", "use its --availability option"},
            {R"("maelstrom": "--bin n", "nodes": 3)", "nodes"},
@@ -152,7 +152,7 @@ TEST_F(GateOfMaelstrom, FailsAChangeThatBreaksWhatItsBaseKept) {
 
   write_node("node lin-kv seq-kv");
   ASSERT_EQ(gate("gate.json --base base/latest/result.json"), 1) << said();
-  EXPECT_TRUE(result().weakenings.at(0).starts_with("s: \"has no invalid run\" was met before")) << said();
+  EXPECT_TRUE(result().weakenings.at(0).starts_with("s: the check \"has no invalid run\" was met before")) << said();
   EXPECT_TRUE(result().changes.at(0).starts_with("s: linearizable before, ")) << said();
   const Failure found = failure();
   EXPECT_EQ(found.grade, Grade::invalid);

@@ -22,7 +22,7 @@ TEST_F(Mechanism, IsAnAnomaly) {
   EXPECT_EQ(gate(), 1) << said();
   EXPECT_EQ(result().cases.at(0).runs, 3U) << "it goes on after a violation of another kind";
   EXPECT_EQ(failure().grade, Grade::violated);
-  EXPECT_TRUE(has_said("never in the required way (as write skew)")) << said();
+  EXPECT_TRUE(has_said("the required failure (as write skew) never occurred")) << said();
   EXPECT_FALSE(has_advice());
 
   subject()["caught_as"] = {"write skew", "lost write"};
@@ -34,7 +34,7 @@ TEST_F(Mechanism, IsAnAnomaly) {
 TEST_F(Mechanism, IsAFaultThatTheSmallestRunNeeds) {
   make_canary("forgets", {{"caught_by", {"power failure"}}});
   EXPECT_EQ(gate(), 1) << said();
-  EXPECT_EQ(result().cases.at(0).bugs.at(0).reason, "linearizable is violated, even without power failure");
+  EXPECT_EQ(result().cases.at(0).bugs.at(0).reason, "linearizable is violated, even without the fault \"power failure\"");
   EXPECT_FALSE(has_advice());
   EXPECT_EQ(gate("--recheck clio-gate/latest"), 1) << said();
 
@@ -67,7 +67,7 @@ TEST(MechanismOfACanary, IsRefusedWhereItCannotHold) {
            {R"("canary": true, "caught": ["causal"], "caught_by": ["rain"])", "caught_by is \"rain\"; expected one of "},
            {R"("caught": ["causal"], "caught_as": ["lost write"])", "only for a canary"},
            {R"("canary": true, "caught": ["causal", "regular"], "caught_as": ["lost write"])", "exactly one model"},
-           {R"("canary": true, "caught": ["causal"], "caught_by": ["crash"], "runtime": "tcp")", "needs a simulated subject"},
+           {R"("canary": true, "caught": ["causal"], "caught_by": ["crash"], "runtime": "tcp")", "works only with a simulated subject"},
        }) {
     const Result<Config, std::string> config =
         read_config(R"({"clio_gate": 1, "subjects": [{"name": "s", "server": "s", "client": "c", )" + std::string(members) + "}]}");

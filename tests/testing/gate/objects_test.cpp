@@ -150,7 +150,7 @@ TEST_F(GateOfObjects, AScenarioIsRefusedIfItsRequestsDoNotFit) {
   };
   const auto has = [](const std::string& text, const char* part) { EXPECT_NE(text.find(part), std::string::npos) << text; };
   const std::string list = R"(, "object": "list")";
-  has(refusal("", R"("request": {"op": "append", "value": 1})"), "requires the \"object\" setting");
+  has(refusal("", R"("request": {"op": "append", "value": 1})"), "which plain registers do not support; set \"object\"");
   has(refusal(list, R"("request": {"op": "pop"})"), "has the operation \"pop\"");
   has(refusal(list, R"("request": {"op": "append", "vaule": 1})"), "expected the fields op, key, value");
   has(refusal(list, R"("request": {"op": "read", "key": 0})"), "the name of a key");

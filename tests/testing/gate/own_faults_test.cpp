@@ -41,8 +41,8 @@ TEST_F(OwnFaults, AreUndoneAfterASignalInRealTime) {
 TEST_F(OwnFaults, AreNamedIfTheyNeverSucceed) {
   file_["faults"] = {{"compact", {{"command", "false"}, {"undo", "false"}}}};
   ASSERT_EQ(record("--faults compact,command_every=1s --liveness 3s"), 0) << said();
-  EXPECT_NE(said().find("the command for the fault compact never succeeded"), std::string::npos) << said();
-  EXPECT_NE(said().find("the undo command of the fault compact did not succeed"), std::string::npos) << said();
+  EXPECT_NE(said().find("the command for the fault \"compact\" never succeeded"), std::string::npos) << said();
+  EXPECT_NE(said().find("the undo command of the fault \"compact\" did not succeed"), std::string::npos) << said();
   EXPECT_EQ(record("--faults compacts"), 2);
   EXPECT_NE(said().find(", compact, or one of"), std::string::npos) << said();
 }

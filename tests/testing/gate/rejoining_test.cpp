@@ -43,7 +43,8 @@ TEST_F(Rejoining, IsAskedOfASwarmUnlessTheSubjectOptsOut) {
   EXPECT_EQ(failure().bug, run::kNotBack);
   subject()["settings"] = {{"rejoin", "no"}};
   EXPECT_EQ(gate(), 0) << said();
-  EXPECT_TRUE(has_said("not checked in 1 run: that every node rejoins the cluster, because the rejoin setting is not enabled")) << said();
+  EXPECT_TRUE(has_said("not checked in 1 run: whether every node rejoins the cluster, because the setting \"rejoin\" is not enabled"))
+      << said();
 }
 
 TEST_F(Rejoining, PausesTheLeaderLast) {
@@ -77,7 +78,7 @@ TEST_F(Rejoining, IsNotAskedOfAStoreThatNeedsANodeAnyway) {
   config_["workloads"]["w"].update({{"object", "register"}, {"cas-ratio", 0}});
   ASSERT_EQ(gate(), 0) << said();
   EXPECT_EQ(result().cases.at(0).coverage.rejoined.asked, 0U);
-  EXPECT_TRUE(has_said("that every node rejoins the cluster, because updates stop while a minority is paused")) << said();
+  EXPECT_TRUE(has_said("whether every node rejoins the cluster, because updates stop while a minority is paused")) << said();
 
   subject()["settings"] = {{"rejoin", "yes"}};
   ASSERT_EQ(gate(), 0) << said();

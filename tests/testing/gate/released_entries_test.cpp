@@ -1,5 +1,11 @@
 // Users' `known` entries quote Clio's own sentences, and must keep matching when a sentence is reworded. These texts are from version
 // 0.6.0.
+#include <filesystem>
+#include <fstream>
+#include <string>
+
+#include "src/testing/gate/released_wording.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/testing/gate/gate_of_servers.hpp"
 
 namespace clio::gate {
@@ -53,6 +59,31 @@ TEST_F(ReleasedEntries, MatchAFailedFinalCheck) {
   set_flaws("");
   subject()["finally"] = {{"never", "echo no; false"}};
   EXPECT_TRUE(matches("/^finally: never: /")) << said();
+}
+
+/// Returns the product's source code without the table itself. String literals that continue on the next line are joined.
+std::string product_sources() {
+  std::string all;
+  for (const char* part : {"/src", "/adapters"}) {
+    for (const std::filesystem::path& file : std::filesystem::recursive_directory_iterator(clio::test::source_dir() + part)) {
+      if (!file.string().ends_with("pp") || file.filename() == "released_wording.cpp") continue;
+      std::ifstream lines(file);
+      for (std::string line; std::getline(lines >> std::ws, line);) {
+        const bool continues = line.starts_with('"') && all.ends_with('"');
+        if (continues) all.pop_back();
+        all += line.substr(continues ? 1 : 0);
+      }
+    }
+  }
+  std::erase(all, '\\');
+  return all;
+}
+
+TEST(ReleasedWording, ListsPhrasesThatTheProgramStillUses) {
+  const std::string sources = product_sources();
+  ASSERT_FALSE(rewordings().empty());
+  for (const Rewording& one : rewordings())
+    EXPECT_NE(sources.find(one.today), std::string::npos) << "update this phrase in released_wording.cpp: " << one.today;
 }
 
 }  // namespace

@@ -16,7 +16,7 @@ TEST_F(GateOfServers, ReplaysBesideNewFilesAndNamesAChangedOne) {
 
   EXPECT_EQ(shell("mv 'old notes.txt' new.txt && " + replay), 1) << said();
   EXPECT_NE(said().find("The replay has the same bytes."), std::string::npos) << said();
-  EXPECT_TRUE(has_said("although new.txt has since been added or removed")) << said();
+  EXPECT_TRUE(has_said("in which new.txt has been added or removed since the original run")) << said();
 
   EXPECT_EQ(shell("JAVA_HOME=/elsewhere LANG=tlh PATH=$PATH:/more " + replay), 1) << said();
   EXPECT_NE(said().find("The replay has the same bytes."), std::string::npos) << said();

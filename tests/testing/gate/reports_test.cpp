@@ -39,7 +39,7 @@ TEST(TextReport, TellsWhatWasViolatedThePictureTheLinesAndTheCommand) {
   EXPECT_TRUE(has(text,
                   "\n      P1: W(k0)1\n      P2:           R(k0)-\n\n"
                   "    key k0, lines 4 and 7 of clio-gate/runs/async/17/history.jsonl\n"
-                  "    shrunk from 200 operations and 5 faults to 2 and 1; the run's report.html shows each event\n"
+                  "    shrunk from 200 operations and 5 faults to 2 operations and 1 fault; the run's report.html shows each event\n"
                   "    replay: clio record --protocol async-primary-backup --seed 17 --ops 2 -o history.jsonl\n"))
       << text;
 }
@@ -101,7 +101,7 @@ TEST(Words, TellShrinkingAndWhyItMayNotBeTheSmallest) {
   failure.shrinking = "the limit of 30 s was reached";
   EXPECT_EQ(shrinking_text(failure), "a smaller run may exist: the limit of 30 s was reached");
   failure.operations_before = 200, failure.operations_after = 3, failure.faults_before = 1;
-  EXPECT_EQ(shrinking_text(failure), "shrunk from 200 operations and 1 fault to 3 and 0; a smaller run may exist: the limit of 30 s was reached");
+  EXPECT_EQ(shrinking_text(failure), "shrunk from 200 operations and 1 fault to 3 operations and 0 faults; a smaller run may exist: the limit of 30 s was reached");
 }
 
 TEST(Words, GiveTheSimulatorsCauseLast) {

@@ -149,8 +149,7 @@ TEST_F(GateOfRounds, DrawOnlySyncsThatTheClientOutwaitsAndNameSlowerOnes) {
   const CaseResult starved = result().cases.at(0);
   const std::vector<Warning> advice = shortfalls(starved.coverage);
   ASSERT_FALSE(advice.empty()) << said();
-  EXPECT_TRUE(advice.front().text.ends_with("lower the parameter slow_sync in the fault list (for a swarm, the parameter slowest)"))
-      << advice.front().text;
+  EXPECT_TRUE(advice.front().text.ends_with("lower \"slow_sync\" in the fault list (or \"slowest\" for a swarm)")) << advice.front().text;
 }
 
 TEST_F(GateOfRounds, BeginAtBootOnlyIfRegistersAreEmptyAtFirst) {

@@ -22,7 +22,7 @@ TEST_F(GateOfServers, ShrinksALostWriteNamesItsFaultsAndReplaysItElsewhere) {
   EXPECT_EQ(found.needed_faults[1], "disk");
   for (const std::string& report :
        {std::string("summary.md"), std::string("junit.xml"), std::string("results.sarif"), found.folder + "/report.html"})
-    EXPECT_TRUE(says(text_of(latest() / report), "does not fail if any one of these faults is removed")) << report;
+    EXPECT_TRUE(says(text_of(latest() / report), "the smallest run needs all of these faults")) << report;
   for (const char* file : {"trace.jsonl", "logs/n0-server.log", "smallest-trace.jsonl", "smallest-logs/n0-server.log"})
     EXPECT_NE(text_of(latest() / found.folder / file), "") << file;
   const auto schema = nlohmann::json::parse(text_of(clio::test::source_dir() + "/docs/schema/gate-result.schema.json"));
@@ -171,7 +171,7 @@ TEST(ConfigurationOfServers, HasDefaultsAndRefusesWhatDoesNotFit) {
   EXPECT_TRUE(read(R"("system": "redis", "runtime": "sim")").value().cases[0].simulated_servers());
 
   EXPECT_TRUE(says(read(R"("server": "s")").error(), R"(subjects[0]: "server" needs "client")"));
-  EXPECT_EQ(read(R"("server": "s", "client": "c", "runtime": "tcp")", "disk").error(), "faults.f: the disk fault needs --runtime sim");
+  EXPECT_EQ(read(R"("server": "s", "client": "c", "runtime": "tcp")", "disk").error(), "faults.f: the \"disk\" fault needs --runtime sim");
   EXPECT_TRUE(says(read(R"("server": "s", "server_file": "f", "client": "c")").error(), "must have exactly one of"));
   EXPECT_TRUE(says(read(R"("server": "s", "client": "c", "nodes": 0)").error(), "subjects[0].nodes is 0"));
   EXPECT_TRUE(says(read(R"("server": "s", "client": "c", "nodes": 1, "settings": {"nodes": 2})").error(), "expected only one of them"));

@@ -30,8 +30,9 @@ TEST(SwarmInConfiguration, ChecksEveryValueOfAList) {
   const std::string server = R"("server": "s", "client": "c", "keeps": ["causal"], )";
   EXPECT_EQ(gate_with_subject(server + R"("nodes": [3, 0])").error(), "subjects[0].nodes is 0; expected a number from 1 to 63");
   EXPECT_EQ(gate_with_subject(server + R"("nodes": [])").error(), "subjects[0].nodes is []; expected at least one value");
-  EXPECT_TRUE(
-      gate_with_subject(server + R"("object": ["list", "my.lua"])").error().ends_with("to use a script, put it in a separate subject"));
+  EXPECT_TRUE(gate_with_subject(server + R"("object": ["list", "my.lua"])")
+                  .error()
+                  .ends_with("a list cannot contain a script, so use a separate subject for the script"));
   EXPECT_FALSE(gate_with_subject(server + R"("settings": {"transactions": [1, 4]})"));
   const Config filled =
       gate_with_subject(server + R"("settings": {"duration": "20s", "clients": 1, "think": ["2s", "10ms"]})", "all").value();
@@ -41,7 +42,7 @@ TEST(SwarmInConfiguration, ChecksEveryValueOfAList) {
   }
   const std::string quorums = R"("protocol": "quorum", "nodes": [3, 5], "settings": {"read-quorum": 2, "write-quorum": 2})";
   EXPECT_TRUE(
-      gate_with_subject(quorums).error().ends_with("give the protocol different guarantees; use a separate subject for each value"));
+      gate_with_subject(quorums).error().ends_with("the protocol's guarantees depend on the value; use a separate subject for each value"));
 }
 
 /// A gate of the included store's protocols under a plain swarm.

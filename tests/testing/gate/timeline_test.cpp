@@ -67,7 +67,7 @@ TEST_F(TimelineOfFailure, ShowsOnlyTheNearFaultsIfThereAreMany) {
   for (run::Time second = 11; second < 30; ++second) course_.faults.push_back(crash_at(second * run::kSecond));
   EXPECT_EQ(timeline(stale_).size(), 4U);
   for (run::Time second = 2; second < 11; ++second) course_.faults.push_back(crash_at(second * run::kSecond));
-  EXPECT_EQ(timeline(stale_).at(1), " 2.000 s            the first of 11 faults in this interval; see the report");
+  EXPECT_EQ(timeline(stale_).at(1), " 2.000 s            11 faults occur in this interval, starting here; see the report");
 }
 
 TEST(WordsOfFailure, SayClientAndFileButLeaveValuesAlone) {

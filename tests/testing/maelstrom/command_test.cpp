@@ -192,7 +192,8 @@ TEST_F(SimulatedMaelstromCommand, FailsAlsoIfItOnlyHandsOverItsRecord) {
 TEST_F(SimulatedMaelstromCommand, BeginsWithTheFaultsTheNamesTheArgumentsAndWarnings) {
   ASSERT_EQ(shell(": >my.py; $echo -n 3 --nemesis partition kill my.py node"), 0) << out_ << err_;
   for (const char* part : {"\nFaults: partition.\nNode names: n0, 3.\nEach node runs: node kill my.py node\n",
-                           "! The argument kill is passed to the nodes.", "Did you mean --node-count 3?", "will not find the file my.py"})
+                           "! The argument kill looks like part of --nemesis, but is passed to the nodes.", "Did you mean --node-count 3?",
+                           "will not find the file my.py"})
     EXPECT_TRUE(printed(part)) << part << "\n" << out_;
   EXPECT_FALSE(printed("the file node")) << out_;
 }
@@ -277,7 +278,7 @@ TEST_F(SimulatedMaelstromCommand, KeepsTheHistoryAfterASignalAndDoesNotCallItVal
 
 TEST_F(MaelstromCommand, SaysThatTimeIsReal) {
   EXPECT_EQ(shell("$echo --runtime real"), 0) << out_ << err_;
-  EXPECT_TRUE(printed("Time is real, so --seed does not reproduce a run exactly: --runtime selects real time.\n")) << out_;
+  EXPECT_TRUE(printed("The test runs in real time (--runtime selects real time), so --seed does not reproduce a run exactly.\n")) << out_;
 }
 
 TEST_F(MaelstromCommand, LeavesNoProcessAfterASignal) {

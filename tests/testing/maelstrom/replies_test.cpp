@@ -156,7 +156,7 @@ TEST(MaelstromReplies, AReplyToNoRequestIsAMistake) {
       {R"(,"in_reply_to":2)", R"(wrong-in-reply-to: sent echo_ok to c1 with "in_reply_to": 2, which is not a msg_id that c1 sent)"}};
   for (const auto& [member, found] : cases) {
     const Answered answered = answered_with(Workload::echo, "echo", "x", std::string(R"({"type":"echo_ok","echo":"x")") + member + "}");
-    EXPECT_EQ(answered.mistakes, std::string(found) + R"(; expected 1, the "msg_id" of the pending request of type echo)");
+    EXPECT_EQ(answered.mistakes, std::string(found) + R"(; expected "in_reply_to": 1, the "msg_id" of the pending request of type echo)");
     EXPECT_EQ(answered.completion, R"(info "x", :error :net-timeout)");
   }
 }
@@ -171,7 +171,8 @@ TEST(MaelstromReplies, TheSameInReplyToForEveryRequestIsAMistake) {
   ASSERT_EQ(cluster.mistakes.all().size(), 1U);
   const Mistake& mistake = cluster.mistakes.all().front();
   EXPECT_EQ(mistake.count, cluster.events("info").size());
-  EXPECT_NE(mistake.text.find(R"(with "in_reply_to": 1, but had already replied to that request; expected 2)"), std::string::npos)
+  EXPECT_NE(mistake.text.find(R"(with "in_reply_to": 1, but had already replied to that request; expected "in_reply_to": 2)"),
+            std::string::npos)
       << mistake.text;
 }
 
@@ -216,7 +217,8 @@ TEST(MaelstromReplies, ATypeThatANodeNeverAnswersIsNamed) {
   ASSERT_TRUE(cluster.run());
   ASSERT_EQ(cluster.mistakes.all().size(), 1U);
   EXPECT_EQ(cluster.mistakes.all().front().sentence(),
-            "n1 never replied to read (sent 2 times), although it replied to topology; expected a reply or an error for each request. "
+            "n1 never replied to requests of type read (sent 2 times), although it replied to requests of type topology; "
+            "expected a reply or an error for each request. "
             "Does the node handle that message type?");
 }
 

@@ -161,7 +161,7 @@ TEST_F(ShellNodes, ShowTheirProgressAndTheCommonestMessageWithoutChangingTheRun)
   const std::string history = run(script).history;
   std::ostringstream lines;
   EXPECT_EQ(run_test(test_, {.progress = &lines, .progress_after = {}}).value().history, history);
-  EXPECT_SAYS(lines.str(), " s of the run, 1 operation, 4 server messages, 75 % of type \"gossip\".\n");
+  EXPECT_SAYS(lines.str(), " s of the run; so far 1 operation and 4 server messages, 75 % of type \"gossip\".\n");
 }
 
 TEST_F(ShellNodes, ThatAreNeverAskedAfterARestartGetAWarning) {
@@ -200,7 +200,7 @@ TEST_F(ShellNodes, ThatDoNotComeBackAfterAKillHaveCrashed) {
 TEST_F(ShellNodes, ThatWaitForAPeerForEverAfterAKillAreNamed) {
   plan({100}, {{.kind = Fault::Kind::crash, .at = kSecond, .until = 2 * kSecond, .nodes = {kN0}}}, 15 * kSecond);
   const std::string script = "take; test -e lock && src=$me && reply hello && cat >/dev/null && exit; : >lock; reply init_ok; echoes";
-  EXPECT_SAYS(mistake(script, "not-back", Weight::warning), "had still not replied to init when the run ended");
+  EXPECT_SAYS(mistake(script, "not-back", Weight::warning), "was restarted, but had not replied to the init request when the run ended");
 }
 
 TEST_F(ShellNodes, GetOneInitInEachLife) {

@@ -107,7 +107,7 @@ TEST_F(ScenarioFile, NamesWhatIsWrong) {
   EXPECT_EQ(with(R"("nodes": ["n1"])", R"("nodes": ["n1"], "ratio": 1)"), "unknown field faults[2].ratio");
   EXPECT_EQ(with(R"(["n2", "n0"])", R"(["n2"])"), R"(faults[1].blocked[1] is ["n2"]; expected a sender and a receiver)");
   EXPECT_EQ(with(R"(["n1"]])", R"(["n1", "n0"]])"), "faults[0].groups[1] has n0, which is also in another group");
-  EXPECT_EQ(with("groups", "sides"), R"(faults[0].fault is "partition", which takes either "groups" or "blocked")");
+  EXPECT_EQ(with("groups", "sides"), R"(faults[0].fault is "partition", which needs exactly one of the fields "groups" and "blocked")");
 }
 
 }  // namespace

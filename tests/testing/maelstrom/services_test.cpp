@@ -166,7 +166,7 @@ TEST(MaelstromServices, SeqKvExplainsItsLastOldAnswer) {
   ASSERT_EQ(users.hints().size(), 1U);
   const std::string hint = users.hints().front();
   EXPECT_TRUE(hint.starts_with("seq-kv served 1 of 42 requests from a stale state. The last was n1's read of key 4 at 0.041 s: it found " +
-                               std::to_string(old) + ", but the newest value was 40. Sequential consistency allows this"))
+                               std::to_string(old) + ", but the newest value was 40. Sequential consistency allows stale reads of any age"))
       << hint;
 }
 

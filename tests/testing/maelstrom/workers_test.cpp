@@ -354,7 +354,7 @@ TEST(MaelstromWorkers, AnOperationWaitsOnlyForItsOwnWorker) {
 
 TEST(MaelstromWorkers, LinKvRefusesTheDefaultConcurrency) {
   EXPECT_EQ(Workers::refusal({.bin = "node"}),
-            "lin-kv needs a reader and a writer at each node for each key, so the number of workers must be a multiple of 10, but it is 5; "
+            "the number of clients is 5, but lin-kv needs a multiple of 10, because each key has a reader and a writer at every node; "
             "pass --concurrency 2n (or 4n, 6n, ...)");
 }
 
@@ -366,7 +366,7 @@ TEST(MaelstromWorkers, AScenarioOfOtherOperationsIsRefused) {
   };
   EXPECT_EQ(
       refusal(Workload::g_set, {{0, 0, "add", 1}, {0, 0, "add", 1}}),
-      R"(operation 2 of the scenario is "add" with 1; -w g-set expects read with null, or add with an integer that no other operation has)");
+      R"(operation 2 of the scenario is "add" with the value 1, but the g-set workload accepts only read with null, or add with an integer that no other operation has)");
   EXPECT_EQ(refusal(Workload::echo, {{0, 2, "echo", ""}}),
             "operation 1 of the scenario is for worker 2, but the last worker is 1; pass the --concurrency of the run that the scenario "
             "came from");

@@ -306,7 +306,8 @@ TEST(RoundAccounts, SayWhoTalkedAndLedWhatWasWrittenAndWhatCameLate) {
   const std::vector<Fault> schedule{{.kind = Fault::Kind::crash, .at = 5000, .until = 8000, .nodes = {node_at(1)}}};
   EXPECT_EQ(rounds_in_words(rounds, schedule, {}),
             (std::vector<std::string>{
-                "round 1, 1 to 5 ms: n0 and n1 could talk; earlier, n0 became leader; n1 became leader; clients wrote 4; clients may have "
+                "round 1, 1 to 5 ms: n0 and n1 could talk; before this round, n0 became leader; n1 became leader; clients wrote 4; clients "
+                "may have "
                 "written 5; afterwards n1 crashed",
                 "round 2, 9 to 12 ms: n1 and n2 could talk; n2 became leader; delayed packets arrived: 3 from n1 to n2 (waiting since "
                 "round 1)"}));

@@ -173,7 +173,7 @@ TEST_F(ScenarioShrinking, KeepsAllOperationsIfTheFindingIsAboutTheirShare) {
   });
   EXPECT_TRUE(result.smallest.plan == whole_.plan);
   EXPECT_TRUE(result.smallest.schedule->empty());
-  EXPECT_EQ(result.unfinished, "the finding depends on all operations of the run, so only faults were removed");
+  EXPECT_EQ(result.unfinished, "the failed check uses statistics over all operations, so shrinking removed only faults");
 }
 
 TEST_F(ScenarioShrinking, KeepsTheCauseOfUnavailability) {

@@ -66,10 +66,10 @@ TEST(Swarm, RefusesWhatItDoesNotKnow) {
   const auto error_of = [](const char* list, RuntimeKind runtime = RuntimeKind::sim) { return faults_of_servers(list, runtime).error(); };
   EXPECT_EQ(error_of("swarm,garbage"), "found \"garbage\"; expected garbage= with a fraction from 0 to 1");
   EXPECT_TRUE(error_of("swarm,-clocks").starts_with("found \"-clocks\" in a swarm's fault list; expected one of delay, "));
-  EXPECT_EQ(error_of("swarm,disk,-disk"), "found both disk and -disk; expected only one of them");
+  EXPECT_EQ(error_of("swarm,disk,-disk"), "found both \"disk\" and \"-disk\"; expected only one of them");
   EXPECT_EQ(error_of("swarm,scale=1"), "found \"scale=1\"; expected scale= with a time from 1ms to 60s");
   EXPECT_EQ(error_of("swarm,loss=2"), "found \"loss=2\"; expected loss= with a fraction from 0 to 1");
-  EXPECT_EQ(error_of("swarm,loss=0.1", RuntimeKind::tcp), "the loss fault needs --runtime sim");
+  EXPECT_EQ(error_of("swarm,loss=0.1", RuntimeKind::tcp), "the \"loss\" fault needs --runtime sim");
 }
 
 TEST(Swarm, DrawsTheSettingsThatAreNotFixed) {
@@ -249,9 +249,10 @@ TEST(Swarm, PlaysRoundsInSomeWorldsOrInAllOrInNone) {
   EXPECT_EQ(with_rounds(worlds_of("rounds,-partition")), 300);
   for (const char* list : {"swarm,-rounds", "swarm,-partition", "swarm,crash_every=2s"}) EXPECT_EQ(with_rounds(worlds_of(list)), 0) << list;
   EXPECT_EQ(faults_of_servers("rounds", RuntimeKind::tcp).error(),
-            "found \"rounds\", which requires servers in the simulator; use \"swarm\" instead");
-  EXPECT_TRUE(
-      faults_of_servers("rounds,corrupt", RuntimeKind::sim).error().starts_with("found corrupt, which cannot be combined with rounds"));
+            "found \"rounds\", which works only with servers that run in the simulator; use \"swarm\" instead");
+  EXPECT_TRUE(faults_of_servers("rounds,corrupt", RuntimeKind::sim)
+                  .error()
+                  .starts_with("found \"corrupt\", which cannot be combined with \"rounds\""));
   EXPECT_FALSE(swarm_of_store("rounds"));
   EXPECT_TRUE(swarm_of_store("swarm,-rounds"));
 }

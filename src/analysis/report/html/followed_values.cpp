@@ -64,7 +64,8 @@ void choose_updates(const History& history, const Counterexample& counterexample
     const std::string key = bare_text(history.key_name(history.key(update)));
     const char* const verb = history.kind(update) == Kind::append ? "appended" : history.kind(update) == Kind::add ? "added" : "written";
     const bool is_done = has_updated(history, update) && history.call(update) <= history.response(by);
-    followed.remark = value.to_json() + (is_done ? " was " + std::string(verb) + " to " : " is the value of an update of ") + key + ".";
+    followed.remark =
+        value.to_json() + (is_done ? " was " + std::string(verb) + " to " : " appears in an attempted update of ") + key + ".";
   };
   std::vector<OpId> told = counterexample.shown;
   std::stable_partition(told.begin(), told.end(), [&](OpId op) { return op == counterexample.blamed; });

@@ -3,7 +3,7 @@
 /** What may change. `same`: what has to be the same of each operation, besides its client, kind and key; `timed`: whether who came before whom has to be; `more`: whether there may be other operations. */
 const MAY = {
   answers: { said: "only results have changed", same: ["given", "outcome"], timed: true },
-  outcomes: { said: "only outcomes have changed", same: ["given", "answer"], timed: true },
+  outcomes: { said: "only outcomes (completed, failed or no response) have changed", same: ["given", "answer"], timed: true },
   times: { said: "only times have changed", same: ["given", "answer", "outcome"] },
   additions: { said: "the original operations are unchanged", same: ["given", "answer", "outcome"], timed: true, more: true },
 };

@@ -45,7 +45,7 @@ EXERCISES.push(
   {
     topic: "In the store: consensus", title: "Make Paxos decide two values",
     about: "Try the steps that broke the previous approach: get one value accepted by a majority, then propose another value at a node that has not seen the first. You may drop and duplicate messages, and crash nodes.",
-    hint: "Propose at n0, and deliver prepare, promised and accept between n0 and n1 only. Propose at n2, and deliver its prepare to n1. Look at n1's reply, and at the value in n2's accept. Then press \"Let it run\".",
+    hint: "Propose at n0, and deliver the 'prepare', 'promised' and 'accept' messages between n0 and n1 only. Propose at n2, and deliver its 'prepare' to n1. Look at n1's reply, and at the value in n2's 'accept'. Then press \"Let it run\".",
     settings: { protocol: "paxos", approach: "paxos", "back-off": "yes", nodes: 3, clients: 2 },
     goal: { "two-proposals": "two different values are proposed", adopted: "a proposer adopts an already accepted value instead of its own", "both-answered": "both clients have received a response" },
     lesson: "No choice of steps decides two values. A chosen value was accepted by a majority. A later proposer needs promises from a majority, and two majorities share a node. That node reports the value, and the proposer must adopt it.",

@@ -84,7 +84,8 @@ class OpenFolder final : public Description {
       listing[name] = entry->d_type, real_numbers[name] = entry->d_ino;
     }
     if (const std::string other = folder.kind == Place::Kind::real ? files.inputs.lists(path, listing) : ""; !other.empty())
-      call.remark("sees the original run's listing of " + path + ", although " + other + " has since been added or removed");
+      call.remark("lists the directory " + path + ", in which " + other +
+                  " has been added or removed since the original run; the simulator returns the original listing");
     entries_ = {{".", DT_DIR}, {"..", DT_DIR}};
     for (const auto& [name, type] : listing) {
       entries_.push_back({name, type});

@@ -33,7 +33,7 @@ SavedProcess::SavedProcess(Process& process, std::vector<OpenFile> open_files, c
   const std::string who = "the " + process.program->command.name;
   const auto is_stuck = [](const OpenFile& file) { return file.needs_its_path() && file.path.empty(); };
   if (std::any_of(open_files_.begin(), open_files_.end(), is_stuck))
-    throw Error(who + " holds a lock on a deleted file, or through a shared file descriptor");
+    throw Error(who + " holds a file lock that cannot be copied, because the file is deleted or its descriptor is shared");
   if (process.descriptors.use_count() > 1) throw Error(who + " has processes that share one file descriptor table");
   read_mappings(files);
   for (const std::unique_ptr<Thread>& thread : process.threads)
@@ -59,7 +59,7 @@ void SavedProcess::read_mappings(const SavedFiles& files) {
     // Truncating a file, as a branch and its restore may do, also takes these pages from the original.
     if (has_own_pages && files.has_inode(one.inode))
       throw Error("the " + process_.program->command.name +
-                  " executes a file in its data directory, or has modified a private mapping of such a file");
+                  " executes a file in its data directory, or has modified a private mapping of a file in that directory");
   }
 }
 

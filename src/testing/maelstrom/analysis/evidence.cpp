@@ -112,7 +112,7 @@ std::optional<Finding> Evidence::finding_of(const Judgement& judgement, const Mo
     const std::string why = verdict != nullptr && !verdict->applies
                                 ? ": " + verdict->reason
                                 : " within its limits. A shorter --time-limit or a lower --rate makes the search smaller";
-    return doubt("undecided", "Clio could not decide " + std::string(name) + why + ".");
+    return doubt("undecided", "Clio could not decide whether the history satisfies " + std::string(name) + why + ".");
   }
   std::string text = "The history violates " + std::string(name);
   if (!verdict->counterexample) return finding(std::string(name), text + ".", {});

@@ -121,7 +121,7 @@ void find_surplus_elements(const Evidence& evidence, const std::vector<SetElemen
     const bool is_text = foreign.front()->value.as_string() != nullptr;
     const std::string text = read_text(read) + " contains the element " + elements_text({foreign.front()}) + ", which no client added." +
                              (is_text ? " Clients add numbers, and a string is not a number." : "");
-    results.findings.push_back(evidence.finding("foreign-element", text, {&read}, "Maelstrom ignores elements that nobody added."));
+    results.findings.push_back(evidence.finding("foreign-element", text, {&read}, "Maelstrom ignores elements that no client added."));
   }
   const auto refused = [](const SetElement& element) {
     return element.add != nullptr && element.add->outcome == Outcome::fail && element.last_present != nullptr;
@@ -275,7 +275,7 @@ WorkloadResults judge_counter(const Evidence& evidence) {
                              final_read_text(evidence, *differing) + " returned " + evidence.shown(differing->answered) + ".";
     results.findings.push_back(
         evidence.finding("final-reads-disagree", text, {reads.front(), differing},
-                         "Maelstrom checks each final read separately, so nodes may disagree about adds with an unknown outcome."));
+                         "Maelstrom checks each final read separately, so it does not require the nodes to agree on the final value."));
   }
   doubt_silent_nodes(evidence, results);
   ReadOptions options;

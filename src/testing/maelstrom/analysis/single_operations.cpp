@@ -204,8 +204,8 @@ WorkloadResults judge_lin_kv(const Evidence& evidence) {
     as_knossos.fail_cas = ReadOptions::FailCas::none;
     if (all_hold(evidence.judged(evidence.read(as_knossos), {&kLinearizable}, Depth::findings)))
       finding->stricter =
-          "Maelstrom does not check reads of null or the errors 20 (key-does-not-exist) and 22 (precondition-failed), so it does not "
-          "notice when they are wrong.";
+          "Maelstrom does not check whether a read of null, an error 20 (key-does-not-exist) or an error 22 (precondition-failed) "
+          "was the correct response.";
   }
   results.take(std::move(judgement), std::move(finding));
   return results;

@@ -155,9 +155,10 @@ class IsolationLevels {
         const Verdict* const stronger = verdict_of(judgement, *model.holds_with);
         if (stronger == nullptr || stronger->answer != Answer::violated)
           return evidence_.finding_of(judgement, *model.holds_with, model.name);
-        return Evidence::doubt("undecided", "Clio cannot decide " + std::string(model.name) +
-                                                " for this history, which violates the stronger " + std::string(model.holds_with->id) +
-                                                ". Use read-committed, snapshot-isolation or serializable.");
+        return Evidence::doubt("undecided", "Clio cannot decide whether the history satisfies " + std::string(model.name) +
+                                                ". The history violates " + std::string(model.holds_with->id) +
+                                                ", but that is a stronger model. Set --consistency-models to read-committed, "
+                                                "snapshot-isolation or serializable.");
       }
     }
     return std::nullopt;
@@ -304,7 +305,7 @@ WorkloadResults judge_transactions(const Evidence& evidence) {
   std::optional<Finding> finding = levels.finding_of(judgement);
   if (finding && finding->validity == Validity::invalid) {
     finding->stricter = cycle
-                            ? "Maelstrom infers too little about the order of a register's writes to find this cycle (G0)."
+                            ? "Maelstrom misses this cycle (G0), because it infers less than Clio about the order of a register's writes."
                             : "At this isolation level, Maelstrom lets a transaction miss its own write, which Adya's definition forbids.";
   }
   if (future && (!finding || finding->validity != Validity::invalid)) finding = std::move(future);

@@ -75,16 +75,16 @@ Counterexample write_cycle_of(const History& history, const std::vector<Overwrit
     std::string because = "For key " + history.key_name(history.key(step.later)).to_json() + ", the transaction in " + line(step.later) +
                           " overwrote the value " + value(step.earlier) + " (written in " + line(step.earlier) + ") with " +
                           value(step.later);
-    because +=
-        history.value(step.read) == history.value(step.earlier)
-            ? " after reading it"
-            : ": the node had stored " + value(step.earlier) + " before the read in " + line(step.read) + " returned " + value(step.later);
+    because += history.value(step.read) == history.value(step.earlier)
+                   ? " after reading it"
+                   : ". This order follows from the read in " + line(step.read) + ", which returned " + value(step.later) +
+                         " from a node that had stored " + value(step.earlier) + " earlier";
     found.explanation.append(because).append(". ");
     found.cycle.push_back(
         {.from = step.earlier, .to = step.later, .relation = Relation::write_order, .key = history.key(step.later), .because = because});
     found.operations.insert(found.operations.end(), {step.earlier, step.later, step.read});
   }
-  found.explanation += "So the writes of these transactions are interleaved.";
+  found.explanation += "So these transactions overwrite each other's writes in a cycle.";
   std::sort(found.operations.begin(), found.operations.end());
   found.operations.erase(std::unique(found.operations.begin(), found.operations.end()), found.operations.end());
   found.shown = found.operations;

@@ -69,7 +69,7 @@ void Attendance::report(const Test& test, Mistakes& mistakes) const {
     mistakes.add({.kind = "never-answered",
                   .node = name,
                   .at = at,
-                  .text = "never replied to " + joined(ignored, " or ") + ", although it replied to " +
+                  .text = "never replied to requests of type " + joined(ignored, " or ") + ", although it replied to requests of type " +
                           (answered.empty() ? "init" : joined(answered, ", ")) +
                           "; expected a reply or an error for each request. Does the node handle that message type?"});
   }
@@ -140,9 +140,9 @@ void Client::receive_stray(const Message& message, std::optional<std::string_vie
   if (message.type != "error" && !message.type.ends_with("_ok")) return;
   const std::string& name = around_.network.name(address_);
   const std::string sent = "sent " + excerpt(message.type) + " to " + name;
-  const std::string expected = then_ ? "; expected " + std::to_string(asked_.size()) + R"(, the "msg_id" of the pending request of type )" +
-                                           std::string(request_.type)
-                                     : R"(; expected the "msg_id" of the request)";
+  const std::string expected = then_ ? R"(; expected "in_reply_to": )" + std::to_string(asked_.size()) +
+                                           R"(, the "msg_id" of the pending request of type )" + std::string(request_.type)
+                                     : R"(; expected "in_reply_to" to be the "msg_id" of the request)";
   if (!in_reply_to) {
     complain(message, "no-in-reply-to", sent + R"( without "in_reply_to")" + expected);
   } else {
@@ -161,8 +161,8 @@ void Client::receive_again(const Message& message, std::int64_t in_reply_to) {
   repeated =
       mistake_in(message, "wrong-in-reply-to",
                  "sent " + message.type + " to " + around_.network.name(address_) + R"( with "in_reply_to": )" +
-                     std::to_string(in_reply_to) + ", but had already replied to that request; expected " + std::to_string(asked_.size()) +
-                     R"(, the "msg_id" of the pending request of type )" + std::string(request_.type));
+                     std::to_string(in_reply_to) + R"(, but had already replied to that request; expected "in_reply_to": )" +
+                     std::to_string(asked_.size()) + R"(, the "msg_id" of the pending request of type )" + std::string(request_.type));
 }
 
 Reply Client::reply_of(const Message& message, const Fields& body) {

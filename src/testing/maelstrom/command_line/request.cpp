@@ -113,8 +113,9 @@ void check_node_name(const std::string& name) {
   if (name.empty() || name.size() > kNodeNameMax || !alphanumeric(name.front()) || !std::all_of(name.begin(), name.end(), allowed)) {
     refuse("expected at most " + std::to_string(kNodeNameMax) + " letters, digits, '.', '-' and '_', with a letter or digit first");
   }
-  if (std::count(std::begin(kServiceNames), std::end(kServiceNames), name) > 0) refuse("that name belongs to a service");
-  if (name.front() == 'c' && number_in<std::uint64_t>(name.substr(1))) refuse("the clients are called c0, c1, ...");
+  if (std::count(std::begin(kServiceNames), std::end(kServiceNames), name) > 0)
+    refuse("that name is reserved for one of Maelstrom's built-in services");
+  if (name.front() == 'c' && number_in<std::uint64_t>(name.substr(1))) refuse("the names c0, c1, ... are reserved for clients");
 }
 
 /// Jepsen joins the file, the list and the single names. --node-count replaces only the list.
@@ -211,7 +212,8 @@ std::vector<std::string> warnings_about(const Words& words, const Test& test) {
   const auto is_number = [](const std::string& name) { return number_in<std::uint64_t>(name).has_value(); };
   if (std::count_if(test.nodes.begin(), test.nodes.end(), is_number) == 1) {
     const std::string& name = *std::find_if(test.nodes.begin(), test.nodes.end(), is_number);
-    warnings.push_back("A node is called " + name + ", because --nodes and -n take names. Did you mean --node-count " + name + "?");
+    warnings.push_back("A node is called \"" + name + "\", because --nodes and -n take names, not a count. Did you mean --node-count " +
+                       name + "?");
   }
   for (const std::string& word : test.arguments) {
     std::error_code unknown;
@@ -276,7 +278,7 @@ Request request_of(const Words& words) {
                   .into = words.value("--into").value_or(""),
                   .locate = words.value("--locate").value_or("")};
   if (!request.record.empty() && (words.values("--seed").size() > 1 || words.values("--runtime").size() > 1))
-    throw UsageError("the options set --seed or --runtime, but the gate sets these itself");
+    throw UsageError("the gate sets --seed and --runtime itself; remove them from the subject's Maelstrom options");
   const std::optional<std::uint64_t> jobs = whole_option(words, "--jobs", 1, kJobsMax);
   Test& test = request.test;
   if (request.store.empty()) refuse_value("--store", "", "expected a directory");

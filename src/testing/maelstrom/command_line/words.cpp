@@ -122,7 +122,7 @@ std::string_view without_leading_dashes(std::string_view word) {
 /// that may be meant for the nodes all the same.
 std::optional<std::string> check_for_typo(const std::string& word, const std::vector<OptionRow>& rows) {
   const std::string name = word.substr(0, word.find('=')), bare(without_leading_dashes(name));
-  const std::string silence = " If it is meant for the nodes, put it after --.";
+  const std::string silence = " If the argument is meant for the nodes, put it after -- to silence this warning.";
   for (const OptionRow& row : rows) {
     if (row.group.empty()) continue;
     if (row.letter == "-" + bare && name != bare && !name.starts_with('-'))
@@ -135,7 +135,9 @@ std::optional<std::string> check_for_typo(const std::string& word, const std::ve
   std::vector<std::string> items = split_at_commas(word);
   std::erase(items, "");
   if (items.empty() || !std::all_of(items.begin(), items.end(), is_fault)) return std::nullopt;
-  return "The argument " + word + " is passed to the nodes. Separate faults with commas and no spaces: --nemesis partition,kill." + silence;
+  return "The argument " + word +
+         " looks like part of --nemesis, but is passed to the nodes. Separate faults with commas and no spaces: --nemesis partition,kill." +
+         silence;
 }
 
 }  // namespace

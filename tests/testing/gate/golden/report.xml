@@ -27,7 +27,7 @@ least staleness bound: 0
     <testcase classname="async-primary-backup / mixed / all" name="keeps linearizable" time="0.000000">
       <failure type="violated" message="linearizable is violated in 3 of 100 runs, first under seed 17">seed 17: linearizable is violated: stale read
 P2 found no value in k0 at n3, 80 us after n1 had acknowledged the write of 1.
-cause: n3 was one version behind (0 of 1).
+cause: n3 was one version behind (0 instead of 1).
 meanwhile: clog of n3, during the read
 simulator: Asynchronous replication: n3 applied the write of 1 only 110 us after it had answered.
 
@@ -35,7 +35,7 @@ simulator: Asynchronous replication: n3 applied the write of 1 only 110 us after
   P2:           R(k0)-
 
 key k0, lines 4 and 7 of clio-gate/runs/async/17/history.jsonl
-shrunk from 200 operations and 5 faults to 2 and 1
+shrunk from 200 operations and 5 faults to 2 operations and 1 fault
   1. t=100 n1 received W(k0)1
   2. t=120 n1 acknowledged it
   3. t=200 n3 answered the read
@@ -102,7 +102,7 @@ least staleness bound: at least 3ms (seed 2)
     <testcase classname="multi-paxos / mixed / all" name="keeps linearizable" time="0.000000"/>
     <testcase classname="multi-paxos / mixed / all" name="keeps its invariants" time="0.000000"/>
     <testcase classname="multi-paxos / mixed / all" name="answers everything once healed" time="0.000000">
-      <failure type="not-available" message="not every request got a response after the faults were healed in 2 of 100 runs, for example under seed 30">seed 30: 3 operations were not answered within 5 s once the faults had healed
+      <failure type="not-available" message="not every request got a response after the faults were healed. This happened in 2 of 100 runs, for example under seed 30">seed 30: 3 operations were not answered within 5 s once the faults had healed
 not every request got a response after the faults were healed: clio-gate/runs/multi-paxos/30
 replay: clio record --protocol multi-paxos --seed 30 -o history.jsonl
 </failure>
@@ -135,7 +135,7 @@ replay: clio-gate/runs/mystore/seed-3/repro.sh
 </error>
     </testcase>
     <testcase classname="mystore" name="ends within its limit" time="0.000000">
-      <error type="cut-short" message="the run reached a limit before it finished in 1 of 3 runs"/>
+      <error type="cut-short" message="the run reached a limit before it finished. This happened in 1 of 3 runs"/>
     </testcase>
     <testcase classname="mystore" name="does something" time="0.000000">
       <error type="nothing-done" message="no write succeeded in 1 of 3 runs"/>

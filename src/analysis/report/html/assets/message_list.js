@@ -81,7 +81,7 @@ function messageDetails(page, i) {
     message.late &&
       (message.overtaken
         ? "late: overtaken by a later message on this link"
-        : `late: the median delay is ${history.duration(trace.typical)}`),
+        : `late compared with the median delay of ${history.duration(trace.typical)}`),
     !message.client && !trace.named && `message ${message.number} on this link`,
     `line ${message.line} of the trace`,
   ];
@@ -215,7 +215,7 @@ class MessageList {
       ),
     );
     const amount = rows.length < all.length ? `${rows.length} of ${grouped(all.length)}` : grouped(rows.length);
-    const hidden = this.hidden ? `; the filter hides ${grouped(this.hidden)} of the page's ${grouped(trace.messages.length)}` : "";
+    const hidden = this.hidden ? `; the filter hides ${grouped(this.hidden)} of the ${count(trace.messages.length, "message")} on this page` : "";
     replace(this.rows, h("table", { class: "plain" }, h("caption", {}, `Messages in view: ${amount}${hidden}`), h("tbody", {}, rows)));
     rows
       .find((row) => row.dataset.message === focused)

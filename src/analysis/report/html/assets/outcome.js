@@ -74,7 +74,7 @@ function outcomeOf(page) {
 /** What of a long trace the page lacks, and where that stands in the file. */
 function gapsOf(page) {
   const { history, trace } = page,
-    nouns = { events: ["message"], bodies: ["body", "bodies"], logs: ["log line"] };
+    nouns = { events: ["message"], bodies: ["message body", "message bodies"], logs: ["log line"] };
   if (!trace?.gaps.length) return null;
   const totals = Object.keys(nouns).map((part) => [part, trace.gaps.reduce((sum, gap) => sum + (gap.part === part ? gap.count : 0), 0)]);
   const said = totals.filter(([, total]) => total > 0).map(([part, total]) => count(total, ...nouns[part]));

@@ -1065,7 +1065,7 @@ function legend(page) {
       { class: "legend" },
       swatch("message", "message"),
       swatch("client", "request, reply"),
-      swatch("leads", "message of an operation shown"),
+      swatch("leads", "belongs to a displayed operation"),
       swatch("lost", "lost"),
       swatch("late", "late"),
       swatch("fault", "fault"),

@@ -195,7 +195,7 @@ function violationCard(page, violation, number) {
       `${count(violation.operations.length, "operation")}: `,
       violation.operations.slice(0, 100).map((op, i) => [i ? ", " : "", opLink(page, op)]),
       violation.operations.length > 100 ? ` and ${violation.operations.length - 100} more` : null,
-      violation.updatesLeftOut ? `, and ${count(violation.updatesLeftOut, "update")} shown only in the whole history` : null,
+      violation.updatesLeftOut ? `, and ${count(violation.updatesLeftOut, "update")} that only the “whole history” view shows` : null,
       violation.minimal ? ". Each is needed for the violation." : ".",
       violation.validated ? " An independent validator has confirmed the violation." : null,
     ),
@@ -278,16 +278,16 @@ function measuresOf(history) {
         "p",
         {},
         staleness.stale
-          ? `${count(staleness.stale, "read")} of ${grouped(staleness.reads)} certainly returned an overwritten value, up to ${count(staleness.versionsMax, "version")}${staleness.timeMax ? ` and ${history.duration(staleness.timeMax)}` : ""} behind.`
+          ? `${count(staleness.stale, "read")} of ${grouped(staleness.reads)} certainly returned an overwritten value. They were stale by up to ${count(staleness.versionsMax, "version")}${staleness.timeMax ? ` and ${history.duration(staleness.timeMax)}` : ""}.`
           : `Of ${count(staleness.reads, "read")}, none is known to have returned an overwritten value.`,
-        " These are lower bounds.",
+        " The true staleness may be higher.",
         staleness.k ? ` The history is ${staleness.k === 3 ? "not 2-atomic" : staleness.k === 2 ? "2-atomic" : "atomic"}.` : null,
       ),
       staleness.stale
         ? h(
             "table",
             { class: "plain bars" },
-            h("caption", {}, "Reads by number of versions behind"),
+            h("caption", {}, "Reads by staleness, in versions"),
             h(
               "tbody",
               {},
@@ -434,10 +434,10 @@ function missedText(page, missed) {
   return h(
     "p",
     { class: "cause" },
-    "It missed ",
+    "This read missed ",
     opLink(page, missed.write, history.full(missed.write)),
-    `, acknowledged at ${history.time(missed.acknowledged)}: `,
-    `${node === undefined ? "the replica" : trace.nodes[node]} responded at ${history.time(missed.answered)}, `,
+    `, which was acknowledged at ${history.time(missed.acknowledged)}: `,
+    `${node === undefined ? "the replica" : trace.nodes[node]} responded to the read at ${history.time(missed.answered)}, `,
     isFinite(missed.applied) ? `but applied the write only at ${history.time(missed.applied)}. ` : "and did not have the write. ",
     message
       ? message.lost

@@ -280,7 +280,7 @@ class StoryRows {
         h("b", {}, title),
         places.length === 0
           ? " nothing."
-          : places.length > KNOWN_LISTED_MAX && ` the last ${KNOWN_LISTED_MAX} of ${grouped(places.length)}`,
+          : places.length > KNOWN_LISTED_MAX && ` (showing the last ${KNOWN_LISTED_MAX} of ${grouped(places.length)})`,
       ),
       h(
         "ul",
@@ -303,8 +303,9 @@ class StoryRows {
           h(
             "b",
             {},
-            `The first messages between ${story.columns[catchUp.node + 1]} and ${node}, and their log lines, after ${story.columns[catchUp.node + 1]} acknowledged `,
-            quoted(`“${requestWords(story.history, catchUp.operation)}” (repeats omitted):`),
+            `${story.columns[catchUp.node + 1]} acknowledged `,
+            quoted(`“${requestWords(story.history, catchUp.operation)}”`),
+            `. The next messages between ${story.columns[catchUp.node + 1]} and ${node}, with the nodes' log lines (repeats omitted):`,
           ),
         ),
         h(
@@ -313,7 +314,7 @@ class StoryRows {
           catchUp.lines.map((number) => line(story.byLine.get(number))),
         ),
       ],
-      list(`${node} responded at ${story.time(story.at(known.at))}. Received from other nodes since the request:`, known.reached),
+      list(`${node} responded at ${story.time(story.at(known.at))}. While handling the request, it received from other nodes:`, known.reached),
       list("Still in flight or lost:", known.underWay),
     );
   }

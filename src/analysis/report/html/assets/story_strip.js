@@ -140,7 +140,7 @@ function stripLegend(story) {
       entry(
         "story-cell leads",
         quoted(claim ? `leader, according to log lines like “${story.textOf(claim)}”` : "leader, according to its log"),
-        "A node counts as the leader once it logs that it leads. That ends when it logs a step-down or stops, or when another node logs that it leads",
+        "A node is shown as the leader once its log claims leadership. It stays the leader until it logs a step-down or stops, or until another node claims leadership",
       ),
   );
 }

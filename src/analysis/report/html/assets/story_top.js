@@ -67,7 +67,7 @@ function disagreeingLines(page) {
       h(
         "span",
         { class: "sub" },
-        `Lines of this kind agreed in ${comparedRuns(trace.comparedWith)}. If they must always agree, add `,
+        `Log lines with this pattern never disagreed in ${comparedRuns(trace.comparedWith)}. To make a disagreement fail the test, add `,
         h("code", {}, shown(`"agree": [${JSON.stringify(rule)}]`)),
       ),
     ),
@@ -147,7 +147,7 @@ function storyTop(page) {
         "p",
         {},
         quoted(shown(first.text)),
-        data.needs && h("span", { class: "sub" }, quoted(` (This run needs ${shown(data.needs)} to fail.)`)),
+        data.needs && h("span", { class: "sub" }, quoted(` (Faults required for this failure: ${shown(data.needs)}.)`)),
       ),
     links.length > 0 &&
       h(
@@ -191,7 +191,7 @@ function replayPanel({ about, account, commands, capture, outcome }) {
           "p",
           {},
           h("a", { href: capture }, capture),
-          " in this page's directory contains all traffic of this run, including the clients'. Its timestamps, shown as UTC time of day, match the seconds on this page. Secrets appear in it as they were sent.",
+          " in this page's directory contains all traffic of this run, including the clients'. Display its timestamps as UTC time of day to match the times on this page. Secrets in the capture are not redacted.",
         ),
       ),
   );

@@ -1,0 +1,91 @@
+// Reads the times of one row: a call and a return, one of them with a duration, or a single timestamp.
+// Tested by tests/adapters/table_test.cpp.
+#include <algorithm>
+#include <limits>
+
+#include "adapters/table/advice.hpp"
+#include "adapters/table/table_reader.hpp"
+
+namespace clio::table {
+namespace {
+
+/// Describes the expected format, for the error about a time that cannot be parsed.
+std::string a_time_for(std::string_view text) {
+  const std::string expected = "a number or a date with a time of day, such as 2024-05-31T12:00:00Z";
+  const bool without_hours = std::count(text.begin(), text.end(), ':') == 1;  // 15:01.1
+  return without_hours ? expected + " (a spreadsheet may have hidden the hours: format the column as hh:mm:ss.000 before saving)"
+                       : expected;
+}
+
+}  // namespace
+
+/// Reads a row that has a duration, and either a call time or a return time.
+std::string TableReader::read_span(Operation& row) {
+  const Field field = columns_.has(Field::call) ? Field::call : Field::response;
+  const auto given_time = times_.of(cell(field).text);
+  if (!given_time)
+    return "found the " + std::string(names::name_of(field)) + " " + shown(cell(field).text) + "; expected " + a_time_for(cell(field).text);
+  row.call = *given_time;
+  if (!given(Field::duration)) {
+    if (field == Field::response) return "found only a return time; expected a call time or a duration as well";
+    row.status = Status::unknown;
+    return {};
+  }
+  const auto took = times_.duration(cell(Field::duration).text, duration_unit_, times_unit_);
+  if (!took || *took < 0 || *took > kNever / 4 || *given_time > kNever / 2 || *given_time < -(kNever / 2))
+    return "found the duration " + shown(cell(Field::duration).text) + "; expected a number, such as 2.5 or 2.5ms";
+  row.response = *given_time + (field == Field::call ? *took : 0);
+  row.call = row.response - *took;
+  // Rounding can make the call appear to precede the process's previous response.
+  const std::size_t slot = index(row.process);
+  if (slot >= last_point_.size()) last_point_.resize(slot + 1, std::numeric_limits<Time>::min());
+  if (row.call < last_point_[slot] && row.call >= last_point_[slot] - builder_.header().clock_uncertainty) {
+    row.call = last_point_[slot];
+    row.response = std::max(row.response, row.call);
+  }
+  last_point_[slot] = row.response;
+  return {};
+}
+
+std::string TableReader::read_times(Operation& row) {
+  row.status = Status::ok;
+  if (point_) return read_point();
+  if (spans_) return read_span(row);
+  if (!timed_) return {};
+  const auto call = time(Field::call);
+  if (!call) return "found the call time " + shown(cell(Field::call).text) + "; expected " + a_time_for(cell(Field::call).text);
+  row.call = *call;
+  if (!given(Field::response)) {
+    row.status = Status::unknown;
+    return {};
+  }
+  const auto response = time(Field::response);
+  if (!response || *response == kNever)
+    return "found the return time " + shown(cell(Field::response).text) + "; expected an empty cell, or " +
+           a_time_for(cell(Field::response).text);
+  row.response = *response;
+  return {};
+}
+
+/// A single timestamp does not define a real-time order. The rows must still be sorted by it, because their order is the session order.
+std::string TableReader::read_point() {
+  if (!given(*point_)) return {};
+  const auto now = time(*point_);
+  if (!now)
+    return "found the time " + shown(cell(*point_).text) + "; expected a number or a date with a time of day, such as 2024-05-31T12:00:00Z";
+  Value process;
+  if (!read_name(cell(Field::process), process).empty()) return {};
+  const std::size_t slot = index(builder_.process(process));
+  if (slot >= last_point_.size()) last_point_.resize(slot + 1, std::numeric_limits<Time>::min());
+  if (*now < last_point_[slot]) {
+    const std::string& name = columns_[*point_].name;
+    return "found the time " + shown(cell(*point_).text) + " in the column " + shown(name) +
+           ", which is earlier than the time in the process's previous row; expected rows sorted by time." +
+           offer(options_, {{"the column contains something else, such as a duration, and the rows are in order", {{"ignore", name}}}}) +
+           choice("Otherwise sort the rows by " + shown(name));
+  }
+  last_point_[slot] = *now;
+  return {};
+}
+
+}  // namespace clio::table
