@@ -18,7 +18,7 @@ enum class Part : std::uint8_t {
   nothing,   ///< the field is ignored, because the invocation already had it
 };
 
-/// Decides how to use one field of a completion. The field is called `name`, and its value is `told`. `asked` is the field's value in the
+/// Decides how to use one field of a completion. `name` and `told` are the field's name and value. `asked` is the field's value in the
 /// invocation, or null if the invocation has no such field. `has_result` is true if the completion has a field "result".
 [[nodiscard]] Part part_of(std::string_view operation, std::string_view name, const Value* asked, const Value& told, bool has_result);
 

@@ -11,16 +11,19 @@
 /// A byte encoding of values that makes comparison cheap: equal values have equal bytes. As in Lua, an empty object is encoded as an empty
 /// list, and an object with the fields 1 .. n as a list of n elements.
 ///
-/// - 0x80 + n, or 'h' and two bytes, or 'i' and eight bytes: an integer, in the shortest form that fits
-/// - 'u' and eight bytes: an integer above 2^63 - 1
-/// - 'd' and a double: any other number
-/// - 's', a length and the bytes: a string
-/// - 'n', 't', 'f': null, true, false
-/// - '{', Sizes and the contents: a list, or an object's fields sorted by name, each name followed by its value
-/// - '(', Sizes and the contents: a Lua table that JSON cannot express, because it has both elements and fields, or keys that are not
-///   strings
-/// - '&', Sizes and the contents: the first occurrence of a table that appears several times in a state
-/// - 'r' and the offset of an earlier '&': a later occurrence of that table
+/// Each value starts with a tag byte, and most tags are followed by a payload. An integer uses the shortest form that fits.
+///
+/// - 0x80 to 0xff: the integers 0 to 127
+/// - 'h', two bytes: an integer
+/// - 'i', eight bytes: an integer
+/// - 'u', eight bytes: an integer above 2^63 - 1
+/// - 'd', a double: any other number
+/// - 's', length, bytes: a string
+/// - 'n' or 't' or 'f': null, true or false
+/// - '{', `Sizes`, contents: a list or an object. An object's fields are sorted by name, and each name is followed by its value.
+/// - '(', `Sizes`, contents: a Lua table that JSON cannot express, because it has both elements and fields, or keys that are not strings
+/// - '&', `Sizes`, contents: the first occurrence of a table that appears several times in a state
+/// - 'r', the offset of an earlier '&': a later occurrence of that table
 namespace clio::value_bytes {
 
 constexpr unsigned char kSmall = 0x80;  ///< a byte with this bit set encodes an integer below 0x80

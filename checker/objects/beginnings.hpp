@@ -37,7 +37,7 @@ class Beginnings {
   [[nodiscard]] StateId append(StateId state, Sequence piece) {
     return state == kUnread ? kUnread : grown(states_[static_cast<std::uint32_t>(state)], piece);
   }
-  /// True if appends can turn `state` into `whole`, which must be the state of a read's result.
+  /// True if appends can turn `state` into `whole`. The caller must obtain `whole` by passing the result of a read to of().
   [[nodiscard]] bool begins(StateId state, StateId whole) const {
     const Beginning &part = states_[static_cast<std::uint32_t>(state)], &all = states_[static_cast<std::uint32_t>(whole)];
     return part.first <= all.first && all.first < part.end && part.length <= all.length;

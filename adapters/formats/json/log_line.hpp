@@ -12,7 +12,7 @@ namespace clio {
 struct LogPair {
   std::string_view name;
   std::string_view value;  ///< as written, including its quotes
-  std::string_view words;  ///< an unquoted value plus the words after it (`timed out` in `error=timed out`); empty if none follow
+  std::string_view words;  ///< the value plus the words after it (`timed out` in `error=timed out`); empty if none follow
 };
 
 /// Splits a logfmt line into pairs. A value ends at the first space outside quotes and brackets. Returns the text before the first pair.

@@ -31,7 +31,7 @@ struct Swarm {
   std::map<std::string, std::string, std::less<>> fixed = {};  ///< the parameters of Faults that have the same value in every profile
   Time scale = 0;      ///< the time scale: roughly how long the store is unavailable after a crash; 0 if not yet measured
   Time scale_min = 0;  ///< if not 0, each profile gets a random time scale between this and `scale`
-  /// The longest time that a disk sync may take in any profile, or 0 if not measured. Packets are delayed by at most half of this time.
+  /// The longest time that a disk sync may take in any profile, or 0 if not measured. Faults::lag is at most half of this time.
   Time slowest = 0;
   bool only_rounds = false;  ///< true if every profile uses rounds (rounds.hpp)
   /// Whether rounds are a good way to test the system, or `nullopt` if not yet known. If false, most profiles concentrate on one kind of

@@ -15,8 +15,8 @@ namespace clio {
 class Flood {
  public:
   static constexpr std::int64_t kUsualLimit = 100'000;
-  /// A run's budget is kForEachSecond messages per virtual second, plus kForEachOperation messages per completed operation. The run is
-  /// stopped once it is more than the constructor's `limit` messages over budget. Unused budget is not saved for later.
+  /// A run's budget is kForEachSecond messages per virtual second, plus kForEachOperation messages per completed operation. Unused budget
+  /// is not saved for later. The run is stopped when the number of messages over budget exceeds `limit`, the constructor's argument.
   static constexpr std::int64_t kForEachSecond = 20'000, kForEachOperation = 1'000;
 
   explicit Flood(std::int64_t limit) : limit_(limit) {}

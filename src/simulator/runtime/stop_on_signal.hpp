@@ -10,7 +10,7 @@ namespace clio {
 /// servers receive the signal too, and they ignore SIGURG by default.
 inline constexpr int kLimitSignal = SIGURG;
 
-/// Returns the reason to report for a run that this signal stopped.
+/// Returns the message that says why `signal` stopped a run, such as "stopped by signal 2".
 [[nodiscard]] std::string stop_text(int signal);
 
 /// While this object exists, SIGINT, SIGTERM and kLimitSignal request a graceful stop. A second signal kills the program, unless it arrives

@@ -50,7 +50,7 @@ class Description : public std::enable_shared_from_this<Description> {
   [[nodiscard]] bool blocks() const { return (flags & O_NONBLOCK) == 0; }
   [[nodiscard]] bool is_real() const { return type() == S_IFREG || type() == S_IFDIR; }
 
-  int flags = O_RDWR;  ///< the flags that F_GETFL returns
+  int flags = O_RDWR;  ///< the access mode and the status flags, as defined for F_GETFL
   ino_t number = 0;    ///< the inode number; 0 until a program requests it
   WaitList watchers;   ///< must be woken whenever Linux would wake the file's waiters; otherwise edge-triggered epoll misses events
 };

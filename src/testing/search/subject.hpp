@@ -114,7 +114,7 @@ class Subject {
   /// Describes the subject for reports, without passwords. Members that do not apply to the subject are empty.
   struct Description {
     std::string command = {}, client = {};
-    std::string options = {};           ///< the options of `clio record`; if describe() was given a seed, they reproduce its run
+    std::string options = {};           ///< options for `clio record`, which reproduce the run of the seed given to describe(), if any
     Time scale = 0;                     ///< the time scale, if the subject is tested with a swarm
     std::vector<Warning> remarks = {};  ///< notes for the user from calibration
     /// The values that calibration measured. A configuration that contains them skips calibration. Empty if there were no calibration runs.
@@ -175,8 +175,8 @@ class Subject {
   /// Shrinking tries to run a part of a failing run on its own, as the scenario `stretch`. This function returns the variants of `stretch`
   /// to try. For example, variants may rotate the node numbers, because the shorter run may elect a different leader.
   [[nodiscard]] virtual std::vector<Scenario> forms_of(const Scenario& stretch) const { return {stretch}; }
-  /// Explains a counterexample from the run's internal events, and by replaying the run with one thing changed (see Counterfactual). The
-  /// callback `violates` receives the history of each replay, and must return true if that history still violates the model.
+  /// Finds the cause of a counterexample. It examines the run's internal events, and replays the run with one thing changed (see
+  /// Counterfactual). The callback `violates` must return true if the history of a replay still violates the model.
   [[nodiscard]] virtual std::optional<Cause> cause(const Scenario& /*scenario*/, const History& /*history*/, const Model& /*model*/,
                                                    const Counterexample& /*counterexample*/,
                                                    const std::function<bool(const History&)>& /*violates*/) const {
