@@ -133,8 +133,9 @@ std::string error_of(const std::string& statements, tracer::Options options) {
 }
 
 TEST_F(Spinning, ALoopThatCountsIsEndedWithAdvice) {
-  // The second one makes a system call now and then, when it has read the clock often enough.
-  for (const char* loop : {"n = 0\nwhile True: n += 1", "import time\nwhile True: sum(range(2000)), time.time()"}) {
+  // The second loop makes a system call after every few hundred clock reads. Each read advances virtual time by about 1.7 us, so the loop
+  // counts as stuck only if an iteration takes more than 20 times as long. The sum takes about 100 us on a fast processor.
+  for (const char* loop : {"n = 0\nwhile True: n += 1", "import time\nend = time.time() + 1\nwhile time.time() < end: sum(range(10000))"}) {
     const std::string error = error_of(loop, {.spin_limit = std::chrono::milliseconds(200)});
     EXPECT_TRUE(error.starts_with("the thread \"python3\" of the program 1 has used 200 ms of CPU time")) << error;
     EXPECT_NE(error.find(", called from "), std::string::npos) << error;
