@@ -68,6 +68,19 @@ TEST(NativeWriter, SaysWhatTheFormatCannotHold) {
   EXPECT_EQ(native(out.str()).size(), 2u);
 }
 
+TEST(NativeWriter, WritesNoCallTimeThatTheReaderRejects) {
+  HistoryBuilder builder;
+  builder.set_timed(true);
+  builder.add({.kind = Kind::write, .status = Status::unknown, .process = builder.process(0), .key = builder.key("x"), .call = kNever});
+  const History h = std::move(builder).build().value();
+  std::ostringstream out;
+  const std::vector<std::string> expected{"the call time 2^63 - 1"};
+  EXPECT_EQ(write_native(h, out), expected);
+  EXPECT_EQ(out.str(), "");
+  EXPECT_EQ(write_native(h, out, {.lossy = true}), expected);
+  EXPECT_EQ(native(out.str()).call(id_at<OpId>(0)), kNever - 1);
+}
+
 Value random_value(Random& random, int depth = 0) {
   switch (random.below(depth < 3 ? 9 : 8)) {
     case 0: return Value();

@@ -4,6 +4,7 @@
 // Fields come in one order, and nothing is written that a reader assumes anyway. In a history with transactions every line is one, be it of a
 // single operation. Text is gathered in a block and handed on when it is full. Cost: O(size). Memory: one block.
 // Tested by tests/adapters/native_writer_test.cpp and tests/fuzz/.
+#include <algorithm>
 #include <charconv>
 #include <ostream>
 #include <sstream>
@@ -209,7 +210,7 @@ class NativeWriter {
   void times(OpId op) {
     const Status status = history_.status(op);
     if (history_.timed()) {
-      field(Field::call), integer(history_.call(op));
+      field(Field::call), integer(std::min(history_.call(op), kNever - 1));
       field(Field::response);
       if (status == Status::unknown) {
         block_ += "null";  // which says that nobody knows
@@ -252,6 +253,9 @@ std::vector<std::string> what_cannot_be_held(const History& history) {
   }
   if (unnamed != 0 && history.key_count() > 1 && !history.has_scans()) problems.push_back("a mix of operations with and without a key");
   for (std::size_t i = 0; i < history.node_count(); ++i) check_name("node", history.node_name(id_at<NodeId>(i)));
+  bool has_call_at_never = false;
+  for (std::size_t i = 0; history.timed() && i < history.size(); ++i) has_call_at_never |= history.call(id_at<OpId>(i)) == kNever;
+  if (has_call_at_never) problems.push_back("the call time 2^63 - 1");
   const std::vector<std::string> of_header = native::what_a_header_cannot_hold(history.header());
   problems.insert(problems.end(), of_header.begin(), of_header.end());
   return problems;
