@@ -215,7 +215,9 @@ class MessageList {
       ),
     );
     const amount = rows.length < all.length ? `${rows.length} of ${grouped(all.length)}` : grouped(rows.length);
-    const hidden = this.hidden ? `; the filter hides ${grouped(this.hidden)} of the ${count(trace.messages.length, "message")} on this page` : "";
+    const hidden = this.hidden
+      ? `; the filter hides ${grouped(this.hidden)} of the ${count(trace.messages.length, "message")} on this page`
+      : "";
     replace(this.rows, h("table", { class: "plain" }, h("caption", {}, `Messages in view: ${amount}${hidden}`), h("tbody", {}, rows)));
     rows
       .find((row) => row.dataset.message === focused)

@@ -314,7 +314,10 @@ class StoryRows {
           catchUp.lines.map((number) => line(story.byLine.get(number))),
         ),
       ],
-      list(`${node} responded at ${story.time(story.at(known.at))}. While handling the request, it received from other nodes:`, known.reached),
+      list(
+        `${node} responded at ${story.time(story.at(known.at))}. While handling the request, it received from other nodes:`,
+        known.reached,
+      ),
       list("Still in flight or lost:", known.underWay),
     );
   }
