@@ -195,7 +195,7 @@ class StoreRunsTest(StoreTest):
 
     def test_a_wrong_link_says_what_is_wrong_and_stays_text(self):
         self.open(PAXOS + "/deliver+prepare+n0+n1")
-        self.assertIn("no prepare from n0 to n1", self.text(".alarm"))
+        self.assertIn('no "prepare" message from n0 to n1', self.text(".alarm"))
         self.click("[data-control=again]")
         self.assertEqual([self.text(".alarm"), self.position()], [None, "step 0 of 0"])
         self.open("#/store/%3Cimg%3E,%3Cimg%3E=%3Cimg%3E/%3Cimg%3E")
