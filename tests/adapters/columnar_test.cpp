@@ -158,6 +158,15 @@ struct Refusal {
   std::string message;
 };
 
+TEST(Columnar, AMarkOfASharedVersionDoesNotInventAVersionInTheNativeFormat) {
+  const std::string plain = written_columnar(native(R"({"process":0,"txn":[{"op":"write","key":1,"value":10},{"op":"read","key":2,"value":null}]})"));
+  const std::string marked = with_element(plain, Section::flags, 1, std::uint8_t{0x14});
+  const History history = format_named("columnar")->read(marked, {}).value();
+  std::ostringstream out;
+  EXPECT_EQ(format_named("native")->write(history, out, {.lossy = true}).size(), 1u);
+  EXPECT_EQ(out.str().find("version"), std::string::npos) << out.str();
+}
+
 TEST(Columnar, SaysWhatIsWrongAndWhere) {
   const std::string timed = written_columnar(native(kTimed)), transactions = written_columnar(native(kTransactions));
   std::string later = timed, many = timed;

@@ -35,6 +35,22 @@ std::string unit_text(int exponent) {
 /// As Header names a key: a string itself, an integer by its digits.
 std::string header_name(const Value& key) { return key.as_string() ? *key.as_string() : key.to_json(); }
 
+/// False if the transaction's operations are marked as sharing a version in a way that a "version" field on its line cannot express.
+bool can_write_shared_version(const History& history, TxnId txn) {
+  std::optional<std::int64_t> shared;
+  bool all_have_versions = true;
+  for (std::size_t i = 0; i < history.length_of(txn); ++i) {
+    const OpId op = id_at<OpId>(index(history.first_of(txn)) + i);
+    const std::optional<std::int64_t> version = history.version(op);
+    all_have_versions = all_have_versions && version;
+    if (!history.shares_version(op)) continue;
+    const bool only_reads = history.kind(op) == Kind::read || (history.kind(op) == Kind::cas && !history.success(op));
+    if (!history.transactional() || !only_reads || !version || (shared && shared != version)) return false;
+    shared = version;
+  }
+  return !shared || all_have_versions;
+}
+
 class NativeWriter {
  public:
   NativeWriter(const History& history, std::ostream& out) : history_(history), out_(out) { block_.reserve(kWrittenBytes + 4096); }
@@ -51,7 +67,7 @@ class NativeWriter {
     for (const Annotation& annotation : history_.annotations()) this->annotation(annotation);
     for (std::size_t t = 0; t < history_.transaction_count(); ++t) {
       const TxnId txn = id_at<TxnId>(t);
-      line(history_.first_of(txn), history_.length_of(txn));
+      line(txn);
       if (block_.size() >= kWrittenBytes) flush();
     }
     flush();
@@ -151,7 +167,9 @@ class NativeWriter {
   /// What is neither an integer nor a string is named by how it is written; only where something may be lost.
   void name(const Value& name) { can_be_name(name) ? json(name) : json(Value(name.to_json())); }
 
-  void line(OpId first, std::size_t length) {
+  void line(TxnId txn) {
+    const OpId first = history_.first_of(txn);
+    const std::size_t length = history_.length_of(txn);
     block_ += '{';
     field(Field::process), name(history_.process_name(history_.process(first)));
     if (history_.transactional()) {
@@ -167,7 +185,7 @@ class NativeWriter {
       times(first);
       std::size_t shared = index(first);
       while (shared + 1 < index(first) + length && !history_.shares_version(id_at<OpId>(shared))) ++shared;
-      if (history_.shares_version(id_at<OpId>(shared))) field(Field::version), integer(history_.version(id_at<OpId>(shared)).value_or(0));
+      if (history_.shares_version(id_at<OpId>(shared)) && can_write_shared_version(history_, txn)) field(Field::version), integer(*history_.version(id_at<OpId>(shared)));
     } else {
       operation(first);
       times(first);
@@ -256,6 +274,9 @@ std::vector<std::string> what_cannot_be_held(const History& history) {
   bool has_call_at_never = false;
   for (std::size_t i = 0; history.timed() && i < history.size(); ++i) has_call_at_never |= history.call(id_at<OpId>(i)) == kNever;
   if (has_call_at_never) problems.push_back("the call time 2^63 - 1");
+  bool versions_fit = true;
+  for (std::size_t t = 0; t < history.transaction_count(); ++t) versions_fit &= can_write_shared_version(history, id_at<TxnId>(t));
+  if (!versions_fit) problems.push_back("a transaction's version that contradicts the versions of its operations");
   const std::vector<std::string> of_header = native::what_a_header_cannot_hold(history.header());
   problems.insert(problems.end(), of_header.begin(), of_header.end());
   return problems;
