@@ -82,6 +82,9 @@ struct Line {
   }
 };
 
+/// True if an operation that takes its version from its transaction is marked with Operation::shares_version.
+inline bool can_share_version(Kind kind, bool success) { return kind == Kind::read || (kind == Kind::cas && !success); }
+
 /// Gives an operation of a transaction what its line says for all of them. A node or version of its own stays.
 inline void complete(Operation& row, const Operation& line) {
   row.process = line.process;
@@ -90,7 +93,7 @@ inline void complete(Operation& row, const Operation& line) {
   if (row.node == kNoNode) row.node = line.node;
   if (row.version || !line.version) return;
   row.version = line.version;
-  row.shares_version = row.kind == Kind::read || (row.kind == Kind::cas && !row.success);
+  row.shares_version = can_share_version(row.kind, row.success);
 }
 
 /// Gives every row the line's status, and no response where the line has none; then whether each has the fields that it must have, and no other.

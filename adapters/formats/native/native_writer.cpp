@@ -44,7 +44,7 @@ bool can_write_shared_version(const History& history, TxnId txn) {
     const std::optional<std::int64_t> version = history.version(op);
     all_have_versions = all_have_versions && version;
     if (!history.shares_version(op)) continue;
-    const bool only_reads = history.kind(op) == Kind::read || (history.kind(op) == Kind::cas && !history.success(op));
+    const bool only_reads = native::can_share_version(history.kind(op), history.success(op));
     if (!history.transactional() || !only_reads || !version || (shared && shared != version)) return false;
     shared = version;
   }
