@@ -62,7 +62,7 @@ std::size_t behind_zeros(std::string_view bytes, std::size_t at) { return std::m
 Result<std::string, InputError> gunzipped(std::string_view bytes) {
   constexpr int kGzipOnly = 16 + MAX_WBITS;
   z_stream stream{};
-  if (inflateInit2(&stream, kGzipOnly) != Z_OK) return damaged("gzip", "zlib cannot be initialised");
+  if (inflateInit2(&stream, kGzipOnly) != Z_OK) return Unexpected(InputError{0, "cannot decompress the file, because zlib cannot be initialised"});
   const auto end = [](z_stream* s) { inflateEnd(s); };
   const std::unique_ptr<z_stream, decltype(end)> guard(&stream, end);
   Output output(bytes.size());
@@ -102,7 +102,7 @@ Result<std::string, InputError> gunzipped(std::string_view bytes) {
 
 Result<std::string, InputError> unzstd(std::string_view bytes) {
   const std::unique_ptr<ZSTD_DStream, std::size_t (*)(ZSTD_DStream*)> stream(ZSTD_createDStream(), ZSTD_freeDStream);
-  if (!stream) return damaged("Zstandard", "libzstd cannot be initialised");
+  if (!stream) return Unexpected(InputError{0, "cannot decompress the file, because libzstd cannot be initialised"});
   Output output(bytes.size());
   ZSTD_inBuffer in{bytes.data(), bytes.size(), 0};
   while (true) {

@@ -161,6 +161,8 @@ void find_common_scale(std::vector<JoinedFile>& files) {
     if (file.format->id != "native" && file.format->id != "recording" && file.format->id != "columnar") {
       const Result<InputText, InputError> input = InputText::file(file.path);
       scale = input ? time_scale_of(file.history, input->text()) : std::nullopt;
+      if (!scale && (!input || input->text().empty()))
+        throw CannotJoin(file.path + " cannot be read a second time to compare its times. If it is a pipe, save it to a file first");
     }
     if (!scale) {
       throw CannotJoin("Clio had to adjust the times of " + file.path +

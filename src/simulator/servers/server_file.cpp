@@ -309,7 +309,7 @@ Launch launch_in(Members& file, std::size_t nodes, const run::Roles& roles) {
     expected("clio_servers", *version, "1, the only version that this Clio reads");
   run::Roles offered = outline_in(file, {}).roles;
   if (!std::ranges::equal(offered, roles, {}, &run::Role::name, &run::Role::name))
-    throw WrongMember{"its roles have changed since the run was generated"};
+    throw WrongMember{"its roles differ from the roles that the run uses"};
   Launch launch{.nodes = nodes,
                 .roles = roles,
                 .ports = file.texts("ports"),
