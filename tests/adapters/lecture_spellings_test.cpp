@@ -266,6 +266,49 @@ TEST(LectureSpellings, AProgramsReadsMayLackAnswers) {
   EXPECT_NE(spelled_operations(text).find("'clio outcomes'"), std::string::npos);
 }
 
+TEST(LectureSpellings, QuestionMarksAfterAnOpenReadDoNotMakeItsOutcomeUnknown) {
+  for (const std::string read : {"R(y)??", "R(y)???", "R(y)=??", R"x(R(y, ??))x", "R(y,?)?", "R(y)=_?", R"(|--R(y)??--|)", "|--R(y)--|?"}) {
+    const auto program = lecture::read_program("A: W(y)1?\nB: " + read);
+    ASSERT_TRUE(program) << read << ": " << program.error().front().message;
+    EXPECT_EQ(program->open_reads, std::vector{OpId{1}}) << read;
+    EXPECT_EQ(program->history.status(OpId{0}), Status::unknown) << read;
+    EXPECT_EQ(program->history.status(OpId{1}), Status::ok) << read;
+  }
+}
+
+TEST(LectureSpellings, ABarMayBePaddedWithSpaces) {
+  EXPECT_EQ(spelled_real_time("A: ---|  W(x)1               |-->\n"
+                              "B: ---------------|R(x)0|------->"),
+            "");
+  EXPECT_EQ(spelled_real_time("A:            |W(x)1|\n"
+                              "B: |                     R(x)0 |"),
+            "");
+  EXPECT_EQ(spelled_real_time("A: --│ W(x)1           │--->\n"
+                              "B:           |--R(x)0--|"),
+            "");
+  EXPECT_EQ(spelled_real_time("A: -| W(x)1 |---|    W(x)2        |--->\n"
+                              "B: ------------------------| R(x)1 |-->"),
+            "0<2");
+  EXPECT_EQ(spelled_real_time("A: --| W(x)1 | W(x)2 |------------>\n"
+                              "B: ---------------------| R(x)1 |->"),
+            "0<2 1<2");
+}
+
+TEST(LectureSpellings, CellsAndFramesAreNotBars) {
+  EXPECT_EQ(spelled_real_time("A: | W(x)1         |\n"
+                              "B: |         R(x)0 |"),
+            "0<1");
+  EXPECT_EQ(spelled_real_time("A: --| W(x)1               |-->\n"
+                              "B: -----------| R(x)0 R(x)0 |->"),
+            "untimed");
+  EXPECT_EQ(spelled_real_time("A: | W(x)1 | W(x)2 |\n"
+                              "B: |       | R(x)1 |"),
+            "0<2");
+  EXPECT_EQ(spelled_real_time("A: --- | W(x)1 | ---   |\n"
+                              "B: --- | ---   | R(x)0 |"),
+            "0<1");
+}
+
 TEST(LectureSpellings, PlacesAndErrorsCountTheColumnsOfTheFile) {
   std::vector<OperationPlace> places;
   ASSERT_TRUE(read_lecture("$P_1$ &\t$W(x, 12)$", {}, places));

@@ -26,6 +26,8 @@ struct Entry {
   /// The screen columns of the dashes (or similar line) after the entry, as in `W(x)1-----`. The dashes may show the entry's duration.
   /// Empty if the dashes run through the whole row as a timeline, as in `---W(x)1---`.
   OperationPlace::Columns trail = {};
+  /// The screen columns of the bar that encloses the entry, as in `|--W(x)1--|` or `|  W(x)1  |`. Empty if there is none.
+  OperationPlace::Columns bar = {};
 };
 
 /// A parsed text in lecture notation. Besides the operations, it records details of the layout, from which assign_times() infers times.

@@ -6,6 +6,7 @@
 // Tested by tests/adapters/lecture_read_test.cpp and lecture_spellings_test.cpp.
 #include <algorithm>
 #include <optional>
+#include <span>
 #include <utility>
 
 #include "adapters/formats/lecture/diagram.hpp"
@@ -95,9 +96,12 @@ class RowReader {
   std::vector<std::string> read() {
     if (read_heads() || (!has_classic_label() && is_decoration(line_.text()))) {
       diagram_.plain = false;
+      diagram_.empty_bars = diagram_.empty_bars || has_empty_bar(line_.text());
       return {};
     }
     if (read_label()) read_entries();
+    const bool has_padded_bars = find_padded_bars();  // the gaps between these look like empty bars
+    diagram_.empty_bars = diagram_.empty_bars || (!has_padded_bars && has_empty_bar(line_.text()));
     if (errors_.empty() || !label_.is_null()) name_processes();
     if (line_.has_markup()) diagram_.plain = false;
     if (diagram_.entries.size() > first_) {
@@ -177,7 +181,11 @@ class RowReader {
     if (cursor_.take('\t')) {
       ++tabs_;
       diagram_.tabs = after_tab_ = true;
-    } else if (take_pipe(cursor_) || cursor_.take('&')) {
+    } else if (take_pipe(cursor_)) {
+      ++cell_;
+      pipes_.push_back(line_.on_screen(cursor_.column() - 1));
+      if (cell_ == 1) may_share_pipes_ = on_rule_;
+    } else if (cursor_.take('&')) {
       ++cell_;
     } else {
       return false;
@@ -378,9 +386,28 @@ class RowReader {
     diagram_.bars = true;
     diagram_.plain = false;
     add(std::move(entry), begin);
+    diagram_.entries.back().bar = diagram_.entries.back().on_screen;
     // Two bars may share a vertical line.
     const Cursor behind = std::exchange(cursor_, closing);
     if (!at_bar()) cursor_ = behind;
+  }
+
+  /// The row's vertical lines were read as separators of cells. They are the ends of bars, as in "--|  W(x)1  |--", if each operation has
+  /// a pair of them and none is left over. Sets Entry::bar and returns true in that case.
+  bool find_padded_bars() {
+    if (cell_ == 0 || label_cell_ > 0 || pipes_.size() != cell_) return false;
+    std::vector<Entry*> padded;
+    std::size_t used = 0;  // the number of vertical lines that belong to bars so far
+    for (Entry& entry : std::span(diagram_.entries).subspan(first_)) {
+      if (entry.bar.end != 0) continue;
+      const bool shares_pipe = may_share_pipes_ && used > 0 && entry.cell == used;
+      if (entry.cell != used + 1 && !shares_pipe) return false;
+      used = entry.cell + 1;
+      padded.push_back(&entry);
+    }
+    if (used != cell_) return false;
+    for (Entry* entry : padded) entry->bar = {pipes_[entry->cell - 1], pipes_[entry->cell] + 1};
+    return true;
   }
 
   void read_entry() {
@@ -462,6 +489,8 @@ class RowReader {
 
   /// The entry stands from `begin` up to the cursor.
   void add(Entry entry, std::size_t begin) {
+    // After a read whose result is left open, a question mark asks for the result.
+    if (!entry.transaction && entry.operations.front().open && entry.status == Status::unknown) entry.status = Status::ok;
     entry.line = number_;
     entry.in_file = in_file({begin, cursor_.column()});
     entry.on_screen = {line_.on_screen(begin), line_.on_screen(cursor_.column() - 1) + 1};
@@ -531,6 +560,8 @@ class RowReader {
   std::vector<std::string> errors_;
   Value label_;  // null: none
   std::size_t cell_ = 0, tabs_ = 0, label_cell_ = 0, label_tabs_ = 0;
+  std::vector<std::size_t> pipes_;  // the screen columns of the vertical lines that were read as separators
+  bool may_share_pipes_ = false;    // a drawn line leads to the first of them, so the row is not part of a table
   bool colon_ = false;
   bool on_rule_ = false;    // the operations stand on a drawn line, so dashes do not stretch them
   bool stretched_ = false;  // the last entry has the dashes of a duration
@@ -546,7 +577,6 @@ std::vector<std::string> read_row(std::string_view line, std::size_t number, Dia
     return {};
   }
   const BareLine bare(line);
-  diagram.empty_bars = diagram.empty_bars || has_empty_bar(bare.text());
   const std::size_t first = diagram.entries.size();
   std::vector<std::string> errors = RowReader(bare, number, diagram, errors_max).read();
   const auto nameless = [](const Entry& entry) { return entry.process.is_null(); };

@@ -257,8 +257,9 @@ class OperationSpelling {
 
   bool take_open_answer() {
     if (!context_.program) return fail_without_answer();
-    result_.value_columns = {cursor_.column(), cursor_.column() + 1};
-    cursor_.advance();
+    const std::size_t begin = cursor_.column();
+    while (cursor_.peek() == '?') cursor_.advance();
+    result_.value_columns = {begin, cursor_.column()};
     result_.open = true;
     return true;
   }

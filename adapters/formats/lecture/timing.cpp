@@ -12,6 +12,8 @@
 namespace clio::lecture {
 namespace {
 
+constexpr const char* kByBars = "the bars: operations whose bars share a column are concurrent";
+
 /// True if two neighbours in a line satisfy the condition.
 template <class Condition>
 bool any_neighbours(const std::vector<Entry>& entries, Condition condition) {
@@ -48,6 +50,23 @@ Timing by_steps(std::vector<Entry>& entries, const std::string& how, Step step) 
     entry.call = entry.response - 1;
   }
   return {.columns = false, .note = "real time was inferred from " + how};
+}
+
+/// True if some operation stands between two vertical lines, unless these lines are the frame of the whole diagram.
+bool has_padded_bars(const Diagram& diagram) {
+  const OperationPlace::Columns first = diagram.entries.front().bar;
+  const auto is_padded = [](const Entry& entry) { return entry.cell > 0 && entry.bar.end != 0; };
+  const auto is_like_first = [&](const Entry& entry) { return entry.bar.begin == first.begin && entry.bar.end == first.end; };
+  const bool is_frame = diagram.time_lines.empty() && std::all_of(diagram.entries.begin(), diagram.entries.end(), is_like_first);
+  return !is_frame && std::any_of(diagram.entries.begin(), diagram.entries.end(), is_padded);
+}
+
+Timing by_bars(std::vector<Entry>& entries) {
+  for (Entry& entry : entries) {
+    entry.call = static_cast<Time>(entry.bar.begin);
+    entry.response = static_cast<Time>(entry.bar.end) - 1;
+  }
+  return {.note = std::string("real time was inferred from ") + kByBars};
 }
 
 Timing without_times(const std::string& why) {
@@ -116,6 +135,9 @@ Timing assign_times(Diagram& diagram) {
       return without_times("a cell contains several operations");
     return by_steps(entries, "the rows of the table: operations in one row are concurrent", [](const Entry& entry) { return entry.line; });
   }
+  const bool padded = has_padded_bars(diagram);
+  if (padded && all([](const Entry& entry) { return entry.bar.end != 0; })) return by_bars(entries);
+  if (padded && !cells && !diagram.time_lines.empty()) return without_times("only some operations have a bar of their own");
   if (cells) {
     if (any_neighbours(entries, [](const Entry& a, const Entry& b) { return a.cell == b.cell; }))
       return without_times("a cell contains several operations");
@@ -142,7 +164,7 @@ Timing assign_times(Diagram& diagram) {
     return without_times("indented dashes may be either a timeline or an operation's duration");
   shorten_on_time_lines(diagram);
   const char* const how = diagram.tabs   ? "the columns, with a tab stop every 8 columns"
-                          : diagram.bars ? "the bars: operations whose bars share a column are concurrent"
+                          : diagram.bars ? kByBars
                                          : "the columns: operations that share a column are concurrent";
   return {.note = std::string("real time was inferred from ") + how, .ambiguity = ambiguous_line(diagram)};
 }
