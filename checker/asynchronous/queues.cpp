@@ -67,7 +67,8 @@ std::optional<Counterexample> violation_of_queues(const BaseRelations& relations
   Counterexample counterexample{.operations = std::move(core), .validated = true};
   counterexample.minimal = counterexample.operations.size() <= 2;
   if (!counterexample.minimal)
-    counterexample.degraded = "not minimal: the counterexample contains all dequeues that timed out, and all operations on the lost values";
+    counterexample.degraded =
+        "not minimal: the counterexample contains all dequeues with an unknown outcome, and all operations on the lost values";
   tell(history, story_of_eventual(history, counterexample.operations, {}), counterexample);
   return counterexample;
 }

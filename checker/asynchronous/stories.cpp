@@ -164,7 +164,7 @@ class EventualTeller : KeyTeller {
                              {first, *other});
     const auto timed_out = [&](OpId op) { return history_.status(op) == Status::unknown && !is_read(history_, op); };
     if (std::any_of(on_key_.begin(), on_key_.end(), timed_out))
-      story.remarks = {"The difference cannot be explained by a timed-out update taking effect late."};
+      story.remarks = {"The difference cannot be explained by an update with an unknown outcome taking effect late."};
     return story;
   }
 
@@ -187,7 +187,7 @@ class EventualTeller : KeyTeller {
         ", but after the " + how_many(range.certain, "acknowledged addition") + " the counter should be at " + sum_text(range.sum);
     Story story = make_story(Anomaly::lost_write, event(read) + sum, read, {read});
     if (range.possible > 0)
-      story.remarks = {"The " + how_many(range.possible, "addition") + " that timed out cannot make up the difference."};
+      story.remarks = {"The " + how_many(range.possible, "addition") + " with an unknown outcome cannot make up the difference."};
     const auto right = std::find_if(finals_.begin(), finals_.end(),
                                     [&](OpId other) { return history_.key(other) == key_ && *value_of(other).as_int() == range.sum; });
     if (right != finals_.end()) {
@@ -223,7 +223,8 @@ class EventualTeller : KeyTeller {
                              "The queue" + words_.of_key(first, "of") + " was drained" + (last == kNoOp ? "" : place(last)) + ", but " +
                                  how_many(missing.size(), "acknowledged element") + fate,
                              first, {first, last});
-    if (timed_out > 0) story.remarks = {"Only " + how_many(timed_out, "dequeue") + " timed out, which is too few to explain the loss."};
+    if (timed_out > 0)
+      story.remarks = {"Only " + how_many(timed_out, "dequeue") + " had an unknown outcome, which is too few to explain the loss."};
     return story;
   }
 

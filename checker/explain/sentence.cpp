@@ -383,15 +383,15 @@ std::string remarks_of(const History& history, std::span<const OpId> operations,
   const bool several = std::any_of(operations.begin(), operations.end(), [&](OpId op) {
     return history.status(op) == Status::unknown && history.length_of(history.transaction(op)) > 1;
   });
-  if (several) return proof_line("Transactions marked with \"?\" timed out: each may have taken effect as a whole at any time after its call, or never");
+  if (several) return proof_line("Transactions marked with \"?\" have unknown outcomes: each may have taken effect as a whole at any time after its call, or never");
   std::vector<std::string> unknown;
   for (const OpId op : operations) {
     if (history.status(op) == Status::unknown) unknown.push_back(words.brief(op));
   }
   if (unknown.empty()) return {};
-  if (unknown.size() == 1) return proof_line(unknown.front() + " timed out: it may have taken effect at any time after its call, or never");
+  if (unknown.size() == 1) return proof_line(unknown.front() + " has an unknown outcome: it may have taken effect at any time after its call, or never");
   const std::string which = unknown.size() <= 3 ? listed(unknown) : "The " + std::to_string(unknown.size()) + " operations marked with \"?\"";
-  return proof_line(which + " timed out: each may have taken effect at any time after its call, or never");
+  return proof_line(which + " have unknown outcomes: each may have taken effect at any time after its call, or never");
 }
 
 namespace {

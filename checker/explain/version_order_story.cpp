@@ -32,7 +32,7 @@ Story story_of_mismatch(const History& history, OpId read, OpId latest) {
   const std::string state = latest == kNoOp ? "no update " + named + " was acknowledged"
                                             : "this contradicts the latest update " + named + ": " + words.event(latest);
   Story story = make_story(Anomaly::version_mismatch, words.event(read) + ", but " + state, read, {read, latest});
-  story.remarks.emplace_back("No timed-out update can explain the mismatch.");
+  story.remarks.emplace_back("No update with an unknown outcome can explain the mismatch.");
   return story;
 }
 

@@ -128,8 +128,8 @@ void count_the_rest(const History& history, std::span<const OpId> operations, Op
   for (const OpId op : shown) timed_out.erase(history.transaction(op));
   if (timed_out.empty()) return;
   story.remarks.push_back("The counterexample also has " +
-                          how_many(timed_out.size(), has_transactions_in_file(history) ? "timed-out transaction" : "timed-out operation") +
-                          ", which cannot explain the violation.");
+                          how_many(timed_out.size(), has_transactions_in_file(history) ? "transaction" : "operation") +
+                          " with an unknown outcome, which cannot explain the violation.");
 }
 
 /// Tells the violation of a register without transactions, where the operations around the counterexample say more than it does.

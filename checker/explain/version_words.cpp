@@ -51,7 +51,7 @@ std::string VersionWords::value_text(ValueId value, Phrasing how) const {
 
 std::string VersionWords::subject(OpId op, Phrasing how) const {
   if (history_.kind(op) != Kind::cas) return same_process(op, how) ? "it" : words_.process(op);
-  return (same_process(op, how) ? "its" : words_.process(op) + "'s") + (history_.status(op) == Status::unknown ? " timed-out" : "") +
+  return (same_process(op, how) ? "its" : words_.process(op) + "'s") + (history_.status(op) == Status::unknown ? " unconfirmed" : "") +
          " compare-and-set";
 }
 

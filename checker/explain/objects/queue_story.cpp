@@ -167,7 +167,7 @@ class QueueTeller : public KeyTeller {
     }
     if (const std::size_t timed_out = whole_.timed_out_takes().not_after(skip.take); timed_out > 0) {
       const bool too_few = !skip.taken_later && skip.missing > timed_out;
-      story.remarks.push_back("The " + how_many(timed_out, "timed-out " + take_noun()) + " cannot account for " +
+      story.remarks.push_back("The " + how_many(timed_out, take_noun()) + " with an unknown outcome cannot account for " +
                               (too_few ? how_many(skip.missing, "missing value") : "the violation") + ".");
     }
     return story;

@@ -36,13 +36,13 @@ TEST(LostWrite, OfARegisterIsAFinalReadOfTheInitialValue) {
 TEST(LostWrite, OfACounterGivesTheRightSum) {
   EXPECT_EQ(story(kEventual, "# object: counter\nP1: A(c)3 A(c)4 A(c)2? R(c)4:final R(c)7:final"),
             "lost-write: P1 read 4 in its final read, but after the 2 acknowledged additions the counter should be at 7. | The 1 addition "
-            "that timed out cannot make up the difference. | P1's final read returned the expected sum.");
+            "with an unknown outcome cannot make up the difference. | P1's final read returned the expected sum.");
 }
 
 TEST(LostWrite, OfAQueueCountsTheDequeuesThatTimedOut) {
   EXPECT_EQ(story(kEventual, "# object: queue\nP1: E(q)1 E(q)2 E(q)3 Q(q)? Q(q)2:final"),
             "lost-write: The queue was drained, but 2 acknowledged elements were never dequeued: 1 and 3. P1 had enqueued 1. | Only 1 "
-            "dequeue timed out, which is too few to explain the loss.");
+            "dequeue had an unknown outcome, which is too few to explain the loss.");
 }
 
 TEST(LostWrite, OfAQueueCountsTheCopiesOfAValue) {
@@ -68,7 +68,7 @@ TEST(Divergence, SaysInWhatTheReadsDiffer) {
             "divergence: The final reads disagree about 2 and 3: P1 has 2 and 3 in this order, but P1 has 3 and 2 in this order.");
   EXPECT_EQ(story(kEventual, "# object: set\nP1: A(s)1 A(s)2? R(s)[1,2]:final R(s)[1]:final"),
             "divergence: The final reads disagree about 2: P1 has 2, but P1 does not have it. | The difference cannot be explained by "
-            "a timed-out update taking effect late.");
+            "an update with an unknown outcome taking effect late.");
 }
 
 TEST(ReadFromNowhere, SaysWhatBecameOfTheWrite) {

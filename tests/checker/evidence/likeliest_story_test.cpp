@@ -61,7 +61,7 @@ TEST(LikeliestStory, CountsATimedOutWriteThatDoesNotHelpAndBlamesTheReadThatNeed
   EXPECT_EQ(told.blamed, op(2));
   EXPECT_EQ(told.shown, numbered({0, 1, 2}));
   ASSERT_FALSE(told.remarks.empty());
-  EXPECT_EQ(told.remarks.back(), "The counterexample also has 1 timed-out operation, which cannot explain the violation.");
+  EXPECT_EQ(told.remarks.back(), "The counterexample also has 1 operation with an unknown outcome, which cannot explain the violation.");
 }
 
 TEST(LikeliestStory, IsADirtyReadIfTheLatestWriteOfTheValueHasJustFailed) {
