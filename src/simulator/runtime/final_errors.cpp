@@ -11,6 +11,7 @@
 #include <ranges>
 #include <set>
 
+#include "adapters/text/plain_text.hpp"
 #include "src/support/text/masked_line.hpp"
 
 namespace clio {
@@ -52,11 +53,51 @@ void add_line(std::vector<std::string>& lines, const std::string& line) {
   lines.insert(lines.begin() + place, line);
 }
 
+/// An error without a stack is printed in brackets: "[Error: ENOENT: no such file or directory] {".
+bool begins_with_error(std::string_view text) {
+  const std::string_view name = text.substr(0, text.find_first_of(": ]"));
+  return name.ends_with("Error") || name.ends_with("Exception");
+}
+
+/// Returns the error in a property such as "[cause]: VALUE" or "inner: TypeError: ...", or in an element of an array. Otherwise empty.
+std::string_view nested_error_in(std::string_view text) {
+  if (text.ends_with(" {") || text.ends_with(',')) text = trimmed(text.substr(0, text.size() - 1));
+  const std::string_view name = text.substr(0, text.find(' ')), value = trimmed(text.substr(name.size()));
+  if (name == "[cause]:" || name == "cause:" || (name.ends_with(':') && begins_with_error(value))) return value;
+  return begins_with_error(text) ? text : std::string_view();
+}
+
+/// Collects the errors that Node.js prints among the properties of another error. These are indented, and follow a frame that ends in "{".
+struct NestedErrors {
+  enum class State : std::uint8_t { outside, in_properties, before_value, before_frame };
+  State state = State::outside;
+  std::vector<std::string> lines = {};  ///< gate/released_wording.cpp recognises them by their beginning
+  std::vector<run::Frame> frames = {};  ///< the innermost frame of each error
+
+  void take(const std::string& line) {
+    const std::string_view text = trimmed(line);
+    const bool is_frame = text.starts_with("at ");
+    if (!is_part_of_stack(line)) state = State::outside;
+    if (state == State::outside) {
+      if (text.ends_with(is_frame ? " {" : "] {")) state = State::in_properties;
+    } else if (text == "[cause]: {") {  // a plain object on several lines, which its first property identifies
+      state = State::before_value;
+    } else if (const std::string_view error = state == State::before_value ? text : nested_error_in(text); !error.empty()) {
+      add_line(lines, "caused by: " + std::string(error));
+      state = State::before_frame;
+    } else if (const std::optional<run::Frame> frame = frame_in(line, ""); state == State::before_frame && is_frame && frame) {
+      frames.push_back(*frame);
+      state = State::in_properties;
+    }
+  }
+};
+
 /// Reads the final lines of a log, and collects its error lines and its reports of crashes.
 struct ErrorCollector {
   const CrashReason& reason;
   std::set<std::string> survived = {};  ///< masked lines from before the final ones
   CrashFinder finder = {};
+  NestedErrors nested = {};
   std::map<std::size_t, CrashReason> reports = {};  ///< by their numbers
   std::vector<std::string> errors = {};
   std::string before_end = {};   ///< the last line that may be the cause, although it is no new error
@@ -74,6 +115,7 @@ struct ErrorCollector {
 
   void take(const std::string& line, run::Time at) {
     finder.take(line, at);
+    nested.take(line);
     const std::optional<CrashReason>& report = finder.latest();
     if (report) reports.erase(reports.upper_bound(report->number), reports.end());  // a later one only passed it on
     if (report && !report->only_names_signal) reports.insert_or_assign(report->number, *report);
@@ -135,6 +177,9 @@ void add_final_errors(CrashReason& reason, const TimedLines& log, run::Time surv
     found.errors.insert(found.errors.begin(), found.before_end);
   }
   reason.errors = std::move(found.errors);
+  if (reason.errors.empty()) return;
+  reason.errors.insert(reason.errors.end(), found.nested.lines.begin(), found.nested.lines.end());
+  reason.further_frames.insert(reason.further_frames.end(), found.nested.frames.begin(), found.nested.frames.end());
 }
 
 }  // namespace clio

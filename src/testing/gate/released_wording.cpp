@@ -88,6 +88,7 @@ run::Finding with_released_wording(run::Finding finding) {
   restore_wording(finding.what);
   if (finding.what.starts_with("not available again:")) finding.code.clear();  // the included store's hang had no code
   if (!finding.ending) restore_wording(finding.fatal_line);                    // an exit's lines are the server's own
+  if (finding.ending) finding.fatal_line = finding.fatal_line.substr(0, finding.fatal_line.find(" ... caused by: "));  // since 0.8
   return finding;
 }
 

@@ -14,7 +14,7 @@ struct Rewording {
 
 [[nodiscard]] std::span<const Rewording> rewordings();
 
-/// Returns a copy of the finding with the wording that Clio 0.6 used, because users' `known` entries may still quote that wording.
+/// Returns a copy of the finding with the wording that earlier releases used, because users' `known` entries may still quote it.
 [[nodiscard]] run::Finding with_released_wording(run::Finding finding);
 
 }  // namespace clio::gate

@@ -125,6 +125,27 @@ CrashReason exit_after(const std::vector<std::pair<run::Time, std::string>>& out
   return log.last_words().reason({.number = 1}, output.back().first * run::kMillisecond).value_or(CrashReason());
 }
 
+/// What Node.js 20 prints for an uncaught error with these properties.
+CrashReason node_exit(const std::string& properties) {
+  return exit_after({{1, "Error: failed\n    at save (/a/kv.js:3:25)\n    at node:internal/main/run_main_module:28:49 {\n" + properties +
+                             "}\n\nNode.js v20.20.2\n"}});
+}
+
+TEST(LastWords, IncludeTheNestedErrorsOfNodeJs) {
+  const std::pair<const char*, const char*> cases[] = {
+      {"  [cause]: TypeError: no x\n      at load (/a/kv.js:9:1)\n", "TypeError: no x"},
+      {"  [cause]: [Error: ENOENT: no file] {\n    code: 'ENOENT'\n  }\n", "[Error: ENOENT: no file]"},
+      {"  [cause]: 'disk full'\n", "'disk full'"},
+      {"  [cause]: {\n    code: 'E_FULL',\n    free: 0\n  }\n", "code: 'E_FULL',"},
+      {"  code: 7,\n  inner: RangeError: too far\n      at seek (/a/kv.js:9:1)\n", "RangeError: too far"},
+      {"  [errors]: [\n    Error: a\n        at f (/a/kv.js:9:1),\n    Error: a\n        at f (/a/kv.js:9:1)\n  ]\n", "Error: a"},
+      {"  [cause]: Error: a\n      at f (/a/kv.js:9:1) {\n    [cause]: Error: b\n  }\n", "Error: a ... caused by: Error: b"}};
+  const std::string without_cause = node_exit("  code: 'E_FULL'\n").fatal_line();
+  for (const auto& [properties, cause] : cases) EXPECT_EQ(node_exit(properties).fatal_line(), without_cause + " ... caused by: " + cause);
+  EXPECT_NE(node_exit("  [cause]: Error: a\n      at f (/a/kv.js:9:1)\n").code(),
+            node_exit("  [cause]: Error: a\n      at g (/a/kv.js:12:1)\n").code());
+}
+
 TEST(LastWords, AreAllFinalErrorLines) {
   const std::string gap = "ERROR a gap at 7\n", closing = "ERROR Aborting\n", both = "ERROR a gap at # ... ERROR Aborting";
   EXPECT_EQ(exit_after({{1, gap + closing}}).code(), both);

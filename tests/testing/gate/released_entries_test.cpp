@@ -4,6 +4,7 @@
 #include <fstream>
 #include <string>
 
+#include "src/testing/gate/known_match.hpp"
 #include "src/testing/gate/released_wording.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/testing/gate/gate_of_servers.hpp"
@@ -53,6 +54,19 @@ TEST_F(ReleasedEntries, MatchAHangOfTheIncludedStore) {
 TEST_F(ReleasedEntries, MatchAnExit) {
   set_flaws("exits");
   EXPECT_TRUE(matches("/^exited with status 1: cannot write #$/")) << said();
+}
+
+TEST(ReleasedEntriesOfExits, MatchAlthoughTheyLackTheCause) {
+  const Symptom symptom{.finding = {.grade = Grade::server_exited,
+                                    .ending = run::Ending{.number = 1},
+                                    .fatal_line = "throw error; ... Error: failed ... caused by: Error: ENOENT",
+                                    .released_line = "Error: failed"}};
+  const auto matches = [&](const std::string& reason) {
+    return looks_like({.log = "/^exited with status 1, reason: throw error; ... " + reason + "$/"}, symptom);
+  };
+  EXPECT_TRUE(matches("Error: failed")) << "the entry that 0.7.0 printed";
+  EXPECT_TRUE(matches("Error: failed ... caused by: Error: ENOENT"));
+  EXPECT_FALSE(matches("Error: failed ... caused by: Error: EIO"));
 }
 
 TEST_F(ReleasedEntries, MatchAFailedFinalCheck) {
