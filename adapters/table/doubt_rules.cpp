@@ -42,6 +42,7 @@ constexpr MeaningRule kIndicated[] = {
     {Meaning::no,      fact::in_error | fact::not_found | fact::cas,   fact::is_mapped},
     {Meaning::no,      fact::in_answer | fact::not_found},
     {Meaning::ok,      fact::in_error | fact::in_every_row,            fact::not_ok | fact::error_text},
+    {Meaning::ok,      fact::sql_warning,                              fact::not_ok},
     {Meaning::fail,    fact::no_effect,                                fact::read | fact::is_mapped},
     {Meaning::unknown, fact::no_effect,                                fact::in_error},
     {Meaning::unknown, fact::error_text,                               fact::in_error | fact::has_outcome | fact::not_found},
@@ -54,19 +55,33 @@ constexpr MeaningRule kIndicated[] = {
 /// SQLSTATEs, as listed in appendix A of PostgreSQL's manual.
 constexpr std::string_view kNoData = "02000", kRolledBack = " 40001 40002 40P01 23505 25P02 55P03 ",
                            kOutcomeUnknown = " 40003 08000 08003 08006 08007 57014 57P01 ";
+constexpr std::string_view kWarningClass = "01", kHarmlessWarnings = " 01003 0100C 01P01 ",
+                           kOtherWarnings = " 01000 01004 01006 01007 01008 ";
+
+bool is_state_among(std::string_view text, std::string_view codes) {
+  return text.size() == 5 && codes.find(" " + std::string(text) + " ") != std::string_view::npos;
+}
 
 }  // namespace
 
 Facts facts_of_text(std::string_view text, bool may_be_code) {
-  const auto is_among = [&](std::string_view codes) {
-    return may_be_code && text.size() == 5 && codes.find(" " + std::string(text) + " ") != std::string_view::npos;
-  };
+  const auto is_among = [&](std::string_view codes) { return may_be_code && is_state_among(text, codes); };
   if (text == kNoData) return fact::not_found;
   if (is_among(kRolledBack) || Statements::boundary_named(text) == Statements::Boundary::rollback ||
       names::plain_word(text) == "rolledback")
     return fact::no_effect | fact::error_text;
   if (names::says_not_found(text)) return fact::not_found;
   return is_among(kOutcomeUnknown) || names::hints_at_error(text) ? Facts{fact::error_text} : 0;
+}
+
+/// In a column with another name, five digits may be a vendor's error number, such as Oracle's 01555.
+SqlWarning sql_warning_in(std::string_view text, std::string_view column) {
+  const std::string_view code = text.substr(0, text.find_first_of(": "));
+  const bool is_harmless = is_state_among(code, kHarmlessWarnings);
+  if (!names::plain_word(column).ends_with("sqlstate"))
+    return is_harmless || is_state_among(code, kOtherWarnings) ? SqlWarning::doubtful : SqlWarning::none;
+  if (is_harmless) return SqlWarning::harmless;
+  return code.size() == 5 && code.starts_with(kWarningClass) ? SqlWarning::doubtful : SqlWarning::none;
 }
 
 bool is_evidence(Facts facts) {

@@ -35,7 +35,8 @@ enum : Facts {
   // Facts about the cell's text.
   error_text = 1U << 15,
   not_found = 1U << 16,
-  no_effect = 1U << 17,  ///< the text says that the operation had no effect, as in ROLLBACK, SQLSTATE 40001 or applied=false
+  no_effect = 1U << 17,    ///< the text says that the operation had no effect, as in ROLLBACK, SQLSTATE 40001 or applied=false
+  sql_warning = 1U << 18,  ///< the text is an SQLSTATE of class 01; see sql_warning_in()
 };
 }  // namespace fact
 
@@ -43,6 +44,11 @@ enum : Facts {
 
 /// Returns the facts that follow from a cell's text alone. A number counts as an SQLSTATE only if `may_be_code` is true.
 [[nodiscard]] Facts facts_of_text(std::string_view text, bool may_be_code);
+
+/// An SQLSTATE of class 01 reports a success with a warning. Most of these codes are `doubtful`: some say that a value was truncated, and
+/// MySQL also reports errors as 01000.
+enum class SqlWarning : std::uint8_t { none, harmless, doubtful };
+[[nodiscard]] SqlWarning sql_warning_in(std::string_view text, std::string_view column);
 
 [[nodiscard]] bool is_evidence(Facts facts);
 

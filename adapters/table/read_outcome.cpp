@@ -222,10 +222,12 @@ std::string TableReader::read_error(Operation& row, std::size_t column) {
       return ask("for a read with a result; this log level may mean that the read failed, or only that the result was unexpected");
   } else {
     if (names_.status(text)) in_errors_.insert(names::plain_word(text));
-    if (names::says_no_error(text) || outcome(text) == Outcome::ok) return {};
+    const SqlWarning warning = sql_warning_in(text, errors.name);
+    if (names::says_no_error(text) || outcome(text) == Outcome::ok || warning == SqlWarning::harmless) return {};
     if (row.status == Status::ok && names::plain_word(text).empty() && (errors.filled >= columns_[Field::op].filled || (read && answered)))
       return ask("which may mean either an error without a message or no error at all");
     Facts facts = facts_of_text(text, true);
+    if (warning == SqlWarning::doubtful) facts |= fact::sql_warning;
     const bool is_clear = names_.status(text) || text == "{}" || names::plain_word(text) == "true" || names::says_no_answer(text);
     // Where the status tells of an error too, the text may still be a negative answer.
     const bool may_answer = (reads(row.kind) || row.kind == Kind::cas) && (!timed_ || row.response != kNever);

@@ -35,6 +35,32 @@ TEST(NullResults, DoNotCountIfTheValuesAreTheAnswers) {
   EXPECT_EQ(answer_to("client,op,value,result,start,end\na,put,1,,0,1\na,get,,1,2,3\nb,get,1,,4,5\n").verdict, "satisfied");
 }
 
+/// A write with this code, followed by a read of the older value.
+std::string write_with_code(const std::string& column, const std::string& code) {
+  return "client,op,value,start,end," + column + "\na,put,1,0,1,00000\na,put,2,2,3," + code + "\nb,get,1,4,5,00000\n";
+}
+
+TEST(SqlWarnings, AreSuccessesIfTheyAreHarmless) {
+  for (const char* code : {"01003", "0100C", "01P01: deprecated"})
+    EXPECT_EQ(answer_to(write_with_code("sql_state", code)).verdict, "violated") << code;
+}
+
+TEST(SqlWarnings, AreAskedAboutIfTheyMayBeErrors) {
+  for (const auto& [column, code] : {std::pair("sqlstate", "01000"), {"sqlstate", "01004"}, {"sqlstate", "01S02"}, {"error", "01003"}})
+    EXPECT_EQ(verdicts_of_readings(write_with_code(column, code)), "asks: violated satisfied satisfied") << column << code;
+  EXPECT_EQ(answer_to(write_with_code("error", "01555")).verdict, "satisfied") << "a vendor's error number";
+  EXPECT_EQ(answer_to("client,op,value,start,end,sqlstate\na,put,1,0,1,01000\nb,get,1,2,3,00000\n").verdict, "satisfied");
+}
+
+TEST(UnrecognisedResults, AreNotExplainedAsTimeouts) {
+  const auto loaded =
+      load_bytes("t", "client,op,value,result,start,end\nc,deq,,(empty),0,1\na,enq,x,,1,2\na,enq,y,,3,4\nb,deq,,y,5,6\nb,deq,,x,7,8\n",
+                 {.asked = ReadOptions::Asked{.models = {&kLinearizable}, .explains = true}});
+  const Verdict verdict = check(loaded.value().history, kLinearizable);
+  EXPECT_EQ(verdict.counterexample.value().remarks,
+            std::vector<std::string>{"The 1 dequeue with an unknown outcome cannot account for the violation."});
+}
+
 TEST(PairsOfRows, AreAskedAboutIfAColumnOrTheirContentsShowThem) {
   for (const auto& [request, response] : {std::pair("RequestSent", "ReplyReceived"), {">", "<"}}) {
     const auto pair = [&, request = std::string(request), response = response](const std::string& operation, const std::string& content) {
