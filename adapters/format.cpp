@@ -260,7 +260,7 @@ Result<Loaded, std::vector<InputError>> load_text(const std::string& path, const
   const bool given = format != nullptr;
   const bool blank = text.find_first_not_of(" \t\r\n") == std::string_view::npos;
   if (!given) {  // first, for what an archive holds, and what it is called, may look like a table
-    if (const std::string other = about_other_file(text, path); !other.empty()) return whole_file(other);
+    if (const std::string other = about_other_file(text, path, options); !other.empty()) return whole_file(other);
     format = recognise(path, text.substr(0, kBeginningBytes));
   }
   if (!given && (!format || format->id == "json") && is_late_jepsen_log(text)) format = format_named("jepsen-log");
@@ -319,12 +319,12 @@ Result<Loaded, std::vector<InputError>> load_text(const std::string& path, const
 
 /// Calls `read`, and lets the readers call it again to try their advice and to weigh unknown words.
 template <class Read>
-LoadedOrErrors with_rereading(ReadOptions options, std::string_view format, const Read& read) {
+LoadedOrErrors with_rereading(ReadOptions options, const Read& read) {
   const auto first_error = [&](const ReadOptions& other) {
     const auto result = read(other);
     return result ? std::nullopt : std::optional(result.error().front());
   };
-  Rereading rereading(first_error, format);
+  Rereading rereading(first_error);
   options.rereading = &rereading;
   return read_and_weigh(options, read);
 }
@@ -335,13 +335,13 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
   const auto kept = std::make_shared<const InputText>(std::move(*input));
   ReadOptions named = options;
   named.file = path;
-  return with_rereading(named, format != nullptr ? format->id : "", [&](const ReadOptions& with) { return load_text(path, kept, format, with); });
+  return with_rereading(named, [&](const ReadOptions& with) { return load_text(path, kept, format, with); });
 }
 
 }  // namespace
 
 HistoryOrErrors read_text(const Format& format, std::string_view text, const ReadOptions& options) {
-  LoadedOrErrors loaded = with_rereading(options, "", [&](const ReadOptions& with) -> LoadedOrErrors {
+  LoadedOrErrors loaded = with_rereading(options, [&](const ReadOptions& with) -> LoadedOrErrors {
     HistoryOrErrors history = unless_initial_is_wrong(read_as_object(format, text, with), with);
     if (history) history = with_asked_durations(*std::move(history), &format, with);
     if (!history) return Unexpected(std::move(history).error());

@@ -22,6 +22,7 @@ using HistoryOrErrors = Result<History, std::vector<InputError>>;
 
 class Rereading;
 struct Model;
+struct UserCommand;
 namespace table {
 struct Doubt;
 }
@@ -62,6 +63,7 @@ struct ReadOptions {
   std::optional<Object> built_in = std::nullopt;         ///< for readers of tables; load() and read_text() set it if `object` names a built-in one
   bool is_for_a_gate = false;                            ///< advice shows the JSON of a gate's subject instead of a command line
   bool version_order = false;                            ///< declares Header::version_order, whatever the file says
+  std::shared_ptr<const UserCommand> command = nullptr;  ///< what the user ran; the commands that messages suggest repeat its options
 };
 
 /// Begins each option in the message of a rejection. Any other line break in a message comes from the user's file.

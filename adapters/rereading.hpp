@@ -6,7 +6,6 @@
 #include <mutex>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -27,8 +26,7 @@ class Rereading {
     std::optional<InputError> error;  ///< the first error if `works` is false; nullopt if the file was not reread
   };
 
-  /// `format` is the id of the format that the user specified, if any.
-  explicit Rereading(Read read, std::string_view format = {}) : read_(std::move(read)), format_(format) {}
+  explicit Rereading(Read read) : read_(std::move(read)) {}
 
   /// Tries each set of options in `alternatives` by rereading the file, and returns one Outcome for each. The sets must be equal except for
   /// `columns` and `object`. Across all calls, the file is reread at most 16 times.
@@ -37,13 +35,11 @@ class Rereading {
   [[nodiscard]] bool is_attempting();
   /// True if any attempt has succeeded.
   [[nodiscard]] bool has_found_a_way() const { return successes_ != 0; }
-  [[nodiscard]] std::string_view format() const { return format_; }
 
  private:
   Outcome attempt_one(ReadOptions& options);
 
   Read read_;
-  std::string_view format_;
   std::recursive_mutex mutex_;
   std::map<std::pair<std::map<std::string, std::string>, std::string>, Outcome> outcomes_;  // key: (column mapping, object name)
   std::size_t depth_ = 0;

@@ -4,14 +4,13 @@
 #include <map>
 
 #include "adapters/objects/shipped.hpp"
-#include "adapters/rereading.hpp"
 #include "adapters/table/advice.hpp"
 #include "adapters/table/table.hpp"
 #include "adapters/text/plain_text.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "adapters/text/utf8.hpp"
+#include "adapters/user_command.hpp"
 #include "checker/history/user_object.hpp"
-#include "checker/models/catalogue.hpp"
 
 namespace clio::table {
 namespace {
@@ -38,6 +37,13 @@ std::string mapping_json(const Mapping& mapping) {
   return "{" + json + "}";
 }
 
+Mapping with_short_words(Mapping mapping) {
+  for (auto& [clio, word] : mapping) {
+    if (word.size() > kShownInCommand) word = "WORD";  // nobody types that
+  }
+  return mapping;
+}
+
 }  // namespace
 
 std::string shown(std::string_view text) {
@@ -52,26 +58,19 @@ std::string typed(const std::string& clio, std::string_view word) {
 }
 
 std::string columns_option(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more) {
-  std::vector<std::pair<std::string, std::string>> short_words = more;
-  for (auto& [clio, word] : short_words) {
-    if (word.size() > kShownInCommand) word = "WORD";  // nobody types that
-  }
-  if (options.is_for_a_gate) return "\"columns\": " + mapping_json(with_earlier_answers(options, short_words));
-  return "--columns " + shell_quoted(mapping_text(options, short_words)) + object_option(options);
+  if (options.is_for_a_gate) return "\"columns\": " + mapping_json(with_earlier_answers(options, with_short_words(more)));
+  return "--columns " + shell_quoted(mapping_text(options, with_short_words(more))) + object_option(options);
 }
 
 std::string command(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more) {
   if (options.is_for_a_gate) return "set the subject's " + columns_option(options, more);
   const bool named = std::none_of(options.file.begin(), options.file.end(), is_control) && !options.file.empty() && options.file != "-" &&
                      options.file.size() <= kShownInCommand && !first_invalid_utf8(options.file);
-  std::string kept;
-  for (const Model* model : options.asked ? options.asked->models : std::vector<const Model*>())
-    kept += (kept.empty() ? " -m " : ",") + std::string(model->id);
-  if (options.asked && options.rereading == nullptr) kept += " --join";  // only files that are read together have no Rereading
-  if (options.rereading != nullptr && !options.rereading->format().empty()) kept += " --format " + std::string(options.rereading->format());
-  if (const std::string initial = options.initial ? options.initial->to_json() : ""; !initial.empty())
-    kept += " --initial " + (initial.size() <= kShownInCommand ? shell_quoted(initial) : "VALUE");
-  return "clio check " + columns_option(options, more) + kept + " " + (named ? shell_quoted(options.file) : "FILE");
+  const std::string file = named ? options.file : "FILE";
+  if (!options.command) return "clio check " + columns_option(options, more) + " " + shell_quoted(file);
+  UserCommand suggested = command_for_input(options, file);
+  suggested.set("--columns", mapping_text(options, with_short_words(more)));
+  return suggested.text();
 }
 
 std::string mapping_text(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more) {

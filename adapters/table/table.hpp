@@ -72,8 +72,8 @@ class Source {
 /// means that some result is an array.
 [[nodiscard]] std::optional<Object> object_shown_by(std::uint32_t kinds, bool arrays);
 
-/// Returns a command to suggest to the user: `clio check --columns ... FILE`. Its mapping is the user's existing mapping plus the entries
-/// in `more`, such as {"key", "item"}.
+/// Returns a command to suggest to the user: ReadOptions::command with a new --columns option, or else `clio check --columns ... FILE`.
+/// Its mapping is the user's existing mapping plus the entries in `more`, such as {"key", "item"}.
 [[nodiscard]] std::string command(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more);
 /// Like command(), but returns only the --columns option, and --object if the user specified an object.
 [[nodiscard]] std::string columns_option(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more);

@@ -3,12 +3,14 @@
 
 #include <filesystem>
 #include <fstream>
+#include <memory>
 #include <sstream>
 #include <string>
 #include <vector>
 
 #include "adapters/format.hpp"
 #include "adapters/names/hints.hpp"
+#include "adapters/user_command.hpp"
 #include "tests/adapters/followed_advice.hpp"
 #include "tests/support/paths.hpp"
 
@@ -73,7 +75,9 @@ TEST(Advice, IsNotGivenIfTheFileCannotBeReadThatWay) {
 }
 
 TEST(Advice, KeepsTheOptionsThatTheFileWasReadWith) {
-  const auto loaded = load_bytes("t", "client,op,value\n1,save,1\n", {.initial = Value("a b")});
+  const auto command = std::make_shared<UserCommand>();
+  command->set("--initial", R"("a b")");
+  const auto loaded = load_bytes("t", "client,op,value\n1,save,1\n", {.initial = Value("a b"), .command = command});
   ASSERT_FALSE(loaded);
   EXPECT_TRUE(loaded.error().front().message.ends_with(R"(--columns write=save --initial '"a b"' t)")) << loaded.error().front().message;
 }

@@ -45,7 +45,7 @@ verify::Answer migrated(const History& history, std::string_view certificate, ve
   verify::Answer answer = verify::verify(history, *fresh);
   if (answer.outcome == verify::Ruling::accepted) {
     answer.message += "\nmigrated: the " + old +
-                      ".\nClio derived a new certificate, and the verifier accepted it. To store it, run clio check --certificate.";
+                      ".\nClio derived a new certificate, and the verifier accepted it. To store it, add --certificate to 'clio check'.";
   }
   return answer;
 }

@@ -52,14 +52,14 @@ std::vector<Warning> warnings_on_leniency(std::span<const Verdict> verdicts, boo
     warnings.push_back({kNeedsFutureRead,
                         holding(models) + " only if a read saw a write that began after the read had ended (a read from the future). " +
                             (story.empty() ? "" : "If reads from the future are forbidden, this is the violation: " + story + " ") +
-                            "If the recorded times are correct, use clio check --no-future-reads",
+                            "If the recorded times are correct, add --no-future-reads to 'clio check'",
                         "a model holds only if a read saw a future write; to forbid that, add --no-future-reads"});
   }
   if (const std::vector<const Model*> models = models_with(verdicts, FutureRead::undecided); !models.empty()) {
     warnings.push_back({kFutureReadUndecided,
                         holding(models) + ", but perhaps only if a read saw a write that began after the read had ended. A short search "
                                           "could not decide this; for a full search, "
-                                          "use clio check --no-future-reads",
+                                          "add --no-future-reads to 'clio check'",
                         "a model may hold only if a read saw a future write; to find out, add --no-future-reads"});
   }
   if (named && has_four_guarantees_apart(verdicts)) {

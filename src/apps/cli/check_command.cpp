@@ -26,6 +26,7 @@
 #include "src/apps/cli/live_verdicts.hpp"
 #include "src/apps/cli/longer_search.hpp"
 #include "src/apps/cli/output_file.hpp"
+#include "src/apps/cli/parsed_command.hpp"
 #include "src/apps/cli/progress_line.hpp"
 #include "src/apps/cli/shard_identity.hpp"
 #include "src/simulator/runtime/stop_on_signal.hpp"
@@ -156,6 +157,7 @@ class CheckCommand final : public Command {
     Question question = asked();
     const Format* format = input_.format();
     ReadOptions reading = input_.read_options();
+    if (inputs.size() > 1) reading.command = std::make_shared<UserCommand>(join_ ? parsed_command(*command_) : without_reports(*reading.command));
     if (!shard_.empty()) take_share(question, inputs, reading);
     if (!certificate_.empty() && (question.models.size() != 1 || inputs.size() != 1)) throw UsageError("--certificate requires exactly one model (-m) and one history");
     if (!certificate_.empty() && !question.slice.everything()) throw UsageError("--certificate requires the whole history; it cannot be used with --key, --process, --from or --to");
@@ -224,7 +226,7 @@ class CheckCommand final : public Command {
             if (certificate && judgement.judged()) certify(judgement, *certificate, console);
           });
     }
-    if (!json_) summarise(console);
+    if (!json_) summarise(reading, console);
     if (json) json->commit();
     // Where no file was there to be read, there is nothing to report. A history that cannot be read is reported: CI shows it.
     if (std::all_of(inputs.begin(), inputs.end(), [](const Input& input) { return input.error.has_value(); })) return outcome_;
@@ -405,14 +407,14 @@ class CheckCommand final : public Command {
     file.commit();
   }
 
-  void summarise(Console& console) const {
+  void summarise(const ReadOptions& reading, Console& console) const {
     std::size_t histories = 0;
     for (const std::size_t count : counts_) histories += count;
     if (histories < 2) return;
     console.out << '\n';
     if (warned_) console.out << kWarningsInFull << '\n';
     if (in_short_ && reported_ > 0) {
-      console.out << "Run 'clio check FILE' to explain one history, or add --picture to explain and draw all of them.\n";
+      console.out << "Run '" << command_for_input(reading, "FILE").text() << "' to explain one history, or add --picture to explain and draw all of them.\n";
       for (const std::string& page : input_.pages()) console.out << "About these histories: " << printable(page) << '\n';
     }
     static constexpr std::array<std::string_view, 5> kWhat{" satisfied", " violated", " unusable", " undecided", " internal error"};

@@ -50,14 +50,13 @@ OptionView option_view(const CLI::Option& option) {
   return view;
 }
 
-/// "check", "maelstrom test"; empty for the program itself.
+}  // namespace
+
 std::string full_name_of(const CLI::App& command) {
   if (command.get_parent() == nullptr) return "";
   const std::string above = full_name_of(*command.get_parent());
   return above.empty() ? command.get_name() : above + " " + command.get_name();
 }
-
-}  // namespace
 
 CommandView view_of_command(const CLI::App& command) {
   CommandView view{.name = full_name_of(command), .description = command.get_description(), .footer = command.get_footer(), .options = {}};

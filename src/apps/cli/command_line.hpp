@@ -37,6 +37,8 @@ struct CommandView {
   [[nodiscard]] std::string parent() const { return word() == name ? "" : name.substr(0, name.rfind(' ')); }
 };
 
+/// "check", "maelstrom test"; empty for the program itself.
+[[nodiscard]] std::string full_name_of(const CLI::App& command);
 [[nodiscard]] CommandView view_of_command(const CLI::App& command);
 /// "Threads to use (default: one per processor)".
 [[nodiscard]] std::string described_with_default(const OptionView& option);

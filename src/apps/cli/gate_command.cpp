@@ -17,6 +17,7 @@
 #include "src/apps/cli/command.hpp"
 #include "src/apps/cli/gate_session.hpp"
 #include "src/apps/cli/options.hpp"
+#include "src/apps/cli/parsed_command.hpp"
 #include "src/testing/gate/evidence.hpp"
 #include "src/testing/gate/gate.hpp"
 #include "src/support/text/words.hpp"
@@ -42,6 +43,7 @@ class GateCommand final : public Command {
  public:
   explicit GateCommand(CLI::App& program) {
     CLI::App& command = *program.add_subcommand("gate", "Test your servers or a protocol in CI: run many seeds under faults and check each");
+    command_ = &command;
     const gate::Config usual;
     command.add_option("CONFIG", path_, "A JSON file that defines what to run and which guarantees to check (docs/gate.md)")->type_name("");
     command.add_option("--base", base_, "Compare with this result.json from an earlier gate, and fail if the guarantees or the test have become weaker")->type_name("FILE");
@@ -132,7 +134,7 @@ class GateCommand final : public Command {
   [[nodiscard]] std::string own_command() const {
     std::error_code unknown;
     if (!self_test_ && !std::filesystem::is_regular_file(path_, unknown)) return "";
-    return "clio gate " + (self_test_ ? "--self-test" : shell_quoted(path_)) + (only_ ? " --only " + shell_quoted(*only_) : "") + (out_ == kDefaultOut ? "" : " --out " + shell_quoted(out_));
+    return command_for_other_seeds(parsed_command(*command_));
   }
 
   /// What is to be run, with the options that go before the configuration.
@@ -171,6 +173,7 @@ class GateCommand final : public Command {
     try {
       auto result = run(options);
       rerun_ = session.rerun(own_command());
+      rerun_.base = base_;
       return result;
     } catch (const gate::UnwritableEvidence& unwritable) {
       throw UsageError(unwritable.what());
@@ -206,6 +209,7 @@ class GateCommand final : public Command {
     return part.interruption.empty() ? ExitStatus::holds : ExitStatus::undecided;
   }
 
+  const CLI::App* command_ = nullptr;
   std::string path_, recheck_, shard_, base_, out_ = kDefaultOut;
   std::vector<std::string> merge_;
   bool self_test_ = false, json_ = false, verbose_ = false;

@@ -5,9 +5,10 @@
 #include <cmath>
 #include <cstdint>
 #include <map>
+#include <ranges>
 
 #include "adapters/process_memory.hpp"
-#include "adapters/text/shell_word.hpp"
+#include "src/apps/cli/parsed_command.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/secrets.hpp"
 #include "src/support/text/words.hpp"
@@ -31,19 +32,11 @@ std::map<std::string, std::string> higher_limits(const OpenModels& open) {
   return limits;
 }
 
-std::string as_given(const CLI::Option& option) {
-  const std::string name = " " + option.get_name();
-  if (option.get_type_size_max() == 0 || option.get_expected_max() == 0) return option.as<bool>() ? name : "";
-  std::string text;
-  for (const std::string& value : option.results()) text += name + (value.starts_with('-') ? "=" : " ") + shell_quoted(value);
-  return text;
-}
-
-/// An inherited file descriptor, as of `<(zcat run.gz)`, is gone when the command is pasted. Standard input stands in for a single one.
-std::string as_argument(const std::string& path, std::size_t paths) {
-  if (path == "/dev/stdin") return "-";
-  if (path.starts_with("/dev/fd/") || path.starts_with("/proc/self/fd/")) return paths == 1 ? "-" : "<(...)";
-  return shell_quoted(path.starts_with('-') && path != "-" ? "./" + path : path);
+void keep_only(const std::vector<const Model*>& models, UserCommand& command) {
+  command.remove("--model");
+  command.set("-m", joined(models, ",", &Model::id));
+  if (std::ranges::count(models, &kBoundedStaleness) == 0) command.remove("--staleness");
+  if (std::ranges::count(models, &kEventual) == 0) command.remove("--settled-after");
 }
 
 }  // namespace
@@ -51,21 +44,11 @@ std::string as_argument(const std::string& path, std::size_t paths) {
 std::string longer_search(const CLI::App& check, std::span<const std::string> paths, const OpenModels& open) {
   const std::map<std::string, std::string> limits = higher_limits(open);
   if (limits.empty()) return {};
-  const bool narrowed = check.count("--shard") == 0;  // --merge needs the same models from all shards
-  const auto is_open = [&](const Model& model) { return std::find(open.models.begin(), open.models.end(), &model) != open.models.end(); };
-  std::string command = "clio check";
-  if (narrowed) command += " -m " + joined(open.models, ",", &Model::id);
-  for (const auto& [name, value] : limits) command.append(" ").append(name).append(" ").append(value);
-  for (const CLI::Option* option : check.get_options()) {
-    const std::string name = option->get_name();
-    const bool replaced = option->get_positional() || limits.contains(name) || (narrowed && name == "--model");
-    const bool for_report = name == "--report" || name == "--trace" || name == "--dot" || name == "--junit" || name == "--json-file";
-    const bool for_decided =
-        narrowed && ((name == "--staleness" && !is_open(kBoundedStaleness)) || (name == "--settled-after" && !is_open(kEventual)));
-    if (option->count() > 0 && !replaced && !for_report && !for_decided) command += as_given(*option);
-  }
-  for (const std::string& path : paths) command += " " + as_argument(path, paths.size());
-  return Secrets(command).command();
+  UserCommand command = without_reports(parsed_command(check));
+  command.arguments = as_arguments(paths);
+  for (const auto& [name, value] : std::views::reverse(limits)) command.set(name, value);
+  if (check.count("--shard") == 0) keep_only(open.models, command);  // --merge needs the same models from all shards
+  return Secrets(command.text()).command();
 }
 
 }  // namespace clio

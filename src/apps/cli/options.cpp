@@ -18,6 +18,7 @@
 #include "checker/support/nearest.hpp"
 #include "checker/support/number_text.hpp"
 #include "src/apps/cli/known_words.hpp"
+#include "src/apps/cli/parsed_command.hpp"
 #include "src/apps/cli/piped_model.hpp"
 #include "src/analysis/report/json.hpp"
 #include "src/analysis/report/text.hpp"
@@ -150,6 +151,7 @@ void InputOptions::add_paths(CLI::App& command) {
 }
 
 void InputOptions::add_reading(CLI::App& command, FormatOption format) {
+  command_ = &command;
   if (format == FormatOption::present) {
     command.add_option("--format", format_, "Read the files in this format; 'clio convert --help' lists all formats")->default_str("detected")->type_name("FORMAT")->group(kReading);
   }
@@ -180,7 +182,9 @@ void InputOptions::add_reading(CLI::App& command, FormatOption format) {
 const Format* InputOptions::format() const { return format_.empty() ? nullptr : known_format(format_); }
 
 ReadOptions InputOptions::read_options() const {
-  ReadOptions options;
+  UserCommand command = parsed_command(*command_);
+  if (!paths_.empty()) command.arguments.clear();  // a suggestion is about one of the files
+  ReadOptions options{.command = std::make_shared<UserCommand>(std::move(command))};
   if (initial_option_ != nullptr && initial_option_->count() > 0) {
     std::optional<Value> json = value_of_json(initial_);
     if (!json && (!object_.empty() || initial_.starts_with('{'))) {  // the state of a user's object, such as the accounts of a bank

@@ -41,6 +41,7 @@ class InputOptions {
   std::string format_, initial_, object_, read_nil_, fail_cas_, columns_, staleness_, settled_after_;
   bool version_order_ = false;
   const CLI::Option* initial_option_ = nullptr;
+  const CLI::App* command_ = nullptr;
 };
 
 /// --key, --process, --from, --to.

@@ -59,6 +59,10 @@ constexpr Named kCommands[] = {
     {"playground", add_playground, kToCheckOtherwise},
     {"client", add_client, ""}, {"completion", add_completion, ""}, {"man", add_man, ""}};
 
+std::string shell_words(std::span<const std::string> arguments) {
+  return joined(arguments, " ", [](const std::string& word) { return shell_quoted(word); });
+}
+
 /// The command line: the commands and what CLI11 knows of them.
 class Program {
  public:
@@ -82,13 +86,13 @@ class Program {
   ExitStatus run(std::span<const std::string> arguments, Console& console) {
     if (arguments.empty()) throw UsageError("a command is required; 'clio --help' lists the commands");
     if (!arguments.front().starts_with("-") && !known(arguments.front())) {
-      throw UsageError("unknown command \"" + arguments.front() + "\"; " + instead_of(arguments.front()));
+      throw UsageError("unknown command \"" + arguments.front() + "\"; " + instead_of(arguments));
     }
     try {
       std::vector<std::string> reversed(arguments.rbegin(), arguments.rend());
       app_.parse(std::move(reversed));
     } catch (const CLI::ParseError& error) {
-      return explain(error, Secrets(joined(arguments, " ", [](const std::string& word) { return shell_quoted(word); })), console);
+      return explain(error, Secrets(shell_words(arguments)), console);
     }
     for (const auto& [subcommand, command] : commands_) {
       if (!subcommand->parsed()) continue;
@@ -110,14 +114,15 @@ class Program {
     }
   }
 
-  /// What was probably meant by a word that is no command.
-  [[nodiscard]] std::string instead_of(const std::string& word) const {
+  /// What was probably meant by a first argument that is no command.
+  [[nodiscard]] std::string instead_of(std::span<const std::string> arguments) const {
+    const std::string& word = arguments.front();
     std::vector<std::string> names;
     for (const auto& [command, unused] : commands_) {
       if (!command->get_group().empty()) names.push_back(command->get_name());
     }
     std::error_code unknown;
-    if (std::filesystem::exists(word, unknown)) return "did you mean clio check " + shell_quoted(word) + "?";
+    if (std::filesystem::exists(word, unknown)) return "did you mean clio check " + Secrets(shell_words(arguments)).command() + "?";
     const std::string hint = did_you_mean(word, std::vector<std::string_view>(names.begin(), names.end()));
     return hint.empty() ? "'clio --help' lists the commands" : hint;
   }

@@ -20,6 +20,7 @@
 #include "src/apps/cli/gate_session.hpp"
 #include "src/apps/cli/installed.hpp"
 #include "src/apps/cli/options.hpp"
+#include "src/apps/cli/parsed_command.hpp"
 #include "src/testing/gate/evidence.hpp"
 #include "src/testing/gate/recipe.hpp"
 
@@ -262,8 +263,9 @@ class RecipeCommand final : public Command {
     if (const auto refusal = gate::refusal(side.config, platform::own_program())) throw UsageError(side.file + ": " + *refusal);
     GateSession session(console, out_of_time_);
     gate::GateResult result = gate::run_gate(side.config, side.text, side.file, session.options(out, limits_.jobs()));
-    rerun_ = session.rerun("clio recipe run " + shell_quoted(name_) + (with_ ? " --with " + shell_quoted(*with_) : "") +
-                           (only_ && *only_ != side.name ? " --only " + shell_quoted(*only_) : ""));
+    UserCommand command = parsed_command(*run_);
+    if (only_ == side.name) command.remove("--only");
+    rerun_ = session.rerun(command_for_other_seeds(command));
     rerun_.is_editable = name_.find('/') != std::string::npos || name_ == ".";
     return result;
   } catch (const gate::UnwritableEvidence& unwritable) {

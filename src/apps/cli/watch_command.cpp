@@ -148,9 +148,8 @@ class WatchCommand final : public Command {
     settings.limits.interrupted = &out_of_time_;
     for (const Model* model : settings.models) {
       if (!watch::can_watch(*model)) {
-        throw UsageError(std::string(model->id) + " can be checked only on a complete recording (use 'clio check -m " +
-                         std::string(model->id) +
-                         "'). 'clio watch' can check linearizable, cache, causal-convergent or a session guarantee");
+        throw UsageError(std::string(model->id) + " can be checked only on a complete recording (use 'clio check'). " +
+                         "'clio watch' can check linearizable, cache, causal-convergent or a session guarantee");
       }
     }
     return settings;

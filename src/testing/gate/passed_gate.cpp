@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "adapters/text/shell_word.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
 #include "src/testing/gate/report_words.hpp"
@@ -44,7 +45,8 @@ std::string next_text(const GateResult& result, const Rerun& rerun) {
   std::uint64_t seeds = 0;
   for (const CaseResult& one : result.cases) seeds = std::max(seeds, one.canary ? 0 : one.runs);
   if (rerun.command.empty() || seeds == 0) return "";
-  return "next: " + rerun.command + " --seeds " + std::to_string(kFactor * seeds) + "   # about " +
+  const std::string base = rerun.base.empty() ? "" : " --base " + shell_quoted(rerun.base);
+  return "next: " + rerun.command + base + " --seeds " + std::to_string(kFactor * seeds) + "   # about " +
          rough_time(rerun.calibration_seconds + kFactor * rerun.runs_seconds) + (seeds < kFewRuns ? "; rare bugs need more runs" : "");
 }
 
