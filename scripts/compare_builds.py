@@ -178,7 +178,7 @@ MASKS = [
     (DATE, "DATE"),
     *((rf"{before}\d+\.\d+\.\d+ at (?:[0-9a-f]+\+?|unknown)", f"{before}VERSION") for before in ' ">'),
     (r'("fullName": "clio gate, VERSION",\s*"version": )"[^"]*"', r'\1"VERSION"'),
-    (r"/tmp/tmp\.\w{10}", "TEMPORARY"),  # of mktemp in repro.sh
+    (r"/tmp/(?:tmp\.\w{10}|again-\w{6})", "TEMPORARY"),  # of repro.sh and clio replay
     (r"Seed \d+ after \d+ s(?: of real time)?: at .*\n", ""),  # a run that takes long says how far it is
     (r"clio: \d+ s  .*\n", ""),  # so does a gate
     (r"# about [\d,]+ (?:second|minute|hour)s?", "# about DURATION"),  # the estimate for a gate's next command

@@ -30,6 +30,7 @@ class Command {
 [[nodiscard]] std::unique_ptr<Command> add_gate(CLI::App& program);
 [[nodiscard]] std::unique_ptr<Command> add_try(CLI::App& program);
 [[nodiscard]] std::unique_ptr<Command> add_recipe(CLI::App& program);
+[[nodiscard]] std::unique_ptr<Command> add_replay(CLI::App& program);
 [[nodiscard]] std::unique_ptr<Command> add_debug(CLI::App& program);
 [[nodiscard]] std::unique_ptr<Command> add_node(CLI::App& program);
 [[nodiscard]] std::unique_ptr<Command> add_convert(CLI::App& program);

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "adapters/text/shell_word.hpp"
+#include "src/analysis/report/commit.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/secrets.hpp"
 #include "src/support/text/words.hpp"
@@ -47,7 +48,8 @@ void store_for_debugging(const Request& request, std::uint64_t seed, const std::
     write_stored(folder / name, json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n");
   };
   store("configuration.json", {{"clio_gate", 1}, {"subjects", Json::array({subject})}});
-  store("meta.json", {{"case", "nodes"}, {"seed", seed}, {"source", "maelstrom"}, {"simulated_servers", true}});
+  store("meta.json",
+        {{"case", "nodes"}, {"seed", seed}, {"source", "maelstrom"}, {"simulated_servers", true}, {"program", version_and_commit()}});
 }
 
 std::string replay_command(const Request& request, const Test& test, const std::filesystem::path& scenario) {

@@ -15,10 +15,10 @@
 #include "src/support/text/secrets.hpp"
 #include "src/support/text/usage_error.hpp"
 #include "src/support/text/words.hpp"
+#include "src/testing/gate/replay_plan.hpp"
 #include "src/testing/maelstrom/page.hpp"
 #include "src/testing/maelstrom/run_record.hpp"
 #include "src/testing/maelstrom/swarm.hpp"
-#include "src/testing/search/replay_script.hpp"
 #include "src/testing/search/shortfalls.hpp"
 #include "src/testing/search/shrink.hpp"
 #include "src/testing/subjects/maelstrom_nodes.hpp"
@@ -188,14 +188,14 @@ std::optional<JudgedRun> SeedRun::find_smallest(const run::Subject& nodes) {
 void SeedRun::tell_how_to_replay(const run::Subject& nodes, const std::optional<JudgedRun>& smallest) {
   namespace fs = std::filesystem;
   const std::string seed = "seed " + std::to_string(test_.seed);
-  write_stored(folder_ / "repro.sh", replay_script(nodes, {.title = "Runs " + seed + " again",
-                                                           .program = platform::own_program().string(),
-                                                           .scenario = test_.as_scenario(),
-                                                           .folder = folder_,
-                                                           .error_status = kBadArguments}));
+  gate::ReplayPlan plan = plan_for(nodes, test_.as_scenario(), folder_, gate::ReplayPlan::Mode::maelstrom);
+  const std::vector<run::Finding> findings = record_of(test_, whole_.run, whole_.analysis.findings).findings;
+  if (nodes.traits().repeats && !findings.empty()) plan.failure = gate::SavedFailure::of(findings.front());
+  write_stored(folder_ / gate::kReplayPlanFile, plan_json(plan));
+  write_stored(folder_ / gate::kReplayScript, gate::replay_script("Runs " + seed + " again", platform::own_program().string()));
   std::error_code ignored;
-  fs::permissions(folder_ / "repro.sh", fs::perms::owner_exec | fs::perms::group_exec | fs::perms::others_exec, fs::perm_options::add,
-                  ignored);
+  fs::permissions(folder_ / gate::kReplayScript, fs::perms::owner_exec | fs::perms::group_exec | fs::perms::others_exec,
+                  fs::perm_options::add, ignored);
   say("\nTo run " + seed + " again:\n  " + replay_command(request_, test_, test_.scenario ? folder_ / "scenario.json" : "") + "\n");
   if (smallest) say("To replay the smallest run:\n  " + replay_command(request_, test_, folder_ / "smallest" / "scenario.json") + "\n");
   if (test_.runtime != RuntimeKind::sim) return;

@@ -53,7 +53,7 @@ constexpr const char* kToCheckOtherwise = "Check in other ways";
 constexpr Named kCommands[] = {
     {"check", add_check, kToCheck}, {"watch", add_watch, kToCheck}, {"outcomes", add_outcomes, kToCheck}, {"models", add_models, kToCheck},
     {"lint", add_lint, kToInspect}, {"stats", add_stats, kToInspect}, {"draw", add_draw, kToInspect}, {"convert", add_convert, kToInspect},
-    {"try", add_try, kToRun}, {"recipe", add_recipe, kToRun}, {"record", add_record, kToRun}, {"gate", add_gate, kToRun}, {"debug", add_debug, kToRun}, {"maelstrom", add_maelstrom, kToRun}, {"compare", add_compare, kToRun}, {"node", add_node, kToRun},
+    {"try", add_try, kToRun}, {"recipe", add_recipe, kToRun}, {"record", add_record, kToRun}, {"gate", add_gate, kToRun}, {"replay", add_replay, kToRun}, {"debug", add_debug, kToRun}, {"maelstrom", add_maelstrom, kToRun}, {"compare", add_compare, kToRun}, {"node", add_node, kToRun},
     {"explore", add_explore, kToRun},
     {"verify", add_verify, kToCheckOtherwise}, {"litmus", add_litmus, kToCheckOtherwise}, {"elle-cli", add_elle_cli, kToCheckOtherwise},
     {"playground", add_playground, kToCheckOtherwise},

@@ -23,6 +23,7 @@
 #include "src/testing/record/history_of_run.hpp"
 #include "src/testing/record/settings.hpp"
 #include "src/testing/record/tcp_run.hpp"
+#include "src/testing/subjects/included_store.hpp"
 #include "src/simulator/run/time_units.hpp"
 #include "src/store/run/settling.hpp"
 #include "src/support/text/words.hpp"
@@ -123,6 +124,7 @@ class RecordCommand final : public Command {
         ->group(workload);
     command.get_option("--object")->default_str("register");
     command.add_option("--order", order_)->group("");
+    command.add_option("--record", request_.outputs.record)->group("");  // for clio replay
     command.add_option("--system", request_.servers.system, "Test a real store: redis, postgres, etcd or zookeeper. Options for that store may follow, as in 'redis --wait 1' (docs/recipes.md)")->type_name("SYSTEM")->group(source);
     command.add_flag("--launch", request_.launch, "With --system, start its servers on this machine and stop them after the run")->group(source);
     command.add_option("--at", request_.servers.at, "With --system, connect to these running servers instead of starting new ones. You can also pass URLs. With a redis://, rediss:// or postgresql:// URL, --system is optional (docs/deployments.md)")->type_name("HOST:PORT,...")->group(source);
@@ -172,6 +174,7 @@ class RecordCommand final : public Command {
       out->commit();
     }
     if (recorded) recorded->remove();
+    if (!files.record.empty()) run::write_record(files.record, {.findings = run::findings_of_store(run)});
     if (tested) write_coverage(coverage_of(run, config, history), history, *tested);
     if (trace) {
       for (const run::TraceEvent& event : run.trace) trace->stream() << json_of(event) << '\n';

@@ -26,7 +26,7 @@
 #include "src/testing/gate/check_line.hpp"
 #include "src/testing/gate/client_doubts.hpp"
 #include "src/testing/gate/known_match.hpp"
-#include "src/testing/search/replay_script.hpp"
+#include "src/testing/gate/replay_plan.hpp"
 #include "src/testing/gate/run_page.hpp"
 #include "src/testing/gate/timeline.hpp"
 #include "src/analysis/judgement/annotations.hpp"
@@ -86,7 +86,16 @@ std::vector<std::uint64_t> lines_of(const History& history, const std::vector<Op
 /// What a run's folder calls the text of the case's object. Empty if the case has none.
 std::string object_file(const Case& one) { return one.runs->reading().object ? folder_name(one.runs->reading().object->name()) + ".lua" : ""; }
 
-/// Writes repro.sh and result.json. They judge `about`, or else what the case expects.
+/// The failure of a run that is not about a violated model of its case.
+SavedFailure saved_finding(const Run& run) {
+  if (run.grade == Grade::known && run.quoted.ends_with(": ")) return SavedFailure::described_as(run.what);  // the finding has no code
+  if (run.grade == Grade::known) return {SavedFailure::Identity::reference, run.quoted, run.what};
+  const auto symptom = std::ranges::find(run.symptoms, run.bug, &Symptom::identity);
+  const run::Finding* const own = symptom != run.symptoms.end() ? &symptom->finding : own_finding(run, run.findings);
+  return own == nullptr ? SavedFailure() : SavedFailure::of(*own);
+}
+
+/// Writes repro.sh, replay.json and result.json. They judge `about`, or else what the case expects.
 void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
   const auto& [one, config, evidence, run, folder, site, shrunk_under, watch, may_run_again, usual, gives_up] = kept;
   const run::Subject& subject = *one.runs;
@@ -94,20 +103,34 @@ void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
   for (const Model* model : about != nullptr ? std::vector<const Model*>() : one.expect.caught) {
     if (!contains(models, model)) models.push_back(model);
   }
-  run::ReplayScript::Judging judging{.has_history = run.hash != 0 && run.cut_short.empty()};
-  judging.check = [&](const std::string& history, bool is_new) {
-    CheckLine line{models, history, "./" + object_file(kept.one), subject.traits().validates || (is_new && !subject.traits().repeats), &kept.one.limits};
-    for (const Model* model : is_new ? kept.one.expect.keeps : std::vector<const Model*>()) {
-      if (!contains(line.models, model)) line.models.push_back(model);
-    }
-    return line.models.empty() && (subject.traits().validates || !kept.one.expect.breaks_invariant) ? "" : check_arguments(kept.one, line);
+  const bool repeats = subject.traits().repeats && run.hash != 0 && run.cut_short.empty();
+  ReplayPlan plan = plan_for(subject, subject.draw(run.seed), site.folder, repeats ? ReplayPlan::Mode::compare : ReplayPlan::Mode::new_run);
+  const auto check = [&](const std::vector<const Model*>& asked, const std::string& history) -> std::string {
+    if (asked.empty() && (subject.traits().validates || !kept.one.expect.breaks_invariant)) return "true";
+    const CheckLine line{asked, history, "./" + object_file(kept.one), subject.traits().validates || !subject.traits().repeats, &kept.one.limits};
+    return std::string(run::kClio) + " " + check_arguments(kept.one, line);
   };
+  std::vector<const Model*> with_keeps = models;
+  const Model* violated = about;
+  for (const Model* model : one.expect.keeps) {
+    if (!contains(with_keeps, model)) with_keeps.push_back(model);
+    if (run.grade == Grade::known && run.quoted == run::violation_of(*model).reference()) violated = model;
+  }
+  for (ReplayPlan::Run& replay : plan.runs) replay.check = check(with_keeps, "\"$again\"/" + (repeats ? replay.name + "/" : "") + replay.files.front().second);
+  if (repeats) plan.check = check(models, plan.runs.back().files.front().first);
   const bool seen_by_subject = run.grade == Grade::known || run.grade == Grade::invariant_broken || run.grade == Grade::assertion_failed || run.grade == Grade::server_exited || run.grade == Grade::not_available;
-  if (seen_by_subject || (run.broken && (subject.traits().validates || one.expect.breaks_invariant)))
-    judging.own = {!run.what.empty() ? run.what : std::string(traits_of(one.source()).broken), 1};
-  else if (run.grade == Grade::nothing_done || (subject.traits().validates && run.grade == Grade::undecided)) judging.own = {run.what, 3};
+  if (seen_by_subject || (run.broken && (subject.traits().validates || one.expect.breaks_invariant))) {
+    plan.message = !run.what.empty() ? run.what : std::string(traits_of(one.source()).broken);
+    plan.status = 1;
+    plan.failure = saved_finding(run);
+  } else if (run.grade == Grade::nothing_done || (subject.traits().validates && run.grade == Grade::undecided)) {
+    plan.message = run.what;
+    plan.status = 3;
+  }
+  if (violated != nullptr) plan.failure = SavedFailure::of(*violated, check({violated}, ""));
   const std::string title = one.name() + ", seed " + std::to_string(run.seed) + (run.what.empty() ? "" : ": " + run.what);
-  evidence.write(folder + "/repro.sh", replay_script(subject, {title, site.program, subject.draw(run.seed), site.folder, 2, judging}), true);
+  evidence.write(folder + "/" + kReplayPlanFile, plan_json(plan));
+  evidence.write(folder + "/" + kReplayScript, replay_script(title, site.program), true);
 
   if (subject.reading().object) evidence.write(folder + "/" + object_file(one), subject.reading().object->source());
   if (!run.history || subject.traits().validates) return;
@@ -217,7 +240,7 @@ class Investigation {
     }
     const run::Finding wanted = of_model ? violation_to_keep(case_, run_, *about_) : *own;
     run::ShrinkOptions options = shrink_options(case_, kept_.config, kept_.site);
-    options.site.environment = site.environment;  // repro.sh holds the smallest run to the same inputs
+    options.site.environment = site.environment;  // a replay holds the smallest run to the same inputs
     options.watch = kept_.watch;
     options.limit = time_left();
     options.runs_max = runs_for_shrinking(kept_);

@@ -92,9 +92,6 @@ struct Replay {
   std::string command;  ///< passwords are replaced by ***
   bool hides_password = false;
   RunFiles files = {};  ///< the files that the command writes
-  /// Branches of a shell `case` statement that map the command's exit status to the status that `clio check` would return, such as
-  /// "2) status=3 ;;". Empty if the statuses already agree. `nullopt` if the command's exit status says nothing about the verdict.
-  std::optional<std::string> statuses = "";
 };
 
 /// A system under test: the included store, servers, Maelstrom nodes, or a command. Several threads may use a subject at once. Member

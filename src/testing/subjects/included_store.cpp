@@ -62,6 +62,16 @@ TestDescription going_on_when_broken(TestDescription test) {
 
 }  // namespace
 
+std::vector<Finding> findings_of_store(const store::RunResult& made) {
+  std::vector<Finding> findings;
+  if (!made.broken.empty())
+    findings.push_back({.grade = Grade::invariant_broken, .what = "an invariant broke " + made.broken, .fatal_line = made.invariant});
+  if (!made.unavailable.empty())
+    findings.push_back(
+        {.grade = Grade::not_available, .code = "a client gets no answer", .what = "the store did not recover: " + made.unavailable});
+  return findings;
+}
+
 IncludedStore::IncludedStore(const TestDescription& test)
     : Subject({.repeats = test.simulated(), .in_memory = test.simulated(), .shortest_fault = 2 * kMillisecond}, test.reading),
       worlds_(going_on_when_broken(test)) {}
@@ -112,12 +122,7 @@ RunRecord IncludedStore::simulated(const Scenario& scenario, const Site& site) c
   add_bound(record, reading().staleness);
   record.schedule = made.schedule;
   record.healed_at = healed_at(made, config) + 1;
-  if (!made.broken.empty())
-    record.findings.push_back(
-        {.grade = Grade::invariant_broken, .what = "an invariant broke " + made.broken, .fatal_line = made.invariant});
-  if (!made.unavailable.empty())
-    record.findings.push_back(
-        {.grade = Grade::not_available, .code = "a client gets no answer", .what = "the store did not recover: " + made.unavailable});
+  record.findings = findings_of_store(made);
   return record;
 }
 
@@ -132,9 +137,7 @@ Replay IncludedStore::replay(const Scenario& scenario, const std::string& file, 
   const std::string options = file.empty() ? options_of(worlds_.of(scenario).of_store()) : "--scenario " + file;
   const std::string outputs =
       folder.empty() ? "" : " -o " + folder + "/" + traits().files.history + " --trace " + folder + "/" + traits().files.trace;
-  Replay replay{.command = std::string(kClio) + " record " + options + (traits().in_memory ? "" : " --runtime tcp") + outputs};
-  if (traits().in_memory) replay.statuses.reset();  // a scenario expects its violation, and a mutant may break invariants
-  return replay;
+  return {.command = std::string(kClio) + " record " + options + (traits().in_memory ? "" : " --runtime tcp") + outputs};
 }
 
 Subject::Description IncludedStore::describe(std::optional<std::uint64_t> seed) const {

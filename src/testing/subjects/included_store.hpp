@@ -9,6 +9,9 @@
 
 namespace clio::run {
 
+/// Returns the broken invariant and the hang of a run of the included store, if it has them.
+[[nodiscard]] std::vector<Finding> findings_of_store(const store::RunResult& made);
+
 /// A protocol of the included store, run either in memory in its own simulator, or as processes over TCP.
 class IncludedStore final : public Subject {
  public:

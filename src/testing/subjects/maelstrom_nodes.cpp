@@ -153,8 +153,7 @@ Replay MaelstromNodes::replay(const Scenario& scenario, const std::string& file,
   const std::string more = (file.empty() ? "" : " --scenario " + file) + (folder.empty() ? "" : " --shrink-limit 0 --store " + folder);
   return {.command = command(scenario.seed, more, secrets.command()),
           .hides_password = !secrets.empty(),
-          .files = {"latest/history.edn", "latest/trace.jsonl", "latest/node-logs"},
-          .statuses = "0) ;; 1 | 255) status=1 ;; 2) status=3 ;; *) status=2 ;;"};
+          .files = {"latest/history.edn", "latest/trace.jsonl", "latest/node-logs"}};
 }
 
 Subject::Description MaelstromNodes::describe(std::optional<std::uint64_t> /*seed*/) const {

@@ -26,7 +26,7 @@ clio gate gate.json --out base
 cp base/latest/result.json main
 program() { printf '#!/bin/sh\nexec %s\n' "$2" >"$1"; chmod +x "$1"; }
 program my-test 'cat run.rec'
-for node in echo:echo gossip:broadcast raft:lin-kv node:g-set txn:txn-list-append; do
+for node in echo:echo gossip:broadcast raft:lin-kv node:g-set txn:txn-list-append 'truncate:echo truncate'; do
   program "${node%:*}" "$PYTHON -S $ROOT/tests/testing/maelstrom/nodes/node.py ${node#*:}"
 done
 """
@@ -41,12 +41,14 @@ BEFORE = {
     "clio elle-cli --model set-full": 'cp "$ROOT/tests/apps/cli/inputs/elle_cli/lost_element.edn" history.edn',
     "clio record --client": 'cp "$ROOT/docs/examples/client.py" .; sed -i "s/sys.argv.1./\'registers.json\'/" client.py',
     "clio maelstrom analyze": "clio maelstrom test -w txn-list-append --bin ./txn --node-count 1 --time-limit 3",
+    "clio replay clio-gate": 'clio gate "$ROOT/docs/examples/lost_write.json" || [ $? = 1 ]',
+    "clio replay store": "clio maelstrom test -w echo --bin ./truncate --node-count 1 --time-limit 1 || [ $? = 1 ]",
 }
 # These would wait for Ctrl-C, or take a minute. They run with another ending.
 ENDINGS = {r"^(clio watch .*)": r"\1 --idle 0", r"--test-count 100": "--test-count 2", r"failures --seeds 50": "failures --seeds 2"}
 # These show a violation.
 FAILING = ("clio explore --protocol paxos --approach", "clio explore --protocol quorum", "clio explore --protocol async",
-           "clio elle-cli --model list-append", "clio elle-cli --model set-full")
+           "clio elle-cli --model list-append", "clio elle-cli --model set-full", "clio replay")
 # These need a real store or the user's own, a desktop, or a person who ends them. Only their options are checked.
 NOT_RUN = r"recipe run|--system |clio try --(server|nodes)|compare systems|clio debug|clio node|clio playground|man -l"
 

@@ -113,7 +113,7 @@ TEST_F(RecordSafety, APasswordIsNowhereInAGatesEvidence) {
   for (const auto& entry : std::filesystem::recursive_directory_iterator(folder_ / "evidence")) {
     if (entry.is_regular_file()) all += content_of(entry.path());
   }
-  EXPECT_NE(all.find("The password was removed from this script"), std::string::npos) << said.text;
+  EXPECT_NE(all.find(R"("hides_password": true)"), std::string::npos) << said.text;
   EXPECT_EQ(all.find("hunter2"), std::string::npos) << all.substr(all.find("hunter2") - 100, 200);
 }
 

@@ -223,7 +223,7 @@ TEST_F(SimulatedMaelstromCommand, EndsAtTheFirstSeedThatIsNotValidWithAnyNumberO
     std::smatch seed;
     EXPECT_TRUE(std::regex_search(out_, seed, std::regex(R"(is valid\.\nSeed (\d+) is invalid: )"))) << out_;
     EXPECT_EQ(std::to_string(stored_runs()), seed.str(1));
-    EXPECT_NE(text("store/latest/repro.sh").find("--seed " + seed.str(1) + " "), std::string::npos);
+    EXPECT_NE(text("store/latest/replay.json").find("--seed " + seed.str(1) + " "), std::string::npos);
     return std::regex_replace(out_, std::regex(R"(\d{8}T[\d.]+Z)"), "TIMESTAMP");
   };
   EXPECT_EQ(outcome("1"), outcome("4"));
@@ -254,7 +254,7 @@ TEST_F(SimulatedMaelstromCommand, ExitsWith255IfANodeCrashesAlsoWhenTheRunIsJudg
 TEST_F(SimulatedMaelstromCommand, KeepsNoPassword) {
   ASSERT_EQ(shell("$echo --shrink-limit 0 --password ssh-secret -- wrong 128 --password node-secret"), 1) << err_;
   EXPECT_TRUE(printed("--password ***")) << out_;
-  EXPECT_EQ(shell("cd store/latest && grep -e -secret repro.sh run.json jepsen.log results.json"), 1) << out_;
+  EXPECT_EQ(shell("cd store/latest && grep -e -secret repro.sh replay.json run.json jepsen.log results.json"), 1) << out_;
   EXPECT_EQ(shell("store/latest/repro.sh"), 254);
 }
 
