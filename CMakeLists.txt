@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(clio VERSION 0.7.0 LANGUAGES CXX
+project(clio VERSION 0.8.0 LANGUAGES CXX
         DESCRIPTION "Judges recorded histories of replicated stores")
 
 if(POLICY CMP0167)
