@@ -7,6 +7,7 @@
 #        scripts/benchmark.sh --objects [--peer PROGRAM] [--scripts FOLDER] [--grid] objects, compared with another checker and as Lua scripts; --objects --help describes what a peer reads and prints
 #        scripts/benchmark.sh --lagging [--seeds N] [--only TEXT]            stores with lagging replicas: the fraction of seeds that are decided within a second
 #        scripts/benchmark.sh --asynchronous [--scale X] [--only TEXT]       eventual, regular and bounded-staleness, compared with linearizable and with only reading the file
+#        scripts/benchmark.sh --versions [OPERATIONS...]                     --version-order on a correct history, and with one stale read
 #        scripts/benchmark.sh --clean                                        how long a new user waits: both README commands in clones without a build or a compiler cache
 #        scripts/benchmark.sh --store [BENCHMARK OPTION...]                  simulated messages and checked runs per second, for each protocol
 #        scripts/benchmark.sh --servers [--only TEXT] [--faults LIST]        real servers in the simulator: simulated seconds per CPU second
@@ -76,6 +77,10 @@ fi
 if [[ "${1:-}" == --asynchronous ]]; then
   shift
   exec python3 tests/benchmarks/asynchronous.py --clio build-bench/bin/clio "$@"
+fi
+if [[ "${1:-}" == --versions ]]; then
+  shift
+  exec python3 tests/benchmarks/versions.py build-bench/bin/clio "$@"
 fi
 if [[ "${1:-}" == --hard ]]; then
   shift

@@ -72,6 +72,7 @@ bool fill_tree(fast_json::Element element, std::size_t depth, Json& tree) {
     for (const auto [name, value] : members) {
       Json::Member& member = tree.members.emplace_back();
       member.name = name;
+      if (name == "version" && value.type() == simdjson::dom::element_type::DOUBLE) return false;  // it needs Json::literal
       if (!fill_tree(value, depth + 1, member.value)) return false;
     }
     return true;

@@ -58,6 +58,7 @@ class TreeReader {
     if (!number) return fail(lexer_.begin(), number.error());
     json.type = Json::Type::number;
     json.scalar = *std::move(number);
+    if (lexer_.text().find_first_of(".eE") != std::string_view::npos) json.literal = lexer_.text();
     return true;
   }
 

@@ -20,6 +20,7 @@ struct Json {
   Value scalar;                 ///< of null, boolean, number and string
   std::vector<Json> items;      ///< of an array
   std::vector<Member> members;  ///< of an object, in file order, each name once
+  std::string literal = {};     ///< the text of a number with a fraction or an exponent; reliable only in a member named "version"
 
   /// The member of that name, or null.
   [[nodiscard]] const Json* find(std::string_view name) const;

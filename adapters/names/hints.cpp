@@ -13,12 +13,13 @@
 namespace clio::names {
 namespace {
 
-constexpr std::array<std::pair<Field, std::string_view>, 5> kColumnHints{{
+constexpr std::array<std::pair<Field, std::string_view>, 6> kColumnHints{{
     {Field::process, " process client session thread worker who user actor caller agent peer "},
     {Field::op, " op operation what "},
     {Field::key, " key item object name path resource entry account "},
     {Field::value, " value val data payload content contents body amount element written "},
     {Field::result, " result results answer value val data got found seen read returned rows items entries "},
+    {Field::version, " version ver revision rev zxid mzxid index lsn etag generation seqno ts timestamp hlc "},
 }};
 
 constexpr std::array<std::pair<std::string_view, std::string_view>, 7> kOperationHints{{
@@ -60,6 +61,10 @@ bool hints_at(std::string_view column, Field field) {
   if (parts.size() > 1) parts.erase(parts.begin(), parts.end() - 1);  // the last noun says what it is: cache_key, key_size
   return std::any_of(kColumnHints.begin(), kColumnHints.end(),
                      [&](const auto& hint) { return hint.first == field && has_part_among(parts, hint.second); });
+}
+
+bool hints_at_version(std::string_view column) {
+  return hints_at(column, Field::version) && !has_part_among(parts_of(column), " create created creation lock expected prev previous if ");
 }
 
 bool hints_at_condition(std::string_view column) {

@@ -14,6 +14,9 @@ namespace clio::names {
 /// True if a column with this name often contains `field`. For example, the name "account" hints at Field::key.
 [[nodiscard]] bool hints_at(std::string_view column, Field field);
 
+/// True if a column with this name may give the order of a key's updates, such as mod_revision, but not CreateIndex.
+[[nodiscard]] bool hints_at_version(std::string_view column);
+
 /// True if a column with this name may contain the condition of a write, such as if_match or expectedVersion.
 [[nodiscard]] bool hints_at_condition(std::string_view column);
 

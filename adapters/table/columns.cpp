@@ -13,6 +13,7 @@
 #include "adapters/table/statements.hpp"
 #include "adapters/table/times.hpp"
 #include "adapters/text/digits.hpp"
+#include "adapters/version_text.hpp"
 
 namespace clio::table {
 namespace {
@@ -122,6 +123,7 @@ void Columns::look(const std::vector<std::string>& names, const std::vector<Cell
 
 void Columns::take(Field field, std::size_t column) {
   columns_[column].used = true;
+  if (field == Field::version) versions_.push_back(column);
   if (field == Field::error)
     errors_.push_back(column);
   else if (field != Field::ignore)
@@ -213,7 +215,8 @@ std::string Columns::take_mapped() {
       if (found.empty()) continue;
       if (field == Field::process && taken != 0) before_process_.push_back(of(field));
       take(field, found.front());
-      if (++taken > 1 && field != Field::process && field != Field::error && field != Field::ignore)
+      const bool may_repeat = field == Field::process || field == Field::error || field == Field::ignore || field == Field::version;
+      if (++taken > 1 && (!may_repeat || (field == Field::version && options_.object)))
         return "found two columns that are mapped to " + std::string(name_of(field)) + ", the second being " + shown(word) +
                "; expected one";
     }
@@ -293,7 +296,10 @@ std::optional<Field> Columns::meaning_of(const Column& column) const {
       return of_events ? Field::status : Field::result;
     }
     case Field::ignore: return std::nullopt;
-    case Field::version: return std::all_of(column.words.begin(), column.words.end(), is_whole_number) ? field : std::nullopt;
+    case Field::version:
+      if (options_.version_order && std::any_of(column.words.begin(), column.words.end(), may_be_version)) return field;
+      return std::all_of(column.words.begin(), column.words.end(), options_.object ? is_whole_number : may_be_version) ? field
+                                                                                                                       : std::nullopt;
     default: return field;
   }
 }

@@ -60,6 +60,8 @@ class Columns {
   [[nodiscard]] const std::vector<std::size_t>& errors() const { return errors_; }  ///< the columns for Field::error
   /// The additional columns that identify the process. For example, a host column may qualify the thread ids in of(Field::process).
   [[nodiscard]] const std::vector<std::size_t>& before_process() const { return before_process_; }
+  /// The columns for Field::version. The user may map several, such as one for writes and one for reads.
+  [[nodiscard]] const std::vector<std::size_t>& versions() const { return versions_; }
   [[nodiscard]] const Column& operator[](std::size_t column) const { return columns_[column]; }
   /// Returns the column that contains `field`, or an empty Column if the file has none.
   [[nodiscard]] const Column& operator[](Field field) const {
@@ -129,7 +131,7 @@ class Columns {
   std::vector<Column> columns_;
   std::array<std::size_t, names::kFields> of_{}, without_rules_{};
   Rules rules_;
-  std::vector<std::size_t> errors_, before_process_;
+  std::vector<std::size_t> errors_, before_process_, versions_;
   std::size_t rows_ = 0;
   bool events_ = false;
 };

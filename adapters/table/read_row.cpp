@@ -7,6 +7,7 @@
 #include "adapters/table/advice.hpp"
 #include "adapters/table/table_reader.hpp"
 #include "adapters/text/digits.hpp"
+#include "adapters/version_text.hpp"
 #include "checker/support/listed.hpp"
 
 namespace clio::table {
@@ -448,13 +449,6 @@ std::string TableReader::read_result_of_change(Operation& row) {
   return {};
 }
 
-std::string TableReader::read_version(Operation& row) {
-  if (!given(Field::version) || calls_) return {};
-  row.version = Times().of(cell(Field::version).text);
-  if (row.version && *row.version != std::numeric_limits<std::int64_t>::min()) return {};
-  return "found the version " + shown(cell(Field::version).text) + "; expected a 64-bit integer";
-}
-
 std::string TableReader::add(const Operation& read) {
   Operation row = read;
   Value name_read;
@@ -508,7 +502,7 @@ std::string TableReader::read_boundary(Statements::Boundary boundary) {
   const std::optional<Statements::Boundary> answered = Statements::boundary_named(cell(Field::result).text);
   if (answered == Statements::Boundary::rollback) row.status = Status::fail;
   if (std::string wrong = answered ? std::string() : read_result_of_change(row); !wrong.empty()) return wrong;
-  if (boundary == Statements::Boundary::commit && !read_version(row).empty()) row.version.reset();  // such a cell was always allowed
+  if (std::string wrong = boundary == Statements::Boundary::commit ? read_version(row) : std::string(); !wrong.empty()) return wrong;
   return statements_.add(boundary, row, given(Field::txn) ? cell(Field::txn).text : std::string_view());
 }
 
@@ -532,6 +526,7 @@ std::string TableReader::read_event() {
     event.call = now;
     event.status = Status::unknown;
     if (std::string wrong = calls_ ? begin_call() : read_given(event); !wrong.empty()) return wrong;
+    if (std::string wrong = read_version(event); !wrong.empty()) return wrong;
     pairing_.invoke(static_cast<std::int64_t>(index(event.process)), static_cast<std::uint32_t>(operations_.size()));
     operations_.push_back(event);
     events_.push_back({.called_at = position_, .returned_at = 0});
@@ -586,7 +581,12 @@ std::string TableReader::finish_event(std::size_t position, const Operation& eve
     if (again != row.value && outcome(cell(Field::value).text) != Outcome::ok)
       return "found the value " + shown(cell(Field::value).text) + call;
   }
-  return read_answer(row);
+  if (std::string wrong = read_answer(row); !wrong.empty()) return wrong;
+  if (Value node; given(Field::node) && read_name(cell(Field::node), node).empty()) row.node = builder_.node(node);
+  const std::optional<std::int64_t> in_request = std::exchange(row.version, std::nullopt);
+  if (std::string wrong = read_version(row); !wrong.empty()) return wrong;
+  look_at_request_version(in_request, row, builder_.header());
+  return {};
 }
 
 }  // namespace clio::table

@@ -20,6 +20,7 @@
 #include "adapters/table/cells.hpp"
 #include "adapters/table/table_reader.hpp"
 #include "adapters/text/utf8.hpp"
+#include "adapters/version_text.hpp"
 #include "checker/support/listed.hpp"
 
 namespace clio::table {
@@ -68,6 +69,7 @@ HistoryOrErrors TableReader::read() {
   if (errors_.empty()) settle_object();
   if (errors_.empty()) look_at_answers();
   if (errors_.empty()) look_at_object();
+  if (errors_.empty()) settle_versions(builder_, Spreadsheet::possible);
   report_doubts();
   for (const FieldRule& rule : columns_.rules().fields) columns_.use(rule.column);
   if (errors_.empty()) write_notes();
@@ -120,6 +122,7 @@ std::string TableReader::way_on(std::size_t line) {
 std::string TableReader::prepare() {
   if (std::string wrong = join_columns(); !wrong.empty()) return wrong;
   find_marks();
+  find_versions();
   unknown_ = columns_.unknown();
   if (calls_) find_members();
   std::copy_if(unknown_.begin(), unknown_.end(), std::back_inserter(parts_of_scans_),
@@ -201,7 +204,7 @@ void TableReader::group_spellings() {
   add(Group::values, Field::expected);
   if (new_values_ != Columns::kNone) spellings_.add(Group::values, new_values_);
   for (const FieldRule& rule : columns_.rules().fields) {
-    if (rule.field != "success" && !columns_.holds_a_field(rule.column))
+    if (rule.field != "success" && rule.field != "version" && !columns_.holds_a_field(rule.column))
       spellings_.add(rule.field == "key" ? Group::keys : Group::values, rule.column);
   }
 }
@@ -508,6 +511,7 @@ void TableReader::write_notes() {
                           command(options_, {{"ignore", first}}),
                       what + "; if that is intended, add " + columns_option(options_, ignored)});
   }
+  suggest_version_column(left_out);
   if (errors_said_ != 0) {
     const std::string what =
         std::to_string(errors_said_) + (errors_said_ == 1 ? " operation is" : " operations are") + " treated as unknown";

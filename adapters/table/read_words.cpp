@@ -167,7 +167,8 @@ void TableReader::find_other_columns() {
     const bool has_many_words = column.words.size() > kFewWords && (2 * column.filled > columns_.rows() || column.more);
     const bool is_measure = !column.letters && !column.repeats && column.filled == columns_.rows();
     const bool is_label = columns_.rows() > 1 && column.filled == columns_.rows() && column.words.size() == 1;
-    other.is_data = !other.counts_effects && (is_label || ((has_many_words || is_measure) && !other.holds_codes));
+    const bool holds_versions = !column.letters && !other.holds_outcomes && names::hints_at(column.name, Field::version);
+    other.is_data = holds_versions || (!other.counts_effects && (is_label || ((has_many_words || is_measure) && !other.holds_codes)));
     if (!other.is_data || column.letters) other_columns_.push_back(std::move(other));
   }
 }

@@ -58,8 +58,9 @@ Result<Rules, std::string> rules_of(const ReadOptions& options, const std::vecto
         rule->operation = operation;
         if (!operation.empty() || rule->column || rule->says_no) rules.words.push_back(*std::move(rule));  // Names has the others
       } else if (!operation.empty()) {
-        if (!options.object && std::string_view(" key value expected success result ").find(" " + meaning + " ") == std::string_view::npos)
-          return refuse("expected key, value, expected, success, result, ok, no, fail or unknown after the dot");
+        if (!options.object &&
+            std::string_view(" key value expected success result version ").find(" " + meaning + " ") == std::string_view::npos)
+          return refuse("expected key, value, expected, success, result, version, ok, no, fail or unknown after the dot");
         const auto column = std::find(columns.begin(), columns.end(), word);
         if (column == columns.end()) return refuse("this entry must name a column, but the file has no column " + shown(word));
         if (word != words) return refuse("this entry may appear only once");

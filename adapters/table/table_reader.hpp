@@ -104,6 +104,7 @@ class TableReader {
   std::string join_places();
   void group_spellings();
   void find_marks();
+  void find_versions();
   void find_other_columns();
   void foresee_object();
   [[nodiscard]] bool may_be_final(std::string_view word);
@@ -188,6 +189,7 @@ class TableReader {
   void report_doubts();
   [[nodiscard]] std::string way_on(std::size_t line);
   void write_notes();
+  void suggest_version_column(const std::vector<std::size_t>& ignored);
   void note_meaning(const std::string& clio, std::string_view word);
   [[nodiscard]] std::string read_as() const;
 
@@ -259,6 +261,9 @@ class TableReader {
   };
   std::vector<Join> joins_;
   std::vector<std::string> joined_;  ///< the joined texts of the last row read
+
+  /// The columns that contain the versions of an operation, by its name in rules. The empty name stands for all other operations.
+  std::map<std::string, std::vector<std::size_t>> version_columns_;
 
   std::size_t marks_ = Columns::kNone;  ///< the column that marks final reads
   bool timed_ = false;

@@ -115,7 +115,7 @@ class CauseFinder {
       // The version of a successful compare-and-set is the one that it created, not the one that it found.
       if (newest == read || updates(read)) continue;
       const std::int64_t was = *history_.version(newest);
-      const std::string has = std::to_string(*had), should = std::to_string(was);
+      const std::string has = version_text(history_.header(), *had), should = version_text(history_.header(), was);
       const std::string replica = words_.node(read) + which(read);
       if (history_.node(newest) == history_.node(read)) return replica + " had gone back from version " + should + " to " + has + ".";
       // Some stores count bytes of their log, so a larger difference need not be a number of writes.
@@ -175,7 +175,7 @@ class CauseFinder {
       if (!std::binary_search(operations.begin(), operations.end(), write)) continue;
       if (std::none_of(reads_.begin(), reads_.end(), shows_loss)) continue;
       if (survives(write, lowest)) continue;
-      const std::string version = std::to_string(*history_.version(lowest));
+      const std::string version = version_text(history_.header(), *history_.version(lowest));
       return "a failover lost " + named(write) + ": " + words_.node(lowest) + " took over from " + words_.node(write) +
              (jumps                                                 ? " without that update, and continued at version "
               : history_.version(lowest) == history_.version(write) ? " and reused version "

@@ -239,7 +239,8 @@ class Explainer {
     std::copy_if(core.begin(), core.end(), std::back_inserter(swaps), [&](OpId op) { return history_.kind(op) == Kind::cas && versions::of_update(history_, op); });
     std::optional<History> weaker = swaps.size() > 2 && !history_.transactional() ? std::optional(with_plain_writes(judged_, swaps)) : std::nullopt;
     if (weaker && !violates(*weaker, *model)) weaker.reset();
-    take(shrink_by_versions(weaker ? *weaker : judged_, *model, core, decide_, shrinking_));
+    Shrunk shrunk = shrink_by_versions(weaker ? *weaker : judged_, *model, core, decide_, shrinking_);
+    take(with_missed_changes(weaker ? *weaker : judged_, *model, std::move(shrunk), decide_, shrinking_));
     if (&judged_ != &history_) unless_refuted(validate_counterexample(weaker ? *weaker : judged_, *model, core, kValidatingStepsMax, &budget_), *model);
     if (weaker) weaker = with_plain_writes(history_, swaps);
     const History& told = weaker ? *weaker : history_;

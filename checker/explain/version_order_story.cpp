@@ -8,6 +8,7 @@
 #include "checker/engines/transactional/accesses.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/history/bare_part.hpp"
+#include "checker/history/parts.hpp"
 #include "checker/support/listed.hpp"
 #include "checker/support/sort_and_unique.hpp"
 #include "checker/versions/declared.hpp"
@@ -40,6 +41,18 @@ OpId last_read_among(const History& history, std::span<const OpId> operations) {
   OpId last = kNoOp;
   for (const OpId op : operations) {
     if (observes_register(history, kCausal, op) && (last == kNoOp || earlier_in_program(history, last, op))) last = op;
+  }
+  return last;
+}
+
+/// The last write or delete that returned before the read was called, and whose value the read did not see. Or kNoOp.
+OpId last_change_before(const History& history, OpId read) {
+  OpId last = kNoOp;
+  for (std::size_t i = 0; i < history.size() && !history.transactional(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (history.key(op) != history.key(read) || !sets_register(history, op) || history.kind(op) == Kind::cas) continue;
+    if (!in_real_time_order(history, op, read) || may_observe(history, read, history.value(op))) continue;
+    if (last == kNoOp || earlier_in_program(history, last, op)) last = op;
   }
   return last;
 }
@@ -96,6 +109,25 @@ Shrunk shrink_by_versions(const History& history, const Model& model, std::vecto
   }
   const bool minimal = decided && !budget.spent_now();
   return {.operations = std::move(core), .minimal = minimal, .degraded = minimal ? "" : "not minimal: " + budget.reason()};
+}
+
+Shrunk with_missed_changes(const History& history, const Model& model, Shrunk shrunk, const Decide& decide, Budget& budget) {
+  const Decide decide_alone = [&](const History& part, const Model& asked, Budget& own) {
+    History undeclared = with_version_order(bare_part(part, all_operations(part)).history, false);
+    return decide(with_version_order(std::move(undeclared)), asked, own);  // this finds the ambiguous versions anew
+  };
+  std::vector<OpId> core = shrunk.operations;
+  const History part = bare_part(history, core).history;
+  if (versions::ambiguous_reads(part).empty() || decide_alone(part, model, budget).answer != Answer::satisfied) return shrunk;
+  const auto lacks_version = [&](OpId op) { return versions::is_update(history, op) && !versions::of_update(history, op); };
+  const bool may_lack_version = std::any_of(core.begin(), core.end(), lacks_version);  // otherwise the core would not stay closed
+  for (const OpId read : versions::ambiguous_reads(part)) {
+    const OpId change = last_change_before(history, shrunk.operations[index(read)]);
+    if (change != kNoOp && (may_lack_version || !lacks_version(change))) core.push_back(change);
+  }
+  sort_and_unique(core);
+  if (decide_alone(bare_part(history, core).history, model, budget).answer != Answer::violated) return shrunk;
+  return shrink_by_versions(history, model, std::move(core), decide_alone, budget);
 }
 
 std::optional<Headline> headline_by_versions(std::span<const Edge> cycle, const Words& words) {

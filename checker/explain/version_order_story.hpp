@@ -20,6 +20,10 @@ namespace clio {
 [[nodiscard]] Shrunk shrink_by_versions(const History& history, const Model& model, std::vector<OpId> core, const Decide& decide,
                                         Budget& budget);
 
+/// A minimal core may lack the update that shows that a later one changed something. Saved on its own, it would then pass. This function
+/// adds that update, and shrinks again.
+[[nodiscard]] Shrunk with_missed_changes(const History& history, const Model& model, Shrunk shrunk, const Decide& decide, Budget& budget);
+
 /// Returns the headline for a cycle that contains a write-order or anti-dependency edge, and nullopt for other cycles.
 [[nodiscard]] std::optional<Headline> headline_by_versions(std::span<const Edge> cycle, const Words& words);
 

@@ -49,7 +49,7 @@ std::string Words::number(OpId op) const { return "op " + std::to_string(index(h
 
 std::string Words::version(OpId op) const {
   const bool counts = history_->header().version_order && (versions::of_update(*history_, op) || versions::of_read(*history_, op));
-  return counts ? "version " + std::to_string(*history_->version(op)) : "";
+  return counts ? "version " + version_text(history_->header(), *history_->version(op)) : "";
 }
 
 std::string Words::line(OpId op) const {

@@ -41,7 +41,7 @@ std::string digest(const History& h) {
     hash.take(" " + h.key_name(h.key(op)).to_json());
     for (const ValueId value : {h.value(op), h.expected(op), h.initial(h.key(op))}) hash.take(" " + h.value_at(value).to_json());
     if (h.timed()) hash.take(" " + std::to_string(h.call(op)) + " " + std::to_string(h.response(op)));
-    if (h.header().version_order && h.version(op) && !h.shares_version(op)) hash.take(" version " + std::to_string(*h.version(op)));
+    if (h.header().version_order && h.version(op) && !h.shares_version(op)) hash.take(" version " + version_text(h.header(), *h.version(op)));
   }
   return hash.digits();
 }

@@ -9,6 +9,7 @@
 #include "checker/history/scan.hpp"
 #include "checker/history/scan_rows.hpp"
 #include "checker/history/user_initial.hpp"
+#include "checker/history/versions.hpp"
 #include "checker/support/assert.hpp"
 #include "checker/support/listed.hpp"
 
@@ -100,6 +101,12 @@ std::optional<std::int64_t> History::version(OpId op) const {
   return columns_.version[index(op)];
 }
 
+std::string version_text(const Header& header, std::int64_t version) {
+  const std::vector<std::string>* const texts = header.version_texts.texts.get();
+  const bool is_rank = texts != nullptr && version >= 2 && version / 2 <= std::ssize(*texts);
+  return is_rank ? (*texts)[static_cast<std::size_t>(version / 2 - 1)] : std::to_string(version);
+}
+
 Operation History::at(OpId op) const {
   return {.kind = kind(op),
           .status = status(op),
@@ -114,7 +121,8 @@ Operation History::at(OpId op) const {
           .version = version(op),
           .line = line(op),
           .final = marked_final(op),
-          .shares_version = shares_version(op)};
+          .shares_version = shares_version(op),
+          .has_ambiguous_version = has_ambiguous_version(op)};
 }
 
 History with_final_marks(History history, std::span<const OpId> reads) {
@@ -138,7 +146,13 @@ History with_reads_in_time(History history) {
 }
 
 History with_version_order(History history, bool declared) {
-  history.header_.version_order = declared;
+  const bool is_new = !std::exchange(history.header_.version_order, declared) && declared;
+  const std::vector<OpId> ambiguous = is_new ? versions::ambiguous_reads(history) : std::vector<OpId>();
+  if (ambiguous.empty()) return history;
+  const std::span<const std::uint8_t> before = history.columns_.flags.all();  // may be a view of a file
+  std::vector<std::uint8_t> flags(before.begin(), before.end());
+  for (const OpId op : ambiguous) flags[index(op)] |= HistoryColumns::kAmbiguousVersion;
+  history.columns_.flags = std::move(flags);
   return history;
 }
 
@@ -281,7 +295,7 @@ bool HistoryBuilder::push(const Operation& operation, bool starts_transaction) {
   const std::size_t position = h.columns_.kind.size();
   CLIO_ASSERT(position < index(kNoOp));
   h.columns_.kind.push_back(operation.kind);
-  h.columns_.flags.push_back(flags_of(operation.status, operation.success, operation.final) | (operation.shares_version ? 16u : 0u));
+  h.columns_.flags.push_back(flags_of(operation.status, operation.success, operation.final) | (operation.shares_version ? 16u : 0u) | (operation.has_ambiguous_version ? HistoryColumns::kAmbiguousVersion : 0u));
   h.columns_.process.push_back(operation.process);
   h.columns_.key.push_back(operation.key);
   h.columns_.value.push_back(operation.value);
@@ -603,7 +617,9 @@ Result<History, std::vector<InputError>> HistoryBuilder::build(std::size_t error
     }
     h.initial_.push_back(h.values_.intern(*initial));
   }
-  return std::move(history_);
+  const bool is_part = may_overlap_;  // it keeps the ambiguous versions of the whole
+  if (is_part || !std::exchange(h.header_.version_order, false)) return std::move(history_);
+  return with_version_order(std::move(history_));
 }
 
 SubHistory retold(const History& history, std::span<const OpId> operations, Header header, const std::function<void(Operation&, HistoryBuilder&)>& retell) {
@@ -639,6 +655,7 @@ SubHistory retold(const History& history, std::span<const OpId> operations, Head
   Result<History, std::vector<InputError>> built = std::move(builder).build();
   CLIO_ASSERT(built.has_value());
   part.history = std::move(built).value();
+  if (part.history.header_.version_order && !history.header_.version_order) part.history = with_version_order(with_version_order(std::move(part.history), false));
   part.history.columns_.id_in_file.reserve(part.origin.size());
   for (const OpId op : part.origin) part.history.columns_.id_in_file.push_back(history.id_in_file(op));
   return part;

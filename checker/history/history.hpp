@@ -73,6 +73,7 @@ struct Operation {
   std::uint32_t line = 0;    ///< 1-based line of the file, 0: none
   bool final = false;        ///< of a read or dequeue: marked as made after the store had time to settle (final_reads.hpp)
   bool shares_version = false;  ///< of a read or failed cas in a transaction: `version` is the transaction's, and not its own
+  bool has_ambiguous_version = false;  ///< of a read or cas: the version order ignores the version that it saw; Clio derives this (docs/semantics.md)
 
   friend bool operator==(const Operation&, const Operation&) = default;
 };
@@ -93,6 +94,25 @@ struct TimeUnit {
   int decimals = 0;             ///< the reader multiplied the file's times by 10^decimals to make them whole; no format holds it
 
   friend bool operator==(const TimeUnit&, const TimeUnit&) = default;
+};
+
+/// What is wrong with an input, and where.
+struct InputError {
+  std::size_t line = 0;  ///< 1-based, 0: the whole file
+  std::string message;   ///< what was found and what was expected
+  /// The errors that callers treat in their own way.
+  enum class Kind : std::uint8_t { other, unknown_format, no_operation, out_of_memory };
+  Kind kind = Kind::other;
+
+  friend bool operator==(const InputError&, const InputError&) = default;
+};
+
+/// The versions as the file has them, if they are not all 64-bit integers. Operation::version is then a rank: the i-th text in ascending order, counted from 1, has the
+/// version 2i. The odd numbers are left for timed-out writes, and versions up to 0 stand for themselves.
+struct VersionTexts {
+  std::shared_ptr<std::vector<std::string>> texts;  ///< null if all versions are integers; the parts of a history share them
+
+  friend bool operator==(const VersionTexts& a, const VersionTexts& b) { return a.texts && b.texts ? *a.texts == *b.texts : a.texts == b.texts; }
 };
 
 /// What a history's file says about itself.
@@ -118,30 +138,24 @@ struct Header {
   bool reads_in_time = false;                              ///< no read has a source that was called after the read returned (checker/future_reads.hpp); no format holds it
   bool keeps_update_order = false;                         ///< an exception to only_real_time: a process's updates of a key keep their order; no format holds it
   bool version_order = false;                              ///< the versions order the updates of each key, and name the source of each read (docs/semantics.md)
+  VersionTexts version_texts = {};
+  std::optional<InputError> lost_version = std::nullopt;   ///< why the reader could not use some version of the file; no format holds it
 
   friend bool operator==(const Header&, const Header&) = default;
 };
+
+/// Returns a version as the file has it.
+[[nodiscard]] std::string version_text(const Header& header, std::int64_t version);
 
 /// All notes of the header, each with its code.
 [[nodiscard]] std::vector<Warning> notes_of(const Header& header);
 /// The first note with this code of its own, or null.
 [[nodiscard]] const Warning* find_note(const Header& header, std::string_view code);
 
-/// What is wrong with an input, and where.
-struct InputError {
-  std::size_t line = 0;  ///< 1-based, 0: the whole file
-  std::string message;   ///< what was found and what was expected
-  /// The errors that callers treat in their own way.
-  enum class Kind : std::uint8_t { other, unknown_format, no_operation, out_of_memory };
-  Kind kind = Kind::other;
-
-  friend bool operator==(const InputError&, const InputError&) = default;
-};
-
 /// A history by columns: one entry an operation, empty where it says so.
 struct HistoryColumns {
   HistoryColumn<Kind> kind;
-  HistoryColumn<std::uint8_t> flags;  ///< the status in bits 0-1, success in bit 2, the mark of a final read in bit 3, Operation::shares_version in bit 4
+  HistoryColumn<std::uint8_t> flags;  ///< the status in bits 0-1, success in bit 2, the mark of a final read in bit 3, Operation::shares_version in bit 4, Operation::has_ambiguous_version in bit 5
   HistoryColumn<ProcessId> process;
   HistoryColumn<KeyId> key;
   HistoryColumn<ValueId> value;
@@ -155,6 +169,7 @@ struct HistoryColumns {
   HistoryColumn<OpId> txn_begin;        ///< transactions + 1 entries, likewise
   std::shared_ptr<const void> keeper;  ///< of what the views among them look at; null where there are none
 
+  static constexpr std::uint8_t kAmbiguousVersion = 32;  ///< in `flags`
   static constexpr std::int64_t kNoVersion = std::numeric_limits<std::int64_t>::min();
 };
 
@@ -187,6 +202,7 @@ class History {
   [[nodiscard]] bool success(OpId op) const { return (columns_.flags[index(op)] & 4u) != 0; }
   [[nodiscard]] bool marked_final(OpId op) const { return (columns_.flags[index(op)] & 8u) != 0; }
   [[nodiscard]] bool shares_version(OpId op) const { return (columns_.flags[index(op)] & 16u) != 0; }
+  [[nodiscard]] bool has_ambiguous_version(OpId op) const { return (columns_.flags[index(op)] & HistoryColumns::kAmbiguousVersion) != 0; }
   [[nodiscard]] ProcessId process(OpId op) const { return columns_.process[index(op)]; }
   [[nodiscard]] KeyId key(OpId op) const { return columns_.key[index(op)]; }
   [[nodiscard]] ValueId value(OpId op) const { return columns_.value[index(op)]; }
@@ -332,6 +348,10 @@ class HistoryBuilder {
   void append(const HistoryBuilder& part, std::size_t lines_before);
 
   [[nodiscard]] std::size_t size() const { return history_.columns_.kind.size(); }
+  /// The operations that were added. Until build() it has no initial values, and its last transaction has no length.
+  [[nodiscard]] const History& so_far() const { return history_; }
+  /// Replaces the column of versions. Precondition: it is empty, or has one entry for each operation.
+  void set_versions(std::vector<std::int64_t> versions) { history_.columns_.version = std::move(versions); }
 
   /// All that is wrong, in file order: at most `errors_max` of them, 0 for all. The builder is spent afterwards.
   [[nodiscard]] Result<History, std::vector<InputError>> build(std::size_t errors_max = 1) &&;

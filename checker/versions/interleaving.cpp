@@ -1,5 +1,7 @@
 // A depth-first search over the operations that real time allows next (Wing and Gong 1993), which remembers hopeless states. Reads are
 // taken as soon as they fit, writes with versions only in their order, and a timed-out write only if a waiting read needs its value.
+// If an acknowledged write without a version has that value too, the read gets a timed-out one only after the search was stuck there.
+// Otherwise the timed-out writes would be used up long before a read that has no other source.
 //
 // Tested by tests/oracle/version_order_test.cpp.
 #include "checker/versions/interleaving.hpp"
@@ -7,9 +9,12 @@
 #include <algorithm>
 #include <cstdint>
 #include <limits>
+#include <span>
+#include <tuple>
 #include <unordered_set>
 
 #include "checker/history/final_reads.hpp"
+#include "checker/support/sort_and_unique.hpp"
 #include "checker/versions/declared.hpp"
 
 namespace clio::versions {
@@ -21,15 +26,20 @@ class Interleaving {
     for (const OpId op : relations.on_key(key)) {
       (relations.optional(op) ? spare_ : waiting_).push_back(op);
       if (const std::optional<std::int64_t> version = of_update(history_, op)) chain_.push_back(*version);
+      if (relations.writes(op) && !relations.optional(op) && !of_update(history_, op)) unversioned_cells_.insert(relations.write_cell(op));
     }
-    std::sort(chain_.begin(), chain_.end());
+    sort_and_unique(chain_);
     std::sort(waiting_.begin(), waiting_.end(), [&](OpId a, OpId b) { return is_called_before(b, a); });
+    const auto by_value = [&](OpId op) { return std::tuple(relations.write_cell(op), history_.call(op), op); };
+    std::sort(spare_.begin(), spare_.end(), [&](OpId a, OpId b) { return by_value(a) < by_value(b); });
     state_.held = relations.initial_cell(key);
   }
 
   bool run(Budget& budget, std::vector<OpId>& order) {
     std::unordered_set<std::uint64_t> seen;  // hashes; a collision only loses a guess
     std::size_t tried = 0;                   // of the moves in the present state
+    std::size_t fewest_waiting = std::numeric_limits<std::size_t>::max();
+    Time stuck_at = kLowest;
     for (std::size_t steps = 100 * waiting_.size() + 1000; !waiting_.empty(); --steps) {
       if (steps == 0 || budget.spent()) return false;
       const bool is_new =
@@ -37,6 +47,17 @@ class Interleaving {
       const std::vector<OpId> possible = is_new ? moves() : std::vector<OpId>();
       if (tried < possible.size()) {
         take(possible[tried], tried);
+        tried = 0;
+        continue;
+      }
+      if (waiting_.size() < fewest_waiting) {
+        fewest_waiting = waiting_.size();
+        stuck_at = std::max(stuck_at, open_operations().second);
+      }
+      const bool has_tried_enough = path_.empty() || waiting_.size() > fewest_waiting + kBacktrackMax;
+      if (has_tried_enough && needy_until_ < stuck_at && !unversioned_cells_.empty()) {
+        needy_until_ = stuck_at;
+        seen = std::unordered_set<std::uint64_t>();
         tried = 0;
       } else if (path_.empty()) {
         return false;
@@ -50,6 +71,7 @@ class Interleaving {
 
  private:
   static constexpr std::int64_t kLowest = std::numeric_limits<std::int64_t>::min();
+  static constexpr std::size_t kBacktrackMax = 64;  // operations; the choices that matter to a read are made while it is open
   struct State {
     CellId held{};
     std::size_t chained = 0;         // how many writes with versions have been taken
@@ -74,35 +96,83 @@ class Interleaving {
     if (seen && (*seen < state_.lowest || (*seen == state_.lowest && !state_.has_version) ||
                  (state_.chained < chain_.size() && *seen >= chain_[state_.chained])))
       return false;
-    return !own || (*own == chain_[state_.chained] && *own > state_.reached);
+    return !own || repeats(op) || (state_.chained < chain_.size() && *own == chain_[state_.chained] && *own > state_.reached);
   }
 
-  [[nodiscard]] std::vector<OpId> moves() const {
-    std::vector<OpId> open, writes;
+  /// True if the update has the version and the value of the last one, so that it changes nothing.
+  [[nodiscard]] bool repeats(OpId update) const {
+    return state_.has_version && of_update(history_, update) == state_.lowest && relations_.write_cell(update) == state_.held;
+  }
+
+  [[nodiscard]] std::optional<std::int64_t> version_of(OpId op) const {
+    return relations_.writes(op) ? of_update(history_, op) : of_read(history_, op);
+  }
+
+  /// True if the operation's version allows it to read from a write without a version that comes next.
+  [[nodiscard]] bool may_read_new_write(OpId op) const {
+    const std::optional<std::int64_t> seen = of_read(history_, op);
+    return relations_.reads(op) &&
+           (!seen || (*seen > state_.reached && (state_.chained == chain_.size() || *seen < chain_[state_.chained])));
+  }
+
+  /// The timed-out writes that are left and have the read's value. For a failed compare-and-set, all that are left.
+  [[nodiscard]] std::span<const OpId> spare_for(OpId read) const {
+    if (relations_.reads_other(read)) return spare_;
+    const CellId cell = relations_.read_cell(read);
+    const OpId* const end = spare_.data() + spare_.size();
+    const OpId* const first = std::partition_point(spare_.data(), end, [&](OpId op) { return relations_.write_cell(op) < cell; });
+    return {first, std::partition_point(first, end, [&](OpId op) { return relations_.write_cell(op) == cell; })};
+  }
+
+  /// The operations that real time allows next, and the time by which one of them must have taken effect.
+  [[nodiscard]] std::pair<std::vector<OpId>, Time> open_operations() const {
+    std::vector<OpId> open;
     Time deadline = kNever;
     for (auto op = waiting_.rbegin(); op != waiting_.rend() && history_.call(*op) <= deadline; ++op) {
       open.push_back(*op);
       deadline = std::min(deadline, relations_.settled(*op));
     }
+    return {std::move(open), deadline};
+  }
+
+  [[nodiscard]] std::vector<OpId> moves() const {
+    std::vector<OpId> open, choices;
+    Time deadline = kNever;
+    std::tie(open, deadline) = open_operations();
     const auto may_come_next = [&](OpId op) {
       const auto precedes = [&](OpId other) { return relations_.session_ordered(other, op) && keeps_its_place(history_, other); };
       return fits(op) && !(keeps_its_place(history_, op) && std::any_of(open.begin(), open.end(), precedes));
     };
+    std::int64_t oldest = std::numeric_limits<std::int64_t>::max();
+    bool all_have_versions = true;
+    for (const OpId op : open) {
+      const std::optional<std::int64_t> version = version_of(op);
+      oldest = std::min(oldest, version.value_or(oldest));
+      all_have_versions = all_have_versions && version;
+    }
     for (const OpId op : open) {
       if (!may_come_next(op)) continue;
-      if (!relations_.writes(op)) return {op};
-      writes.push_back(op);
+      const std::optional<std::int64_t> version = version_of(op);
+      const bool is_new_version = version > state_.reached;
+      if (is_new_version && version > oldest) continue;
+      const bool keeps_value = !relations_.writes(op) || repeats(op);
+      // A read with a new version leaves no room for a write without a version below it, so taking it is a choice.
+      if (keeps_value && (!is_new_version || all_have_versions)) return {op};
+      choices.push_back(op);
     }
-    std::sort(writes.begin(), writes.end(),
-              [&](OpId a, OpId b) { return std::pair(history_.response(a), a) < std::pair(history_.response(b), b); });
+    const auto urgency = [&](OpId op) { return std::tuple(relations_.writes(op), history_.response(op), op); };
+    std::sort(choices.begin(), choices.end(), [&](OpId a, OpId b) { return urgency(a) < urgency(b); });
     for (const OpId read : open) {
+      if (!may_read_new_write(read)) continue;
+      if (unversioned_cells_.contains(relations_.read_cell(read)) && history_.call(read) > needy_until_) continue;
       const auto helps = [&](OpId write) {
         return finds(read, relations_.write_cell(write)) && history_.call(write) <= deadline && may_come_next(write);
       };
-      const auto found = relations_.reads(read) ? std::find_if(spare_.begin(), spare_.end(), helps) : spare_.end();
-      if (found != spare_.end()) writes.push_back(*found);
+      const std::span<const OpId> spare = spare_for(read);
+      const auto found = std::find_if(spare.begin(), spare.end(), helps);
+      if (found != spare.end()) choices.push_back(*found);
     }
-    return writes;
+    return choices;
   }
 
   void take(OpId op, std::size_t choice) {
@@ -112,7 +182,7 @@ class Interleaving {
     list.erase(place);
     state_.done ^= mixed(mixed(mixed(index(op))));
     state_.reached = std::max({state_.reached, of_read(history_, op).value_or(kLowest), of_update(history_, op).value_or(kLowest)});
-    if (!relations_.writes(op)) return;
+    if (!relations_.writes(op) || repeats(op)) return;
     state_.held = relations_.write_cell(op);
     const bool has_version = of_update(history_, op).has_value();
     state_.chained += has_version ? 1 : 0;
@@ -133,10 +203,12 @@ class Interleaving {
   const BaseRelations& relations_;
   const History& history_;
   std::vector<OpId> waiting_;        // the acknowledged operations that are left, the first call last
-  std::vector<OpId> spare_;          // the timed-out writes that are left
+  std::vector<OpId> spare_;          // the timed-out writes that are left, by value and then by call
   std::vector<std::int64_t> chain_;  // the versions of the writes
   std::vector<Move> path_;
   State state_;
+  std::unordered_set<CellId> unversioned_cells_;  // what the acknowledged writes without a version wrote
+  Time needy_until_ = kLowest;                    // a read that was called by this time may use a timed-out write in any case
 };
 
 }  // namespace

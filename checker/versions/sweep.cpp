@@ -1,6 +1,7 @@
 // The versions put the acknowledged writes in a chain. Where a read does not match the chain, the earliest timed-out write that explains it
 // is inserted. Then the operations are visited in the order of their calls. Each must not be placed below one that precedes it, and a read
-// without a version takes the lowest position that has its value.
+// without a version takes the lowest position that has its value. Of several updates with one version, the first to be called is in the
+// chain. The others have changed nothing, and are placed like reads.
 //
 // Tested by tests/oracle/version_order_test.cpp.
 #include "checker/versions/sweep.hpp"
@@ -39,6 +40,7 @@ Sweep::Sweep(const BaseRelations& relations, Budget& budget)
 bool Sweep::append_order(KeyId key, Respects respects, std::vector<OpId>& order) {
   if (!chain_writes(key)) return false;
   operations_ = chain_;
+  operations_.insert(operations_.end(), repeats_.begin(), repeats_.end());
   for (const OpId op : relations_.on_key(key)) {
     if (!relations_.writes(op)) operations_.push_back({of_read(history_, op).value_or(kUnversioned), op});
   }
@@ -62,9 +64,13 @@ bool Sweep::chain_writes(KeyId key) {
       chain_.push_back({*version, op});
     }
   }
-  sort_by(chain_, [](const Entry& it) { return it.version; });
-  const auto same_version = [](const Entry& a, const Entry& b) { return a.version == b.version; };
-  if (std::adjacent_find(chain_.begin(), chain_.end(), same_version) != chain_.end()) return false;
+  sort_by(chain_, [&](const Entry& it) { return std::pair(it.version, history_.timed() ? history_.call(it.op) : 0); });
+  repeats_.clear();
+  for (const Entry& write : std::exchange(chain_, {})) {
+    const bool repeats = !chain_.empty() && chain_.back().version == write.version;
+    if (repeats && history_.value(chain_.back().op) != history_.value(write.op)) return false;
+    (repeats ? repeats_ : chain_).push_back(write);
+  }
   return timed_out.empty() || insert_timed_out_writes(key, std::move(timed_out));
 }
 
@@ -73,12 +79,15 @@ bool Sweep::insert_timed_out_writes(KeyId key, std::vector<OpId> spare) {
   std::vector<Entry> reads;
   for (const OpId op : relations_.on_key(key)) {
     if (const std::optional<std::int64_t> version = of_read(history_, op)) reads.push_back({*version, op});
+    if (is_before_own_version(op)) reads.push_back({*history_.version(op), op});
   }
-  sort_by(reads, [](const Entry& it) { return it.version; });
+  const auto follows_own_version = [&](const Entry& read) { return !history_.has_ambiguous_version(read.op); };
+  sort_by(reads, [&](const Entry& it) { return std::pair(it.version, follows_own_version(it)); });
   const std::vector<Entry> acknowledged = std::exchange(chain_, {});
   auto next = acknowledged.begin();
   for (const Entry& read : reads) {
-    while (next != acknowledged.end() && next->version <= read.version) chain_.push_back(*next++);
+    while (next != acknowledged.end() && next->version < read.version) chain_.push_back(*next++);
+    if (next != acknowledged.end() && next->version == read.version && follows_own_version(read)) chain_.push_back(*next++);
     if (observes(read.op, chain_.size())) continue;
     const auto found = std::find_if(spare.begin(), spare.end(), [&](OpId write) {
       const bool fits = (relations_.write_cell(write) == relations_.read_cell(read.op)) != relations_.reads_other(read.op);
@@ -90,6 +99,14 @@ bool Sweep::insert_timed_out_writes(KeyId key, std::vector<OpId> spare) {
   }
   chain_.insert(chain_.end(), next, acknowledged.end());
   return true;
+}
+
+bool Sweep::is_before_own_version(OpId read) const {
+  if (!history_.has_ambiguous_version(read)) return false;
+  const std::size_t writes = writes_up_to(*history_.version(read));
+  if (writes == 0 || chain_[writes - 1].version != history_.version(read)) return false;
+  const OpId update = chain_[writes - 1].op;
+  return update == read || !history_.timed() || history_.response(read) <= history_.call(update);
 }
 
 bool Sweep::place_operations(Respects respects) {
@@ -127,7 +144,13 @@ std::size_t Sweep::writes_up_to(std::int64_t version) const {
 std::size_t Sweep::position_of(const Entry& operation, std::size_t lowest) const {
   const OpId op = operation.op;
   std::size_t writes = operation.version == kUnversioned ? lowest / 2 : writes_up_to(operation.version);
-  if (relations_.writes(op)) return 2 * writes >= lowest && (history_.kind(op) != Kind::cas || observes(op, writes - 1)) ? 2 * writes : 0;
+  if (relations_.writes(op)) {
+    if (relations_.optional(op) && chain_[writes - 1].op != op) --writes;  // it created the version of the next update
+    const bool repeats = chain_[writes - 1].op != op;
+    if (history_.kind(op) == Kind::cas && !observes(op, repeats ? writes : writes - 1)) return 0;
+    const std::size_t position = 2 * writes + (repeats ? 1 : 0);
+    return position >= lowest ? position : 0;
+  }
   while (operation.version == kUnversioned && writes < chain_.size() && !observes(op, writes) && !budget_.spent()) ++writes;
   return 2 * writes + 1 >= lowest && observes(op, writes) ? 2 * writes + 1 : 0;
 }

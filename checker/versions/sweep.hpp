@@ -33,6 +33,8 @@ class Sweep {
 
   [[nodiscard]] bool chain_writes(KeyId key);
   [[nodiscard]] bool insert_timed_out_writes(KeyId key, std::vector<OpId> spare);
+  /// True if the read saw the state before the update in chain_ that has its version, because that update changed nothing.
+  [[nodiscard]] bool is_before_own_version(OpId read) const;
   [[nodiscard]] bool place_operations(Respects respects);
   /// True if the read or compare-and-set can have observed the state after the first `writes` entries of chain_.
   [[nodiscard]] bool observes(OpId read, std::size_t writes) const;
@@ -45,6 +47,7 @@ class Sweep {
   const History& history_;
   Budget& budget_;
   std::vector<Entry> chain_;       // the writes that took effect, sorted by version
+  std::vector<Entry> repeats_;     // the other acknowledged writes, which have the version and the value of one in chain_
   std::vector<Entry> operations_;  // the operations that took effect, by call time; place_operations() reuses `version` for their positions
   std::vector<Floor> of_process_;
 };

@@ -17,20 +17,13 @@
 #include "checker/history/final_reads.hpp"
 #include "checker/versions/declared.hpp"
 #include "checker/versions/interleaving.hpp"
+#include "checker/versions/stale_pair.hpp"
 #include "checker/versions/sweep.hpp"
 
 namespace clio::versions {
 namespace {
 
 constexpr const char* kSweep = "order of the versions";
-
-/// Appends a linearization of the key to `order`, if a guess finds one.
-bool guess_key(Sweep& sweep, const BaseRelations& relations, KeyId key, Budget& budget, std::vector<OpId>& order) {
-  if (sweep.append_order(key, Sweep::Respects::real_time, order)) return true;
-  const auto lacks_version = [&](OpId op) { return relations.writes(op) && !of_update(relations.history(), op); };
-  const std::span<const OpId> operations = relations.on_key(key);
-  return std::any_of(operations.begin(), operations.end(), lacks_version) && append_interleaving(relations, key, budget, order);
-}
 
 Finding in_whole(Finding finding, const SubHistory& part) {
   for (std::vector<OpId>* operations : {&finding.witness, &finding.core}) {
@@ -67,6 +60,13 @@ SubHistory part_with_sessions(const BaseRelations& relations, std::span<const Op
     row.value = builder.value(history.value_at(row.value));
     row.expected = builder.value(history.value_at(row.expected));
   });
+}
+
+/// Decides a serial model on a closed set of one key's operations.
+Finding decide_part(const BaseRelations& relations, std::span<const OpId> operations, const Model& model, Budget& budget, Path path) {
+  const SubHistory part = part_with_sessions(relations, operations);
+  const BaseRelations of_part(part.history);
+  return in_whole(TransactionalEngine(of_part, UnknownCas::found_expected).decide_from_sources(model, budget, path), part);
 }
 
 /// Whether each of the reads is linearizable alone with the updates. All are of one key. A counterexample to linearizability with one read
@@ -117,15 +117,15 @@ Finding Engine::decide_by_keys(const Model& model, Budget& budget, Path path) {
   for (std::size_t k = 0; k < history.key_count(); ++k) {
     const KeyId key = id_at<KeyId>(k);
     if (path != Path::complete) {
-      if (history.timed() && guess_key(sweep, relations_, key, budget, whole.witness)) continue;
+      Finding guess = history.timed() ? guess_key(sweep, key, budget, whole.witness) : Finding::unknown(kSweep, "");
+      if (guess.answer == Answer::satisfied) continue;
+      if (guess.answer == Answer::violated && model.needs_times) return guess;
       const bool needs_no_times = !model.needs_times && !history.header().reads_in_time;
       if (needs_no_times && sweep.append_order(key, Sweep::Respects::nothing_else, whole.witness)) continue;
     }
     if (relations_.on_key(key).empty()) continue;
-    const SubHistory part = part_with_sessions(relations_, relations_.on_key(key));
-    const BaseRelations relations(part.history);
-    TransactionalEngine engine(relations, UnknownCas::found_expected);
-    Finding finding = in_whole(engine.decide_from_sources(model.needs_times ? kStrictSerializable : kSerializable, budget, path), part);
+    Finding finding =
+        decide_part(relations_, relations_.on_key(key), model.needs_times ? kStrictSerializable : kSerializable, budget, path);
     if (finding.answer == Answer::violated || (finding.answer == Answer::unknown && budget.spent_now())) return finding;
     if (whole.answer == Answer::satisfied) whole.answer = finding.answer, whole.reason = finding.reason, whole.engine = finding.engine;
     whole.witness.insert(whole.witness.end(), finding.witness.begin(), finding.witness.end());
@@ -133,11 +133,25 @@ Finding Engine::decide_by_keys(const Model& model, Budget& budget, Path path) {
   return whole;
 }
 
-Finding Engine::guess_linearization(Budget& budget) const {
+Finding Engine::guess_key(Sweep& sweep, KeyId key, Budget& budget, std::vector<OpId>& order) {
+  if (sweep.append_order(key, Sweep::Respects::real_time, order)) return Finding::satisfied(kSweep);
+  // Refuting comes first, because the interleaving takes longest when it fails.
+  std::call_once(accesses_once_, [&] { accesses_.emplace(relations_, UnknownCas::found_expected); });
+  if (!accesses_->inconsistencies().empty())
+    return Finding::violated("values", accesses_->closed(accesses_->inconsistencies().front().operations));
+  if (const std::vector<OpId> suspects = around_stale_pair(*accesses_, key); !suspects.empty()) {
+    Finding finding = decide_part(relations_, suspects, kStrictSerializable, budget, Path::automatic);
+    if (finding.answer == Answer::violated) return finding;
+  }
+  if (append_interleaving(relations_, key, budget, order)) return Finding::satisfied(kSweep);
+  return Finding::unknown(kSweep, "none of the guessed orders is valid");
+}
+
+Finding Engine::guess_linearization(Budget& budget) {
   Finding finding = Finding::satisfied(kSweep);
   Sweep sweep(relations_, budget);
   for (std::size_t key = 0; key < relations_.history().key_count(); ++key) {
-    if (!guess_key(sweep, relations_, id_at<KeyId>(key), budget, finding.witness))
+    if (guess_key(sweep, id_at<KeyId>(key), budget, finding.witness).answer != Answer::satisfied)
       return Finding::unknown(kSweep, "none of the guessed orders is valid");
   }
   return finding;

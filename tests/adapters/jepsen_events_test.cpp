@@ -92,7 +92,7 @@ TEST(JepsenEvents, MembersThatNobodyKnowsAreNamed) {
   EXPECT_EQ(
       notes_of(edn_events("{:process 0, :type :invoke, :f :write, :value 1, :colour :red, :shape 5}")),
       "the fields :colour and :shape are unknown and ignored (first in line 1); Clio reads the fields :process, :type, :f, :value, :key, "
-      ":time and :error\n");
+      ":time, :version and :error\n");
   EXPECT_EQ(notes_of(json_events(R"({"client":7,"process":0,"type":"invoke","f":"write","value":1})")).substr(0, 22),
             "the field \"client\" is ");
 }

@@ -39,7 +39,7 @@ class VersionChoice {
   }
 
   [[nodiscard]] std::optional<std::int64_t> seen_by(OpId read) const {
-    if (h_.status(read) != Status::ok || !h_.version(read)) return std::nullopt;
+    if (h_.status(read) != Status::ok || !h_.version(read) || h_.has_ambiguous_version(read)) return std::nullopt;
     if (h_.kind(read) == Kind::cas && h_.success(read)) return *h_.version(read) - 1;
     const bool may_be_not_found = h_.kind(read) == Kind::read ? h_.value(read) == kNull : h_.expected(read) != kNull;
     return h_.shares_version(read) || (may_be_not_found && h_.version(read) == 0) ? std::nullopt : h_.version(read);

@@ -4,11 +4,13 @@
 #include <algorithm>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "checker/check.hpp"
 #include "checker/decisions.hpp"
 #include "checker/history/final_reads.hpp"
+#include "checker/history/parts.hpp"
 #include "checker/judged_as.hpp"
 #include "tests/oracle/random_versions.hpp"
 #include "tests/oracle/reference_transactions.hpp"
@@ -72,7 +74,18 @@ Plan freed(Plan plan, Chosen chosen) {
 }
 
 bool is_plain_read(const Step& step) { return step.kind == Kind::read; }
-bool is_linearizable(const Plan& plan) { return satisfied_by_definition(declared(plan), kLinearizable); }
+
+/// `changed` has the operations of `original` in the same order. Their versions stay as ambiguous as they were there.
+bool is_linearizable(const Plan& changed, const History& original) {
+  const History history = declared(changed);
+  OpId next{};
+  const auto retell = [&](Operation& row, HistoryBuilder& builder) {
+    row.has_ambiguous_version = original.has_ambiguous_version(std::exchange(next, id_at<OpId>(index(next) + 1)));
+    row.value = builder.value(history.value_at(row.value));
+    row.expected = builder.value(history.value_at(row.expected));
+  };
+  return satisfied_by_definition(retold(history, all_operations(history), history.header(), retell).history, kLinearizable);
+}
 
 bool is_regular(const Plan& plan) {
   for (std::size_t kept = 0; kept < plan.steps.size(); ++kept) {
@@ -80,7 +93,7 @@ bool is_regular(const Plan& plan) {
     for (std::size_t i = 0; i < plan.steps.size(); ++i) {
       if (i != kept && is_plain_read(plan.steps[i]) && plan.steps[i].status == Status::ok) alone.steps[i].status = Status::fail;
     }
-    if (!is_linearizable(alone)) return false;
+    if (!is_linearizable(alone, declared(plan))) return false;
   }
   return true;
 }
@@ -93,7 +106,7 @@ TEST(VersionOrder, RegularAndBoundedStalenessAgreeWithTheReference) {
     constexpr Time kBound = 3;
     Plan lagging = freed(plan, is_plain_read);
     for (Step& step : lagging.steps) step.call -= is_plain_read(step) ? kBound : 0;
-    expect_answer(check(with_staleness(declared(plan), kBound), kBoundedStaleness), is_linearizable(lagging), history);
+    expect_answer(check(with_staleness(declared(plan), kBound), kBoundedStaleness), is_linearizable(lagging, history), history);
   });
 }
 
@@ -113,7 +126,7 @@ TEST(VersionOrder, TheHighestVersionWinsUnderEventual) {
     }
     const History history = with_final_marks(declared(plan), finals);
     const Verdict verdict = check(history, kEventual);
-    if (verdict.applies) expect_answer(verdict, is_linearizable(plan), history), ++answers[verdict.answer];
+    if (verdict.applies) expect_answer(verdict, is_linearizable(plan, history), history), ++answers[verdict.answer];
   });
   EXPECT_GT(std::min(answers[Answer::satisfied], answers[Answer::violated]), 20);
 }

@@ -10,6 +10,7 @@ std::string difference(const History& a, const History& b) {
   x.order_for_times.clear(), y.order_for_times.clear();
   x.time_unit = y.time_unit = {};  // writers may drop it
   x.notes.clear(), y.notes.clear();
+  y.lost_version = x.lost_version;
   if (!(x == y)) return "the header";
   if (a.size() != b.size() || a.transactional() != b.transactional()) return "size or transactions";
   if (!a.empty() && a.timed() != b.timed()) return "times";

@@ -18,6 +18,7 @@
 #include "adapters/json/strict_json.hpp"
 #include "adapters/formats/native/native_header.hpp"
 #include "adapters/text/utf8.hpp"
+#include "adapters/version_text.hpp"
 
 namespace clio {
 namespace {
@@ -32,8 +33,9 @@ class ColumnarReader {
   ColumnarReader(std::string_view text, const ReadOptions& options) : text_(text), options_(options) {}
 
   HistoryOrErrors read() {
-    if (!front() || !sections() || !header() || !names() || !annotations() || !columns()) return Unexpected(std::vector<InputError>{{0, std::move(error_)}});
+    if (!front() || !sections() || !header() || !names() || !annotations() || !columns() || !version_texts()) return Unexpected(std::vector<InputError>{{0, std::move(error_)}});
     builder_.adopt(std::move(columns_));
+    settle_versions(builder_);
     HistoryOrErrors history = std::move(builder_).build(options_.errors_max);
     if (history) return history;
     std::vector<InputError> errors = std::move(history).error();
@@ -134,6 +136,24 @@ class ColumnarReader {
       if (!whole) return wrong_in(Section::annotations, "entry " + std::to_string(i) + " is not an array [text, start time, end time, node] with start time <= end time");
       builder_.header().annotations.push_back({.begin = *(*parts)[1].as_int(), .end = *(*parts)[2].as_int(), .text = *(*parts)[0].as_string(), .node = (*parts)[3]});
     }
+    return true;
+  }
+
+  /// Reads the texts of ranked versions like those of any other file, so that wrong texts cannot contradict the ranks.
+  bool version_texts() {
+    if (!sections_.contains(Section::version_texts)) return true;
+    const Header stored{.version_texts = {std::make_shared<std::vector<std::string>>()}};
+    for (std::string_view rest = bytes(Section::version_texts); !rest.empty();) {
+      const std::optional<Value> value = columnar::take(rest);
+      if (!value || !value->as_string()) return wrong_in(Section::version_texts, "entry " + std::to_string(stored.version_texts.texts->size()) + " is not a string");
+      stored.version_texts.texts->push_back(*value->as_string());
+    }
+    std::vector<std::int64_t> versions;
+    for (const std::int64_t rank : columns_.version.all()) {
+      const bool is_absent = rank == HistoryColumns::kNoVersion;
+      versions.push_back(is_absent ? rank : read_version(version_text(stored, rank), builder_.header()).value_or(HistoryColumns::kNoVersion));
+    }
+    columns_.version = std::move(versions);
     return true;
   }
 

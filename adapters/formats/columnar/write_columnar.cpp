@@ -71,8 +71,14 @@ class ColumnarWriter {
     const HistoryColumns& columns = history_.columns();
     std::vector<Part> parts{{Section::header, header_}, {Section::processes, processes_}, {Section::keys, keys_}, {Section::nodes, nodes_}, {Section::values, values_}};
     if (!annotations_.empty()) parts.push_back({Section::annotations, annotations_});
+    if (const auto& texts = history_.header().version_texts.texts) {
+      for (const std::string& text : *texts) put(version_texts_, Value(text));
+      parts.push_back({Section::version_texts, version_texts_});
+    }
+    std::string flags(bytes_of(columns.flags.all()));
+    for (char& bits : flags) bits &= ~HistoryColumns::kAmbiguousVersion;  // the reader derives it again
     columnar::each_column(columns, [&](Section section, const auto& column) {
-      if (!column.empty() && !(section == Section::line && without_lines())) parts.push_back({section, bytes_of(column.all())});
+      if (!column.empty() && !(section == Section::line && without_lines())) parts.push_back({section, section == Section::flags ? flags : bytes_of(column.all())});
     });
     if (history_.transactional()) parts.push_back({Section::transactions, bytes_of(columns.txn_begin.all())});
     write(parts);
@@ -124,7 +130,7 @@ class ColumnarWriter {
 
   const History& history_;
   std::ostream& out_;
-  std::string header_, processes_, keys_, nodes_, values_, annotations_;
+  std::string header_, processes_, keys_, nodes_, values_, annotations_, version_texts_;
   bool too_deep_ = false;
   std::set<Value> pruned_;
   std::uint64_t written_ = 0;

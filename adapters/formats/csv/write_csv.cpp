@@ -124,7 +124,7 @@ std::vector<std::string> write_csv(const History& h, std::ostream& out, const Wr
     if (c.node) out << ',' << (h.node(op) == kNoNode ? "" : cell_of(h.node_name(h.node(op))));
     if (c.version) {
       out << ',';
-      if (const auto version = h.version(op)) out << *version;
+      if (const auto version = h.version(op)) out << csv::quoted_cell(version_text(h.header(), *version));
     }
     if (c.marks) out << (h.marked_final(op) ? ",true" : ",");
     out << '\n';

@@ -24,6 +24,7 @@
 #include "adapters/formats/jepsen/values.hpp"
 #include "adapters/formats/jepsen/workloads.hpp"
 #include "adapters/formats/maelstrom/kafka_events.hpp"
+#include "adapters/formats/native/line.hpp"
 #include "adapters/formats/native/native_header.hpp"
 #include "adapters/formats/native/short_names.hpp"
 #include "adapters/names/names.hpp"
@@ -31,6 +32,7 @@
 #include "adapters/table/advice.hpp"
 #include "adapters/table/table.hpp"
 #include "adapters/text/refused.hpp"
+#include "adapters/version_text.hpp"
 #include "checker/kafka/kafka.hpp"
 
 namespace clio {
@@ -72,6 +74,8 @@ class HistoryReader {
   bool amount(const Recorded& recorded, Operation& row);
   bool answer(const Recorded& recorded, Operation& row);
   void settle_failure(const Recorded& recorded, Operation& row);
+  std::optional<std::int64_t> version_at(std::uint32_t position);
+  void take_version(const Recorded& recorded, Operation& row);
   /// Numbers are Maelstrom's codes in its files only.
   [[nodiscard]] jepsen::Error error_of(const Recorded& recorded) const {
     return recorded.error_is_code && dialect_ != Dialect::maelstrom ? jepsen::Error::none : recorded.error;
@@ -157,6 +161,7 @@ HistoryOrErrors HistoryReader::read(jepsen::Log log) {
       builder_.header().notes.push_back(std::to_string(rewritten_) + (rewritten_ == 1 ? " operation was" : " operations were") + " completed with a value that differs from the invocation's" +
                                         (rewritten_line_ == 0 ? "" : " (first in line " + std::to_string(rewritten_line_) + ")") + ": Clio uses the value of the completion");
     }
+    settle_versions(builder_);
     HistoryOrErrors history = std::move(builder_).build(options_.errors_max);
     const auto of_register = [](const Recorded& r) { return r.function >= Function::read && r.function <= Function::erase; };
     if (history || form_.transactional || std::all_of(log_.operations.begin(), log_.operations.end(), of_register)) return history;
@@ -442,10 +447,30 @@ bool HistoryReader::row_of(const Recorded& recorded, Operation& row) {
   return true;
 }
 
+/// Returns the :version of the event at this position.
+std::optional<std::int64_t> HistoryReader::version_at(std::uint32_t position) {
+  const auto found = std::partition_point(log_.versions.begin(), log_.versions.end(), [&](const auto& version) { return version.first < position; });
+  if (found == log_.versions.end() || found->first != position) return std::nullopt;
+  std::string_view text = found->second.of(text_);
+  lexer_.restart(text);
+  if (lexer_.next() == Token::tag) lexer_.next();  // #inst "..."
+  if (lexer_.token() == Token::nil) return std::nullopt;
+  if (lexer_.token() == Token::string) text = lexer_.text();
+  if (lexer_.token() == Token::number && (text.ends_with('N') || text.ends_with('M'))) text.remove_suffix(1);
+  return read_version(text, builder_.header());
+}
+
+void HistoryReader::take_version(const Recorded& recorded, Operation& row) {
+  if (log_.versions.empty()) return;
+  row.version = version_at(recorded.returned_at);
+  look_at_request_version(version_at(recorded.called_at), row, builder_.header());
+}
+
 void HistoryReader::add(const Recorded& recorded) {
   Operation row{.status = jepsen::status_of(recorded, dialect_)};
   if (!row_of(recorded, row)) return;
   jepsen::set_who_and_when(log_, recorded, builder_, row);
+  take_version(recorded, row);
   row.final = recorded.final && (row.kind == Kind::read || row.kind == Kind::dequeue);
   if (object() == Object::register_) nil_reads_.look(row);
   if (learns_) rows_.push_back(row);
@@ -461,6 +486,9 @@ void HistoryReader::add_transaction(const Recorded& recorded) {
   Operation& first = rows_.front();
   first.status = jepsen::status_of(recorded, dialect_);
   jepsen::set_who_and_when(log_, recorded, builder_, first);
+  Operation whole = first;
+  take_version(recorded, whole);
+  for (Operation& row : rows_) native::complete(row, whole);
   builder_.add_transaction(rows_);
 }
 

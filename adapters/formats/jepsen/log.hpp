@@ -71,6 +71,8 @@ struct Log {
   // Only the deprecated read_log() fills these two.
   std::vector<Annotation> annotations = {};
   bool processes = true;  ///< false if no event has a process
+  /// The :version of each event that has one, with the event's position. Sorted by position.
+  std::vector<std::pair<std::uint32_t, Span>> versions = {};
 
   [[nodiscard]] bool timed() const { return events != 0 && events == events_timed; }
 };

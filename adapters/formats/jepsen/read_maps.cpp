@@ -31,8 +31,8 @@ using edn::Token;
 constexpr std::size_t kFieldsMax = 256;  // of one event
 constexpr std::size_t kUnknownMax = 8;   // members that a note names
 
-enum class Field : std::uint8_t { type, f, process, value, time, index, key, error, node, result, success, final, further, other };
-constexpr std::size_t kFieldCount = 14;
+enum class Field : std::uint8_t { type, f, process, value, time, index, key, error, node, result, success, final, version, further, other };
+constexpr std::size_t kFieldCount = 15;
 
 Field field_named(std::string_view name) {
   switch (name.empty() ? '\0' : name.front()) {
@@ -62,6 +62,7 @@ Field field_of(names::Field field) {
     case names::Field::node: return Field::node;
     case names::Field::result: return Field::result;
     case names::Field::success: return Field::success;
+    case names::Field::version: return Field::version;
     default: return Field::other;
   }
 }
@@ -115,6 +116,7 @@ class MapReader {
     if (Warning skipped = words_.skipped(); log && !skipped.text.empty()) add_note(*log, std::move(skipped));
     if (log) words_.report(options_);
     if (log) log->time_unit = time_unit();
+    if (log) log->versions = std::move(versions_);
     return log;
   }
 
@@ -155,6 +157,7 @@ class MapReader {
     return lexer_.token() == Token::keyword || lexer_.token() == Token::string || lexer_.token() == Token::symbol;
   }
   [[nodiscard]] std::string about_unknown() const;
+  [[nodiscard]] std::string about_versions() const;
 
   std::string_view text_;
   Lexer lexer_;
@@ -173,12 +176,13 @@ class MapReader {
     std::string name;  ///< where it is not Jepsen's
   };
   std::array<Member, kFieldCount> members_;  ///< of the event, by field
-  Span result_, success_;
-  std::string result_left_out_;         ///< a note, if any was
-  std::string denial_;                  ///< a member of the event that is not known and says false
-  std::string further_name_;            ///< of the member at hand, where its field is `further`
-  std::vector<FurtherMember> further_;  ///< of all events
-  std::vector<std::string> unknown_;    ///< members that may have had a meaning
+  Span result_, success_, version_;
+  std::vector<std::pair<std::uint32_t, Span>> versions_;  ///< of all events
+  std::string result_left_out_;                           ///< a note, if any was
+  std::string denial_;                                    ///< a member of the event that is not known and says false
+  std::string further_name_;                              ///< of the member at hand, where its field is `further`
+  std::vector<FurtherMember> further_;                    ///< of all events
+  std::vector<std::string> unknown_;                      ///< members that may have had a meaning
   std::size_t unknown_line_ = 0;
 };
 
@@ -244,7 +248,7 @@ MapReader::Place MapReader::place_here() {
     }
     if (lexer_.syntax() == Syntax::edn && !mapped && is_remark(name)) return {};
   }
-  const Field field = meant ? field_of(*meant) : Field::other;
+  const Field field = meant && !(options_.object && meant == names::Field::version) ? field_of(*meant) : Field::other;
   if (field == Field::other && !(meant && *meant == names::Field::ignore)) note_unknown(name);
   return {field, mapped ? kMapped : kMeant};
 }
@@ -307,7 +311,7 @@ bool MapReader::read_event() {
   known_fields_ = 0;
   other_fields_.clear();
   for (Member& member : members_) member.weight = 0;
-  result_ = success_ = {};
+  result_ = success_ = version_ = {};
   denial_.clear();
   const std::size_t errors_before = log_.error_count();
   const std::size_t inside = lexer_.depth();
@@ -347,6 +351,7 @@ bool MapReader::read_event() {
   if (!event_.type && std::find(other_fields_.begin(), other_fields_.end(), field_text("valid?")) != other_fields_.end())
     error("found a checker's results (the field " + field_text("valid?") +
           "); expected a history, which Jepsen stores as history.edn in the same directory");
+  if (!version_.absent()) versions_.emplace_back(log_.positions() + 1, version_);
   if (log_.error_count() == errors_before)
     log_.take(event_);
   else
@@ -445,6 +450,7 @@ bool MapReader::read_field(Field field) {
     case Field::node: return span(event_.node);
     case Field::result: return span(result_);
     case Field::success: return span(success_);
+    case Field::version: return span(version_);
     case Field::further: return span(further_.emplace_back(FurtherMember{log_.positions() + 1, further_name_, {}}).value);
     case Field::other: return lexer_.skip();
   }
@@ -545,8 +551,14 @@ std::string MapReader::about_unknown() const {
   const bool one = unknown_.size() == 1;
   return "the " + std::string(one ? "field " : "fields ") + names + (one ? " is" : " are") + " unknown and ignored (first in line " +
          std::to_string(unknown_line_) + "); Clio reads the fields " + field_text("process") + ", " + field_text("type") + ", " +
-         field_text("f") + ", " + field_text("value") + ", " + field_text("key") + ", " + field_text("time") + " and " +
-         field_text("error");
+         field_text("f") + ", " + field_text("value") + ", " + field_text("key") + ", " + field_text("time") + ", " +
+         field_text("version") + " and " + field_text("error") + about_versions();
+}
+
+std::string MapReader::about_versions() const {
+  const auto hinted = std::find_if(unknown_.begin(), unknown_.end(), names::hints_at_version);
+  if (!options_.version_order || !versions_.empty() || hinted == unknown_.end()) return {};
+  return ". If " + shown(field_text(*hinted)) + " contains versions: " + table::command(options_, {{"version", *hinted}});
 }
 
 }  // namespace

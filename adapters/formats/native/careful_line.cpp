@@ -13,6 +13,7 @@
 #include "adapters/names/names.hpp"
 #include "adapters/table/advice.hpp"
 #include "adapters/text/utf8.hpp"
+#include "adapters/version_text.hpp"
 #include "checker/history/scan.hpp"
 #include "checker/support/listed.hpp"
 
@@ -209,12 +210,10 @@ class CarefulReader {
   }
 
   void version(const Json& json, Operation& row) {
-    const std::int64_t* i = json.scalar.as_int();
-    if (i && *i != std::numeric_limits<std::int64_t>::min()) {
-      row.version = *i;
-    } else {
-      wrong_type(Field::version, json, "a 64-bit integer");
-    }
+    if (json.type == Json::Type::null) return;
+    std::string text = json.scalar.as_string() ? *json.scalar.as_string() : to_value(json).to_json();
+    if (!json.literal.empty()) text = json.literal;
+    row.version = read_version(text, builder_.header());
   }
 
   void transaction(const Json& json) {

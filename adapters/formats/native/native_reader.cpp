@@ -24,6 +24,7 @@
 #include "adapters/text/encoding.hpp"
 #include "adapters/text/refused.hpp"
 #include "adapters/text/utf8.hpp"
+#include "adapters/version_text.hpp"
 #include "checker/support/ordered_work.hpp"
 
 namespace clio {
@@ -252,6 +253,7 @@ class NativeReader {
 
   HistoryOrErrors finish() {
     check_annotations();
+    settle_versions(builder_);
     if (errors_.empty()) return std::move(builder_).build(options_.errors_max);
     if (!full() && object_known_) {  // of an unknown object nothing more can be said
       if (HistoryOrErrors rest = std::move(builder_).build(0); !rest) {

@@ -185,7 +185,7 @@ class NativeWriter {
       times(first);
       std::size_t shared = index(first);
       while (shared + 1 < index(first) + length && !history_.shares_version(id_at<OpId>(shared))) ++shared;
-      if (history_.shares_version(id_at<OpId>(shared)) && can_write_shared_version(history_, txn)) field(Field::version), integer(*history_.version(id_at<OpId>(shared)));
+      if (history_.shares_version(id_at<OpId>(shared)) && can_write_shared_version(history_, txn)) write_version(*history_.version(id_at<OpId>(shared)));
     } else {
       operation(first);
       times(first);
@@ -249,7 +249,13 @@ class NativeWriter {
 
   void replica(OpId op) {
     if (const NodeId node = history_.node(op); node != kNoNode && !is_argument(op, Field::node)) field(Field::node), name(history_.node_name(node));
-    if (const std::optional<std::int64_t> version = history_.version(op); version && !is_argument(op, Field::version) && !history_.shares_version(op)) field(Field::version), integer(*version);
+    if (const std::optional<std::int64_t> version = history_.version(op); version && !is_argument(op, Field::version) && !history_.shares_version(op)) write_version(*version);
+  }
+
+  void write_version(std::int64_t version) {
+    field(Field::version);
+    if (history_.header().version_texts.texts) json(Value(version_text(history_.header(), version)));
+    else integer(version);
   }
 
   const History& history_;

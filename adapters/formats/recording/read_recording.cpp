@@ -27,6 +27,7 @@
 #include "adapters/text/line_cursor.hpp"
 #include "adapters/text/refused.hpp"
 #include "adapters/text/utf8.hpp"
+#include "adapters/version_text.hpp"
 #include "checker/history/scan.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/support/listed.hpp"
@@ -429,6 +430,7 @@ class RecordingReader {
       if (transaction == transactions_.end()) builder_.add(rows_[i]);
       else builder_.add_transaction(transaction->second);
     }
+    settle_versions(builder_);
     return std::move(builder_).build(options_.errors_max);
   }
 

@@ -161,6 +161,12 @@ std::vector<OpId> Accesses::closed(std::vector<OpId> operations, std::span<const
   return operations;
 }
 
+std::vector<OpId> Accesses::closed_by_versions(std::vector<OpId> operations, std::span<const OpId> assumed) const {
+  const auto lacks_version = [&](OpId op) { return relations_->writes(op) && !versions::of_update(history(), op); };
+  operations = closed(std::move(operations), assumed);
+  return std::any_of(operations.begin(), operations.end(), lacks_version) ? closed(std::move(operations)) : operations;
+}
+
 std::unordered_multimap<std::uint64_t, OpId> Accesses::appends_by_value() const {
   std::unordered_multimap<std::uint64_t, OpId> appends;
   for (std::size_t i = 0; i < history().size(); ++i) {

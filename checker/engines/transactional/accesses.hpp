@@ -155,6 +155,8 @@ class Accesses {
   /// overwrote it, the last write there. Sorted.
   /// A read in `assumed` (sorted) gets only its versioned_source().
   [[nodiscard]] std::vector<OpId> closed(std::vector<OpId> operations, std::span<const OpId> assumed = {}) const;
+  /// Like closed(), but ignores `assumed` if the result needs an update without a version anyway (docs/semantics.md, "Version order").
+  [[nodiscard]] std::vector<OpId> closed_by_versions(std::vector<OpId> operations, std::span<const OpId> assumed) const;
 
  private:
   /// Whether the writer is another transaction's, and leaves that transaction's value at its place.

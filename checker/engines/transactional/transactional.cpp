@@ -199,9 +199,7 @@ std::optional<Finding> refute_by_versions(const Accesses& accesses, const Model&
   if (only.empty()) return std::nullopt;
   const Ruling ruling = judge(Transactions(accesses, sources, only), model, budget, Wanted::first);
   if (ruling.spent || ruling.conflicts.empty()) return std::nullopt;
-  std::vector<OpId> core = accesses.closed(ruling.conflicts.front(), assumed);
-  if (std::any_of(core.begin(), core.end(), lacks_version)) core = accesses.closed(std::move(core));
-  return Finding::violated(engine_over_transactions(model), std::move(core));
+  return Finding::violated(engine_over_transactions(model), accesses.closed_by_versions(ruling.conflicts.front(), assumed));
 }
 
 /// The row with session order, which implies it. Stores nearly always keep session order, and without it wrong sources are slow to show.

@@ -19,6 +19,7 @@
 #include "adapters/input/input_text.hpp"
 #include "adapters/table/doubts.hpp"
 #include "adapters/text/shell_word.hpp"
+#include "adapters/version_text.hpp"
 #include "adapters/weighing.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/models/catalogue.hpp"
@@ -261,6 +262,8 @@ class Joiner {
     for (const JoinedFile& file : files_) {
       const Header& header = file.history.header();
       builder.header().version_order = builder.header().version_order || header.version_order;
+      if (const std::optional<InputError>& lost = header.lost_version)
+        builder.header().lost_version = InputError{0, file.path + ":" + std::to_string(lost->line) + ": " + lost->message};
       if (timed_) builder.header().clock_uncertainty = std::max(builder.header().clock_uncertainty, file.scaled(header.clock_uncertainty));
       for (const Warning& note : notes_of(header)) {
         warnings_.push_back({note.code, file.path + ": " + note.text, note.brief.empty() ? "" : file.path + ": " + note.brief});
@@ -272,6 +275,7 @@ class Joiner {
       }
       add(file, builder);
     }
+    settle_versions(builder);
     HistoryOrErrors built = std::move(builder).build();
     if (!built) {
       throw CannotJoin(
@@ -358,6 +362,8 @@ class Joiner {
         row.value = builder.value(history.value_at(row.value));
         row.expected = builder.value(history.value_at(row.expected));
         if (row.node != kNoNode) row.node = builder.node(history.node_name(row.node));
+        if (row.version) row.version = read_version(version_text(history.header(), *row.version), builder.header());
+        row.has_ambiguous_version = false;  // the other files may show that an update changed something
         row.call = timed_ ? file.scaled(row.call) : 0;
         row.response = timed_ ? file.scaled(row.response) : kNever;
       }

@@ -92,7 +92,7 @@ std::string title_text(const Judgement& judgement, const Palette& palette) {
 /// What the verdicts assume about the file. The mapping is on one line, to be copied.
 std::string read_as_text(const Judgement& judgement, const Palette& palette) {
   return (judgement.read_as.empty() ? "" : palette.faint("  read as: --columns " + printable(shell_quoted(judgement.read_as))) + "\n") +
-         (judgement.history().header().version_order ? palette.faint("  the verdicts rely on the recorded versions (--version-order)") + "\n" : "");
+         (judgement.history().header().version_order && !judgement.history().columns().version.empty() ? palette.faint("  the verdicts rely on the recorded versions (--version-order)") + "\n" : "");
 }
 
 std::vector<std::string> ids_with(const Judgement& judgement, Answer answer) {

@@ -36,7 +36,7 @@ Version Facts::version_of(Index unit, Index cell) const {
 
 Version Facts::version_seen(Index r) const {
   const OpId op = readings[r].op;
-  const Version version = by_version.empty() ? Version() : acknowledged_version(history, op);
+  const Version version = by_version.empty() || history.has_ambiguous_version(op) ? Version() : acknowledged_version(history, op);
   if (!version) return version;
   const bool is_cas = history.kind(op) == Kind::cas;
   if (updates(history, op)) return is_cas && *version - 1 != HistoryColumns::kNoVersion ? Version(*version - 1) : Version();

@@ -77,6 +77,8 @@ class ConvertCommand final : public Command {
     progress.clear();
     for (const std::string& what : lost)
       console.err << in_ << ": " << to.title << " cannot represent " << what << (lossy_ ? "; omitted" : "") << '\n';
+    if (const std::optional<InputError>& version = loaded->history.header().lost_version)
+      console.err << error_text(in_, *version) << "; the output lacks the versions that cannot be used\n";
     if (!lost.empty() && !lossy_) {
       console.err << "clio: nothing was written; pass --lossy to omit this data\n";
       return ExitStatus::unusable;

@@ -1,6 +1,7 @@
 // Tested by tests/compatibility/replay_test.py.
 #include "checker/platform/platform.hpp"
 #include "src/apps/cli/command.hpp"
+#include "src/testing/gate/replay_plan.hpp"
 #include "src/testing/gate/replayer.hpp"
 
 namespace clio {
@@ -36,8 +37,11 @@ class ReplayCommand final : public Command {
   ExitStatus run(Console& console) override {
     if (!word_.empty() && word_ != "smallest")
       throw UsageError("found " + word_ + " after the directory; expected nothing, or the word 'smallest'");
+    const std::filesystem::path given(folder_);
+    const bool is_script = given.filename() == gate::kReplayScript;  // a gate prints the script's path
+    const std::filesystem::path folder = is_script ? std::filesystem::absolute(given).parent_path() : given;
     const gate::ReplayedRuns runs = word_.empty() ? gate::ReplayedRuns::usual : gate::ReplayedRuns::only_smallest;
-    return static_cast<ExitStatus>(replay_saved_run(folder_, runs, platform::own_program().string(), console.out, console.err));
+    return static_cast<ExitStatus>(replay_saved_run(folder, runs, platform::own_program().string(), console.out, console.err));
   }
 
  private:

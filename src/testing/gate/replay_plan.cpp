@@ -70,7 +70,8 @@ std::string plan_json(const ReplayPlan& plan) {
 ReplayPlan read_plan(const fs::path& folder) {
   const bool has_plan = fs::exists(folder / kReplayPlanFile);
   if (!has_plan && !fs::exists(folder / kReplayScript))
-    throw UsageError(folder.string() + " is not the directory of a saved run; expected a directory that contains " + kReplayScript);
+    throw UsageError(folder.string() + " is not the directory of a saved run; expected a directory that contains " + kReplayScript +
+                     ", such as clio-gate/latest/failing/CASE/seed-1");
   ReplayPlan plan = has_plan ? plan_in_json(folder / kReplayPlanFile) : plan_in_released_script(folder);
   const auto lacks_history = [](const ReplayPlan::Run& one) { return one.files.empty(); };
   const bool compares_nothing = plan.mode == ReplayPlan::Mode::compare && std::ranges::any_of(plan.runs, lacks_history);
@@ -81,10 +82,10 @@ ReplayPlan read_plan(const fs::path& folder) {
 std::string replay_script(const std::string& title, const std::string& program) {
   return "#!/bin/sh\n# " + printable(title) + ".\n" +
          "# Set CLIO to use a different clio, and CLIO_PROJECT to use a different working directory.\n" + "clio=${CLIO:-" +
-         shell_quoted(program) + "}\n" + R"sh(CDPATH='' cd -- "$(dirname -- "$0")" || exit 2
+         shell_quoted(program) + "}\n" + R"sh(here=$(dirname -- "$0")
 command -v "$clio" >/dev/null || { echo "$clio was not found; set CLIO to the path of clio" >&2; exit 2; }
-[ "$1" = smallest ] && exec "$clio" replay . smallest
-exec "$clio" replay .
+[ "$1" = smallest ] && exec "$clio" replay -- "$here" smallest
+exec "$clio" replay -- "$here"
 )sh";
 }
 

@@ -20,6 +20,26 @@ verify::Answer ruling_on(const std::string& rows, const std::string& model, cons
   return migrated(history, text, refusal);
 }
 
+/// The answer of `clio verify` to a certificate of "violated" that 0.7.0 wrote with --version-order. `proof` begins with the digest.
+verify::Answer ruling_by_versions(const std::string& table, const std::string& model, const std::string& proof) {
+  const History history = std::move(load_bytes("h.csv", table).value().history);
+  const std::string text = "clio-certificate 1\nmodel " + model + "\nverdict violated\nversion-order\nhistory " + proof + "# rules 2\n";
+  const verify::Answer refusal = verify::verify(history, text);
+  EXPECT_EQ(refusal.outcome, verify::Ruling::refused) << text;
+  return migrated(history, text, refusal);
+}
+
+TEST(Migration, AcceptsAProofByAnIgnoredVersionOnlyIfThereIsAnother) {
+  const verify::Answer right = ruling_by_versions(
+      "process,op,key,value,expected,success,call,return,version\n0,write,x,2,,,0,1,2\n0,cas,x,2,2,true,2,3,2\n0,read,x,9,,,4,5,\n",
+      "sequential", "40ea4cdf21b57251\nread 1\n");
+  EXPECT_EQ(right.outcome, verify::Ruling::accepted) << right.message;
+  const verify::Answer wrong = ruling_by_versions("process,op,key,value,call,return,version\n0,read,x,,0,1,2\n0,delete,x,,2,3,2\n",
+                                                  "linearizable", "7419c84a2e65aecd\natom source 0 1\nread 0\nbase 0 0 s1 r0\n");
+  EXPECT_EQ(wrong.outcome, verify::Ruling::refused);
+  EXPECT_NE(wrong.message.find("linearizable is satisfied"), std::string::npos) << wrong.message;
+}
+
 constexpr const char* kTouchingWrites = "a,write,1,0,1\na,write,2,1,2\n";
 
 TEST(Migration, AcceptsAnOrderThatSwapsTouchingOperationsIfAnotherKeepsThem) {

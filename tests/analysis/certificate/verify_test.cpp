@@ -213,7 +213,7 @@ TEST(Verifier, TrustsALimitedAmountOfCode) {
     }
   }
   EXPECT_LE(own, 750u);
-  EXPECT_LE(all, 4250u);
+  EXPECT_LE(all, 4500u);
   EXPECT_GT(all, own);
 }
 

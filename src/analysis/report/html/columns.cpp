@@ -242,7 +242,9 @@ std::string operation_columns(const History& history) {
       node.number(history.node(op) == kNoNode ? -1 : static_cast<std::int64_t>(index(history.node(op))));
       const std::optional<std::int64_t> known = history.version(op);
       has_version = has_version || known.has_value();
-      if (known) version.number(*known);
+      constexpr std::int64_t kExactInScripts = std::int64_t{1} << 53;
+      if (known && (history.header().version_texts.texts || *known > kExactInScripts)) version.word(json_line(version_text(history.header(), *known)));
+      else if (known) version.number(*known);
       else version.word("null");
     }
     switch (const Source from = sources.of(op); from.what) {

@@ -348,7 +348,7 @@ function operationDetails(page, op) {
     row(
       "served by",
       quoted(history.nodeText(op)),
-      history.version && history.version[op] !== null ? `, which had applied version ${grouped(history.version[op])}` : null,
+      history.version && history.version[op] !== null ? `, which had applied version ${history.version[op]}` : null,
     );
   if (history.transactional) {
     const unit = history.unit[op],

@@ -1,0 +1,30 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "checker/history/history.hpp"
+
+// Reads versions, for all formats. A reader passes the text of each version to read_version(), and calls settle_versions() after it has
+// added the last operation. A version that cannot be read is not an error here, because most checks do not need it: it is reported in a
+// note and in Header::lost_version.
+namespace clio {
+
+/// Returns the value for Operation::version, or nullopt if the text means "none". Unless the text is an integer, the value is provisional.
+[[nodiscard]] std::optional<std::int64_t> read_version(std::string_view text, Header& header);
+
+/// True if the text is a number, or a date with a time of day.
+[[nodiscard]] bool may_be_version(std::string_view text);
+
+/// Reports a version as lost if only the request has it, because it may be the version that the client expected.
+void look_at_request_version(std::optional<std::int64_t> in_request, const Operation& completed, Header& header);
+
+/// Says whether a spreadsheet may have saved the file, and replaced every digit after the fifteenth with a zero.
+enum class Spreadsheet : std::uint8_t { impossible, possible };
+
+/// Replaces the provisional versions with integers in the same order (Header::version_texts). Cost: O(n log n) if there are any.
+void settle_versions(HistoryBuilder& builder, Spreadsheet spreadsheet = Spreadsheet::impossible);
+
+}  // namespace clio

@@ -1,0 +1,307 @@
+// The engines assume that each update creates a version. Letting them choose which updates changed nothing would make the source of many
+// reads a matter of search. So this pass finds the few reads for which the assumption matters, and the engines ignore their versions.
+// Ignoring a version can only remove violations.
+//
+// Tested by tests/checker/evidence/real_versions_test.cpp.
+#include "checker/history/versions.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <span>
+#include <unordered_set>
+#include <utility>
+
+namespace clio::versions {
+namespace {
+
+constexpr std::int64_t kNone = HistoryColumns::kNoVersion;
+
+std::uint64_t elapsed(Time from, Time to) { return static_cast<std::uint64_t>(to) - static_cast<std::uint64_t>(from); }
+
+bool did_not_swap(const History& history, OpId op) { return history.kind(op) == Kind::cas && !history.success(op); }
+
+/// The value that a read returned, or that a compare-and-set expected.
+ValueId compared_value(const History& history, OpId op) { return history.kind(op) == Kind::cas ? history.expected(op) : history.value(op); }
+
+bool may_have_seen(const History& history, OpId read, ValueId value) {
+  return (compared_value(history, read) == value) != did_not_swap(history, read);
+}
+
+/// An operation and the number by which it is sorted, which is a version or a time.
+struct Ranked {
+  std::int64_t rank;
+  OpId op = kNoOp;
+
+  friend bool operator<(const Ranked& a, const Ranked& b) { return a.rank < b.rank; }
+};
+
+/// A merge sort, because a history is nearly in order already.
+void sort_by_rank(std::vector<Ranked>& items) { std::stable_sort(items.begin(), items.end()); }
+
+std::span<const Ranked> with_rank(const std::vector<Ranked>& sorted, std::int64_t rank) {
+  const auto [first, end] = std::equal_range(sorted.data(), sorted.data() + sorted.size(), Ranked{rank});
+  return {first, end};
+}
+
+/// The operations of one key that may have taken effect. Of a transaction's updates, only the last is listed.
+struct OnKey {
+  std::vector<OpId> reads, updates;
+};
+
+std::vector<OnKey> operations_by_key(const History& history) {
+  std::vector<OnKey> keys(history.key_count());
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (history.status(op) == Status::fail) continue;
+    OnKey& key = keys[index(history.key(op))];
+    if (of_read(history, op)) key.reads.push_back(op);
+    if (!is_update(history, op)) continue;
+    if (!key.updates.empty() && history.transaction(key.updates.back()) == history.transaction(op)) key.updates.pop_back();
+    key.updates.push_back(op);
+  }
+  return keys;
+}
+
+/// By operation: true if the next update of its process has the same version. With times, only its own transaction is considered.
+std::vector<bool> same_version_as_next_update(const History& history) {
+  std::vector<bool> same(history.size());
+  if (history.timed() && !history.transactional()) return same;
+  std::vector<OpId> next_update(history.process_count(), kNoOp);
+  for (std::size_t i = history.size(); i-- > 0;) {
+    const OpId op = id_at<OpId>(i);
+    OpId& next = next_update[index(history.process(op))];
+    const bool is_considered = next != kNoOp && (!history.timed() || history.transaction(next) == history.transaction(op));
+    same[i] = is_considered && history.version(next) == history.version(op);
+    if (of_update(history, op)) next = op;
+  }
+  return same;
+}
+
+/// By operation: true for a delete whose version another transaction's update has too, on any key. It may not have created that version.
+std::vector<bool> deletes_with_shared_versions(const History& history) {
+  std::vector<Ranked> updates;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    if (const std::optional<std::int64_t> version = of_update(history, id_at<OpId>(i))) updates.push_back({*version, id_at<OpId>(i)});
+  }
+  sort_by_rank(updates);
+  std::vector<bool> shared(history.size());
+  for (const Ranked& update : updates) {
+    if (history.kind(update.op) != Kind::erase) continue;
+    const auto same = with_rank(updates, update.rank);
+    shared[index(update.op)] = history.transaction(same.front().op) != history.transaction(same.back().op);
+  }
+  return shared;
+}
+
+/// The updates of one key.
+class KeyUpdates {
+ public:
+  KeyUpdates(const History& history, const OnKey& key) : history_(history) {
+    for (const OpId op : key.updates) {
+      if (const std::optional<std::int64_t> version = of_update(history, op)) {
+        chain_.push_back({*version, op});
+      } else {
+        unversioned_values_.insert(history.value(op));
+      }
+    }
+    sort_by_rank(chain_);
+  }
+
+  /// True if the key may have had the value that the read saw at the read's version.
+  [[nodiscard]] bool may_explain(OpId read) const {
+    const std::int64_t seen = *of_read(history_, read);
+    const auto newer = std::upper_bound(chain_.begin(), chain_.end(), Ranked{seen});
+    if (may_have_seen(history_, read, value_before(newer, read))) return true;
+    if (newer != chain_.begin() && (newer - 1)->rank == seen) return false;
+    const std::size_t expected = unversioned_values_.count(compared_value(history_, read));
+    return did_not_swap(history_, read) ? unversioned_values_.size() > expected : expected != 0;
+  }
+
+  /// True if the read has an update's version, but may have come before that update.
+  [[nodiscard]] bool is_early(OpId read, bool has_version_of_next_update) const {
+    const auto same = with_rank(chain_, *history_.version(read));
+    if (same.empty()) return false;
+    const auto is_own = [&](const Ranked& update) {
+      return update.op > read && history_.transaction(update.op) == history_.transaction(read);
+    };
+    if (std::any_of(same.begin(), same.end(), is_own)) return true;
+    const ValueId value = history_.value(same.front().op);
+    if (!may_have_seen(history_, read, value)) return false;
+    // This is a compare-and-set of a value to itself. Another update may have created its version.
+    if (is_update(history_, read)) return same.size() > 1 || unversioned_values_.contains(value);
+    if (value_before(chain_.begin() + (same.data() - chain_.data()), read) != value && !unversioned_values_.contains(value)) return false;
+    if (has_version_of_next_update) return true;
+    const auto is_later = [&](const Ranked& update) {
+      if (history_.timed()) return history_.response(read) <= history_.call(update.op);
+      return history_.process(read) == history_.process(update.op) && read < update.op;
+    };
+    return std::all_of(same.begin(), same.end(), is_later);
+  }
+
+ private:
+  [[nodiscard]] ValueId value_before(std::vector<Ranked>::const_iterator position, OpId on_key) const {
+    return position == chain_.begin() ? history_.initial(history_.key(on_key)) : history_.value((position - 1)->op);
+  }
+
+  const History& history_;
+  std::vector<Ranked> chain_;  // the updates that have a version, sorted by it
+  std::unordered_set<ValueId> unversioned_values_;
+};
+
+/// A summary of the operations on a key that have returned by some time.
+struct Returned {
+  std::size_t count = 0;
+  std::int64_t highest = kNone;
+  std::int64_t highest_shared = kNone;   ///< of the deletes that may not have created their version
+  std::int64_t highest_created = kNone;  ///< of the other updates
+  /// Of the updates without a version: the one that was called last, and the last with another value.
+  std::array<OpId, 2> unversioned{kNoOp, kNoOp};
+
+  void add(const History& history, OpId op, const std::vector<bool>& shared) {
+    ++count;
+    const std::optional<std::int64_t> version = is_update(history, op) ? of_update(history, op) : of_read(history, op);
+    if (!version) return add_unversioned(history, op);
+    highest = std::max(highest, *version);
+    if (!is_update(history, op)) return;
+    std::int64_t& of_kind = shared[index(op)] ? highest_shared : highest_created;
+    of_kind = std::max(of_kind, *version);
+  }
+
+  void add_unversioned(const History& history, OpId op) {
+    auto& [last, other] = unversioned;
+    const auto is_called_after = [&](OpId kept) { return kept == kNoOp || history.call(kept) <= history.call(op); };
+    const bool has_new_value = last != kNoOp && history.value(last) != history.value(op);
+    if (is_called_after(last)) {
+      if (has_new_value) other = last;
+      last = op;
+    } else if (has_new_value && is_called_after(other)) {
+      other = op;
+    }
+  }
+};
+
+/// Finds the reads that are older than earlier updates only if those changed something. These updates have no version, or are deletes
+/// with a shared one. Any other update counts as a change even if it repeats the value. Precondition: the history is timed.
+class LateReads {
+ public:
+  LateReads(const History& history, const OnKey& key, const std::vector<bool>& shared) : history_(history), shared_(shared) {
+    for (const OpId op : key.updates) {
+      if (history.status(op) != Status::ok) continue;
+      by_response_.push_back({history.response(op), op});
+      if (const std::optional<std::int64_t> version = of_update(history, op)) by_version_.push_back({*version, op});
+    }
+    for (const OpId op : key.reads) {
+      if (is_update(history, op)) continue;
+      by_response_.push_back({history.response(op), op});
+      by_version_.push_back({*history.version(op), op});
+    }
+    sort_by_rank(by_response_);
+    sort_by_rank(by_version_);
+    describe_tails();
+  }
+
+  /// Precondition: the reads are passed in the order of their calls.
+  [[nodiscard]] bool contains(OpId read) {
+    const Time call = history_.call(read);
+    const auto uncertainty = static_cast<std::uint64_t>(history_.header().clock_uncertainty);
+    const auto next = [&](const Returned& returned) { return by_response_[returned.count].op; };
+    while (possibly_.count < by_response_.size() && history_.response(next(possibly_)) <= call)
+      possibly_.add(history_, next(possibly_), shared_);
+    const auto surely_precedes = [&](OpId op) {
+      return history_.response(op) < call && elapsed(history_.response(op), call) > uncertainty;
+    };
+    while (surely_.count < by_response_.size() && surely_precedes(next(surely_))) surely_.add(history_, next(surely_), shared_);
+
+    const std::int64_t seen = *of_read(history_, read);
+    const bool is_behind_delete = possibly_.highest_shared > seen && may_have_seen(history_, read, kNull);
+    if (!is_behind_delete && possibly_.unversioned[0] == kNoOp) return false;
+    const Tail& reached = tail_at(std::lower_bound(by_version_.begin(), by_version_.end(), Ranked{seen}));
+    const auto repeats_value = [&](OpId update) {
+      if (update == kNoOp || !may_have_seen(history_, read, history_.value(update))) return false;
+      if (history_.transactional() && history_.response(update) >= reached.first_response) return true;  // it may follow a read
+      return history_.call(update) >= reached.first_response || history_.response(update) >= reached.first_call_of_update;
+    };
+    const auto changes_value = [&](OpId update) {
+      return update != kNoOp && history_.call(update) > reached.first_response && !may_have_seen(history_, read, history_.value(update));
+    };
+    if (!is_behind_delete && std::none_of(possibly_.unversioned.begin(), possibly_.unversioned.end(), repeats_value)) return false;
+    for (const OpId other : {reached.first_with_value, reached.first_with_other_value}) {
+      if (other != kNoOp && history_.version(other) == seen && !may_have_seen(history_, read, history_.value(other))) return false;
+    }
+    return std::none_of(surely_.unversioned.begin(), surely_.unversioned.end(), changes_value) && !misses_a_versioned_change(read, seen);
+  }
+
+ private:
+  /// Describes the operations from some position in by_version_ to the end.
+  struct Tail {
+    Time first_response = kNever, first_call_of_update = kNever;
+    OpId first_with_value = kNoOp;  ///< the first that shows the key's value, which a failed compare-and-set does not
+    OpId first_with_other_value = kNoOp;
+  };
+
+  void describe_tails() {
+    tails_.resize(by_version_.size() + 1);
+    for (std::size_t i = by_version_.size(); i-- > 0;) {
+      const OpId op = by_version_[i].op;
+      Tail& tail = tails_[i] = tails_[i + 1];
+      tail.first_response = std::min(tail.first_response, history_.response(op));
+      if (is_update(history_, op)) tail.first_call_of_update = std::min(tail.first_call_of_update, history_.call(op));
+      if (did_not_swap(history_, op)) continue;
+      const OpId next = std::exchange(tail.first_with_value, op);
+      if (next != kNoOp && history_.value(next) != history_.value(op)) tail.first_with_other_value = next;
+    }
+  }
+
+  [[nodiscard]] const Tail& tail_at(std::vector<Ranked>::const_iterator position) const {
+    return tails_[static_cast<std::size_t>(position - by_version_.begin())];
+  }
+
+  [[nodiscard]] bool misses_a_versioned_change(OpId read, std::int64_t seen) const {
+    if (surely_.highest_created > seen) return true;
+    const Tail& newer = tail_at(std::upper_bound(by_version_.begin(), by_version_.end(), Ranked{seen}));
+    OpId change = newer.first_with_value;
+    if (change != kNoOp && may_have_seen(history_, read, history_.value(change))) change = newer.first_with_other_value;
+    return change != kNoOp && !may_have_seen(history_, read, history_.value(change)) && history_.version(change) <= surely_.highest;
+  }
+
+  const History& history_;
+  const std::vector<bool>& shared_;  // deletes_with_shared_versions()
+  std::vector<Ranked> by_response_;  // the acknowledged updates, and the reads that have a version
+  std::vector<Ranked> by_version_;
+  std::vector<Tail> tails_;     // by position in by_version_
+  Returned possibly_, surely_;  // before the current read; they differ if times are equal or uncertain
+};
+
+bool may_have_late_reads(const History& history, const OnKey& key, const std::vector<bool>& shared) {
+  const auto may_change_nothing = [&](OpId op) {
+    return history.status(op) == Status::ok && (shared[index(op)] || !of_update(history, op));
+  };
+  return history.timed() && std::any_of(key.updates.begin(), key.updates.end(), may_change_nothing);
+}
+
+}  // namespace
+
+std::vector<OpId> ambiguous_reads(const History& history) {
+  std::vector<OpId> found;
+  if (history.object() != Object::register_ || history.has_scans() || history.columns().version.empty()) return found;
+  const std::vector<bool> has_version_of_next_update = same_version_as_next_update(history);
+  const std::vector<bool> shared = deletes_with_shared_versions(history);
+  for (const OnKey& key : operations_by_key(history)) {
+    const KeyUpdates updates(history, key);
+    for (const OpId read : key.reads) {
+      if (updates.is_early(read, has_version_of_next_update[index(read)])) found.push_back(read);
+    }
+    if (!may_have_late_reads(history, key, shared)) continue;
+    std::vector<Ranked> by_call;
+    for (const OpId read : key.reads) by_call.push_back({history.call(read), read});
+    sort_by_rank(by_call);
+    LateReads late(history, key, shared);
+    for (const Ranked& read : by_call) {
+      if (late.contains(read.op) && updates.may_explain(read.op)) found.push_back(read.op);
+    }
+  }
+  return found;
+}
+
+}  // namespace clio::versions

@@ -1,0 +1,128 @@
+// The version order on simulated stores that report versions as etcd, ZooKeeper and Consul do.
+#include <gtest/gtest.h>
+
+#include <array>
+#include <chrono>
+#include <sstream>
+#include <string>
+
+#include "adapters/declared_versions.hpp"
+#include "adapters/format.hpp"
+#include "checker/check.hpp"
+#include "tests/support/versioned_store.hpp"
+
+namespace clio {
+namespace {
+
+using test::history_of_store;
+using test::Reports;
+
+constexpr std::array kLastingVersions{Reports::revision, Reports::skipping, Reports::modified, Reports::unchanged_index};
+
+std::string as_native_text(const History& history) {
+  std::ostringstream text;
+  static_cast<void>(format_named("native")->write(history, text, {}));
+  return text.str();
+}
+
+HistoryOrErrors by_versions(History history) { return with_declared_versions(std::move(history), {.version_order = true}); }
+
+/// Each row is "OP,VALUE,VERSION" on one key, and follows the one before it.
+HistoryOrErrors rows_by_versions(const std::string& rows) {
+  std::istringstream words(rows);
+  std::string text = "process,call,return,op,value,version\n";
+  int time = 0;
+  for (std::string row; words >> row; time += 2) text += "1," + std::to_string(time) + "," + std::to_string(time + 1) + "," + row + "\n";
+  return read_text(*format_named("csv"), text, {.version_order = true});
+}
+
+Answer answer_to_rows(const std::string& rows) { return check(rows_by_versions(rows).value(), kLinearizable).answer; }
+
+TEST(RealVersions, ACorrectStoreSatisfiesEveryModel) {
+  for (std::uint64_t seed = 0; seed < 1200 && !HasFailure(); ++seed) {
+    const unsigned without_version = std::array{0U, 30U, 100U}.at(seed % 3);
+    History recorded =
+        history_of_store({.reports = kLastingVersions.at(seed % 4), .seed = seed, .updates_without_version = without_version});
+    SCOPED_TRACE(as_native_text(recorded));
+    const HistoryOrErrors history = by_versions(std::move(recorded));
+    ASSERT_TRUE(history.has_value()) << history.error().front().message;
+    for (const Model* model : {&kLinearizable, &kSequential, &kCausalConvergent, &kPram, &kRegular, &kMonotonicReads})
+      EXPECT_EQ(check(*history, *model).answer, Answer::satisfied) << model->id;
+  }
+}
+
+TEST(RealVersions, ALongCorrectHistoryNeedsNoSearch) {
+  for (const Reports reports : kLastingVersions) {
+    const History history = by_versions(history_of_store({.reports = reports, .operations = 20'000, .has_cas = false})).value();
+    const Verdict verdict = check(history, kLinearizable, {.limits = {.time = std::chrono::seconds(20)}});
+    EXPECT_EQ(verdict.answer, Answer::satisfied) << static_cast<int>(reports);
+    EXPECT_EQ(verdict.engine, "order of the versions");
+  }
+}
+
+TEST(RealVersions, ACounterexampleIsViolatedOnItsOwn) {
+  int violations = 0;
+  for (std::uint64_t seed = 0; seed < 400 && !HasFailure(); ++seed) {
+    const HistoryOrErrors history =
+        by_versions(history_of_store({.reports = kLastingVersions.at(seed % 4), .seed = seed, .stale_reads = 10, .has_cas = false}));
+    ASSERT_TRUE(history.has_value()) << seed;
+    const Verdict verdict = check(*history, kLinearizable);
+    if (verdict.answer != Answer::violated) continue;
+    ++violations;
+    const std::string saved = as_native_text(sub_history(*history, verdict.counterexample->operations).history);
+    EXPECT_EQ(check(read_text(*format_named("native"), saved).value(), kLinearizable).answer, Answer::violated) << seed << "\n" << saved;
+  }
+  EXPECT_GT(violations, 100);
+}
+
+TEST(RealVersions, ACounterThatRestartsIsNeverAViolation) {
+  int rejections = 0;
+  for (std::uint64_t seed = 0; seed < 600 && !HasFailure(); ++seed) {
+    const unsigned without_version = seed % 2 == 0 ? 0 : 100;
+    History recorded = history_of_store({.reports = Reports::counter, .seed = seed, .updates_without_version = without_version});
+    SCOPED_TRACE(as_native_text(recorded));
+    const HistoryOrErrors history = by_versions(std::move(recorded));
+    EXPECT_TRUE(!history || check(*history, kLinearizable).answer == Answer::satisfied);
+    rejections += history ? 0 : 1;
+  }
+  EXPECT_GT(rejections, 200);
+}
+
+TEST(RealVersions, AnUpdateThatChangesNothingNeedsNoVersionOfItsOwn) {
+  EXPECT_EQ(answer_to_rows("read,,2 delete,,2"), Answer::satisfied);
+  EXPECT_EQ(answer_to_rows("write,a,5 read,a,7 write,a,7 read,a,7"), Answer::satisfied);
+  EXPECT_EQ(answer_to_rows("write,a, read,a,5 write,a, read,a,5"), Answer::satisfied);
+  EXPECT_EQ(answer_to_rows("write,a,4 delete,,5 delete,,8 delete,,8 read,,6"), Answer::satisfied);
+}
+
+TEST(RealVersions, AnUpdateThatChangesSomethingDoes) {
+  EXPECT_EQ(answer_to_rows("write,a,5 read,,7 delete,,7"), Answer::violated);
+  EXPECT_EQ(answer_to_rows("write,a, read,a,5 write,b, write,a, read,a,5"), Answer::violated);
+  EXPECT_EQ(answer_to_rows("write,a,4 delete,,5 write,a,7 delete,,8 delete,,8 read,,6"), Answer::violated);
+  EXPECT_EQ(answer_to_rows("write,a,4 delete,,5 delete,,8 read,,6"), Answer::violated) << "nothing else can have created version 8";
+  EXPECT_EQ(answer_to_rows("write,a,5 write,a,6 read,a,5"), Answer::violated);
+}
+
+TEST(RealVersions, AReadStillHasToFitItsOwnVersion) {
+  EXPECT_EQ(answer_to_rows("write,a,5 delete,,9 delete,,9 read,,6"), Answer::violated);
+  EXPECT_EQ(answer_to_rows("write,a,1 write,b, read,b,1"), Answer::violated);
+  EXPECT_EQ(answer_to_rows("write,b, read,b,2 write,a, read,a,2"), Answer::violated);
+}
+
+TEST(RealVersions, AReadMayHaveTheVersionOfItsOwnTransaction) {
+  const std::string header = "process,txn,op,key,value,call,return,version\n";
+  for (const char* rows : {"1,a,write,x,1,0,1,2\n1,b,read,x,1,2,3,3\n1,b,write,x,2,2,3,3\n",
+                           "1,a,read,x,,0,1,1\n1,a,delete,x,,0,1,\n1,b,read,x,,2,3,1\n1,b,write,x,1,2,3,\n"}) {
+    const History history = read_text(*format_named("csv"), header + rows, {.version_order = true}).value();
+    EXPECT_EQ(check(history, kStrictSerializable).answer, Answer::satisfied) << rows;
+  }
+}
+
+TEST(RealVersions, AStaleReadAfterADeleteIsNotARestart) {
+  EXPECT_EQ(answer_to_rows("write,a,1 write,b,2 delete,, write,a,4 read,a,1"), Answer::violated);
+  EXPECT_EQ(answer_to_rows("write,a, read,a,1 write,b, read,b,2 delete,, write,a, read,a,4 read,a,1"), Answer::violated);
+  EXPECT_FALSE(rows_by_versions("write,a, write,b, read,b,2 delete,, write,c, read,c,1").has_value());
+}
+
+}  // namespace
+}  // namespace clio
