@@ -12,6 +12,7 @@ while read -r file; do
   [[ -f $file && ! -L $file ]] || continue
   case $file in
     docs/*.[ch]pp) ;;  # laid out for the pages that show them
+    tests/compatibility/saved_runs/*) ;;  # the unchanged output of earlier releases
     *.hpp) cpp+=("$file") ;;
     *.cpp) cpp+=("$file") tidy+=("$file") ;;
     tests/*.py) python+=("$file") ;;

@@ -47,6 +47,9 @@ foreach(path IN LISTS clio_test_folders)
     add_executable(clio_${folder}_tests ${parts})
     target_link_libraries(clio_${folder}_tests PRIVATE clio_test_support clio_build_options GTest::gtest_main)
     target_compile_options(clio_${folder}_tests PRIVATE ${clio_test_options})
+    if(folder MATCHES "^(cli|draw|maelstrom|playground|report|servers|systems|tracer)$")
+      target_compile_options(clio_${folder}_tests PRIVATE -O0)  # they mostly wait for other programs, and compile a quarter faster
+    endif()
     # Only what speaks of the program waits for it: the small suites are built under the sanitizers too.
     file(GLOB files CONFIGURE_DEPENDS ${path}/*.cpp ${path}/*.hpp)
     set(of_the_program "")
