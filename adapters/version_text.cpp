@@ -111,8 +111,9 @@ class VersionSettler {
     builder_.set_versions(std::move(versions_));
     const auto rounded =
         std::find_if(written_.begin(), written_.end(), [](const WrittenVersion& one) { return one.number && one.number->may_be_rounded; });
-    if (rounded != written_.end()) add_note(builder_.header(), {"rounded-versions", about_rounding(rounded->text)});
-    if (rounded != written_.end()) reject_merged_versions(builder_);
+    if (rounded == written_.end()) return;
+    add_note(builder_.header(), {"rounded-versions", about_rounding(rounded->text)});
+    reject_merged_versions(builder_);
   }
 
   static std::string about_rounding(const std::string& text) {

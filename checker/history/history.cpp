@@ -618,7 +618,8 @@ Result<History, std::vector<InputError>> HistoryBuilder::build(std::size_t error
     h.initial_.push_back(h.values_.intern(*initial));
   }
   const bool is_part = may_overlap_;  // it keeps the ambiguous versions of the whole
-  if (is_part || !std::exchange(h.header_.version_order, false)) return std::move(history_);
+  if (is_part || !h.header_.version_order) return std::move(history_);
+  h.header_.version_order = false;  // with_version_order() marks ambiguous versions only if the order is new
   return with_version_order(std::move(history_));
 }
 
