@@ -17,6 +17,7 @@
 #include "checker/scans/scans.hpp"
 #include "checker/textbook/textbook.hpp"
 #include "checker/unsure_cas.hpp"
+#include "checker/versions/no_op_updates.hpp"
 
 namespace clio {
 namespace {
@@ -37,13 +38,16 @@ std::vector<Verdict> decide_with_doubts(const BaseRelations& relations, std::spa
   const History& history = relations.history();
   CheckOptions own = options;
   FutureReadCheck future_reads(relations, options);
+  versions::NoOpCheck no_ops(history, options);
   const auto doubt = [&](Verdict& verdict) {
     future_reads.settle(verdict);
+    no_ops.settle(verdict);
     doubt_unsure_cas(history, verdict);
   };
   if (options.decided) {
     own.decided = [&](const Verdict& verdict) {
-      if (!(verdict.counterexample && history.transactional()) && verdict.future_read == FutureRead::not_needed) return options.decided(verdict);
+      const bool may_be_doubted = verdict.counterexample && (history.transactional() || history.header().version_order);
+      if (!may_be_doubted && verdict.future_read == FutureRead::not_needed) return options.decided(verdict);
       Verdict doubted = verdict;
       doubt(doubted);
       options.decided(doubted);

@@ -14,6 +14,7 @@
 #include <exception>
 
 #include "checker/engines/linearizable/own_order.hpp"
+#include "checker/engines/transactional/accesses.hpp"
 #include "checker/explain/ambiguous_cas.hpp"
 #include "checker/explain/answer_story.hpp"
 #include "checker/explain/cause.hpp"
@@ -226,6 +227,12 @@ class Explainer {
       counterexample_.minimal = true;
       tell(history_, *std::move(story), counterexample_);
       return confirm(history_, judged_, model_, counterexample_, budget_);
+    }
+    // The core may come from a weaker model, in which a timed-out compare-and-set needs no source.
+    const auto is_timed_out_cas = [&](OpId op) { return history_.kind(op) == Kind::cas && history_.status(op) == Status::unknown; };
+    if (!history_.transactional() && std::any_of(core.begin(), core.end(), is_timed_out_cas)) {
+      const BaseRelations relations(judged_);
+      core = transactional::Accesses(relations, model_.unknown_cas).closed(std::move(core));
     }
     const auto violates = [&](const History& history, const Model& model) { return decide_(bare_part(history, core).history, model, shrinking_).answer == Answer::violated; };
     // The core of a weaker model may lack timed-out writes that this one would have to consider. Then that model is explained.

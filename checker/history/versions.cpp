@@ -78,22 +78,6 @@ std::vector<bool> same_version_as_next_update(const History& history) {
   return same;
 }
 
-/// By operation: true for a delete whose version another transaction's update has too, on any key. It may not have created that version.
-std::vector<bool> deletes_with_shared_versions(const History& history) {
-  std::vector<Ranked> updates;
-  for (std::size_t i = 0; i < history.size(); ++i) {
-    if (const std::optional<std::int64_t> version = of_update(history, id_at<OpId>(i))) updates.push_back({*version, id_at<OpId>(i)});
-  }
-  sort_by_rank(updates);
-  std::vector<bool> shared(history.size());
-  for (const Ranked& update : updates) {
-    if (history.kind(update.op) != Kind::erase) continue;
-    const auto same = with_rank(updates, update.rank);
-    shared[index(update.op)] = history.transaction(same.front().op) != history.transaction(same.back().op);
-  }
-  return shared;
-}
-
 /// The updates of one key.
 class KeyUpdates {
  public:
@@ -281,6 +265,21 @@ bool may_have_late_reads(const History& history, const OnKey& key, const std::ve
 }
 
 }  // namespace
+
+std::vector<bool> deletes_with_shared_versions(const History& history) {
+  std::vector<Ranked> updates;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    if (const std::optional<std::int64_t> version = of_update(history, id_at<OpId>(i))) updates.push_back({*version, id_at<OpId>(i)});
+  }
+  sort_by_rank(updates);
+  std::vector<bool> shared(history.size());
+  for (const Ranked& update : updates) {
+    if (history.kind(update.op) != Kind::erase) continue;
+    const auto same = with_rank(updates, update.rank);
+    shared[index(update.op)] = history.transaction(same.front().op) != history.transaction(same.back().op);
+  }
+  return shared;
+}
 
 std::vector<OpId> ambiguous_reads(const History& history) {
   std::vector<OpId> found;

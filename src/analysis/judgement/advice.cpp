@@ -15,6 +15,7 @@
 #include "checker/history/predicate_object.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/relations/base_relations.hpp"
+#include "checker/versions/no_op_updates.hpp"
 #include "src/support/text/words.hpp"
 
 namespace clio {
@@ -174,6 +175,7 @@ OpenModels open_models(std::span<const Verdict> verdicts) {
   for (const Verdict& verdict : verdicts) {
     if (verdict.answer != Answer::unknown || !verdict.applies) continue;
     if (*verdict.model == kKafka) continue;  // it lacks polls, not time
+    if (verdict.engine == versions::kDependsOnNoOps) continue;
     open.models.push_back(verdict.model);
     if (!verdict.limit) continue;
     const SpentLimit& limit = *verdict.limit;

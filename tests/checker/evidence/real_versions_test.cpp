@@ -3,6 +3,7 @@
 
 #include <array>
 #include <chrono>
+#include <optional>
 #include <sstream>
 #include <string>
 
@@ -49,6 +50,76 @@ TEST(RealVersions, ACorrectStoreSatisfiesEveryModel) {
     for (const Model* model : {&kLinearizable, &kSequential, &kCausalConvergent, &kPram, &kRegular, &kMonotonicReads})
       EXPECT_EQ(check(*history, *model).answer, Answer::satisfied) << model->id;
   }
+}
+
+/// Returns a copy without times, in which each process keeps its order.
+History without_times(const History& history) {
+  HistoryBuilder builder;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    Operation row = history.at(id_at<OpId>(i));
+    row.process = builder.process(history.process_name(row.process));
+    row.key = builder.key(history.key_name(row.key));
+    row.value = builder.value(history.value_at(row.value));
+    row.expected = builder.value(history.value_at(row.expected));
+    row.has_ambiguous_version = false;
+    builder.add(row);
+  }
+  return std::move(builder).build().value();
+}
+
+TEST(RealVersions, ACorrectStoreWithoutTimesViolatesNoModel) {
+  int undecided = 0;
+  for (std::uint64_t seed = 0; seed < 600 && !HasFailure(); ++seed) {
+    const unsigned without_version = std::array{0U, 30U, 100U}.at(seed % 3);
+    const History recorded =
+        history_of_store({.reports = kLastingVersions.at(seed % 4), .seed = seed, .updates_without_version = without_version});
+    SCOPED_TRACE(as_native_text(recorded));
+    for (const Verdict& verdict : classify(with_version_order(without_times(recorded)))) {
+      EXPECT_NE(verdict.answer, Answer::violated) << verdict.model->id;
+      undecided += verdict.answer == Answer::unknown ? 1 : 0;
+    }
+  }
+  EXPECT_GT(undecided, 0) << "no history depends on an update that changed nothing";
+}
+
+TEST(RealVersions, AStaleReadMayFollowAnUpdateThatChangedNothing) {
+  const History history = read_text(*format_named("csv"),
+                                    "process,call,return,op,value,version\n1,0,1,write,a,\n1,2,3,read,a,5\n1,4,5,write,a,\n"
+                                    "2,6,7,write,b,6\n1,8,9,read,a,5\n",
+                                    {.version_order = true})
+                              .value();
+  EXPECT_EQ(check(history, kLinearizable).answer, Answer::violated);
+  EXPECT_EQ(check(history, kSequential).answer, Answer::unknown);
+}
+
+TEST(RealVersions, AViolationWithoutTimesStandsIfNoUpdateCanExcuseIt) {
+  for (const char* rows : {"write,a, read,a,5 write,b, write,a, read,a,5", "write,a, read,a,5 write,b, read,b,6 write,a, read,a,5",
+                           "write,a, read,a,5 write,a, read,a,5 write,b,6 write,c,7 read,b,6"}) {
+    EXPECT_EQ(check(with_version_order(without_times(rows_by_versions(rows).value())), kSequential).answer, Answer::violated) << rows;
+  }
+}
+
+TEST(RealVersions, ACoreFromAWeakerModelGetsTheSourcesOfItsTimedOutCompareAndSet) {
+  const History recorded = history_of_store({.reports = Reports::skipping, .seed = 277, .updates_without_version = 30});
+  const History history = with_version_order(without_times(recorded));
+  for (const Verdict& verdict : check(history, std::array{&kCausal, &kCache})) EXPECT_NE(verdict.answer, Answer::violated);
+}
+
+TEST(RealVersions, ADoubtfulVersionStopsOnlyACheckThatDependsOnIt) {
+  const auto answer_to = [](const std::string& text) -> std::optional<Answer> {
+    const ReadOptions::Asked asked{.models = {&kLinearizable}, .limits = {}, .part = {}, .forbids_future_reads = false, .explains = false};
+    const HistoryOrErrors history = read_text(*format_named("csv"), text, {.asked = asked, .version_order = true});
+    return history ? std::optional(check(*history, kLinearizable).answer) : std::nullopt;
+  };
+  const std::string events = "process,type,op,key,value,version\n0,invoke,write,x,1,5\n0,ok,write,x,1,\n1,invoke,read,x,,\n";
+  EXPECT_EQ(answer_to(events + "1,ok,read,x,1,5\n"), Answer::satisfied);
+  EXPECT_EQ(answer_to(events + "1,ok,read,x,2,5\n"), Answer::violated);
+  EXPECT_EQ(answer_to(events + "1,ok,read,x,1,4\n"), std::nullopt);
+  EXPECT_EQ(answer_to(events + "1,ok,read,x,1,5-a\n"), std::nullopt);
+  const std::string restart =
+      "process,call,return,op,key,value,version\n1,0,1,write,x,a,1\n1,2,3,write,x,b,2\n1,4,5,delete,x,,\n1,6,7,write,x,c,1\n";
+  EXPECT_EQ(answer_to(restart), std::nullopt);
+  EXPECT_EQ(answer_to(restart + "1,8,9,write,y,a,1\n1,10,11,write,y,a,2\n1,12,13,read,y,a,1\n"), Answer::violated);
 }
 
 TEST(RealVersions, ALongCorrectHistoryNeedsNoSearch) {

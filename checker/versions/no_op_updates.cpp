@@ -1,0 +1,145 @@
+// The engines assume that each update creates a version. ambiguous_reads() removes the consequences of that for the models that keep real
+// time. Other models allow stale reads, so any read of a no-op's value may have followed the no-op and still have the older version.
+//
+// A violation stands if it remains under either of two relaxations, each of which allows all that no-ops allow: the possible no-ops need
+// not take effect, or the reads of their values have no versions.
+//
+// Tested by tests/checker/evidence/real_versions_test.cpp.
+#include "checker/versions/no_op_updates.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "checker/history/bare_part.hpp"
+#include "checker/history/parts.hpp"
+#include "checker/history/versions.hpp"
+
+namespace clio::versions {
+namespace {
+
+using KeyValue = std::pair<KeyId, ValueId>;
+
+KeyValue written_by(const History& history, OpId update) { return {history.key(update), history.value(update)}; }
+
+/// Returns the values that the read or compare-and-set may have seen, as a range of `values`. A compare-and-set that did not swap gets all
+/// values of its key.
+auto seen_by(const History& history, OpId read, const std::set<KeyValue>& values) {
+  const KeyId key = history.key(read);
+  if (history.kind(read) == Kind::cas && !history.success(read))
+    return std::pair(values.lower_bound({key, ValueId{}}), values.lower_bound({id_at<KeyId>(index(key) + 1), ValueId{}}));
+  return values.equal_range({key, history.kind(read) == Kind::cas ? history.expected(read) : history.value(read)});
+}
+
+/// Returns the operations as a history in which the no-ops have timed out.
+SubHistory with_optional_updates(const History& history, const std::vector<OpId>& operations, const std::vector<OpId>& no_ops) {
+  auto next = operations.begin();
+  const auto copy = [&](Operation& row, HistoryBuilder& builder) {
+    row.value = builder.value(history.value_at(row.value));
+    row.expected = builder.value(history.value_at(row.expected));
+    if (!std::ranges::binary_search(no_ops, *next++)) return;
+    row.status = Status::unknown;
+    row.version = std::nullopt;
+  };
+  return retold(history, operations, bare_header(history), copy);
+}
+
+std::vector<OpId> operations_on_keys_of(const History& history, const std::vector<OpId>& some) {
+  std::vector<bool> is_wanted(history.key_count());
+  for (const OpId op : some) is_wanted[index(history.key(op))] = true;
+  std::vector<OpId> operations = all_operations(history);
+  std::erase_if(operations, [&](OpId op) { return !is_wanted[index(history.key(op))]; });
+  return operations;
+}
+
+/// Adds the operations that show that the violation does not depend on no-ops.
+Verdict with_more_operations(Verdict violation, const std::vector<OpId>& more) {
+  Counterexample& counterexample = *violation.counterexample;
+  std::vector<OpId> all;
+  std::ranges::set_union(counterexample.operations, more, std::back_inserter(all));
+  if (all.size() == counterexample.operations.size()) return violation;
+  counterexample.operations = std::move(all);
+  counterexample.minimal = false;
+  counterexample.degraded = "not minimal: it also has the operations that rule out an update without effect";
+  return violation;
+}
+
+/// Returns a view of the history that ignores the version of each read that may have seen the value of a no-op.
+History with_ambiguous_reads(const History& history, const std::vector<OpId>& no_ops) {
+  std::set<KeyValue> values;
+  for (const OpId update : no_ops) values.insert(written_by(history, update));
+  std::vector<std::uint8_t> flags(history.columns().flags.all().begin(), history.columns().flags.all().end());
+  for (const OpId op : all_operations(history)) {
+    if (!of_read(history, op)) continue;
+    if (const auto [first, end] = seen_by(history, op, values); first != end) flags[index(op)] |= HistoryColumns::kAmbiguousVersion;
+  }
+  HistoryColumns changed;
+  changed.flags = std::move(flags);
+  return changed_view(history, std::move(changed), history.header().clock_uncertainty);
+}
+
+}  // namespace
+
+std::vector<OpId> NoOpCheck::possible_no_ops(const std::vector<OpId>& operations) const {
+  std::map<KeyValue, int> writes;
+  std::vector<OpId> found;
+  for (const OpId op : operations) {
+    if (!is_update(history_, op) || history_.status(op) == Status::fail) continue;
+    ++writes[written_by(history_, op)];
+    const bool changes_value = history_.kind(op) == Kind::cas && history_.expected(op) != history_.value(op);
+    const bool has_own_version = of_update(history_, op) && !shares_version_[index(op)];
+    if (history_.status(op) == Status::ok && !changes_value && !has_own_version) found.push_back(op);
+  }
+  std::erase_if(found, [&](OpId op) { return writes[written_by(history_, op)] == 1 && history_.value(op) != history_.initial(history_.key(op)); });
+
+  std::set<KeyValue> unread;
+  for (const OpId op : found) unread.insert(written_by(history_, op));
+  for (const OpId op : operations) {
+    if (!of_read(history_, op)) continue;
+    const auto [first, end] = seen_by(history_, op, unread);
+    unread.erase(first, end);
+  }
+  std::erase_if(found, [&](OpId op) { return unread.contains(written_by(history_, op)); });
+  return found;
+}
+
+Verdict NoOpCheck::recheck(const Verdict& violation, const std::vector<OpId>& no_ops) const {
+  const Model& model = *violation.model;
+  const CheckOptions options{
+      .limits = options_.limits, .explain = options_.explain, .keep_witnesses = false, .future_reads = options_.future_reads};
+  if (!history_.transactional()) {  // a single write of a transaction cannot time out
+    const std::vector<OpId> operations = operations_on_keys_of(history_, violation.counterexample->operations);
+    std::set<KeyValue> values;
+    for (const OpId update : no_ops) values.insert(written_by(history_, update));
+    std::vector<OpId> optional = possible_no_ops(operations);
+    std::erase_if(optional, [&](OpId update) { return !values.contains(written_by(history_, update)); });
+    const SubHistory part = with_optional_updates(history_, operations, optional);
+    if (const Verdict relaxed = check(part.history, model, options); relaxed.counterexample)
+      return with_more_operations(violation, in_whole(part, relaxed.counterexample->operations));
+  }
+  Verdict other = check(with_ambiguous_reads(history_, possible_no_ops(all_operations(history_))), model, options);
+  other.spent += violation.spent;
+  if (other.answer == Answer::violated) return other;
+  const std::uint32_t line = history_.line(no_ops.back());
+  return {.model = violation.model,
+          .reason = "the model is violated if every update created a version, but an update that repeats its key's value may not have" +
+                    (line == 0 ? "" : " (such as line " + std::to_string(line) + ")") +
+                    ". Record the version of each update, or write unique values",
+          .spent = other.spent,
+          .engine = kDependsOnNoOps};
+}
+
+void NoOpCheck::settle(Verdict& verdict) {
+  if (!history_.header().version_order || !verdict.counterexample) return;
+  if (*verdict.model == kLinearizable || *verdict.model == kStrictSerializable) return;
+  if (shares_version_.empty()) shares_version_ = deletes_with_shared_versions(history_);
+  const std::vector<OpId> no_ops = possible_no_ops(verdict.counterexample->operations);
+  if (no_ops.empty()) return;
+  const auto known = std::ranges::find_if(settled_, [&](const Verdict& other) { return *other.model == *verdict.model; });
+  verdict = known != settled_.end() ? *known : settled_.emplace_back(recheck(verdict, no_ops));
+}
+
+}  // namespace clio::versions
