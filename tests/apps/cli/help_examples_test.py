@@ -42,7 +42,7 @@ BEFORE = {
     "clio record --client": 'cp "$ROOT/docs/examples/client.py" .; sed -i "s/sys.argv.1./\'registers.json\'/" client.py',
     "clio maelstrom analyze": "clio maelstrom test -w txn-list-append --bin ./txn --node-count 1 --time-limit 3",
     "clio replay clio-gate": 'clio gate "$ROOT/docs/examples/lost_write.json" || [ $? = 1 ]',
-    "clio replay store": "clio maelstrom test -w echo --bin ./truncate --node-count 1 --time-limit 1 || [ $? = 1 ]",
+    "clio replay store": "clio maelstrom test -w echo --bin ./truncate --node-count 1 --time-limit 10 --seed 1 && exit 9 || [ $? = 1 ]",
 }
 # These would wait for Ctrl-C, or take a minute. They run with another ending.
 ENDINGS = {r"^(clio watch .*)": r"\1 --idle 0", r"--test-count 100": "--test-count 2", r"failures --seeds 50": "failures --seeds 2"}
