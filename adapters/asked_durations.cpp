@@ -63,21 +63,10 @@ Warning why_none_settled(const History& history, Time after) {
       none + longest};
 }
 
-}  // namespace
-
-History with_reader_note(const History& history, Warning note) {
-  Header header = history.header();
-  add_note(header, std::move(note));
-  return copy_with_header(history, all_operations(history), std::move(header));
-}
-
-HistoryOrErrors with_asked_durations(History history, const Format* format, const ReadOptions& options) {
+HistoryOrErrors with_durations(History history, const Format* format, const ReadOptions& options) {
   const auto refuse = [](const char* flag, const std::string& why) {
     return Unexpected(std::vector<InputError>{{0, std::string(flag) + " cannot be applied: " + why}});
   };
-  HistoryOrErrors declared = with_declared_versions(std::move(history), options);
-  if (!declared) return declared;
-  history = *std::move(declared);
   if (options.staleness) {
     const Result<Time, std::string> bound = history.empty() ? Time{0} : steps_of(*options.staleness, Rounding::down, history, format);
     if (!bound) return refuse("--staleness", bound.error());
@@ -97,6 +86,20 @@ HistoryOrErrors with_asked_durations(History history, const Format* format, cons
   const std::vector<OpId> reads = settled_reads(history, *after);
   if (!reads.empty()) return with_final_marks(std::move(history), reads);
   return with_reader_note(history, why_none_settled(history, *after));
+}
+
+}  // namespace
+
+History with_reader_note(const History& history, Warning note) {
+  Header header = history.header();
+  add_note(header, std::move(note));
+  return copy_with_header(history, all_operations(history), std::move(header));
+}
+
+HistoryOrErrors with_asked_durations(History history, const Format* format, const ReadOptions& options) {
+  HistoryOrErrors timed = with_durations(std::move(history), format, options);
+  if (!timed) return timed;
+  return with_declared_versions(*std::move(timed), options);
 }
 
 }  // namespace clio

@@ -1,20 +1,76 @@
-// Tested by tests/checker/evidence/version_order_test.cpp.
+// Some versions are doubtful: they cannot be read, appear only in a request, or seem to restart. Using a version can only add violations.
+// So a violation without the doubtful versions stands, and so does a pass with all of them. Otherwise the file is rejected.
+//
+// Tested by tests/checker/evidence/version_order_test.cpp and real_versions_test.cpp.
 #include "adapters/declared_versions.hpp"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "adapters/asked_durations.hpp"
 #include "adapters/restarted_versions.hpp"
+#include "adapters/weighing.hpp"
+#include "checker/history/parts.hpp"
 #include "checker/history/user_object.hpp"
+#include "checker/history/versions.hpp"
 
 namespace clio {
+namespace {
+
+/// Returns a copy in which only the marked keys have versions.
+History with_versions_of_keys(const History& history, const std::vector<bool>& keeps_versions) {
+  Header header = history.header();
+  if (std::find(keeps_versions.begin(), keeps_versions.end(), true) == keeps_versions.end()) header.version_texts = {};
+  std::size_t next = 0;
+  const auto copy = [&](Operation& row, HistoryBuilder& builder) {
+    row.value = builder.value(history.value_at(row.value));
+    row.expected = builder.value(history.value_at(row.expected));
+    if (keeps_versions[index(history.key(id_at<OpId>(next++)))]) return;
+    row.version = std::nullopt;
+    row.shares_version = row.has_ambiguous_version = false;
+  };
+  return retold(history, all_operations(history), std::move(header), copy).history;
+}
+
+History without_versions(const History& history) { return with_versions_of_keys(history, std::vector<bool>(history.key_count())); }
+
+History without_versions_of_deleted_keys(const History& history) {
+  std::vector<bool> is_never_deleted(history.key_count(), true);
+  for (const OpId op : all_operations(history)) {
+    if (versions::is_update(history, op) && history.value(op) == kNull) is_never_deleted[index(history.key(op))] = false;
+  }
+  return with_versions_of_keys(history, is_never_deleted);
+}
+
+/// True if the result of the check is the same whatever the doubtful versions mean.
+bool is_result_certain(const History& with_doubtful, const History& without_doubtful, const ReadOptions& options) {
+  if (!options.asked) return false;  // a converted file may later be checked against any model
+  const auto verdicts_of = [&](const History& history) { return trial_verdicts(history, options.asked->models, *options.asked); };
+  const auto is_satisfied = [](const Verdict& verdict) { return verdict.answer == Answer::satisfied; };
+  const auto is_violated = [](const Verdict& verdict) { return verdict.answer == Answer::violated; };
+  const bool could_read_versions = !with_doubtful.columns().version.empty();
+  if (could_read_versions && std::ranges::all_of(verdicts_of(with_doubtful), is_satisfied)) return true;
+  return std::ranges::any_of(verdicts_of(without_doubtful), is_violated);
+}
+
+std::string about_restart(const History& history, OpId op) {
+  return "the key's version went back to " + std::to_string(*history.version(op)) +
+         ", possibly after a delete. Either the store restarts versions after a delete, or it reused a version by mistake. "
+         "Record a version that never restarts: mod_revision or header.revision for etcd, mzxid for ZooKeeper";
+}
+
+}  // namespace
 
 HistoryOrErrors with_declared_versions(History history, const ReadOptions& options) {
   // A gate's swarm may choose lists, which show the order of their updates by themselves.
   const bool is_asked = options.version_order && !(options.is_for_a_gate && history.object() == Object::list);
-  if (!is_asked && !history.header().version_order) return history;
+  const std::optional<InputError> lost = history.header().lost_version;
+  if (!is_asked && !history.header().version_order) {
+    if (lost && !history.columns().version.empty()) return without_versions(history);
+    return history;
+  }
   const auto reject = [&](std::size_t line, const std::string& why) {
     const std::string name = is_asked && !options.is_for_a_gate ? "--version-order" : "\"version_order\"";
     return Unexpected(std::vector<InputError>{{line, name + " cannot be applied: " + why}});
@@ -22,15 +78,19 @@ HistoryOrErrors with_declared_versions(History history, const ReadOptions& optio
   if (history.has_scans()) return reject(0, "it does not support scans");
   if (history.object() != Object::register_)
     return reject(0, "it supports only registers, and the object is " + std::string(object_name(history.header())));
-  if (const std::optional<InputError>& lost = history.header().lost_version)
-    return reject(lost->line, lost->message + ". Without the version order, Clio checks the values alone");
-  if (const OpId op = find_restarted_version(history); op != kNoOp) {
-    return reject(history.line(op),
-                  "the key's version went back to " + std::to_string(*history.version(op)) +
-                      ", possibly after a delete. Either the store restarts versions after a delete, or it reused a version by mistake. "
-                      "Record a version that never restarts: mod_revision or header.revision for etcd, mzxid for ZooKeeper");
-  }
   history = with_version_order(std::move(history));
+  if (lost) {
+    History by_values = without_versions(history);
+    if (is_result_certain(history, by_values, options)) return by_values;
+    return reject(lost->line, lost->message + ". Without the version order, Clio checks the values alone");
+  }
+  if (const OpId op = find_restarted_version(history); op != kNoOp) {
+    const History reliable = without_versions_of_deleted_keys(history);
+    const std::string why = about_restart(history, op);
+    if (!is_result_certain(history, reliable, options)) return reject(history.line(op), why);
+    return with_reader_note(reliable, {"restarted-versions",
+                                       "the versions of deleted keys are ignored; in line " + std::to_string(history.line(op)) + ", " + why});
+  }
   if (!history.columns().version.empty() || history.empty()) return history;
   return with_reader_note(history,
                           {"no-versions", "the version order has no effect on the verdicts, because no operation has a \"version\""});

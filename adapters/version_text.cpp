@@ -80,7 +80,7 @@ void lose_version(Header& header, std::size_t line, const std::string& why) {
   if (header.lost_version) return;
   header.lost_version = InputError{line, why};
   add_note(header, {"unreadable-version", "line " + std::to_string(line) + ": " + why,
-                    "the version in line " + std::to_string(line) + " cannot be used; only --version-order needs it"});
+                    "the versions are ignored, because the one in line " + std::to_string(line) + " cannot be used"});
 }
 
 /// The positive or provisional version of an ok operation.
@@ -100,14 +100,13 @@ class VersionSettler {
   void settle() {
     collect();
     if (const WrittenVersion* const unreadable = read_numbers()) {
-      lose(*unreadable,
-           "; expected a number, such as 42 or 1790000000.25, or a date with a time, such as 2024-05-31T12:00:00.25Z, with all "
-           "versions written the same way");
-    } else if (const WrittenVersion* const dotted = dotted_counter()) {
-      lose(*dotted, ", which may be a decimal or a pair of counters; combine a pair into one integer, such as term * 10^9 + index");
-    } else if (keeps_notation_ || !keep_integers()) {
-      rank();
+      return lose(*unreadable,
+                  "; expected a number, such as 42 or 1790000000.25, or a date with a time, such as 2024-05-31T12:00:00.25Z, with all "
+                  "versions written the same way");
     }
+    if (const WrittenVersion* const dotted = dotted_counter())
+      return lose(*dotted, ", which may be a decimal or a pair of counters; combine a pair into one integer, such as term * 10^9 + index");
+    if (keeps_notation_ || !keep_integers()) rank();
     builder_.set_versions(std::move(versions_));
     const auto rounded =
         std::find_if(written_.begin(), written_.end(), [](const WrittenVersion& one) { return one.number && one.number->may_be_rounded; });
@@ -141,6 +140,7 @@ class VersionSettler {
  private:
   void lose(const WrittenVersion& version, const std::string& why) {
     lose_version(builder_.header(), history_.line(version.op), "found the version " + table::shown(version.text) + why);
+    builder_.set_versions({});
   }
 
   /// Removes the provisional versions from versions_, so that they are absent unless they can be read.
@@ -254,12 +254,12 @@ std::optional<std::int64_t> read_version(std::string_view text, Header& header) 
 
 bool may_be_version(std::string_view text) { return exact_number(text) || table::Times().look(text); }
 
-void look_at_request_version(std::optional<std::int64_t> in_request, const Operation& completed, Header& header) {
+void take_request_version(std::optional<std::int64_t> in_request, Operation& completed, Header& header) {
   const bool is_placeholder = !in_request || *in_request == 0 || *in_request == -1;
-  if (!completed.version && !is_placeholder && completed.status == Status::ok) {
-    lose_version(header, completed.line,
-                 "found a version in a request, but none in its response; if it is the version of the result, repeat it in the response");
-  }
+  if (completed.version || is_placeholder || completed.status != Status::ok) return;
+  completed.version = in_request;
+  lose_version(header, completed.line,
+               "found a version in a request, but none in its response; if it is the version of the result, repeat it in the response");
 }
 
 void settle_versions(HistoryBuilder& builder, Spreadsheet spreadsheet) {

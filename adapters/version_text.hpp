@@ -9,7 +9,7 @@
 
 // Reads versions, for all formats. A reader passes the text of each version to read_version(), and calls settle_versions() after it has
 // added the last operation. A version that cannot be read is not an error here, because most checks do not need it: it is reported in a
-// note and in Header::lost_version.
+// note and in Header::lost_version, and the history gets no versions at all.
 namespace clio {
 
 /// Returns the value for Operation::version, or nullopt if the text means "none". Unless the text is an integer, the value is provisional.
@@ -18,8 +18,9 @@ namespace clio {
 /// True if the text is a number, or a date with a time of day.
 [[nodiscard]] bool may_be_version(std::string_view text);
 
-/// Reports a version as lost if only the request has it, because it may be the version that the client expected.
-void look_at_request_version(std::optional<std::int64_t> in_request, const Operation& completed, Header& header);
+/// If only the request has a version, gives it to the operation. It is also reported as lost, because it may instead be the version that
+/// the client expected; with_declared_versions() decides whether it can be used.
+void take_request_version(std::optional<std::int64_t> in_request, Operation& completed, Header& header);
 
 /// Says whether a spreadsheet may have saved the file, and replaced every digit after the fifteenth with a zero.
 enum class Spreadsheet : std::uint8_t { impossible, possible };

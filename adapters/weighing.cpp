@@ -32,7 +32,7 @@ class Weigher {
 
   /// Takes the verdicts that the other readings are compared with.
   void start_from(const History& history) {
-    for (const Verdict& verdict : verdicts_on(history, asked_.models)) {
+    for (const Verdict& verdict : trial_verdicts(history, asked_.models, asked_)) {
       if (verdict.answer != Answer::unknown) (verdict.answer == Answer::satisfied ? satisfied_ : violated_).push_back(verdict.model);
       is_undecided_ = is_undecided_ || (verdict.answer == Answer::unknown && verdict.applies);
     }
@@ -78,19 +78,6 @@ class Weigher {
   }
 
  private:
-  [[nodiscard]] std::vector<Verdict> verdicts_on(const History& history, const std::vector<const Model*>& models) const {
-    CheckOptions checking{.limits = asked_.limits, .explain = false, .keep_witnesses = false};
-    // Steps instead of time, so that a file is accepted or rejected on every machine alike.
-    constexpr double kStepsASecond = 1 << 21, kSecondsMax = 1e9;
-    const double seconds = std::chrono::duration<double>(asked_.limits.time.value_or(std::chrono::seconds(1))).count();
-    checking.limits.search_steps = static_cast<std::uint64_t>(kStepsASecond * std::clamp(seconds, 1.0, kSecondsMax)) + 16 * history.size();
-    checking.limits.time = checking.limits.search_time = std::nullopt;
-    checking.limits.jobs = 1;
-    if (asked_.forbids_future_reads) checking.future_reads = FutureReads::forbidden;
-    const std::optional<History> part = asked_.part ? asked_.part(history) : std::nullopt;
-    return models.empty() ? classify(part ? *part : history, checking) : check(part ? *part : history, models, checking);
-  }
-
   Dependence trial(std::span<const Doubt> doubts, Doubt::Meaning meaning) {
     const bool excuses = meaning == Doubt::Meaning::unknown;
     const std::vector<const Model*>& models = excuses ? violated_ : satisfied_;
@@ -102,7 +89,7 @@ class Weigher {
     // An error is no success if the log contradicts that, as a rollback after the commit does.
     const bool is_refuted = meaning == Doubt::Meaning::ok && doubts.size() == 1 && !doubts.front().only_empty_reads;
     if (!other) return entry->second = is_refuted ? Dependence::none : Dependence::possible;
-    for (const Verdict& verdict : verdicts_on(other->history, models)) {
+    for (const Verdict& verdict : trial_verdicts(other->history, models, asked_)) {
       if (verdict.answer == (excuses ? Answer::satisfied : Answer::violated) || !verdict.applies)
         return entry->second = Dependence::certain;
       gave_up_ = gave_up_ || verdict.answer == Answer::unknown;
@@ -120,6 +107,19 @@ class Weigher {
 };
 
 }  // namespace
+
+std::vector<Verdict> trial_verdicts(const History& history, const std::vector<const Model*>& models, const ReadOptions::Asked& asked) {
+  CheckOptions checking{.limits = asked.limits, .explain = false, .keep_witnesses = false};
+  // Steps instead of time, so that a file is accepted or rejected on every machine alike.
+  constexpr double kStepsASecond = 1 << 21, kSecondsMax = 1e9;
+  const double seconds = std::chrono::duration<double>(asked.limits.time.value_or(std::chrono::seconds(1))).count();
+  checking.limits.search_steps = static_cast<std::uint64_t>(kStepsASecond * std::clamp(seconds, 1.0, kSecondsMax)) + 16 * history.size();
+  checking.limits.time = checking.limits.search_time = std::nullopt;
+  checking.limits.jobs = 1;
+  if (asked.forbids_future_reads) checking.future_reads = FutureReads::forbidden;
+  const std::optional<History> part = asked.part ? asked.part(history) : std::nullopt;
+  return models.empty() ? classify(part ? *part : history, checking) : check(part ? *part : history, models, checking);
+}
 
 LoadedOrErrors read_and_weigh(const ReadOptions& options, const std::function<LoadedOrErrors(const ReadOptions&)>& read) {
   if (options.doubts != nullptr) return read(options);

@@ -4,10 +4,15 @@
 #include <vector>
 
 #include "adapters/format.hpp"
+#include "checker/verdict.hpp"
 
 namespace clio {
 
 using LoadedOrErrors = Result<Loaded, std::vector<InputError>>;
+
+/// Checks one possible reading of a file, without explanations. If `models` is empty, checks all models that apply.
+[[nodiscard]] std::vector<Verdict> trial_verdicts(const History& history, const std::vector<const Model*>& models,
+                                                  const ReadOptions::Asked& asked);
 
 /// Reads a history with `read`, and makes sure that the verdicts do not depend on a guess about unrecognised values, such as unknown status
 /// codes. It rereads and checks the input with each other possible meaning of those values. If another meaning changes a verdict, a note is

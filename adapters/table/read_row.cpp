@@ -585,7 +585,7 @@ std::string TableReader::finish_event(std::size_t position, const Operation& eve
   if (Value node; given(Field::node) && read_name(cell(Field::node), node).empty()) row.node = builder_.node(node);
   const std::optional<std::int64_t> in_request = std::exchange(row.version, std::nullopt);
   if (std::string wrong = read_version(row); !wrong.empty()) return wrong;
-  look_at_request_version(in_request, row, builder_.header());
+  take_request_version(in_request, row, builder_.header());
   return {};
 }
 

@@ -463,7 +463,7 @@ std::optional<std::int64_t> HistoryReader::version_at(std::uint32_t position) {
 void HistoryReader::take_version(const Recorded& recorded, Operation& row) {
   if (log_.versions.empty()) return;
   row.version = version_at(recorded.returned_at);
-  look_at_request_version(version_at(recorded.called_at), row, builder_.header());
+  take_request_version(version_at(recorded.called_at), row, builder_.header());
 }
 
 void HistoryReader::add(const Recorded& recorded) {

@@ -276,6 +276,7 @@ class Joiner {
       add(file, builder);
     }
     settle_versions(builder);
+    if (builder.header().lost_version) builder.set_versions({});  // the other files' versions alone would look complete
     HistoryOrErrors built = std::move(builder).build();
     if (!built) {
       throw CannotJoin(

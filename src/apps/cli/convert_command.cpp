@@ -78,7 +78,7 @@ class ConvertCommand final : public Command {
     for (const std::string& what : lost)
       console.err << in_ << ": " << to.title << " cannot represent " << what << (lossy_ ? "; omitted" : "") << '\n';
     if (const std::optional<InputError>& version = loaded->history.header().lost_version)
-      console.err << error_text(in_, *version) << "; the output lacks the versions that cannot be used\n";
+      console.err << error_text(in_, *version) << "; the output has no versions\n";
     if (!lost.empty() && !lossy_) {
       console.err << "clio: nothing was written; pass --lossy to omit this data\n";
       return ExitStatus::unusable;
