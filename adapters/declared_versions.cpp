@@ -81,8 +81,8 @@ HistoryOrErrors with_declared_versions(History history, const ReadOptions& optio
   history = with_version_order(std::move(history));
   if (lost) {
     History by_values = without_versions(history);
-    if (is_result_certain(history, by_values, options)) return by_values;
-    return reject(lost->line, lost->message + ". Without the version order, Clio checks the values alone");
+    if (is_result_certain(history, by_values, options)) return with_version_order(std::move(by_values), false);
+    return reject(lost->line, lost->message + ". To use only the values, run the command again without the version order");
   }
   if (const OpId op = find_restarted_version(history); op != kNoOp) {
     const History reliable = without_versions_of_deleted_keys(history);

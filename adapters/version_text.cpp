@@ -80,7 +80,7 @@ void lose_version(Header& header, std::size_t line, const std::string& why) {
   if (header.lost_version) return;
   header.lost_version = InputError{line, why};
   add_note(header, {"unreadable-version", "line " + std::to_string(line) + ": " + why,
-                    "the versions are ignored, because the one in line " + std::to_string(line) + " cannot be used"});
+                    "the versions are ignored, because the one in line " + std::to_string(line) + " is unreadable or ambiguous"});
 }
 
 /// The positive or provisional version of an ok operation.

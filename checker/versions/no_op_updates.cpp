@@ -125,9 +125,9 @@ Verdict NoOpCheck::recheck(const Verdict& violation, const std::vector<OpId>& no
   if (other.answer == Answer::violated) return other;
   const std::uint32_t line = history_.line(no_ops.back());
   return {.model = violation.model,
-          .reason = "the model is violated if every update created a version, but an update that repeats its key's value may not have" +
+          .reason = "the verdict depends on whether an update that repeats its key's value" +
                     (line == 0 ? "" : " (such as line " + std::to_string(line) + ")") +
-                    ". Record the version of each update, or write unique values",
+                    " created a new version. Record the version of each update, or check the values alone, without the version order",
           .spent = other.spent,
           .engine = kDependsOnNoOps};
 }
