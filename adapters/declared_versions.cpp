@@ -88,8 +88,8 @@ HistoryOrErrors with_declared_versions(History history, const ReadOptions& optio
     const History reliable = without_versions_of_deleted_keys(history);
     const std::string why = about_restart(history, op);
     if (!is_result_certain(history, reliable, options)) return reject(history.line(op), why);
-    return with_reader_note(reliable, {"restarted-versions",
-                                       "the versions of deleted keys are ignored; in line " + std::to_string(history.line(op)) + ", " + why});
+    return with_reader_note(reliable, {"restarted-versions", "the versions of deleted keys are ignored; in line " +
+                                                                 std::to_string(history.line(op)) + ", " + why});
   }
   if (!history.columns().version.empty() || history.empty()) return history;
   return with_reader_note(history,

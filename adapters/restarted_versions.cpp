@@ -9,7 +9,8 @@
 #include <cstdint>
 #include <iterator>
 #include <map>
-#include <utility>
+#include <set>
+#include <tuple>
 #include <vector>
 
 #include "checker/explain/small.hpp"
@@ -32,10 +33,13 @@ class KeyCounter {
 
   [[nodiscard]] OpId first_restart() const {
     if (count([&](OpId op) { return is_delete(op); }) == 0 || continues_after_delete()) return kNoOp;
-    std::map<std::pair<std::int64_t, bool>, OpId> suspects;  // the last read and the last write with each of the lowest versions
+    // The last read and the last write with each of the lowest versions. Without times, the last in the file need not follow a delete.
+    std::map<std::tuple<std::int64_t, bool, bool>, OpId> suspects;
+    std::set<ProcessId> deleters;
     for (const OpId op : operations_) {
+      if (!history_.timed() && is_delete(op)) deleters.insert(history_.process(op));
       if (!shows_counter(op)) continue;
-      OpId& last = suspects.try_emplace({*history_.version(op), is_put(op)}, op).first->second;
+      OpId& last = suspects.try_emplace({*history_.version(op), is_put(op), deleters.contains(history_.process(op))}, op).first->second;
       if (earlier_in_program(history_, last, op)) last = op;
       if (suspects.size() > kSuspectsMax) suspects.erase(std::prev(suspects.end()));
     }

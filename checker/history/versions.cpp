@@ -104,18 +104,20 @@ class KeyUpdates {
 
   /// True if the read has an update's version, but may have come before that update.
   [[nodiscard]] bool is_early(OpId read, bool has_version_of_next_update) const {
-    const auto same = with_rank(chain_, *history_.version(read));
-    if (same.empty()) return false;
-    const auto is_own = [&](const Ranked& update) {
-      return update.op > read && history_.transaction(update.op) == history_.transaction(read);
-    };
-    if (std::any_of(same.begin(), same.end(), is_own)) return true;
+    const auto newer = std::upper_bound(chain_.begin(), chain_.end(), Ranked{*history_.version(read)});
+    if (newer == chain_.begin()) return false;
+    const auto same = with_rank(chain_, (newer - 1)->rank);
+    const bool is_exact = same.front().rank == *history_.version(read);
+    // With a higher version, the read needs an unversioned update whose version a later update has only repeated.
+    if (!is_exact && (is_update(history_, read) || !unversioned_values_.contains(history_.value(same.front().op)))) return false;
+    const auto is_own = [&](const Ranked& one) { return one.op > read && history_.transaction(one.op) == history_.transaction(read); };
+    if (is_exact && std::any_of(same.begin(), same.end(), is_own)) return true;
     const ValueId value = history_.value(same.front().op);
     if (!may_have_seen(history_, read, value)) return false;
     // This is a compare-and-set of a value to itself. Another update may have created its version.
     if (is_update(history_, read)) return same.size() > 1 || unversioned_values_.contains(value);
     if (value_before(chain_.begin() + (same.data() - chain_.data()), read) != value && !unversioned_values_.contains(value)) return false;
-    if (has_version_of_next_update) return true;
+    if (is_exact && has_version_of_next_update) return true;
     const auto is_later = [&](const Ranked& update) {
       if (history_.timed()) return history_.response(read) <= history_.call(update.op);
       return history_.process(read) == history_.process(update.op) && read < update.op;
@@ -148,7 +150,7 @@ struct Returned {
     if (!version) return add_unversioned(history, op);
     highest = std::max(highest, *version);
     if (!is_update(history, op)) return;
-    std::int64_t& of_kind = shared[index(op)] ? highest_shared : highest_created;
+    std::int64_t& of_kind = shared[index(op)] && history.kind(op) == Kind::erase ? highest_shared : highest_created;
     of_kind = std::max(of_kind, *version);
   }
 
@@ -250,7 +252,7 @@ class LateReads {
   }
 
   const History& history_;
-  const std::vector<bool>& shared_;  // deletes_with_shared_versions()
+  const std::vector<bool>& shared_;  // updates_with_shared_versions()
   std::vector<Ranked> by_response_;  // the acknowledged updates, and the reads that have a version
   std::vector<Ranked> by_version_;
   std::vector<Tail> tails_;     // by position in by_version_
@@ -259,14 +261,14 @@ class LateReads {
 
 bool may_have_late_reads(const History& history, const OnKey& key, const std::vector<bool>& shared) {
   const auto may_change_nothing = [&](OpId op) {
-    return history.status(op) == Status::ok && (shared[index(op)] || !of_update(history, op));
+    return history.status(op) == Status::ok && ((shared[index(op)] && history.kind(op) == Kind::erase) || !of_update(history, op));
   };
   return history.timed() && std::any_of(key.updates.begin(), key.updates.end(), may_change_nothing);
 }
 
 }  // namespace
 
-std::vector<bool> deletes_with_shared_versions(const History& history) {
+std::vector<bool> updates_with_shared_versions(const History& history) {
   std::vector<Ranked> updates;
   for (std::size_t i = 0; i < history.size(); ++i) {
     if (const std::optional<std::int64_t> version = of_update(history, id_at<OpId>(i))) updates.push_back({*version, id_at<OpId>(i)});
@@ -274,7 +276,6 @@ std::vector<bool> deletes_with_shared_versions(const History& history) {
   sort_by_rank(updates);
   std::vector<bool> shared(history.size());
   for (const Ranked& update : updates) {
-    if (history.kind(update.op) != Kind::erase) continue;
     const auto same = with_rank(updates, update.rank);
     shared[index(update.op)] = history.transaction(same.front().op) != history.transaction(same.back().op);
   }
@@ -285,7 +286,7 @@ std::vector<OpId> ambiguous_reads(const History& history) {
   std::vector<OpId> found;
   if (history.object() != Object::register_ || history.has_scans() || history.columns().version.empty()) return found;
   const std::vector<bool> has_version_of_next_update = same_version_as_next_update(history);
-  const std::vector<bool> shared = deletes_with_shared_versions(history);
+  const std::vector<bool> shared = updates_with_shared_versions(history);
   for (const OnKey& key : operations_by_key(history)) {
     const KeyUpdates updates(history, key);
     for (const OpId read : key.reads) {

@@ -35,8 +35,8 @@ namespace clio::versions {
   return history.shares_version(op) || (*version == 0 && may_be_missing) ? std::nullopt : version;
 }
 
-/// By operation: true for a delete whose version another transaction's update has too, on any key. It may not have created that version.
-[[nodiscard]] std::vector<bool> deletes_with_shared_versions(const History& history);
+/// By operation: true if another transaction's update of any key has the same version. The update may not have created that version.
+[[nodiscard]] std::vector<bool> updates_with_shared_versions(const History& history);
 
 /// An update that changes nothing, such as a delete of a missing key, need not create a version. Returns the reads and compare-and-sets
 /// whose version would contradict such an update if it had to (docs/semantics.md, "Updates that change nothing"). Cost: O(n log n).

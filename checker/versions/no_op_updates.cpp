@@ -1,5 +1,5 @@
-// The engines assume that each update creates a version. ambiguous_reads() removes the consequences of that for the models that keep real
-// time. Other models allow stale reads, so any read of a no-op's value may have followed the no-op and still have the older version.
+// The engines assume that each update creates a version. ambiguous_reads() removes the consequences of that for linearizability.
+// Other models allow stale reads, so any read of a no-op's value may have followed the no-op and still have the older version.
 //
 // A violation stands if it remains under either of two relaxations, each of which allows all that no-ops allow: the possible no-ops need
 // not take effect, or the reads of their values have no versions.
@@ -90,10 +90,13 @@ std::vector<OpId> NoOpCheck::possible_no_ops(const std::vector<OpId>& operations
     if (!is_update(history_, op) || history_.status(op) == Status::fail) continue;
     ++writes[written_by(history_, op)];
     const bool changes_value = history_.kind(op) == Kind::cas && history_.expected(op) != history_.value(op);
-    const bool has_own_version = of_update(history_, op) && !shares_version_[index(op)];
-    if (history_.status(op) == Status::ok && !changes_value && !has_own_version) found.push_back(op);
+    const bool may_report_current_version = history_.kind(op) == Kind::erase || history_.transactional();
+    const bool has_own_version = of_update(history_, op) && !(may_report_current_version && shares_version_[index(op)]);
+    const bool is_optional = history_.status(op) == Status::unknown && !history_.transactional();
+    if (!is_optional && !changes_value && !has_own_version) found.push_back(op);
   }
-  std::erase_if(found, [&](OpId op) { return writes[written_by(history_, op)] == 1 && history_.value(op) != history_.initial(history_.key(op)); });
+  std::erase_if(found,
+                [&](OpId op) { return writes[written_by(history_, op)] == 1 && history_.value(op) != history_.initial(history_.key(op)); });
 
   std::set<KeyValue> unread;
   for (const OpId op : found) unread.insert(written_by(history_, op));
@@ -134,8 +137,9 @@ Verdict NoOpCheck::recheck(const Verdict& violation, const std::vector<OpId>& no
 
 void NoOpCheck::settle(Verdict& verdict) {
   if (!history_.header().version_order || !verdict.counterexample) return;
-  if (*verdict.model == kLinearizable || *verdict.model == kStrictSerializable) return;
-  if (shares_version_.empty()) shares_version_ = deletes_with_shared_versions(history_);
+  const bool is_transactional = history_.transactional();
+  if (!is_transactional && (*verdict.model == kLinearizable || *verdict.model == kStrictSerializable)) return;
+  if (shares_version_.empty()) shares_version_ = updates_with_shared_versions(history_);
   const std::vector<OpId> no_ops = possible_no_ops(verdict.counterexample->operations);
   if (no_ops.empty()) return;
   const auto known = std::ranges::find_if(settled_, [&](const Verdict& other) { return *other.model == *verdict.model; });

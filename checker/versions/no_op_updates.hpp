@@ -27,7 +27,7 @@ class NoOpCheck {
 
   const History& history_;
   const CheckOptions& options_;
-  std::vector<bool> shares_version_;  // deletes_with_shared_versions(), once it is needed
+  std::vector<bool> shares_version_;  // updates_with_shared_versions(), once it is needed
   std::vector<Verdict> settled_;
 };
 

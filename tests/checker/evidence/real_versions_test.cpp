@@ -105,6 +105,27 @@ TEST(RealVersions, ACoreFromAWeakerModelGetsTheSourcesOfItsTimedOutCompareAndSet
   for (const Verdict& verdict : check(history, std::array{&kCausal, &kCache})) EXPECT_NE(verdict.answer, Answer::violated);
 }
 
+TEST(RealVersions, TransactionsThatMayHaveChangedNothingViolateNoModel) {
+  const std::string header = "process,txn,op,key,value,call,return,version,status\n";
+  for (const char* rows :
+       {"0,a,write,x,1,0,1,1,ok\n1,b,read,x,1,2,5,1,ok\n1,b,write,x,1,2,5,,ok\n2,c,read,x,1,2,5,1,ok\n2,c,write,x,2,2,5,2,ok\n",
+        "0,a,write,x,1,0,,,unknown\n0,a,write,y,1,0,,,unknown\n1,b,read,y,1,2,3,1,ok\n1,b,write,x,2,2,3,2,ok\n"
+        "2,c,write,x,1,4,,,unknown\n2,c,write,y,1,4,,,unknown\n3,d,read,x,1,6,7,3,ok\n3,d,read,y,1,6,7,1,ok\n"}) {
+    const History history = read_text(*format_named("csv"), header + rows, {.version_order = true}).value();
+    for (const Verdict& verdict : classify(history)) EXPECT_NE(verdict.answer, Answer::violated) << verdict.model->id << "\n" << rows;
+  }
+}
+
+TEST(RealVersions, AnUpdateMayRepeatTheVersionOfAnUnversionedOne) {
+  EXPECT_EQ(answer_to_rows("write,a, read,a,2 write,a,1"), Answer::satisfied);
+  EXPECT_EQ(answer_to_rows("write,b, read,a,2 write,a,1"), Answer::violated);
+}
+
+TEST(RealVersions, ARestartIsRecognisedWithoutTimes) {
+  const std::string text = "process,op,value,version\n0,delete,,\n0,write,a,1\n1,write,b,1\n";
+  EXPECT_FALSE(read_text(*format_named("csv"), text, {.version_order = true}).has_value());
+}
+
 TEST(RealVersions, ADoubtfulVersionStopsOnlyACheckThatDependsOnIt) {
   const auto answer_to = [](const std::string& text) -> std::optional<Answer> {
     const ReadOptions::Asked asked{.models = {&kLinearizable}, .limits = {}, .part = {}, .forbids_future_reads = false, .explains = false};
