@@ -37,7 +37,7 @@ std::size_t most_faults_at_once(const std::vector<run::Fault>& schedule) {
 
 TEST(ServerFaults, ComeMoreSlowlyThanInTheIncludedStore) {
   EXPECT_EQ(server_faults("none"), "none");
-  EXPECT_EQ(server_faults("crash,delay"), "delay_mean=3000,crash_every=4000000,crash_for=3000000");
+  EXPECT_EQ(server_faults("crash,delay"), "delay_mean=3000,crash_every=4000000,crash_for=3000000,aimed=0.6,early_crash=1");
   EXPECT_EQ(server_faults("pause,pause_for=5"), "pause_every=4000000,pause_for=5");
 }
 
@@ -64,7 +64,7 @@ TEST(ServerFaults, AreRefusedWhereTheSimulatorCannotCountThem) {
 
 TEST(ServerFaults, TakeTimesWithUnits) {
   EXPECT_EQ(server_faults("crash,crash_every=1.5s,crash_for=200ms,down_max=2"),
-            server_faults("crash_every=1500000,crash_for=200000,down_max=2"));
+            server_faults("crash_every=1500000,crash_for=200000,down_max=2,aimed=0.6"));
 }
 
 TEST(ServerFaults, AreRefusedWithWhatToType) {

@@ -284,6 +284,7 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
       if (wraps) invoked.call.request = sent.call;
       const std::uint64_t id = invoked.id;
       if (hooks_.lists_calls) invoked_.push_back(invoked);
+      if (invoked.place && hooks_.call_began) hooks_.call_began(invoked.call);
       if (final && !hooks_.recorded) log_.mark_final(name);
       sessions_.ask(place, sent,
                     [this, place, key, final, name, listed, id, wraps, began = now_(), invoked = std::move(invoked),
@@ -301,6 +302,7 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
                       const bool ok = answer.status == Status::ok;
                       if (runner_.reading_finally() && answer.status != Status::unknown) closing_.heard(place);
                       if (runner_.reading_finally() && !ok) closing_.failed(key, outcome_text(answer), now_() - began);
+                      if (runner_.reading_finally() && !ok && hooks_.final_read_failed) hooks_.final_read_failed();
                       const Service service = requests_.answered(place, key, asked, answer);
                       if (majority_ && !invoked.place && !runner_.reading_finally()) majority_->take(service);
                       if (ok) take_answer(run::session_at(place), key, final, asked, answer);
@@ -433,6 +435,7 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
   if (goes_on && (reads_see_duplicates || hooks.checked) && watched < config.liveness) result.coverage.late.watched_us = watched;
   std::optional<ClosingWrites> writes;
   if (goes_on && result.unavailable.empty() && clients.awaits_recovery() && updates.count > 0) {
+    if (hooks.tests_recovery) hooks.tests_recovery();
     writes.emplace(sessions, clients.requests(), config, updates.value_max);
     if (waits_for([&] { return writes->finished(); })) note_closing_writes(*writes, config, result);
     if (goes_on && config.rejoin && hooks.pause && writes->succeeded() && always_takes_updates(config.workload.object))

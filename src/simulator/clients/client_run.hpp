@@ -201,7 +201,14 @@ struct ClientRunHooks {
   std::function<run::NodeSet(std::size_t session)> homes_of = {};
   /// Called right after `record`. The sessions are borrowed until the history ends. Null: they follow a plan.
   std::function<void(CallsOnDemand* sessions)> began = {};
+  /// The next three are called for planned calls. `exchanges` is Runtime::Command::exchanges of the session's client, at any time.
+  std::function<void(const run::Call&)> call_began = {};
+  std::function<void(std::size_t session, run::Node, run::Direction)> exchanges = {};
   std::function<void(const EndedCall&)> call_ended = {};
+  /// Called after the faults, when a final read has failed.
+  std::function<void()> final_read_failed = {};
+  /// Called after the history, before the updates that test whether the servers have recovered.
+  std::function<void()> tests_recovery = {};
   /// Whether a round was under way after this time of the runtime. Rounds may keep a new client waiting for any time.
   std::function<bool(run::Time since)> had_round = {};
   /// Once it says so, the history ends at once, without final reads.

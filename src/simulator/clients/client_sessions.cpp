@@ -39,6 +39,7 @@ std::unique_ptr<ClientSessions::Session> ClientSessions::new_session(std::size_t
   };
   return std::unique_ptr<Session>(new Session{.client = SessionClient(runtime_, hooks_.said, lost_while_idle),
                                               .alarm = Alarm(runtime_),
+                                              .place = place,
                                               .name = new_name(),
                                               .seen = std::vector<Value>(config_.workload.keys + 1)});
 }
@@ -67,6 +68,7 @@ bool ClientSessions::start_client(Session& session) {
                            .line = hooks_.command_of ? hooks_.command_of(session.name) : command_,
                            .environment = {{"CLIO_SESSION", name}, {"CLIO_SEED", std::to_string(config_.seed_of_start())}},
                            .beside = session.name % config_.nodes};
+  if (hooks_.exchanges) command.exchanges = std::bind_front(hooks_.exchanges, session.place);
   command.environment.insert(command.environment.end(), hooks_.environment.begin(), hooks_.environment.end());
   const std::optional<std::string> refused = session.client.start(std::move(command));
   if (refused)

@@ -75,6 +75,7 @@ class ClientSessions {
   struct Session {
     SessionClient client;
     Alarm alarm;
+    std::size_t place;
     std::size_t name;
     std::vector<Value> seen;  ///< indexed by key; has one extra entry, because ClosingWrites may update a key outside the workload
   };

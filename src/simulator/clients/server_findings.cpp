@@ -8,6 +8,8 @@ namespace {
 
 using Shown = std::function<std::string(const std::string&)>;
 
+constexpr const char* kMoreTime = "If the servers only need more time, raise --liveness, or \"liveness\" in a gate.";
+
 std::vector<run::Frame> shown_frames(std::vector<run::Frame> frames, const Shown& shown) {
   for (run::Frame& frame : frames) frame = {shown(frame.function), shown(frame.place)};
   return frames;
@@ -78,6 +80,8 @@ std::vector<run::Finding> findings_of(const ClientRunResult& made, bool judges_s
     lack.fatal_line = shown(made.unavailable.substr(0, end));
     if (end != std::string::npos) lack.output = shown(made.unavailable.substr(end + 1)) + "\n";
   }
+  const bool names_option = made.unavailable.find("--liveness") != std::string::npos;
+  if (!names_option) lack.remark += std::string(lack.remark.empty() ? "" : " ") + kMoreTime;
   if (judges_servers || made.majority_stalled) findings.push_back(std::move(lack));
   return findings;
 }

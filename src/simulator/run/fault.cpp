@@ -102,7 +102,11 @@ std::string label_of(const Fault& fault, const Roles& roles) {
 std::string fault_in_words(const Fault& fault, const Roles& roles) {
   const std::string label = fault_label(fault, roles, milliseconds_text(std::abs(fault.amount)));
   if (fault.is_instant()) return label + " at " + milliseconds_text(fault.at);
-  return label + " from " + milliseconds_text(fault.at) + " to " + milliseconds_text(fault.until);
+  return label + " from " + milliseconds_text(fault.at) + " to " + milliseconds_text(fault.until) + lost_messages_text(fault, roles);
+}
+
+std::string lost_messages_text(const Fault& fault, const Roles& roles) {
+  return fault.lost_to.empty() ? "" : ", losing its messages in flight to " + node_set_text(fault.lost_to, roles);
 }
 
 std::vector<Node> nodes_hit(const Fault& fault, std::size_t nodes) {

@@ -73,6 +73,8 @@ struct Fault {
   bool overtaken = false;
   std::uint64_t address = 0;  ///< for `threads`: the address of the site in the binary
   std::uint32_t skip = 0;     ///< for `threads`: how many times threads pass the site before one is paused
+  /// For a crash of the included store, or a power failure: the peers that never receive the messages that the node still has in flight.
+  NodeSet lost_to = {};
 
   /// The first of `nodes`, or kNobody.
   [[nodiscard]] Node node() const { return nodes.empty() ? kNobody : nodes.front(); }
@@ -90,11 +92,11 @@ struct Fault {
   template <class Self, class Fields>
   static void fields(Self& self, Fields&& f) {
     auto& [kind, at, until, nodes, side, cut, amount, torn, blocked, ratio, kill, in_sync, sector, with_clients, name, other_side, connects,
-           overtaken, address, skip] = self;
+           overtaken, address, skip, lost_to] = self;
     f("kind", kind), f("at", at), f("until", until), f("nodes", nodes), f("side", side), f("cut", cut), f("amount", amount);
     f("torn", torn), f("blocked", blocked), f("ratio", ratio), f("kill", kill), f("in_sync", in_sync), f("sector", sector);
     f("with_clients", with_clients), f("name", name), f("other_side", other_side), f("connects", connects), f("overtaken", overtaken);
-    f("address", address), f("skip", skip);
+    f("address", address), f("skip", skip), f("lost_to", lost_to);
   }
 };
 
@@ -120,6 +122,8 @@ struct HeldThread {
 [[nodiscard]] std::string text_of(const Fault& fault, const Roles& roles = {});
 /// Describes a fault for a history's annotations, without its times: "crash of n0".
 [[nodiscard]] std::string label_of(const Fault& fault, const Roles& roles = {});
+/// Returns ", losing its messages in flight to {n1,n2}" for a crash with Fault::lost_to, and otherwise "".
+[[nodiscard]] std::string lost_messages_text(const Fault& fault, const Roles& roles = {});
 /// Describes a fault for users: "crash of n0 from 191 ms to 422 ms".
 [[nodiscard]] std::string fault_in_words(const Fault& fault, const Roles& roles = {});
 

@@ -29,6 +29,9 @@ inline void add_asked(const std::vector<Fault::Kind>& kinds, FaultEffects& effec
   for (const Fault::Kind kind : kinds) effects.try_emplace(std::string(name_of(kind)));
 }
 
+/// Which way data goes between a client and a node.
+enum class Direction : std::uint8_t { request, response };
+
 /// The nodes that a client has sent data to (`asked`), and the nodes that it has received data from (`heard`).
 struct Contacts {
   NodeSet asked, heard;

@@ -44,7 +44,7 @@ std::size_t FaultRunner::add(Fault fault) {
 }
 
 void FaultRunner::begin(std::size_t number) {
-  if (healed_) return;
+  if (healed_ || left_out_.contains(number)) return;
   if (nodes_.allows(schedule_[number])) return carry_out(number, true);
   left_out_.insert(number);
 }

@@ -66,7 +66,7 @@ class FaultRunner {
 
   /// Returns the schedule, including the faults from add(). The addresses of its faults are stable.
   [[nodiscard]] const std::deque<Fault>& schedule() const { return schedule_; }
-  /// Returns the schedule sorted by time. Omits the faults that Nodes::allows() rejected, and those from add() that have not begun.
+  /// Returns the schedule sorted by time. Omits the faults that were cancelled or rejected, and those from add() that have not begun.
   [[nodiscard]] std::vector<Fault> as_run() const;
   /// Replaces the schedule during a run. Preconditions: the two schedules differ only in future events, and add() has not been called.
   void reschedule(const std::vector<Fault>& schedule);
@@ -75,6 +75,8 @@ class FaultRunner {
   [[nodiscard]] bool has_ended(std::size_t number) const { return has_begun(number) && !active_[number]; }
   /// Appends a fault to the schedule, and returns its index.
   std::size_t add(Fault fault);
+  /// Cancels a fault that has not begun.
+  void leave_out(std::size_t number) { left_out_.insert(number); }
   void shorten(std::size_t number, Time until) { schedule_[number].until = until; }
 
   /// Begins a fault. Does nothing after heal().

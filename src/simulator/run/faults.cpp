@@ -20,6 +20,7 @@ bool set_member(Faults& faults, std::string_view item) {
   const FaultMember* const member = fault_member_named(item.substr(0, equals));
   if (equals == std::string_view::npos || member == nullptr) return false;
   const std::string_view text = item.substr(equals + 1);
+  if (member->name == "crash_every") faults.early_crash = 0;  // the user's rate wins
   return std::visit(
       [&](auto pointer) {
         auto value = faults.*pointer;
@@ -74,6 +75,14 @@ Result<Faults, std::string> swarm_of_store(std::string_view list) {
 Time slow_sync_of(const Faults& faults, std::uint64_t seed, Node node) {
   if (faults.slow_sync == 0) return faults.sync;
   return std::max(faults.sync, Random(seed).fork(kWorld).fork(index(node)).across(1 + faults.slow_sync / 4, faults.slow_sync));
+}
+
+NodeSet draw_lost_to(const Faults& faults, const Fault& crash, std::size_t nodes, Random& random) {
+  NodeSet peers;
+  for (const Node peer : crash.kill ? NodeSet() : NodeSet::first(nodes).without(crash.node())) {
+    if (random.chance(faults.in_flight)) peers.insert(peer);
+  }
+  return peers;
 }
 
 std::string text_of(const Faults& faults) {

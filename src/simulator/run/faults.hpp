@@ -46,6 +46,9 @@ struct Faults {
   Time slow_sync = 0;           ///< or up to this long until the faults heal; each node has its own speed
   double torn = 0;              ///< of crashes during a sync: part of what was being written is there; else none of it
   double together = 0;          ///< of crashes, those that take other nodes along, as far as `down_max` allows
+  double aimed = 0;             ///< of the other crashes, those that wait for an update (aimed_crashes.hpp)
+  std::uint32_t early_crash = 0;  ///< 1: a crash comes in the first half of the updates; setting `crash_every` clears this
+  double in_flight = 0;         ///< per peer: a failing machine loses its messages in flight to that peer
   // Only for other people's servers (src/simulator/servers/server_faults.hpp).
   double with_clients = 0;                     ///< of partitions, those that cut each client off with its own node
   Time reset_every = 0;                        ///< a node's connections are reset
@@ -92,6 +95,9 @@ struct Faults {
 [[nodiscard]] Time slow_sync_of(const Faults& faults, std::uint64_t seed, Node node);
 /// The list of a swarm, or else the commands and the members that differ from no faults: "loss=0.02,crash_every=600000".
 [[nodiscard]] std::string text_of(const Faults& faults);
+
+/// Generates Fault::lost_to for a crash, among the first `nodes` nodes. A server that is only killed loses nothing.
+[[nodiscard]] NodeSet draw_lost_to(const Faults& faults, const Fault& crash, std::size_t nodes, Random& random);
 
 /// The kinds that draw_schedule() is asked for.
 [[nodiscard]] std::vector<Fault::Kind> recurring_kinds(const Faults& faults, bool managed);

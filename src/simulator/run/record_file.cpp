@@ -43,7 +43,7 @@ static void to_json(nlohmann::json& to, const Fault& fault) {
   Fault::fields(fault, [&](const char* name, const auto& member) { to[name] = member; });
 }
 static void from_json(const nlohmann::json& from, Fault& fault) {
-  Fault::fields(fault, [&](const char* name, auto& member) { member = from.at(name).get<std::decay_t<decltype(member)>>(); });
+  Fault::fields(fault, [&](const char* name, auto& member) { member = from.value(name, member); });
 }
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HeldThread, fault, from, to, place)

@@ -14,6 +14,16 @@ void RoundClients::burst(Time now) {
   for (const std::size_t session : some_sessions(1 + random_.below(sessions_.size()))) ask(now + 1, session, reads);
 }
 
+std::optional<Call> RoundClients::ask_once(Time now) {
+  for (const std::size_t session : some_sessions(sessions_.size())) {
+    if (sessions_[session].is_busy) continue;
+    const Call call = draw_.next(session, random_.chance(workload_.reads), random_);
+    send(now + 1, call);
+    return call;
+  }
+  return std::nullopt;
+}
+
 bool RoundClients::read_from_former_leader(Time now, Node node, double probability) {
   const std::size_t before = sent_;
   for (std::size_t session = 0; session < sessions_.size() && workload_.reads > 0; ++session) {

@@ -25,6 +25,8 @@ class RoundClients {
   [[nodiscard]] bool can_ask() const { return send_ && sent_ < workload_.operations; }
   /// Makes some idle sessions send one request each. The requests are either all updates or all reads.
   void burst(Time now);
+  /// Makes one idle session send a request, and returns the request. Returns nullopt if all sessions are busy.
+  std::optional<Call> ask_once(Time now);
   /// Tries to get a stale read from the former leader `node`. Each idle session whose last response came from `node` reads the most
   /// recently updated key, with the given probability. Returns false if no session reads.
   bool read_from_former_leader(Time now, Node node, double probability);

@@ -42,7 +42,10 @@ bool RoundFaults::may_go_down(Node node) const {
 bool RoundFaults::crash(Time now, Node node, Random& random) {
   if (!may_go_down(node)) return false;
   const bool kill = random.chance(scenario_.faults.kills);
-  return stop(now, {.kind = Fault::Kind::crash, .nodes = {node}, .torn = !kill && random.chance(scenario_.faults.torn), .kill = kill});
+  Fault fault{.kind = Fault::Kind::crash, .nodes = {node}, .torn = !kill && random.chance(scenario_.faults.torn), .kill = kill};
+  // Other rounds need the packets of a former leader to wait, and drop them by resets.
+  if (scenario_.faults.rounds.value().has_single_operations) fault.lost_to = draw_lost_to(scenario_.faults, fault, scenario_.nodes, random);
+  return stop(now, std::move(fault));
 }
 
 bool RoundFaults::stop(Time now, Fault fault) {

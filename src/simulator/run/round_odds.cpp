@@ -48,6 +48,8 @@ void draw_sides(RoundOdds& odds, Random& random) {
   odds.new_followers_probability = probability(own, -0.4, 0.5);
   // A manager may let a single replica serve. For a role that needs its majority, such a round is wasted.
   odds.lone_node_probability = probability(own, -0.2, 0.5);
+  // The nodes that were left out may then elect a leader that has never heard of the update.
+  odds.missed_update_probability = probability(own, 0.4, 1.4);
 }
 
 void draw_nodes(RoundOdds& odds, const RoundBounds& bounds, Random& random) {
@@ -101,6 +103,20 @@ RoundOdds draw_round_odds(const RoundBounds& bounds, Random& random) {
   CLIO_ASSERT(odds.round_trip > 0 && odds.commits_per_round >= 1);
   CLIO_ASSERT(odds.all_nodes_probability + odds.minority_probability < 1);  // one draw decides between them and a bare majority
   return odds;
+}
+
+void draw_odds_of_operations(RoundOdds& odds, const RoundBounds& bounds, Random random) {
+  odds.has_single_operations = true;
+  // Such a round costs one operation and no election, and a bug needs three or four of them in the right order.
+  odds.rounds = static_cast<std::size_t>(random.across(100, 200));
+  // An interrupted update leaves the replicas different. The others repair that, which some bugs need too.
+  odds.interrupt_probability = probability(random, 0.4, 0.8);
+  // A node that runs on finishes its update later, and one that crashes leaves it unfinished for ever.
+  odds.crash_probability = probability(random, -0.1, 0.8, bounds.allows("crash"));
+  // An unfinished update shows when some majorities have it and others do not.
+  odds.bypass_probability = probability(random, 0.3, 0.9);
+  // Queued packets finish an interrupted update late. Without them it stays unfinished.
+  odds.reset_probability = probability(random, 0, 2, bounds.allows("reset"));
 }
 
 void draw_odds_of_changes(RoundOdds& odds, const RoundBounds& bounds, Random random) {

@@ -28,6 +28,8 @@ struct RoundOdds {
   double exclude_leader_probability = 0;
   /// Per election: the round ends immediately, and the next round connects the new leader to different followers.
   double new_followers_probability = 0;
+  /// Per such round: it lasts until an update succeeds, and the next round connects the nodes that have missed the update.
+  double missed_update_probability = 0;
   double lone_node_probability = 0;  ///< per role, if there are several roles: the side contains only one of the role's nodes
 
   // Nodes.
@@ -59,6 +61,11 @@ struct RoundOdds {
   /// The fraction of the rounds during which the nodes stay on different versions; if it exceeds 1, the upgrade never completes.
   double mixed_versions_share = 0;
 
+  // Runs in which each round has one operation (round_operations.cpp).
+  bool has_single_operations = false;
+  double interrupt_probability = 0;  ///< per update: the round ends after some of the update's steps
+  double bypass_probability = 0;     ///< the side has as few nodes as possible from the side of the last interrupted update
+
   bool has_tour = false;  ///< if true, the run ends with a tour: each node in turn is made the leader, and its state is read
 
   friend bool operator==(const RoundOdds&, const RoundOdds&) = default;
@@ -74,6 +81,8 @@ struct RoundBounds {
 };
 
 [[nodiscard]] RoundOdds draw_round_odds(const RoundBounds& bounds, Random& random);
+/// Changes the odds so that each round has one operation.
+void draw_odds_of_operations(RoundOdds& odds, const RoundBounds& bounds, Random random);
 /// Generates the fields that RoundOdds lists under the heading "Commands and changes". These fields use a separate random stream, so that
 /// adding a command to a server file does not change the other fields.
 void draw_odds_of_changes(RoundOdds& odds, const RoundBounds& bounds, Random random);

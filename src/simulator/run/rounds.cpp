@@ -10,6 +10,8 @@
 // A calm round has no faults, and measures how many steps a commit takes. One also comes whenever updates have failed for long, so that no
 // run starves. The tour closes a run. It makes each node lead and reads it, because a follower's state shows only then.
 //
+// In some runs, each round has a single operation instead (round_operations.cpp).
+//
 // round_odds.cpp has the tuning, round_sides.cpp chooses the sides, and assert_invariants() says what holds between two phases.
 //
 // Tested by tests/testing/search/rounds_test.cpp and tests/testing/gate/rounds_test.cpp. tests/raft measures how fast it finds bugs.
@@ -49,7 +51,8 @@ Rounds::Rounds(const Scenario& scenario, FaultRunner& runner, Hooks hooks, const
 
 void Rounds::start(Time now) {
   CLIO_ASSERT(next_phase_ == nullptr && !is_over_);
-  wait(now, 0, scenario_.workload.opening_reads ? &Rounds::begin_calm_round : &Rounds::next_round);
+  const bool begins_calmly = scenario_.workload.opening_reads || odds_.has_single_operations;
+  wait(now, 0, begins_calmly ? &Rounds::begin_calm_round : &Rounds::next_round);
   assert_invariants();
 }
 
@@ -64,6 +67,8 @@ void Rounds::stepped(Time now, Node node, bool is_sync) {
   if (awaited_ == Awaited::first_vote && is_sync && node == head_start_)
     return wait(now, random_.across(odds_.round_trip, odds_.time_scale), next_phase_);
   if (awaited_ == Awaited::change_taken && is_sync && node == leaders_.present) return wait(now, odds_.round_trip, next_phase_);
+  const bool counts_for_operation = awaited_ == Awaited::operation && !is_sync && operation_.steps_left > 0;
+  if (counts_for_operation && --operation_.steps_left == 0) return run_next_phase(now);
   if (!counts_steps() || faults_.healed()) return;
   // Unless its node crashes, a sync ends whether the round does or not. So it would only repeat the state after the step before.
   if (is_sync && !round_.ends_in_crash) return;
@@ -85,8 +90,9 @@ void Rounds::leads(Time now, Node node, bool is_logged) {
   const bool is_awaited = awaited_ == Awaited::election || (awaited_ == Awaited::steps && !round_.has_elected);
   if (!is_awaited || !side_.contains(node) || faults_.healed()) return;
   round_.has_elected = true;
-  changes_followers_ = !round_.ends_in_crash && !must_side_serve_ && random_.chance(odds_.new_followers_probability);
-  if (round_.steps_after_election == 0 || changes_followers_) return end_round(now);
+  const bool changes_followers = !round_.ends_in_crash && !must_side_serve_ && random_.chance(odds_.new_followers_probability);
+  if (changes_followers) next_side_ = NextSide::new_followers;
+  if (round_.steps_after_election == 0 || changes_followers) return end_round(now);
   if (round_.has_load && is_logged) clients_.keep_asking(now);
   awaited_ = Awaited::steps;
   await_steps(now, round_.steps_after_election);
@@ -96,6 +102,9 @@ void Rounds::call_ended(Time now, const Call& call, bool succeeded, NodeSet hear
   // With a workload of reads alone, those stand for updates.
   const bool updated = succeeded && (call.operation != Operation::read || scenario_.workload.reads == 1);
   if (updated) progress_.rounds_without_update = 0;
+  const bool is_single =
+      (awaited_ == Awaited::request || awaited_ == Awaited::operation) && (!operation_.call || operation_.call->session == call.session);
+  if (succeeded && is_single) faults_.served(side_);
   if (updated && (awaited_ == Awaited::steps || awaited_ == Awaited::updates)) {
     round_.has_served = true;
     faults_.served(side_);
@@ -107,10 +116,11 @@ void Rounds::call_ended(Time now, const Call& call, bool succeeded, NodeSet hear
     if (calm_.updates == (commit_steps_ ? 1 : 2)) run_next_phase(now);
   } else if (updated && round_.ends_at_update && awaited_ == Awaited::steps) {
     end_round(now);
-  } else if (succeeded) {
+  } else if (succeeded && awaited_ != Awaited::operation) {
     stepped(now, heard.size() == 1 ? heard.at(0) : last_stepped_, /*is_sync=*/false);
   }
   clients_.ended(now, call, succeeded, heard);
+  if (is_single) return wait(now, 0, &Rounds::next_round);
   if (awaited_ == Awaited::reads && clients_.has_read_all()) run_next_phase(now);
 }
 
@@ -163,6 +173,7 @@ void Rounds::next_round(Time now) {
   if (++progress_.rounds_without_update > (changes_.doubtful().empty() ? kRoundsWithoutUpdateMax : kRoundsWithoutUpdateInDoubtMax))
     return begin_calm_round(now);
   cut_all_links(now);
+  if (odds_.has_single_operations && hooks_.send) return prepare_operation(now);
   if (!std::exchange(round_.ends_in_crash, false)) return ask_while_cut(now);
   // Usually the crash undoes the last step. One that comes a little later meets what the node does next.
   constexpr double kLateCrashProbability = 0.3;
@@ -208,12 +219,10 @@ void Rounds::change_while_cut(Time now) {
 }
 
 void Rounds::choose_side(Time now) {
-  side_ = std::exchange(changes_followers_, false)
-              ? sides_.bare_majority({.with = leaders_.present, .no_members = changes_.leaving(), .avoided = side_})
-              : sides_.draw(side_, leaders_.present);
+  side_ = draw_side();
   const std::optional<NodeSet> aimed = side_that_must_serve(now);
   side_ = aimed.value_or(side_);
-  must_side_serve_ = aimed.has_value();
+  must_side_serve_ = aimed.has_value() || next_side_ == NextSide::missed_update;
   head_start_ = !side_has_leader() && random_.chance(odds_.head_start_probability) ? some_node_of(side_, random_) : kNobody;
   bool has_read = false;
   for (const Node node : cluster_.targets()) {
@@ -347,6 +356,25 @@ void Rounds::finish(Time now) {
 }
 
 // Helpers.
+
+/// In a cluster of five, a leader can commit with other nodes than have elected it, while its predecessor hears of neither.
+NodeSet Rounds::draw_side() {
+  constexpr std::size_t kNodesMin = 5;
+  const NextSide wanted = std::exchange(next_side_, NextSide::usual);
+  if (wanted == NextSide::usual) return sides_.draw(side_, leaders_.present);
+  RoundSides::Wish wish{.no_members = changes_.leaving(), .avoided = side_};
+  if (wanted == NextSide::missed_update) {
+    wish.without = leaders_.present;
+    return sides_.bare_majority(wish);
+  }
+  wish.with = leaders_.present;
+  if (cluster_.group_of(leaders_.present).size >= kNodesMin && random_.chance(odds_.missed_update_probability)) {
+    const NodeSet unaware = leaders_.all.without(side_);
+    wish.without = unaware.empty() ? kNobody : some_node_of(unaware, random_);
+    next_side_ = NextSide::missed_update;
+  }
+  return sides_.bare_majority(wish);
+}
 
 /// Some nodes of a rival crash first, because what they know of commits may be only in their memory.
 std::optional<NodeSet> Rounds::side_that_must_serve(Time now) {

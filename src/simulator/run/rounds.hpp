@@ -33,6 +33,8 @@ class Rounds {
   void stepped(Time now, Node node, bool is_sync);
   /// Call this when the node has become the leader. `is_logged` is true if the node logged this, and false if only the traffic shows it.
   void leads(Time now, Node node, bool is_logged);
+  /// Call this when the session's client sends data to the node.
+  void requested(Time now, std::size_t session, Node node);
   /// Call this when a client's operation has ended. `heard` are the nodes that responded to it.
   void call_ended(Time now, const Call& call, bool succeeded, NodeSet heard);
   /// Call this when the command that adds or removes the node has finished.
@@ -51,6 +53,20 @@ class Rounds {
     reads,         ///< during the tour: the reads of all keys
     change_taken,  ///< a sign that a membership change has reached the leader: the leader syncs its disk, or the command ends
     change_ended,
+    request,    ///< the round's single operation is sent to a node
+    operation,  ///< that operation ends, or takes its last step before it is interrupted
+  };
+  /// How the next side is chosen.
+  enum class NextSide : std::uint8_t {
+    usual,
+    new_followers,  ///< the new leader, with few of the nodes that voted for it
+    missed_update   ///< without the leader, and with as few of its followers as possible
+  };
+  /// The operation of a round that has only one (round_operations.cpp).
+  struct SingleOperation {
+    std::optional<Call> call;    ///< nullopt if all sessions were busy
+    Node node = kNobody;         ///< that received the request
+    std::size_t steps_left = 0;  ///< until it is interrupted; 0 if it may finish
   };
   struct StepCounts {
     std::size_t messages = 0, syncs = 0;
@@ -95,6 +111,12 @@ class Rounds {
   void end_round(Time now);
   void change_within_side(Time now);
 
+  // The phases of a round with a single operation.
+  void prepare_operation(Time now);
+  void send_operation(Time now);
+  void connect_operation(Time now);
+  void interrupt_operation(Time now);
+
   void begin_calm_round(Time now);
   void end_calm_round(Time now);
 
@@ -106,6 +128,7 @@ class Rounds {
 
   void finish(Time now);
 
+  [[nodiscard]] NodeSet draw_side();
   [[nodiscard]] std::optional<NodeSet> side_that_must_serve(Time now);
   void draw_round(Time now);
   void await_steps(Time now, std::size_t steps);
@@ -144,10 +167,12 @@ class Rounds {
   // The adversary's choices.
   NodeSet side_;  ///< the nodes that can communicate; keeps its value between rounds, and is never empty
   bool must_side_serve_ = false;
-  bool changes_followers_ = false;  ///< true if the next side should contain the new leader, but few of the nodes that voted for it
-  Node head_start_ = kNobody;       ///< the node that runs before the others, so that it becomes the first candidate
-  Node changing_ = kNobody;         ///< the node whose addition or removal is being awaited
+  NextSide next_side_ = NextSide::usual;
+  Node head_start_ = kNobody;  ///< the node that runs before the others, so that it becomes the first candidate
+  Node changing_ = kNobody;    ///< the node whose addition or removal is being awaited
   Round round_;
+  SingleOperation operation_;
+  NodeSet interrupted_side_;  ///< the side of the last interrupted update
   /// The tour at the end of a run makes each node the leader in turn. This vector lists the nodes that are still to be made leader, in
   /// reverse order. A node appears once for each attempt.
   std::vector<Node> tour_;

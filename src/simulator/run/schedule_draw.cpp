@@ -28,7 +28,12 @@ class ScheduleDraw {
     }
     const auto is_earlier = [](const Fault& one, const Fault& other) { return one.at < other.at; };
     std::stable_sort(down_.begin(), down_.end(), is_earlier);
-    const std::vector<Fault> down = within_minority(down_);
+    std::vector<Fault> down = within_minority(down_);
+    const std::size_t nodes = cluster_.groups().back().first + cluster_.groups().back().size;
+    Random lost = random_.fork(kStreamOfLostMessages);
+    for (Fault& fault : down) {
+      if (fault.kind == Kind::crash) fault.lost_to = draw_lost_to(faults_, fault, nodes, lost);
+    }
     for (const Fault& fault : upgrades ? with_versions(down) : down) schedule_.push_back(fault);
     std::stable_sort(schedule_.begin(), schedule_.end(), is_earlier);
     return std::move(schedule_);
@@ -37,6 +42,7 @@ class ScheduleDraw {
  private:
   using Kind = Fault::Kind;
   static constexpr std::uint64_t kStreamOfOutages = 10, kStreamOfCompany = 14, kStreamOfClients = 15, kStreamOfMoves = 18;
+  static constexpr std::uint64_t kStreamOfLostMessages = 19;
 
   /// Calls `happen` with each fault of the type. The fault has only its kind and its beginning.
   template <class Happen>

@@ -33,6 +33,16 @@ bool fixes_part_of_pace(const Swarm& swarm, Time Faults::*FaultType::Pace::*part
 bool Swarm::has_fixed_pace() const { return fixes_part_of_pace(*this, &FaultType::Pace::every); }
 bool Swarm::has_fixed_length() const { return fixes_part_of_pace(*this, &FaultType::Pace::length); }
 
+bool Swarm::names(std::string_view name) const { return allows(name) && std::ranges::count(split_at_commas(list), name) > 0; }
+
+bool Swarm::names_timed_fault() const {
+  const auto is_named_and_timed = [&](const FaultType& type) {
+    const bool is_in_rounds = type.kind == Fault::Kind::crash || type.kind == Fault::Kind::pause || type.kind == Fault::Kind::partition;
+    return (type.pace.every != nullptr || type.chance.ratio != nullptr) && !is_in_rounds && names(type.name);
+  };
+  return !only_rounds && std::ranges::any_of(fault_table(), is_named_and_timed);
+}
+
 std::vector<std::string> Swarm::fixed_items() const {
   std::vector<std::string> items;
   for (const auto& [name, value] : fixed) items.emplace_back(name).append("=").append(value);
@@ -43,8 +53,9 @@ const Swarm::Kind* Swarm::find(std::string_view name) const { return kind_named(
 
 std::string Swarm::text() const {
   const char* const rounds = !suits_rounds ? "" : *suits_rounds ? ",rounds=often" : ",rounds=rare";
+  const char* const leader = is_leaderless ? ",rounds=leaderless" : "";
   return list + (scale == 0 ? "" : ",scale=" + std::to_string(scale)) + (scale_min == 0 ? "" : ",scale_min=" + std::to_string(scale_min)) +
-         (slowest == 0 ? "" : ",slowest=" + std::to_string(slowest)) + rounds;
+         (slowest == 0 ? "" : ",slowest=" + std::to_string(slowest)) + rounds + leader;
 }
 
 bool names_swarm(std::string_view list, bool or_rounds) {
@@ -74,9 +85,13 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
       return Unexpected(("found \"" + item).append("\"; expected ").append(parameter) + "= with a time from " +
                         (is_scale ? "1ms" : "100us") + " to 60s");
     }
+    if (item == "rounds=leaderless") {
+      swarm.is_leaderless = true;
+      continue;
+    }
     if (parameter == kRoundsName) {
       if (item != "rounds=often" && item != "rounds=rare")
-        return Unexpected("found \"" + item + "\"; expected rounds=often or rounds=rare");
+        return Unexpected("found \"" + item + "\"; expected rounds=often, rounds=rare or rounds=leaderless");
       if (kind_named(offered, kRoundsName) != nullptr) swarm.suits_rounds = item == "rounds=often";
       continue;
     }

@@ -37,10 +37,15 @@ struct Swarm {
   /// Whether rounds are a good way to test the system, or `nullopt` if not yet known. If false, most profiles concentrate on one kind of
   /// disturbance instead (focus.hpp).
   std::optional<bool> suits_rounds = {};
+  bool is_leaderless = false;  ///< true if the nodes replicate without a leader; more rounds then interrupt single operations
 
   [[nodiscard]] const Kind* find(std::string_view name) const;
   /// True if a fault profile may include the built-in fault of this name.
   [[nodiscard]] bool allows(std::string_view name) const { return find(name) != nullptr && !find(name)->own; }
+  /// True if the user has added the built-in fault to the list by its name, as in "swarm,corrupt".
+  [[nodiscard]] bool names(std::string_view name) const;
+  /// True if the user has named a fault that rounds inject seldom or never. Half of the seeds then have faults at random times.
+  [[nodiscard]] bool names_timed_fault() const;
   [[nodiscard]] bool has_rare_rounds() const { return !suits_rounds.value_or(true) && !only_rounds; }
   /// True if the user has set how often some fault occurs, as with `crash_every=`.
   [[nodiscard]] bool has_fixed_pace() const;

@@ -62,9 +62,11 @@ class FailoverTrials {
       stop_in_turn(nodes);
   }
 
-  /// Its failover may just take longer.
+  /// Its failover may just take longer. If it outlasts this run too, the quick failovers of other nodes must not set the scale.
   void try_awaited_node() {
-    if (awaited_) interrupts({*awaited_}, kLongOutage, /*with_return=*/true);
+    if (!awaited_) return;
+    interrupts({*awaited_}, kLongOutage, /*with_return=*/true);
+    if (longest_ && !has_recovered_) longest_ = std::max(*longest_, kLongOutage / 2);
   }
 
   [[nodiscard]] Failover found() const {
@@ -111,6 +113,7 @@ class FailoverTrials {
       const std::optional<Time> served = served_after(made.calls, fault.at);
       const bool goes_on = served && *served < fault.until;
       const bool stops = !goes_on || *served - fault.at > 2 * quickest + outages.between_calls;
+      has_recovered_ = served.has_value();
       if (!goes_on && !awaited_) awaited_ = fault.node();
       if (served) longest_ = std::max(longest_.value_or(0), *served - (goes_on ? fault.at : fault.until));
       takes_over_ = takes_over_ || (stops && goes_on);
@@ -127,6 +130,7 @@ class FailoverTrials {
   std::optional<Node> awaited_;  ///< the first node without which nothing was served
   std::optional<Time> longest_;
   bool is_hopeless_ = false, interrupts_ = false, takes_over_ = false;
+  bool has_recovered_ = true;  ///< from the last outage
 };
 
 }  // namespace

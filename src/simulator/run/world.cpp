@@ -26,6 +26,8 @@ namespace {
 constexpr std::uint64_t kCycle = 16, kFirstByClock = 2, kSecondByClock = 6, kThirdByClock = 12;
 // Where rounds are rare, only this one has them, and most others have a focus.
 constexpr std::uint64_t kRareRounds = 8;
+// This one has rounds of single operations. Without a leader, so has each seed that is even or a multiple of three.
+constexpr std::uint64_t kSingleOperations = 14;
 // With versions, two more have an upgrade and no fault.
 constexpr std::uint64_t kRollingUpgrade = 3, kUpgradeAtOnce = 7;
 constexpr std::size_t kWorldsOfDeal = 4;  // in a swarm without rounds
@@ -59,14 +61,18 @@ class WorldDraw {
         can_play_(can_play_rounds(scenario)),
         seed_(seed),
         random_(Random(seed).fork(kWorld)) {
-    if (!has_rounds() && !is_calm_upgrade()) focus_ = focus_of(swarm_, scenario.cluster(), seed);
+    if (!has_rounds() && !is_calm_upgrade() && !is_for_named_faults()) focus_ = focus_of(swarm_, scenario.cluster(), seed);
   }
 
   [[nodiscard]] bool has_rounds() const {
     const std::uint64_t place = seed_ % kCycle;
+    if (is_for_named_faults()) return false;
     if (swarm_.has_rare_rounds()) return can_play_ && place == kRareRounds;
     return can_play_ && !is_calm_upgrade() &&
            (swarm_.only_rounds || (place != kFirstByClock && place != kSecondByClock && place != kThirdByClock));
+  }
+  [[nodiscard]] bool has_single_operations() const {
+    return has_rounds() && (seed_ % kCycle == kSingleOperations || (swarm_.is_leaderless && (seed_ % 2 == 0 || seed_ % 3 == 0)));
   }
   /// Whether this is the world of `--faults all`.
   [[nodiscard]] bool is_all() const { return !has_rounds() && !focus_ && !is_calm_upgrade() && stream("all").chance(kShareOfAll); }
@@ -154,6 +160,8 @@ class WorldDraw {
       draw("ops", workload.operations, kCallsMax);
       // Rounds add reads of their own, so the drawn calls are mostly updates.
       draw("read-ratio", workload.reads, random.hundredths_between(0.05, 0.6));
+      // It takes several reads to show what an interrupted update has left behind.
+      if (has_single_operations()) draw("read-ratio", workload.reads, random.hundredths_between(0.55, 0.8));
       draw("duration", scenario.duration, std::min(kLongestSetting, 500 * scale_));
     }
     const bool is_application = swarm_.has_rare_rounds() && scenario.roles.size() > 1;
@@ -165,7 +173,8 @@ class WorldDraw {
   /// The number of keys belongs to the start, so one of them is made busy by its skew.
   void draw_busy_key(Workload& workload, const SettingNames& fixed) const {
     constexpr double kSkew = 6;
-    const bool has_one = (focus_ && focus_->has_busy_key) || (swarm_.allows("threads") && stream("busy key").chance(0.5));
+    const bool needs_one = (focus_ && focus_->has_busy_key) || (has_single_operations() && workload.on_demand);
+    const bool has_one = needs_one || (swarm_.allows("threads") && stream("busy key").chance(0.5));
     if (!has_one || fixed.contains("skew") || (fixed.contains("rotate-keys") && workload.rotates)) return;
     workload.rotates = false;
     workload.skew = kSkew;
@@ -174,6 +183,8 @@ class WorldDraw {
 
  private:
   [[nodiscard]] Random stream(std::string_view name) const { return random_.fork(hash_of(name)); }
+
+  [[nodiscard]] bool is_for_named_faults() const { return seed_ % 2 == 0 && swarm_.names_timed_fault(); }
 
   [[nodiscard]] bool is_calm_upgrade() const {
     return swarm_.find(kVersionsName) != nullptr && !swarm_.only_rounds &&
@@ -190,6 +201,7 @@ class WorldDraw {
   [[nodiscard]] std::optional<Random> having(std::string_view name, double share) const {
     Random random = stream(name);
     const bool is_drawn = random.chance(share);
+    if (swarm_.names(name) && seed_ % 2 == 0) return random;
     return swarm_.find(name) != nullptr && is_dealt(name, share).value_or(is_drawn) ? std::optional(random) : std::nullopt;
   }
 
@@ -242,6 +254,7 @@ class WorldDraw {
 
   /// Faults come from once in each failover to once in a short run. One ends, on average, before the next of its kind begins.
   void draw_pace(const FaultType& type, Random random) {
+    if (type.kind == Fault::Kind::crash) set_checked(faults_, swarm_.find(type.name)->usual);  // which aims some crashes
     const Time every = faults_.*type.pace.every = random.across(scale_, 8 * scale_);
     if (type.pace.length != nullptr) faults_.*type.pace.length = random.across(1 + every / 10, every);
     // A clog may or may not outlast an election, a stall always does, and a slow node keeps answering.
@@ -292,6 +305,7 @@ class WorldDraw {
     Random random = stream("odds");
     RoundOdds& odds = faults_.rounds.emplace(draw_round_odds(bounds, random));
     draw_odds_of_changes(odds, bounds, stream("odds of changes"));
+    if (has_single_operations()) draw_odds_of_operations(odds, bounds, stream("odds of operations"));
     // A lost packet only stalls its connection, and rounds do that better.
     faults_.loss = faults_.reordering = 0;
     faults_.lag = allows("delay") ? odds.round_trip / 2 : 0;

@@ -52,6 +52,8 @@ class Runtime {
     std::function<void(const tracer::DeadlySignal&)> signalled = {};  ///< simulator only; reports fatal signals
     std::function<void(const run::Ending&)> part_ended = {};          ///< simulator only; see tracer::Command::part_ended
     bool has_traps = false;                                           ///< simulator only; allows thread pauses (see traps())
+    /// Simulator only. For a client: called while it sends data to a node, or the node to it. It may only schedule callbacks.
+    std::function<void(run::Node node, run::Direction)> exchanges = {};
   };
 
   /// A running command. It must be destroyed before its runtime, and may be destroyed inside its own callbacks.

@@ -238,10 +238,12 @@ class SimulatedRuntime final : public Runtime {
         simulated.signalled = [state = state_](const tracer::DeadlySignal& signal) { call(state, &State::signalled, signal); };
       id_ = runtime_.simulator_->start(std::move(simulated));
       if (host_ >= runtime_.nodes_) runtime_.client_hosts_[host_] = command.beside;
+      if (command.exchanges) runtime_.exchanges_[host_] = std::move(command.exchanges);
     }
     ~SimulatedProgram() override {
       state_->wanted = false;
       runtime_.client_hosts_.erase(host_);
+      runtime_.exchanges_.erase(host_);
       kill();
     }
     SimulatedProgram(const SimulatedProgram&) = delete;
@@ -359,16 +361,20 @@ class SimulatedRuntime final : public Runtime {
     const bool has_bytes = packet.kind == Packet::Kind::data || packet.kind == Packet::Kind::datagram;
     if (!has_bytes && packet.kind != Packet::Kind::connect) return;
     const HostId outside = to_node ? packet.from : packet.to;
-    const auto note = [&](run::Contacts& contacts) {
-      contacts.asked.insert(run::node_at(to_node ? packet.to : packet.from));
+    const run::Node node = run::node_at(to_node ? packet.to : packet.from);
+    const auto note = [&](HostId client) {
+      if (const auto watcher = exchanges_.find(client); has_bytes && watcher != exchanges_.end())
+        watcher->second(node, to_node ? run::Direction::request : run::Direction::response);
+      run::Contacts& contacts = contacts_[client];
+      contacts.asked.insert(node);
       if (!has_bytes || to_node) return;
       contacts.last_heard = run::node_at(packet.from);
       contacts.heard.insert(contacts.last_heard);
       contacts.last_sent_at = now();
     };
-    note(contacts_[outside]);
+    note(outside);
     for (const auto& [client, gateways] : gateways_) {
-      if (gateways.contains(outside)) note(contacts_[client]);
+      if (gateways.contains(outside)) note(client);
     }
   }
 
@@ -407,8 +413,16 @@ class SimulatedRuntime final : public Runtime {
   }
 
   void trace_arrival(const Packet& packet, const tracer::Fate& fate) const {
-    if (capture_ != nullptr) capture_->add(packet, now());
+    if (capture_ != nullptr && !fate.lost) capture_->add(packet, now());
     if (!links_.trace || packet.from >= nodes_ || packet.to >= nodes_ || fate.number == 0) return;
+    if (fate.lost) {
+      return links_.trace({.at = now(),
+                           .what = run::TraceEvent::What::dropped,
+                           .node = run::node_at(packet.from),
+                           .peer = run::node_at(packet.to),
+                           .message = fate.number,
+                           .text = "the sender lost power"});
+    }
     links_.trace({.at = now(),
                   .what = run::TraceEvent::What::delivered,
                   .node = run::node_at(packet.to),
@@ -440,6 +454,7 @@ class SimulatedRuntime final : public Runtime {
   std::vector<std::string> port_names_;                                             ///< in the order of their first use
   std::map<HostId, std::optional<std::size_t>> client_hosts_;                       ///< those in use, with Command::beside
   std::map<HostId, run::Contacts> contacts_;                                        ///< of clients
+  std::map<HostId, std::function<void(run::Node, run::Direction)>> exchanges_;      ///< Command::exchanges
   /// The processes beside the nodes that a client has asked during its operation. Their contacts count as its own.
   std::map<HostId, std::set<HostId>> gateways_;
   std::vector<Warning> causes_;  ///< limits of the simulator that may be why a program has failed

@@ -49,7 +49,7 @@ std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has
     found.push_back({"fault-not-enabled",
                      text.append(type.name).append("\" fault have no effect, because that fault is disabled; add it to the faults")});
   }
-  if (faults.forgets == 0 && (faults.kills > 0 || faults.torn > 0 || faults.garbage > 0))
+  if (faults.forgets == 0 && (faults.kills > 0 || faults.torn > 0 || faults.garbage > 0 || faults.in_flight > 0))
     found.push_back(
         {"fault-not-enabled", "the parameters of the \"disk\" fault have no effect, because that fault is disabled; add it to the faults"});
   if (faults.forgets != 0 && faults.crash_every == 0)

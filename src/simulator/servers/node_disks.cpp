@@ -55,7 +55,7 @@ bool is_memory_fault(const run::Ending& how) {
 
 void NodeDisks::adopt_files(std::size_t node) {
   if (machines_ != nullptr) machines_->adopt_files(host_of_node(node));
-  if (node < nodes_.size()) nodes_[node].damaged = false;
+  if (node < nodes_.size()) nodes_[node].damaged = nodes_[node].awaits_repair = false;
 }
 
 void NodeDisks::end_setup(std::size_t node) {
@@ -70,6 +70,7 @@ NodeDisks::Lost NodeDisks::crash(std::size_t node, const run::Fault& fault, run:
   constexpr std::size_t kNamedInShort = 3, kNamedAtLength = 40;
   if (!loses_power(fault)) return kill(), Lost();
   machines_->go_silent(host_of_node(node));
+  for (const run::Node peer : fault.lost_to) machines_->lose_in_flight(host_of_node(node), host_of_node(index(peer)));
   kill();
   auto [losses, format, files] = machines_->forget_unsynced(host_of_node(node), {fault.torn, config_.faults.garbage});
   run::FaultEffect& effect = effects_[run::kPowerFailures];
@@ -93,6 +94,7 @@ std::string NodeDisks::begin(const run::Fault& fault, const Kill& kill) {
   std::string damage = machines_->corrupt_file(host_of_node(node), fault.sector);
   ++state.corruptions;
   state.damaged = state.damaged || !damage.empty();
+  state.awaits_repair = state.awaits_repair || state.damaged;
   effects_["corrupt"].count(damage.empty() ? 0 : 1);
   return damage;
 }
@@ -124,7 +126,14 @@ void NodeDisks::set_trouble(std::size_t node) {
 
 void NodeDisks::repair(std::size_t node) {
   machines_->repair_files(host_of_node(node));
-  nodes_[node].damaged = nodes_[node].has_refused = false;
+  nodes_[node].damaged = nodes_[node].has_refused = nodes_[node].awaits_repair = false;
+}
+
+bool NodeDisks::repair_if_damaged(std::size_t node, const Kill& kill) {
+  if (!nodes_.at(node).awaits_repair) return false;
+  kill();
+  repair(node);
+  return true;
 }
 
 bool NodeDisks::excuses_exit(std::size_t node, const run::Ending& how) {

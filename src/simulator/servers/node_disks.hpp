@@ -45,6 +45,9 @@ class NodeDisks {
   /// such as SIGSEGV never is. Also repairs any file that is still damaged by a `corrupt` fault that has ended, as an operator would.
   [[nodiscard]] bool excuses_exit(std::size_t node, const run::Ending& how);
 
+  /// If a `corrupt` fault has damaged a file of the node since its last repair, calls `kill`, repairs the file and returns true.
+  bool repair_if_damaged(std::size_t node, const Kill& kill);
+
   void add_effects(run::FaultEffects& effects) const;
 
  private:
@@ -54,6 +57,7 @@ class NodeDisks {
     int corruptions = 0;                      ///< the number of active corrupt faults
     bool damaged = false;                     ///< true if an active corrupt fault has damaged a file
     bool has_refused = false;
+    bool awaits_repair = false;  ///< like `damaged`, but it stays true after the fault has ended
   };
 
   void set_trouble(std::size_t node);

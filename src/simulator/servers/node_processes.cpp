@@ -282,6 +282,17 @@ void NodeProcesses::break_disk(run::Node which, const run::Fault& fault, bool be
   run_node(node);
 }
 
+void NodeProcesses::repair_damaged_nodes() {
+  for (std::size_t number = 0; number < launch_.nodes; ++number) {
+    Node& node = nodes_[number];
+    const auto stop = [&] {
+      node.kill("killed, to repair its files" + events_.at_time());
+      if (node.traced_as_running) trace_stop(node, "", "is killed so that its damaged files can be repaired");
+    };
+    if (disks_.repair_if_damaged(number, stop)) run_node(node);
+  }
+}
+
 void NodeProcesses::set_paused(run::Node which, bool paused) {
   Node& node = nodes_.at(index(which));
   node.paused += paused ? 1 : -1;

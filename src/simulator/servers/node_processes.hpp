@@ -44,6 +44,8 @@ class NodeProcesses {
   void stop(run::Node which, const run::Fault& fault);
   void restart(run::Node which);
   void break_disk(run::Node which, const run::Fault& fault, bool begins);
+  /// Restarts each node that has a damaged file, with the file repaired. Such a node may rightly refuse to serve without exiting.
+  void repair_damaged_nodes();
   void set_paused(run::Node which, bool paused);
   /// Starts a node that rejoins the cluster (ChangeCommands::Hooks::returns). If `empties` is true, the node's data is erased first. The
   /// data is erased at once even if a fault delays the start, because the `add` command may read the node's directory.

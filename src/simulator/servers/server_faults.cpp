@@ -180,6 +180,7 @@ std::optional<std::string> beyond_runtime(const run::Scenario& config, RuntimeKi
     if (runtime == RuntimeKind::sim) continue;
     if (!runtime_has(runtime, type)) return needs_simulator(type.name);
     if (fault.torn) return "a crash with a torn write needs --runtime sim";
+    if (!fault.lost_to.empty()) return "a crash that loses messages needs --runtime sim";
     if (fault.in_sync) return "a crash during a sync needs --runtime sim";
     if (fault.with_clients) return "a partition that includes clients needs --runtime sim";
     if (fault.kind == run::Fault::Kind::hold && fault.amount == 0) return "a \"hold\" fault without \"amount\" needs --runtime sim";

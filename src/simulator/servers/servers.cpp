@@ -12,6 +12,7 @@
 
 #include "adapters/text/utf8.hpp"
 #include "src/simulator/clients/client_run.hpp"
+#include "src/simulator/run/aimed_crashes.hpp"
 #include "src/simulator/run/answer_faults.hpp"
 #include "src/simulator/run/fault_runner.hpp"
 #include "src/simulator/run/in_history.hpp"
@@ -116,6 +117,8 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     threads_.plan();
     if (!config_.schedule && config_.faults.focus && config_.faults.focus->kind == run::Focus::Kind::after_answers)
       answer_faults_.emplace(config_, changes_.members, faults_, std::bind_front(&StartedServers::due, this));
+    if (runtime_.kind() == RuntimeKind::sim && run::AimedCrashes::are_wanted(config_))
+      aimed_.emplace(config_, changes_.members, faults_, std::bind_front(&StartedServers::due, this));
     look_for_assertions();
   }
 
@@ -132,10 +135,20 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     hooks.began = [this](CallsOnDemand* sessions) {
       rounds_.begin(faults_, changes_, std::bind_front(&StartedServers::due, this), sessions);
     };
+    hooks.call_began = [this](const run::Call& call) {
+      if (aimed_ && call.operation != run::Operation::read) aimed_->update_began(call.session);
+    };
+    hooks.exchanges = [this](std::size_t session, run::Node node, run::Direction direction) {
+      if (direction == run::Direction::request) rounds_.requested(session, node);
+      if (aimed_) direction == run::Direction::request ? aimed_->requested(session, node) : aimed_->responded(now(), session, node);
+    };
     hooks.call_ended = [this](const EndedCall& ended) {
+      if (aimed_) aimed_->update_ended(ended.call.session, ended.status == Status::ok);
       if (ended.status == Status::ok) processes_.note_service(ended.heard, runtime_.now() - ended.took);
       rounds_.call_ended(ended);
     };
+    hooks.final_read_failed = std::bind_front(&StartedServers::repair_if_overdue, this);
+    hooks.tests_recovery = std::bind_front(&NodeProcesses::repair_damaged_nodes, &processes_);
     hooks.leader_of = std::bind_front(&WatchedRounds::likely_leader, &rounds_);
     hooks.had_round = std::bind_front(&WatchedRounds::had_round, &rounds_);
   }
@@ -159,6 +172,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       if (unavailable_.empty()) readiness_.await([this] { return all_run(nodes_); });
     }
     if (!change_commands_.failure().empty()) return true;
+    if (!readiness_.decided()) repair_if_overdue();
     if (!readiness_.decided() || now() < held_until_) return false;
     if (std::exchange(told_recovery_, true)) return true;
     if (!readiness_.ready()) {
@@ -193,6 +207,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       result.faults.push_back(met.fault);
       run::Fault& fault = result.faults.back();
       if (!met.over) fault.until = now();
+      if (!disks_.loses_power(fault)) fault.lost_to = {};
       if (fault.in_sync && fault.until < met.planned->until) fault.amount = met.planned->longest_wait();
     }
     result.coverage.faults = fault_effects();
@@ -271,6 +286,10 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       if (lasting_cut_ && lasting_cut_->side.contains(run::node_at(node))) fate.loss = run::Network::Loss::cut;
       if (answer_faults_ && !to_node && beside) answer_faults_->sent_to_client(now(), run::node_at(node), run::node_at(*beside));
       return fate;
+    };
+    links.fate = [this, usual = links.fate](run::Endpoint from, run::Endpoint to) {
+      if (aimed_) aimed_->sent_to_peer(now(), run::node_at(from));
+      return usual(from, to);
     };
     links.translated = launch_.translated_ports;
     if (config_.trace) links.trace = [this](run::TraceEvent event) { events_.trace(std::move(event)); };
@@ -410,6 +429,11 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     return own_faults_.idle() && !is_any_stopping && change_commands_.make_whole();
   }
 
+  /// A repair could hide wrong data from the final reads, so it comes only once the servers have failed to serve for a while.
+  void repair_if_overdue() {
+    if (healed_at_ && now() >= *healed_at_ + config_.settle + config_.liveness / 3) processes_.repair_damaged_nodes();
+  }
+
   [[nodiscard]] bool is_apart(run::Node node) const {
     const auto cuts_off = [&](const Met& met) {
       const bool is_cut = met.fault.kind == run::Fault::Kind::round || met.fault.kind == run::Fault::Kind::partition;
@@ -527,6 +551,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   NodeDisks disks_;
   WatchedRounds rounds_;
   std::optional<run::AnswerFaults> answer_faults_;
+  std::optional<run::AimedCrashes> aimed_;
   FaultCommands commands_;
   OwnFaults own_faults_;
   ChangeCommands change_commands_;

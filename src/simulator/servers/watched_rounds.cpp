@@ -116,6 +116,10 @@ void WatchedRounds::call_ended(const EndedCall& ended) {
   if (adversary_) adversary_->call_ended(now(), ended.call, succeeded, ended.heard);
 }
 
+void WatchedRounds::requested(std::size_t session, run::Node node) {
+  if (adversary_) adversary_->requested(now(), session, node);
+}
+
 void WatchedRounds::change_ended(run::Node node) {
   if (adversary_) adversary_->change_ended(now(), node);
 }

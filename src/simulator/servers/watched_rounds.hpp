@@ -33,6 +33,8 @@ class WatchedRounds {
   void syncs(run::Node node, run::Time takes);
   /// Call this when a packet has been delivered. The time in `arrival` is measured from the start of the history.
   void taken(const run::Arrival& arrival);
+  /// Call this when the session's client sends data to the node.
+  void requested(std::size_t session, run::Node node);
   void call_ended(const EndedCall& ended);
   void change_ended(run::Node node);
   /// Call this when a fault begins or ends. If the fault begins a round, returns the round's number; otherwise returns 0.

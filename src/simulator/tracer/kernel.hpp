@@ -42,6 +42,7 @@ class Kernel final : public Simulator {
   void set_drift(HostId id, std::int64_t parts_per_million) override { host(id).drift_ppm = parts_per_million; }
   void set_clock_offset(HostId id, Nanos offset) override;
   void go_silent(HostId id) override { network_->set_silent(id, true); }
+  void lose_in_flight(HostId from, HostId to) override { network_->lose_in_flight(from, to); }
   Aftermath forget_unsynced(HostId id, Outage outage) override { return on_disk(id, &Disk::forget_unsynced, outage); }
   void during_sync(HostId id, std::function<void()> then) override;
   void sync_disk(HostId id) override { on_disk(id, &Disk::end_sync_of_all, UINT64_MAX); }

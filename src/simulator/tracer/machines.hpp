@@ -66,6 +66,9 @@ class Machines {
  public:
   /// Begins a power failure: the host sends no packets until a program starts on it again. Call this before killing the host's programs.
   virtual void go_silent(HostId host) = 0;
+  /// Drops the data that `from` has sent to `to`, and that has not been delivered. Precondition: `from` is silent, so that a connection
+  /// loses only its end.
+  virtual void lose_in_flight(HostId from, HostId to) = 0;
   /// Call this when the host restarts. Soon afterwards, the host receives duplicates of some datagrams that were sent to it earlier.
   virtual void repeat_old_datagrams(HostId host) = 0;
   /// Completes a power failure: the host's directory loses some or all of the changes that were not durable.

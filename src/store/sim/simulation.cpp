@@ -32,6 +32,8 @@ Simulation::Simulation(const RunConfig& config)
     due(run_.schedule[i].at, i, true);
     due(run_.schedule[i].until, i, false);
   }
+  const bool may_crash = config.nodes >= 3 || config.faults.down_max != 0;  // by default, only a minority may
+  if (may_crash && run::AimedCrashes::are_wanted(config)) aimed_.emplace(config, run::kNoChanges.members, faults_, std::bind_front(&Simulation::due, this));
   events_.add({.at = config.duration, .kind = Event::Kind::heal});
   for (std::size_t i = 0; i < machines_.size(); ++i) {
     Random clock = random_.fork(run::kClocks).fork(i);
@@ -50,6 +52,7 @@ RunResult Simulation::run() {
     handle(event);
   }
   run_.ended = now_;
+  if (aimed_) run_.schedule = faults_.as_run();
   run_.fault_effects = faults_.effects();
   network_.add_effects(run_.fault_effects);
   if (!config_.schedule) add_asked(config_, config_.protocol->managed, run_.fault_effects);
@@ -139,6 +142,7 @@ void Simulation::crash(Node node, const Fault& fault, std::size_t number) {
     make_durable(machine);
   }
   if (wipe) machine.durable.clear();
+  lose_messages(node, fault.lost_to);
   machine.protocol.reset();
   if (index(node) < protocols_.size()) protocols_[index(node)] = nullptr;
   machine.unsynced.clear();
@@ -157,6 +161,13 @@ void Simulation::crash(Node node, const Fault& fault, std::size_t number) {
       for (auto& [token, held] : held_by_) held.by.erase(node);
     }
     release_answers();
+  }
+}
+
+void Simulation::lose_messages(Node from, NodeSet to) {
+  for (MessageUnderWay& message : pool_) {
+    const bool is_to_peer = message.to < machines_.size() && to.contains(node_at(message.to));
+    if (message.from == index(from) && is_to_peer && message.arrives_at >= now_) message.is_lost = true;
   }
 }
 
@@ -302,7 +313,9 @@ void Simulation::transmit(run::Endpoint from, run::Endpoint to, std::variant<std
     if (std::find(config_.replay.prompt.begin(), config_.replay.prompt.end(), link) != config_.replay.prompt.end()) fate = {.delay = config_.faults.delay_min, .number = fate.number};
   }
   const auto* bytes = std::get_if<std::string>(&content);
+  if (const auto* reply = std::get_if<Reply>(&content); aimed_ && reply != nullptr && reply->answer.outcome == Outcome::ok) aimed_->responded(now_, index(reply->token.session), node_at(from));
   if (bytes != nullptr) {
+    if (aimed_ && from != to && to < config_.nodes) aimed_->sent_to_peer(now_, node_at(from));
     ++run_.count.sent;
     run_.count.bytes += bytes->size();
     if (config_.watch_messages) config_.watch_messages(*bytes);
@@ -320,6 +333,7 @@ void Simulation::transmit(run::Endpoint from, run::Endpoint to, std::variant<std
     return;
   }
   const auto put = [&](MessageUnderWay message, Time delay) {
+    message.arrives_at = now_ + delay;
     std::uint64_t place = pool_.size();
     if (free_.empty()) {
       pool_.push_back(std::move(message));
@@ -338,19 +352,20 @@ void Simulation::arrive(const Event& event) {
   if (event.who < machines_.size()) {
     Machine& machine = machines_[event.who];
     const Node node = node_at(event.who);
-    if (machine.protocol != nullptr && held_back(machine, event)) return;
+    if (machine.protocol != nullptr && !pool_[event.what].is_lost && held_back(machine, event)) return;
     MessageUnderWay message = std::move(pool_[event.what]);
     free_.push_back(event.what);
     const auto* bytes = std::get_if<std::string>(&message.content);
-    if (machine.protocol == nullptr) {
+    if (machine.protocol == nullptr || message.is_lost) {
       ++run_.count.lost;
       if (config_.trace && bytes != nullptr) {
-        trace({.at = now_, .what = TraceEvent::What::dropped, .node = node_at(message.from), .peer = node, .message = message.number, .text = "the receiver is down"});
+        trace({.at = now_, .what = TraceEvent::What::dropped, .node = node_at(message.from), .peer = node, .message = message.number, .text = message.is_lost ? "the sender crashed" : "the receiver is down"});
       }
       return;
     }
     if (bytes == nullptr) {
       const auto& request = std::get<ClientRequest>(message.content);
+      if (aimed_) aimed_->requested(index(request.token.session), node);
       if (config_.replay.hold_answers && request.command.operation != Operation::read) held_by_.try_emplace(request.token);
       if (config_.trace) trace({.at = now_, .what = TraceEvent::What::asked, .node = node, .token = request.token, .text = text_of(request.command)});
       return step(node, request);
@@ -381,11 +396,13 @@ void Simulation::begin_at(Session session, Time at) {
 }
 
 void Simulation::invoked(std::size_t operation, const Token& token) {
+  if (aimed_ && run_.operations[operation].command.operation != Operation::read) aimed_->update_began(index(token.session));
   if (!config_.trace) return;
   trace({.at = now_, .what = TraceEvent::What::invoked, .token = token, .operation = operation, .text = text_of(run_.operations[operation].command)});
 }
 
 void Simulation::completed(std::size_t operation, const Token& token) {
+  if (aimed_) aimed_->update_ended(index(token.session), run_.operations[operation].status == Completed::Status::ok);
   if (!config_.trace) return;
   trace({.at = now_, .what = TraceEvent::What::completed, .token = token, .operation = operation, .text = std::string(name_of(run_.operations[operation].status))});
 }

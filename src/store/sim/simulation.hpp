@@ -10,7 +10,7 @@
 #include "src/store/client/driver.hpp"
 #include "src/store/run/run.hpp"
 #include "src/store/sim/event_queue.hpp"
-#include "src/simulator/run/fault_runner.hpp"
+#include "src/simulator/run/aimed_crashes.hpp"
 #include "src/simulator/run/network.hpp"
 
 namespace clio::store {
@@ -49,6 +49,8 @@ struct MessageUnderWay {
   std::uint64_t number = 0;  ///< on its link
   bool second = false;       ///< the duplicate
   std::variant<std::string, ClientRequest, Reply> content;
+  Time arrives_at = 0;
+  bool is_lost = false;      ///< its sender has crashed (Fault::lost_to)
 };
 
 /// A run in the making (see simulate()).
@@ -66,6 +68,7 @@ class Simulation final : private Driver::World, private run::FaultRunner::Nodes 
   void due(Time at, std::size_t fault, bool begins);
   void announce(const Fault& fault, bool begins) override;
   void crash(Node node, const Fault& fault, std::size_t number) override;
+  void lose_messages(Node from, NodeSet to);
   void restart(Node node) override;
   void set_paused(Node node, bool paused) override;
   void set_slow(Node node, Time step) override { machines_[index(node)].step_time = step; }
@@ -105,6 +108,7 @@ class Simulation final : private Driver::World, private run::FaultRunner::Nodes 
   EventQueue events_;
   run::Network network_;
   run::FaultRunner faults_{run_.schedule, network_, *this};
+  std::optional<run::AimedCrashes> aimed_;
   std::vector<Machine> machines_;
   std::vector<const Protocol*> protocols_;  ///< of the replicas, for the invariants
   std::unique_ptr<Invariants> invariants_;

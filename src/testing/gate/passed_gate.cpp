@@ -14,6 +14,9 @@
 namespace clio::gate {
 namespace {
 
+// More seeds of the same faults would not test the missing ones.
+constexpr const char* kSwarmAdvice = R"(next: set "faults": {"swarm": "swarm"} to try all kinds of fault, and then run more seeds)";
+
 /// " on 3 and 5 nodes". Empty if Clio has not started them, or they have roles.
 std::string nodes_text(const CaseResult& one) {
   std::vector<std::string> sizes;
@@ -68,7 +71,10 @@ std::string passed_gate_text(const GateResult& result, const Rerun& rerun, std::
   for (const std::string& line : known_lines(result)) text += paragraph("known: " + line);
   for (const std::string& line : stable_latencies(result)) text += paragraph("stable latency: " + line);
   for (const std::string& line : stalest_reads(result, Detail::brief)) text += paragraph("least staleness bound: " + line);
-  if (const std::string next = next_text(result, rerun); !next.empty()) text += "  " + printable(next) + "\n";
+  const bool has_swarm = coverage.values.contains("faults");
+  const bool needs_swarm = rerun.is_editable && !has_swarm && !run::untried_families(coverage).empty();
+  const std::string next = needs_swarm ? kSwarmAdvice : next_text(result, rerun);
+  if (!next.empty()) text += "  " + printable(next) + "\n";
   for (const std::string& line : rerun.is_editable ? calibration_advice(result) : std::vector<std::string>())
     text += "  " + printable(line) + "\n";
   return rerun.has_summary ? text + "  details: " + printable(folder_of(result, {.folder = "summary.md"})) + "\n" : text;

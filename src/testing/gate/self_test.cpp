@@ -51,6 +51,14 @@ const Condition kApart{"often apart", {{"ops", "500"}, {"keys", "8"}, {"read-rat
 const Condition kCrashing{"often crashing", {{"snapshot-every", "5"}, {"faults", "all,crash_every=60000,crash_for=40000"}}};
 /// Leaders are lost and cut off, answers are lost, the log is compacted all the time.
 const Condition kRough{"rough", {{"cas-ratio", "0.3"}, {"snapshot-every", "3"}, {"faults", "all,crash_every=120000,loss=0.12,partition_every=200000,partition_for=250000"}}};
+/// Clients retry many requests, at nodes that have just restarted from a snapshot.
+const Condition kRetrying{"often retrying", {{"cas-ratio", "0.5"}, {"snapshot-every", "1"}, {"clients", "10"}, {"faults", "crash_every=60000,crash_for=20000,loss=0.2,down_max=2"}}};
+/// A node is back before the ballots that it has seen are over.
+const Condition kRestarting{"restarting at once", {{"faults", "all,crash_every=20000,crash_for=3000"}}};
+/// Several reads overlap each write while it spreads.
+const Condition kBusyKey{"one busy key", {{"keys", "1"}, {"read-ratio", "0.8"}, {"think", "1000"}, {"faults", "all,loss=0.2"}}};
+/// A leader stays away until its successor has served.
+const Condition kLongApart{"long apart", {{"think", "30000"}, {"read-ratio", "0.7"}, {"faults", "partition_every=300000,partition_for=600000,pause_every=300000,pause_for=400000"}}};
 const Condition kWaiting{"writes wait for two backups", {{"wait-for", "2"}}};
 const Condition kNobodyFails{"nobody fails", {{"faults", "delay,loss,duplication,reordering,clock,disk"}}};
 const Condition kPulled{"pulled", {{"when", "pull"}}};
@@ -68,7 +76,10 @@ constexpr Bringing kBringingOut[] = {
     {"async-primary-backup", "lies-about-completion", &kWaiting},
     {"async-primary-backup", "forgets-context", &kNobodyFails},
     {"causal", "not-durable", &kCrashing},
-    {"multi-paxos", "snapshot-loses-sessions", &kRough},
+    {"quorum", "no-read-write-back", &kBusyKey},
+    {"paxos", "forgotten-promise", &kRestarting},
+    {"multi-paxos", "snapshot-loses-sessions", &kRetrying},
+    {"multi-paxos", "unsafe-lease", &kLongApart},
 };
 
 /// What a protocol promises and is caught at depends on how it is run; cases beside the usual one of each read policy.

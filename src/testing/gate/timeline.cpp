@@ -62,7 +62,7 @@ std::string fault_text(const run::Fault& fault, const Course& course) {
   if (fault.kind == run::Fault::Kind::round && fault.side.size() > 1)
     return "round in which only " + joined(fault.side, ", ", [&](run::Node node) { return node_name(node, course.roles); }) + " can talk";
   const bool loses_power = fault.kind == run::Fault::Kind::crash && !fault.kill && course.has_power_failures;
-  return label_of(fault, course.roles) + (loses_power ? " (power failure)" : "");
+  return label_of(fault, course.roles) + (loses_power ? " (power failure)" : "") + lost_messages_text(fault, course.roles);
 }
 
 /// All faults if there are few, or else those that overlap the operations, if these are few.

@@ -10,6 +10,7 @@
 #include <numeric>
 #include <utility>
 
+#include "src/simulator/run/fault_table.hpp"
 #include "src/support/text/joined.hpp"
 #include "src/support/text/words.hpp"
 #include "src/testing/maelstrom/fields.hpp"
@@ -173,6 +174,14 @@ std::vector<Fault> faults_of(const Test& test) {
   }
   std::stable_sort(faults.begin(), faults.end(), [](const Fault& a, const Fault& b) { return a.at < b.at; });
   return faults;
+}
+
+Scenario kill_settings_of(const Test& test) {
+  Scenario settings = world_of(test);
+  if (test.swarm || std::ranges::count(test.nemeses, Fault::Kind::crash) == 0) return settings;
+  settings.faults = run::faults_named(*type_of(Fault::Kind::crash).in_nodes).value();
+  settings.duration = test.time_limit;
+  return settings;
 }
 
 std::string text_of(const Fault& fault, const Test& test) {

@@ -63,6 +63,7 @@ void Network::send(Message message) {
   ++(of_client ? traffic_.clients : traffic_.servers).sent;
   if (!of_client) ++sent_by_type_[message.type];
   if (echo_.sent != nullptr) *echo_.sent << ":send " << envelope(message) << '\n';
+  if (watcher_) watcher_(message);
   carry(std::move(message), false);
 }
 

@@ -65,6 +65,8 @@ class Network final : public run::FaultRunner::Links {
   [[nodiscard]] bool is_node(Address address) const { return address < test_.nodes.size(); }
   [[nodiscard]] bool is_client(Address address) const { return address >= test_.nodes.size() + std::size(kServiceNames); }
 
+  /// Calls `watcher` for each message that is sent.
+  void watch(std::function<void(const Message&)> watcher) { watcher_ = std::move(watcher); }
   /// Sends a message. The destination's receiver is always called asynchronously.
   void send(Message message);
   /// Returns the line that a node reads for this message, without the newline.
@@ -84,6 +86,8 @@ class Network final : public run::FaultRunner::Links {
   [[nodiscard]] std::string commonest_type() const;
 
  private:
+  std::function<void(const Message&)> watcher_;
+
   struct Endpoint {
     std::string name;
     Receiver receiver;

@@ -16,6 +16,7 @@
 
 #include "adapters/input/temporary.hpp"
 #include "adapters/text/shell_word.hpp"
+#include "src/simulator/run/aimed_crashes.hpp"
 #include "src/simulator/runtime/crash_reason.hpp"
 #include "src/simulator/runtime/line_patterns.hpp"
 #include "src/simulator/runtime/visit.hpp"
@@ -149,7 +150,28 @@ class Conductor final : private run::FaultRunner::Nodes {
       due(fault_runner_.schedule()[i].at, i, true);
       due(fault_runner_.schedule()[i].until, i, false);
     }
+    if (!test_.faults && !test_.scenario && runtime_.kind() == RuntimeKind::sim && run::AimedCrashes::are_wanted(kill_settings_)) {
+      aimed_.emplace(kill_settings_, run::kNoChanges.members, fault_runner_, std::bind_front(&Conductor::due, this));
+      network_.watch(std::bind_front(&Conductor::aim_at, this));
+    }
     return await([this](std::function<void()> done) { workers_->run_main_phase(std::move(done)); });
+  }
+
+  void aim_at(const Message& message) {
+    const Micros now = runtime_.now() - run_.began;
+    const bool is_from_node = network_.is_node(message.writer());
+    if (network_.is_client(message.writer()) && network_.is_node(message.to)) {
+      const bool changes_nothing = message.type == "read" || message.type == "poll" || message.type == "list_committed_offsets";
+      if (changes_nothing || message.type == "init" || message.type == "topology") return;
+      aimed_->update_began(message.from);
+      aimed_->requested(message.from, run::node_at(message.to));
+    } else if (is_from_node && network_.is_client(message.to)) {
+      const bool succeeded = message.type.ends_with("_ok");
+      if (succeeded) aimed_->responded(now, message.to, run::node_at(message.writer()));
+      aimed_->update_ended(message.to, succeeded);
+    } else if (is_from_node) {
+      aimed_->sent_to_peer(now, run::node_at(message.writer()));
+    }
   }
 
   void due(Micros at, std::size_t fault, bool begins) {
@@ -262,7 +284,9 @@ class Conductor final : private run::FaultRunner::Nodes {
   std::unique_ptr<Workers> workers_;
   const LinePatterns fail_on_ = LinePatterns::of(test_.fail_on).value();
   const Scenario world_ = world_of(test_);
+  const Scenario kill_settings_ = kill_settings_of(test_);
   run::FaultRunner fault_runner_;
+  std::optional<run::AimedCrashes> aimed_;
   std::map<run::Node, int> kills_, pauses_;  ///< how many are going on; in a scenario they may overlap
   std::deque<Node> nodes_;
   Run run_;

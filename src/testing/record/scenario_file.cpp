@@ -210,6 +210,8 @@ void read_schedule(const OrderedJson& json, run::Scenario& config, const store::
     if (fault.kind == Kind::clock) fault.amount = members.number("amount", -kLongest, kLongest);
     if (fault.kind == Kind::crash) fault.torn = members.truth("torn", false);
     if (fault.kind == Kind::crash && servers) fault.kill = members.truth("kill", false), fault.in_sync = members.truth("in_sync", false);
+    if (const OrderedJson* const peers = fault.kind == Kind::crash ? members.find("lost_to") : nullptr) fault.lost_to = node_set(*peers, where + ".lost_to", reachable, config.roles);
+    if (fault.kill && !fault.lost_to.empty()) throw WrongMember{where + " has both \"kill\" and \"lost_to\"; the kernel still sends the messages of a killed process"};
     if (fault.in_sync) fault.amount = members.number("amount", 1, kLongest, 0);
     if (fault.kill && fault.torn) throw WrongMember{where + " has both \"kill\" and \"torn\"; torn writes need a power failure, but \"kill\" only kills the process"};
     if (fault.kind == Kind::partition && servers) fault.with_clients = members.truth("with_clients", false);
@@ -378,6 +380,7 @@ std::string text_of_run(OrderedJson json, const ScenarioStory& scenario, const r
         for (const store::Node node : fault.side) one["side"].push_back(name_of_node(node));
         for (const store::Node node : fault.other_side) one["against"].push_back(name_of_node(node));
       }
+      for (const store::Node node : fault.lost_to) one["lost_to"].push_back(name_of_node(node));
       if ((fault.amount != 0 || fault.kind == run::Fault::Kind::clock) && (!partition || fault.cut == run::Cut::flapping)) one["amount"] = fault.amount;
       run::Fault::fields(fault, [&](const char* name, const auto& member) {
         if constexpr (std::is_same_v<decltype(member), const bool&>) {

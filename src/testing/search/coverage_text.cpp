@@ -199,8 +199,19 @@ std::string tested_in_brief(const Coverage& coverage) {
   return joined(parts, ", ");
 }
 
+std::vector<std::string> untried_families(const Coverage& coverage) {
+  if (coverage.exposed_us == 0) return {};  // Clio did not control the faults
+  const auto lacks = [&](std::string_view kind) { return !coverage.faults.contains(kind); };
+  std::vector<std::string> families;
+  if (lacks("crash")) families.emplace_back("crashes");
+  if (lacks(kPowerFailures) && coverage.simulated_runs > 0) families.emplace_back("power failures");
+  if (lacks("partition") && lacks("round")) families.emplace_back("partitions");
+  if (lacks("pause")) families.emplace_back("pauses");
+  return families;
+}
+
 std::vector<std::string> untested_in_brief(const Coverage& coverage) {
-  std::vector<std::string> all;
+  std::vector<std::string> all = untried_families(coverage);
   for (const auto& [setting, values] : coverage.values) {
     const std::vector<std::string> untried = names_where(values, [](std::uint64_t runs) { return runs == 0; });
     if (untried.empty() || !is_size_or_object(setting)) continue;

@@ -12,6 +12,8 @@ namespace clio::run {
 
 /// Summarises in one sentence what the runs tested: the operations, the main faults and the user's own checks.
 [[nodiscard]] std::string tested_in_brief(const Coverage& coverage);
+/// Lists the main families of faults that no run had enabled, such as "partitions".
+[[nodiscard]] std::vector<std::string> untried_families(const Coverage& coverage);
 /// Lists what the runs did not test, in short phrases such as "race conditions". Gaps caused by a configuration mistake are not included.
 [[nodiscard]] std::vector<std::string> untested_in_brief(const Coverage& coverage);
 /// Returns a count such as "2 crashes" for each kind of fault that was injected.

@@ -273,6 +273,8 @@ bool fewer_nodes(Shrinker& shrinker) {
       const Fault::Links alone = links_of_node(node_at(node), shrinker.best().nodes);
       if (alone.size() < now().blocked.size()) changed |= try_fault(shrinker, i, [&](Fault& fault) { fault.blocked = alone; });
       if (now().nodes.size() > 1) changed |= try_fault(shrinker, i, [&](Fault& fault) { std::erase(fault.nodes, node_at(node)); });
+      if (now().lost_to.contains(node_at(node)))
+        changed |= try_fault(shrinker, i, [&](Fault& fault) { fault.lost_to.erase(node_at(node)); });
     }
   }
   return changed;

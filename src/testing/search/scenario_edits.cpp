@@ -64,12 +64,13 @@ std::vector<ChanceFault> listed_chance_faults() {
   all.push_back({"garbage", [](Scenario& scenario) { scenario.faults.garbage = 0; }});
   all.push_back({"disk", [](Scenario& scenario) {
                    Faults& faults = scenario.faults;
-                   faults.forgets = 0;
+                   const bool had_power_failures = std::exchange(faults.forgets, 0) != 0;
                    faults.sync = Faults().sync;
                    faults.torn = faults.kills = faults.in_sync = faults.garbage = 0;
                    for (Fault& fault : *scenario.schedule) {
                      if (fault.in_sync) fault.amount = 0;
                      fault.torn = fault.kill = fault.in_sync = false;
+                     if (had_power_failures) fault.lost_to = {};
                    }
                  }});
   return all;
@@ -195,6 +196,7 @@ Scenario on_fewer_nodes(Scenario scenario, std::size_t nodes, std::size_t group)
   for (Fault& fault : *scenario.schedule) {
     fault.side = all_moved(fault.side);
     fault.other_side = all_moved(fault.other_side);
+    fault.lost_to = all_moved(fault.lost_to);
     std::ranges::transform(fault.nodes, fault.nodes.begin(), moved);
   }
   scenario.nodes = kept.size();
@@ -245,6 +247,7 @@ Scenario without_faults(Scenario scenario, std::string_view kind) {
     if (fault.kind != Fault::Kind::crash) continue;
     fault.kill = true;
     fault.torn = false;
+    fault.lost_to = {};
   }
   return scenario;
 }

@@ -37,6 +37,8 @@ std::string advice_on_starving(const Coverage& coverage) {
     advice += ". With injected delays, disk syncs could take up to " + milliseconds_text(coverage.slowest_us) +
               "; if that is too slow, lower \"slow_sync\" in the fault list (or \"slowest\" for a swarm)";
   }
+  if (coverage.faults.contains(name_of(Fault::Kind::round)))
+    advice += ". If a failover takes longer than the swarm's time scale, add its duration to the fault list, as in \"swarm,scale=10s\"";
   const bool had_faults = std::any_of(coverage.faults.begin(), coverage.faults.end(), comes_and_goes);
   return advice + (had_faults || advice.empty() ? ". If faults are the cause, inject fewer or shorter faults" : "");
 }

@@ -149,10 +149,11 @@ std::optional<Cause> IncludedStore::cause(const Scenario& scenario, const Histor
                                           const Counterexample& counterexample, const std::function<bool(const History&)>& violates) const {
   store::RunConfig config = worlds_.of(scenario).of_store();
   config.trace = true;
-  return cause_of(config, store::simulate(config), history, model, counterexample,
-                  [&](const store::RunConfig& changed, const store::RunResult& made) {
-                    return violates(with_bound(history_of(made, changed, header_of(changed)), reading().staleness));
-                  });
+  const store::RunResult run = store::simulate(config);
+  config.schedule = run.schedule;  // otherwise an aimed crash would follow each change to another time
+  return cause_of(config, run, history, model, counterexample, [&](const store::RunConfig& changed, const store::RunResult& made) {
+    return violates(with_bound(history_of(made, changed, header_of(changed)), reading().staleness));
+  });
 }
 
 }  // namespace clio::run

@@ -91,6 +91,7 @@ TestDescription Worlds::of_seed(std::uint64_t seed) const {
   if (scale_min_ != 0) config.faults.swarm->scale_min = scale_min_;
   config.faults.swarm->slowest = slowest_;
   config.faults.swarm->suits_rounds = suits_rounds_;
+  if (is_leaderless_) config.faults.swarm->is_leaderless = true;
   auto* const protocol = std::get_if<store::Setup>(&test.what);
   if (protocol == nullptr) {
     constexpr std::size_t kStartsPerBoot = 5;
@@ -238,6 +239,7 @@ bool Worlds::survey_failover(Survey& survey, const Scenario& calm, bool real_tim
   }
   if (swarm.scale == 0) scale_ = failover.scale;
   if (adapts) suits_rounds_ = design == kWithLeader || design == kPeersTalk || (several.nodes > 1 && !failover.is_measured);
+  is_leaderless_ = failover.is_measured && design == kPeersTalk && !test_.is(kProtocol);
   if (adapts && (several.nodes == 1 || failover.is_measured)) calibrated_.calibration[design] = 1;
   if (calibrated_.calibration.contains(kPeersTalk)) calibrated_.calibration[kWithoutLeader] = 1;
   if (swarm.scale == 0 && failover.is_measured && !failover.interrupts) {

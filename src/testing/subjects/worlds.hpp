@@ -70,6 +70,7 @@ class Worlds {
   mutable Time scale_, scale_min_ = 0;
   mutable Time slowest_ = 0;                  ///< the longest time that a disk sync may take; 0 if not measured
   mutable std::optional<bool> suits_rounds_;  ///< whether rounds are a good way to test the subject, if known
+  mutable bool is_leaderless_ = false;
   mutable Coverage calibrated_;
   mutable Calibration measured_;
   mutable bool draws_lists_ = false, lacks_cas_ = false;

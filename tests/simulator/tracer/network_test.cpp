@@ -413,6 +413,20 @@ print(attempt(talking.recv, 1), seconds() >= 20, select.select([idle], [], [], 1
   EXPECT_EQ(printed(peer), "ETIMEDOUT 8\nETIMEDOUT 10\nno answer\nECONNRESET True []\n");
 }
 
+TEST_F(SimulatedNetworkTest, AHostWithoutPowerMayLoseTheEndOfAStream) {
+  fate = [](const Packet& packet) { return Fate{.delay = packet.bytes == "b" ? 5 * kSecond : kMillisecond}; };
+  const SimulatedProgram& victim = server(R"(
+s = accept(listener())
+for part in (b'a', b'b', b'c'): s.send(part); time.sleep(0.1)
+s.close(); time.sleep(1000))");
+  const SimulatedProgram& peer = client("s = connected(); print(s.recv(9), select.select([s], [], [], 20)[0])");
+  run->run_for(2 * kSecond);
+  simulator().go_silent(0);
+  simulator().lose_in_flight(0, 1);
+  simulator().kill(victim.id);
+  EXPECT_EQ(printed(peer), "b'a' []\n");
+}
+
 TEST_F(SimulatedNetworkTest, AConnectEndsAlthoughItsPeerLosesPowerTwice) {
   fate = [](const Packet& /*packet*/) { return Fate{.delay = 2 * kSecond}; };
   const SimulatedProgram& victim = server("l = listener(); time.sleep(1000)");

@@ -45,7 +45,7 @@ TEST(GateConfiguration, MakesACaseOfEachSubjectWorkloadAndFaultSet) {
             "no fencing / few keys / crashes\n"
             "ours\n"
             "theirs / reads\n");
-  EXPECT_EQ(config->cases[1].runs->describe(1).options, "--protocol primary-backup --nodes 5 --ops 60 --keys 1 --faults loss=0.02,crash_every=500000 --seed 1");
+  EXPECT_EQ(config->cases[1].runs->describe(1).options, "--protocol primary-backup --nodes 5 --ops 60 --keys 1 --faults loss=0.02,crash_every=500000,aimed=0.6,early_crash=1,in_flight=0.75 --seed 1");
   EXPECT_EQ(config->seeds.from, 5u);
   EXPECT_EQ(config->seeds.count, 20u);
   EXPECT_EQ(config->cases[0].limits.timeout.count(), 3000);

@@ -59,7 +59,7 @@ TEST_F(CoveredGate, NamesAnOperationThatItLeavesOut) {
   use_swarm();
   EXPECT_EQ(gate(), 0) << said();
   EXPECT_TRUE(warns("no-cas")) << said();
-  EXPECT_NE(said().find("not tested: compare-and-set"), std::string::npos) << said();
+  EXPECT_NE(said().find("not tested: crashes, power failures, compare-and-set"), std::string::npos) << said();
 }
 
 TEST_F(CoveredGate, DealsOutTheValuesOfAChoice) {

@@ -127,7 +127,7 @@ TEST_F(GateOfServers, NamesAllKeysThatStayUnreadable) {
   EXPECT_EQ(failure().grade, Grade::not_available);
   EXPECT_NE(failure().what.find("k1 and k2 could not be read"), std::string::npos) << said();
   EXPECT_EQ(failure().output, "the last read of k1 and k2: unknown\nthe last error of the server of n0: error: bad checksum in k2\n");
-  EXPECT_EQ(said().find("--liveness"), std::string::npos) << said();
+  EXPECT_NE(said().find("--liveness"), std::string::npos) << said();
 }
 
 TEST_F(GateOfServers, OffersMoreTimeToServersThatAnswerNothing) {

@@ -61,7 +61,7 @@ constexpr const char* kSplits = "partition,partition_every=1000000,partition_for
 
 INSTANTIATE_TEST_SUITE_P(All, GalleryOfStores,
                          testing::ValuesIn<std::vector<Exhibit>>({
-                             {"none", 0, "107 successful operations, 13 crashes", R"({"nodes": 3})",
+                             {"none", 0, "105 successful operations, 13 crashes", R"({"nodes": 3})",
                               std::string(kRestarts) + "," + kSplits},
                              {"reads-time-out", 3, "no result was checked", R"({"available": false, "settings": {"read-ratio": 0.1}})"},
                              {"reads-starve", 3, "no read succeeded", R"({"settings": {"read-ratio": 0.1}})"},
@@ -79,7 +79,8 @@ INSTANTIATE_TEST_SUITE_P(All, GalleryOfStores,
                              {"garbage", 3, "could not be used"},
                              {"drops-writes", 1, "linearizable is violated"},
                              {"fails-but-writes", 1, "linearizable is violated"},
-                             {"keeps-nothing", 0, "no \"crash\" fault was injected", R"({"settings": {"think": 0}})", "crash"},
+                             {"keeps-nothing", 0, "no \"crash\" fault was injected", R"({"settings": {"think": 0}})", "crash_every=4s"},
+                             {"keeps-nothing", 1, "linearizable is violated", R"({"settings": {"think": 0}})", "crash"},
                              {"keeps-nothing", 1, "linearizable is violated", "{}", kRestarts},
                              {"mostly-silent", 0, "of the operations succeeded"},
                              {"cas-fails", 0, "no cas operation ever succeeded", R"({"settings": {"cas-ratio": 0.3}})"},

@@ -121,7 +121,7 @@ TEST_F(GateOfRounds, DrawListsIfTheClientAppendsAndSaySoOnceIfNot) {
   EXPECT_TRUE(has_said("--object list") && !has_said("could not append")) << said();
 
   EXPECT_EQ(gate(), 0) << said();
-  EXPECT_NE(said().find("not tested: registers"), std::string::npos) << said();
+  EXPECT_NE(said().find("not tested: crashes, power failures, registers"), std::string::npos) << said();
 
   set_flaws("");
   subject().update({{"nodes", 1}, {"client", "exec /usr/bin/python3 -S tiny_store.py client {ports}"}});

@@ -92,7 +92,8 @@ TEST(FocusedWorlds, KeepToTheirList) {
   }
   for (const Scenario& world : worlds_with(Focus::Kind::outage, "swarm,down_max=1"))
     EXPECT_LE(std::ranges::count(schedule_of_servers(world, kNoChanges), Fault::Kind::crash, &Fault::kind), 1);
-  EXPECT_EQ(faults_of_servers("swarm,rounds=3", RuntimeKind::sim).error(), "found \"rounds=3\"; expected rounds=often or rounds=rare");
+  EXPECT_EQ(faults_of_servers("swarm,rounds=3", RuntimeKind::sim).error(),
+            "found \"rounds=3\"; expected rounds=often, rounds=rare or rounds=leaderless");
 }
 
 struct NodesWithoutEffects final : FaultRunner::Nodes {

@@ -43,7 +43,7 @@ class Game final : private FaultRunner::Nodes {
   }
 
   Scenario scenario;
-  bool serves = true;
+  bool serves = true, has_leader = true;
   std::vector<Fault> schedule;
   std::vector<Call> calls;
   std::optional<Time> ended;
@@ -66,8 +66,11 @@ class Game final : private FaultRunner::Nodes {
     EXPECT_GT(call.at, now_);
     EXPECT_TRUE(busy_.insert(call.session).second);
     calls.push_back(call);
+    agenda_.emplace(call.at, [this, call] { rounds_->requested(now_, call.session, node_at(call.session % scenario.nodes)); });
+    for (Time step = 1; !has_leader && step <= 8; ++step)
+      agenda_.emplace(call.at + step * kStep / 4, [this] { rounds_->stepped(now_, node_at(0), false); });
     agenda_.emplace(call.at + 4 * kStep, [this, call] {
-      const bool succeeds = serves && side_.contains(leader_);
+      const bool succeeds = serves && (has_leader ? side_.contains(leader_) : !side_.empty());
       if (succeeds && call.operation == Operation::read) read_leaders.insert(leader_);
       busy_.erase(call.session);
       rounds_->call_ended(now_, call, succeeds, succeeds ? NodeSet().with(leader_) : NodeSet());
@@ -96,7 +99,7 @@ class Game final : private FaultRunner::Nodes {
     if (fault.kind != Fault::Kind::round) return;
     ++round_;
     side_ = begins && fault.side.size() >= majority(scenario.nodes) ? fault.side : NodeSet();
-    if (!side_.empty() && !side_.contains(leader_)) in_round(kElection, &Game::elect);
+    if (has_leader && !side_.empty() && !side_.contains(leader_)) in_round(kElection, &Game::elect);
   }
   void crash(Node /*node*/, const Fault& /*fault*/, std::size_t /*number*/) override {}
   void restart(Node /*node*/) override {}
@@ -159,6 +162,43 @@ TEST(PlayedRounds, MayGiveANewLeaderOtherFollowers) {
   EXPECT_EQ(followers.size(), 3U);
   EXPECT_EQ(voters.intersected(followers), NodeSet().with(voters.at(0)));
   EXPECT_EQ(game.steps_after_elections, std::vector<std::size_t>{0});
+}
+
+TEST(PlayedRounds, MayThenConnectTheNodesThatMissedTheUpdate) {
+  Game game("rounds", 1, 5);
+  game.scenario.workload.opening_reads = false;
+  game.odds() = {.rounds = 3,
+                 .time_scale = 300 * kMillisecond,
+                 .round_trip = kMillisecond,
+                 .new_followers_probability = 1,
+                 .missed_update_probability = 1};
+  game.play();
+  std::erase_if(game.schedule, [](const Fault& fault) { return fault.side.empty(); });
+  ASSERT_EQ(game.schedule.size(), 3U);
+  const NodeSet followers = game.schedule[1].side, others = game.schedule[2].side;
+  EXPECT_EQ(followers.intersected(others).size(), 1U);
+  EXPECT_FALSE(others.contains(game.schedule[0].side.at(0))) << "the leader";
+}
+
+TEST(PlayedRounds, MayGiveEachOperationItsOwnMajorityAndCrashItsNode) {
+  std::size_t crashes = 0;
+  for (const std::uint64_t seed : {4, 8, 10, 14}) {
+    Game game("swarm,rounds=leaderless", seed, 5);
+    game.has_leader = false;
+    game.play();
+    ASSERT_GE(game.calls.size(), 100U) << seed;
+    std::size_t own_majorities = 0;
+    for (const Call& call : game.calls) {
+      const auto is_its_round = [&](const Fault& fault) { return fault.at == call.at + 1 && fault.side.size() == 3; };
+      const auto round = std::ranges::find_if(game.schedule, is_its_round);
+      if (round == game.schedule.end()) continue;
+      ++own_majorities;
+      EXPECT_TRUE(round->side.contains(node_at(call.session % 5))) << seed;
+    }
+    EXPECT_GT(own_majorities, game.calls.size() / 2) << seed;
+    crashes += count_of(game.schedule, Fault::Kind::crash);
+  }
+  EXPECT_GT(crashes, 4U);
 }
 
 TEST(PlayedRounds, MayLeaveAManagerWithOneReplica) {

@@ -204,6 +204,31 @@ TEST(TimeScale, IsHowLongUpdatesStop) {
   EXPECT_EQ(measure_failover({3, Roles()}, Fault::Kind::crash, true, [](const Outages&) { return OutageCalls(); }).scale, kUsualScale);
 }
 
+TEST(TimeScale, IsLongIfOneNodeStopsTheStoreBeyondEveryTrial) {
+  const auto run = [](const Outages& outages) {
+    const Fault& fault = outages.schedule.front();
+    OutageCalls made;
+    for (Time at = 0; at < outages.duration; at += outages.between_calls) {
+      const bool is_served = fault.node() != node_at(1) || at < fault.at;
+      made.calls.push_back(
+          {.call = {.operation = Operation::write}, .began = at, .ended = at + 1, .outcome = is_served ? "ok" : "unknown"});
+    }
+    return made;
+  };
+  EXPECT_EQ(measure_failover({3, Roles()}, Fault::Kind::crash, true, run).scale, 10 * kSecond);
+}
+
+TEST(NamedFaults, OccurInAGoodShareOfASwarm) {
+  int with_damage = 0;
+  for (std::uint64_t seed = 1; seed <= 32; ++seed) {
+    Scenario scenario{.seed = seed};
+    scenario.faults = faults_of_servers("swarm,corrupt,scale=1s", RuntimeKind::sim).value();
+    draw_world(scenario, {});
+    with_damage += scenario.faults.corrupt_every > 0 ? 1 : 0;
+  }
+  EXPECT_GE(with_damage, 16);
+}
+
 TEST(TimeScale, HitsALeaderThatMovesOrIsElectedLate) {
   for (const bool repeats : {false, true}) {
     EXPECT_EQ((LedStore{.failover = kSecond, .returners_lead = true}.measure(repeats).scale), kSecond);

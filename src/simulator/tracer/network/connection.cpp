@@ -157,11 +157,12 @@ void Connection::transmit(End& from) {
     }
     segment.fate = wire_.fate(packet(from, segment));
     if (segment.fate.lost) return retry_later(from);
+    segment.epoch = wire_.epoch_of(packet(from, segment));
     if (!is_syn) from.backoff = 0;  // a full backlog may still drop a SYN
     from.last_arrival = std::max(from.last_arrival, wire_.agenda.now() + segment.fate.delay);
     wire_.agenda.at(from.last_arrival, [self = shared_from_this(), &from] { self->arrive(from); });
     if (const std::size_t first = segment.fate.split_at; first > 0 && first < segment.bytes.size()) {
-      from.under_way.push_back({segment.kind, segment.bytes.substr(0, first), segment.fate});
+      from.under_way.push_back({segment.kind, segment.bytes.substr(0, first), segment.fate, segment.epoch});
       segment.bytes.erase(0, first);
       from.last_arrival += kBetweenPieces;
       continue;
@@ -204,8 +205,13 @@ void Connection::arrive(End& from) {
   wire_.kept.arrive(&from, packet(from, *segment), [self = shared_from_this(), &from, segment] {
     const End& to = self->peer_of(from);
     const std::size_t unread = to.unread().size();
-    self->wire_.arrived(self->packet(from, *segment), segment->fate);
-    self->deliver(from, *segment);
+    const Packet arriving = self->packet(from, *segment);
+    // A handshake is not sent again here, so it is never lost. A FIN after lost data would look like the end of the stream.
+    const bool is_in_stream = segment->kind == Packet::Kind::data || segment->kind == Packet::Kind::close;
+    Fate outcome = segment->fate;
+    outcome.lost = is_in_stream && segment->epoch != self->wire_.epoch_of(arriving);
+    self->wire_.arrived(arriving, outcome);
+    if (!outcome.lost) self->deliver(from, *segment);
     return to.unread().size() > unread;
   });
 }

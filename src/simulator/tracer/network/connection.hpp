@@ -24,6 +24,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
     Packet::Kind kind = Packet::Kind::data;
     std::string bytes;
     Fate fate;
+    std::uint32_t epoch = 0;  ///< Wire::epoch_of() when it was sent
   };
   struct End {
     HostId host = 0;

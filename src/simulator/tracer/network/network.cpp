@@ -62,6 +62,7 @@ class SimulatedNetwork final : public Network {
   }
 
   void repeat_old_datagrams(HostId host) override { wire_.old_datagrams.restarts(host); }
+  void lose_in_flight(HostId from, HostId to) override { ++wire_.link_epochs[{from, to}]; }
   void ask_again() override { wire_.kept.ask_again(); }
 
   void set_silent(HostId host, bool silent) override {

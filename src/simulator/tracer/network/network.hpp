@@ -26,6 +26,8 @@ class Network {
   virtual void ask_again() = 0;
   /// Disconnects or reconnects a host. A silent host loses its connections without notifying its peers, and sends and receives no packets.
   virtual void set_silent(HostId host, bool silent) = 0;
+  /// See Machines::lose_in_flight().
+  virtual void lose_in_flight(HostId from, HostId to) = 0;
 };
 
 }  // namespace clio::tracer

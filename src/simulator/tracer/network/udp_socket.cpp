@@ -20,19 +20,24 @@ void carry_datagram(Wire& wire, const Packet& packet, const std::function<void(s
   if (packet.from == packet.to) return wire.stays(packet), arrive(packet.bytes);
   const Fate fate = wire.fate(packet);
   if (fate.lost) return;
-  const auto deliver = [&wire, packet, fate, arrive, bytes = std::make_shared<const std::string>(packet.bytes)] {
+  const auto bytes = std::make_shared<const std::string>(packet.bytes);
+  const auto deliver_in = [&wire, packet, fate, arrive, bytes](std::uint32_t epoch) {
     Packet copy = packet;
     copy.bytes = *bytes;
-    wire.kept.arrive(nullptr, copy, [&wire, copy, fate, arrive, bytes] {
-      wire.arrived(copy, fate);
-      arrive(*bytes);
-      return !bytes->empty();
+    wire.kept.arrive(nullptr, copy, [&wire, copy, fate, arrive, bytes, epoch] {
+      Fate outcome = fate;
+      outcome.lost = epoch != wire.epoch_of(copy);
+      wire.arrived(copy, outcome);
+      if (!outcome.lost) arrive(*bytes);
+      return !outcome.lost && !bytes->empty();
     });
   };
+  const auto deliver = std::bind_front(deliver_in, wire.epoch_of(packet));
   wire.agenda.at(wire.agenda.now() + fate.delay, deliver);
   if (packet.kind != Packet::Kind::datagram) return;
   if (fate.second_delay > 0) wire.agenda.at(wire.agenda.now() + fate.second_delay, deliver);
-  if (fate.may_come_again) wire.old_datagrams.remember(packet.from, packet.to, deliver);
+  if (fate.may_come_again)
+    wire.old_datagrams.remember(packet.from, packet.to, [&wire, packet, deliver_in] { deliver_in(wire.epoch_of(packet)); });
   wire.old_datagrams.sends(packet.from, packet.to);
 }
 

@@ -31,7 +31,13 @@ struct Wire {
   std::vector<std::weak_ptr<Connection>> connections;  ///< oldest first
   UnixNames unix_names;
   OldDatagrams old_datagrams{agenda};
+  /// How often each link has lost its packets in flight. A packet is lost if this number has changed since the packet was sent.
+  std::map<std::pair<HostId, HostId>, std::uint32_t> link_epochs = {};
 
+  [[nodiscard]] std::uint32_t epoch_of(const Packet& packet) const {
+    const auto found = link_epochs.find({packet.from, packet.to});
+    return found == link_epochs.end() ? 0 : found->second;
+  }
   [[nodiscard]] PortSpace& ports_of(HostId host) { return port_spaces[has_named_hosts ? host : 0]; }
 };
 
