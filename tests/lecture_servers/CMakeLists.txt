@@ -3,6 +3,11 @@ if(NOT Python3_Interpreter_FOUND OR NOT CLIO_PLATFORM STREQUAL linux)
   return()
 endif()
 
+add_test(NAME LectureServers.ChangingMajoritiesLoseAWrite COMMAND clio record --server-file servers.json --scenario changing_majorities.json
+         WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/multi-paxos)
+set_tests_properties(LectureServers.ChangingMajoritiesLoseAWrite PROPERTIES LABELS lecture_servers ENVIRONMENT PYTHONDONTWRITEBYTECODE=1
+                     SKIP_REGULAR_EXPRESSION "may not be traced")
+
 add_test(NAME LectureServers.SwarmFindsTheirBugs
          COMMAND Python3::Interpreter -B ${PROJECT_SOURCE_DIR}/tests/testing/search/find_bugs.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
                  multi-paxos-2 quorum-register-1 quorum-register-2)

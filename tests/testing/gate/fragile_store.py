@@ -94,11 +94,17 @@ class Log:
                 self.values[key % KEYS] = value
             elif WAY == "damage" and RIGHT:
                 sys.exit("the log is damaged")
+            elif WAY == "refusal" and RIGHT:
+                self.read = self.write = self.refuse
+                return
             else:
                 break
             self.end += RECORD.size
         os.ftruncate(self.file, self.end)
         os.fsync(self.file)
+
+    def refuse(self, *_):
+        raise OSError("the log is damaged")
 
     def read(self, key):
         return self.values.get(key, 0)
@@ -198,7 +204,7 @@ def call(port, request, timeout):
 
 
 def serve(ports, node):
-    kinds = {"barrier": Pointers, "msync": Mapped, "sqlite": Sqlite, **dict.fromkeys(["zeros", "garbage", "damage", "no-room"], Log),
+    kinds = {"barrier": Pointers, "msync": Mapped, "sqlite": Sqlite, **dict.fromkeys(["zeros", "garbage", "damage", "refusal", "no-room"], Log),
              **dict.fromkeys(["create", "rename", "delete"], Names)}
     store = kinds.get(WAY, Slots)() if node == 0 else None
     listener = _socket.socket()
