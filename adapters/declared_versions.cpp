@@ -5,6 +5,7 @@
 #include "adapters/declared_versions.hpp"
 
 #include <algorithm>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -47,12 +48,14 @@ History without_versions_of_deleted_keys(const History& history) {
 /// True if the result of the check is the same whatever the doubtful versions mean.
 bool is_result_certain(const History& with_doubtful, const History& without_doubtful, const ReadOptions& options) {
   if (!options.asked) return false;  // a converted file may later be checked against any model
-  const auto verdicts_of = [&](const History& history) { return trial_verdicts(history, options.asked->models, *options.asked); };
-  const auto is_satisfied = [](const Verdict& verdict) { return verdict.answer == Answer::satisfied; };
-  const auto is_violated = [](const Verdict& verdict) { return verdict.answer == Answer::violated; };
+  const auto answers_of = [&](const History& history) {
+    std::set<Answer> answers;
+    for (const Verdict& verdict : trial_verdicts(history, options.asked->models, *options.asked)) answers.insert(verdict.answer);
+    return answers;
+  };
   const bool could_read_versions = !with_doubtful.columns().version.empty();
-  if (could_read_versions && std::ranges::all_of(verdicts_of(with_doubtful), is_satisfied)) return true;
-  return std::ranges::any_of(verdicts_of(without_doubtful), is_violated);
+  if (could_read_versions && answers_of(with_doubtful) == std::set{Answer::satisfied}) return true;
+  return answers_of(without_doubtful).contains(Answer::violated);
 }
 
 std::string about_restart(const History& history, OpId op) {

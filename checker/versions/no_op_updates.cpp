@@ -40,7 +40,7 @@ SubHistory with_optional_updates(const History& history, const std::vector<OpId>
   const auto copy = [&](Operation& row, HistoryBuilder& builder) {
     row.value = builder.value(history.value_at(row.value));
     row.expected = builder.value(history.value_at(row.expected));
-    if (!std::ranges::binary_search(no_ops, *next++)) return;
+    if (!std::binary_search(no_ops.begin(), no_ops.end(), *next++)) return;
     row.status = Status::unknown;
     row.version = std::nullopt;
   };
@@ -59,7 +59,7 @@ std::vector<OpId> operations_on_keys_of(const History& history, const std::vecto
 Verdict with_more_operations(Verdict violation, const std::vector<OpId>& more) {
   Counterexample& counterexample = *violation.counterexample;
   std::vector<OpId> all;
-  std::ranges::set_union(counterexample.operations, more, std::back_inserter(all));
+  std::set_union(counterexample.operations.begin(), counterexample.operations.end(), more.begin(), more.end(), std::back_inserter(all));
   if (all.size() == counterexample.operations.size()) return violation;
   counterexample.operations = std::move(all);
   counterexample.minimal = false;
@@ -142,7 +142,7 @@ void NoOpCheck::settle(Verdict& verdict) {
   if (shares_version_.empty()) shares_version_ = updates_with_shared_versions(history_);
   const std::vector<OpId> no_ops = possible_no_ops(verdict.counterexample->operations);
   if (no_ops.empty()) return;
-  const auto known = std::ranges::find_if(settled_, [&](const Verdict& other) { return *other.model == *verdict.model; });
+  const auto known = std::find_if(settled_.begin(), settled_.end(), [&](const Verdict& other) { return *other.model == *verdict.model; });
   verdict = known != settled_.end() ? *known : settled_.emplace_back(recheck(verdict, no_ops));
 }
 

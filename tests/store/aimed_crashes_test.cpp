@@ -56,6 +56,11 @@ TEST(AimedCrashes, KeepTheRateThatTheUserHasSet) {
   EXPECT_LT(crashes_under("crash,crash_every=200ms").all, crashes_under("crash_every=200ms").all * 3 / 2);
 }
 
+TEST(AimedCrashes, YieldToAParameterWhereverItStands) {
+  EXPECT_EQ(run::faults_named("aimed=0,crash_every=2s,crash"), run::faults_named("crash,aimed=0,crash_every=2s"));
+  EXPECT_EQ(run::faults_named("aimed=0,crash")->aimed, 0);
+}
+
 TEST(AimedCrashes, NeverTakeDownMoreNodesThanAllowed) {
   for (const std::size_t most : {1U, 2U}) {
     for (std::uint64_t seed = 1; seed <= 100; ++seed) {

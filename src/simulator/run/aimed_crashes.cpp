@@ -23,6 +23,8 @@ bool takes_down(const Fault& fault) {
          fault.moves_version();
 }
 
+bool is_earlier(const Fault& one, const Fault& other) { return one.at < other.at; }
+
 }  // namespace
 
 bool AimedCrashes::are_wanted(const Scenario& scenario) {
@@ -49,10 +51,10 @@ AimedCrashes::AimedCrashes(const Scenario& scenario, const Membership& members, 
   const std::deque<Fault>& schedule = runner.schedule();
   for (std::size_t number = 0; number < schedule.size(); ++number) {
     const Fault& fault = schedule[number];
-    if (fault.kind != Fault::Kind::crash || fault.in_sync || fault.nodes.size() != 1) continue;
+    if (fault.kind != Fault::Kind::crash || fault.in_sync) continue;
     const auto is_simultaneous = [&](const Fault& other) { return &other != &fault && takes_down(other) && other.at == fault.at; };
-    const auto neighbours = std::ranges::equal_range(schedule, fault.at, {}, &Fault::at);
-    if (random_.chance(faults.aimed) && std::ranges::none_of(neighbours, is_simultaneous)) wait(fault, number);
+    const auto [first, end] = std::equal_range(schedule.begin(), schedule.end(), fault, is_earlier);
+    if (random_.chance(faults.aimed) && std::none_of(first, end, is_simultaneous)) wait(fault, number);
   }
 }
 
@@ -67,7 +69,7 @@ void AimedCrashes::requested(std::size_t session, Node node) {
 
 void AimedCrashes::sent_to_peer(Time now, Node node) {
   const auto is_at_node = [node](const auto& update) { return update.second == node; };
-  if (node != last_acknowledger_ || std::ranges::none_of(updates_, is_at_node)) return;
+  if (node != last_acknowledger_ || std::none_of(updates_.begin(), updates_.end(), is_at_node)) return;
   Waiting* const waiting = due_crash(now);
   if (waiting == nullptr || waiting->messages_until_crash == 0) return;
   if (--waiting->messages_until_crash == 0) strike(now, node, *waiting);
@@ -76,6 +78,11 @@ void AimedCrashes::sent_to_peer(Time now, Node node) {
 void AimedCrashes::responded(Time now, std::size_t session, Node node) {
   if (node != last_acknowledger_ || !updates_.contains(session)) return;
   if (Waiting* const waiting = due_crash(now)) strike(now, node, *waiting);
+}
+
+void AimedCrashes::acknowledged(Time now, std::size_t session, Node node) {
+  last_acknowledger_ = node;
+  responded(now, session, node);
 }
 
 void AimedCrashes::update_ended(std::size_t session, bool succeeded) {
@@ -121,6 +128,7 @@ std::optional<Time> AimedCrashes::latest_restart(Time at, Node node, const Waiti
     }
     for (const Node its_node : other.nodes) down.insert(its_node);
   }
+  if (waiting.crash.nodes.size() > 1 && !down.empty()) return std::nullopt;
   if (down.contains(node) || down.size() >= members_.down_max_of(group, scenario_.faults.down_max)) return std::nullopt;
   return latest;
 }
@@ -128,11 +136,14 @@ std::optional<Time> AimedCrashes::latest_restart(Time at, Node node, const Waiti
 void AimedCrashes::strike(Time now, Node node, Waiting& waiting) {
   const Time at = now + random_.across(1, kDelayMax), length = waiting.crash.until - waiting.crash.at;
   const std::optional<Time> latest = latest_restart(at, node, waiting);
-  if (!latest || *latest - at <= length / 2) return;  // a later update may offer more room
+  // A later update may offer more room. The early crash does not wait for that, because the run may end before the next crash.
+  if (!latest || *latest - at <= (waiting.number ? length / 2 : 0)) return;
   Fault crash = waiting.crash;
   crash.at = at;
   crash.until = std::min(*latest, at + length);
-  crash.nodes = {node};
+  if (crash.nodes.empty()) crash.nodes = {node};
+  if (std::count(crash.nodes.begin(), crash.nodes.end(), node) == 0) crash.nodes.front() = node;
+  std::sort(crash.nodes.begin(), crash.nodes.end());
   crash.lost_to = draw_lost_to(scenario_.faults, crash, scenario_.nodes, random_);
   if (waiting.number) runner_.leave_out(*waiting.number);
   const std::optional<std::size_t> replaced = waiting.number;

@@ -27,6 +27,8 @@ class AimedCrashes {
   void sent_to_peer(Time now, Node node);
   /// Call this when the node sends data to the session.
   void responded(Time now, std::size_t session, Node node);
+  /// Call this instead of responded() if the response is known to report a success.
+  void acknowledged(Time now, std::size_t session, Node node);
   void update_ended(std::size_t session, bool succeeded);
 
  private:

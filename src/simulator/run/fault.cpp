@@ -106,7 +106,7 @@ std::string fault_in_words(const Fault& fault, const Roles& roles) {
 }
 
 std::string lost_messages_text(const Fault& fault, const Roles& roles) {
-  return fault.lost_to.empty() ? "" : ", losing its messages in flight to " + node_set_text(fault.lost_to, roles);
+  return fault.lost_to.empty() ? "" : ", losing any messages in flight to " + node_set_text(fault.lost_to, roles);
 }
 
 std::vector<Node> nodes_hit(const Fault& fault, std::size_t nodes) {

@@ -122,7 +122,7 @@ struct HeldThread {
 [[nodiscard]] std::string text_of(const Fault& fault, const Roles& roles = {});
 /// Describes a fault for a history's annotations, without its times: "crash of n0".
 [[nodiscard]] std::string label_of(const Fault& fault, const Roles& roles = {});
-/// Returns ", losing its messages in flight to {n1,n2}" for a crash with Fault::lost_to, and otherwise "".
+/// Returns ", losing any messages in flight to {n1,n2}" for a crash with Fault::lost_to, and otherwise "".
 [[nodiscard]] std::string lost_messages_text(const Fault& fault, const Roles& roles = {});
 /// Describes a fault for users: "crash of n0 from 191 ms to 422 ms".
 [[nodiscard]] std::string fault_in_words(const Fault& fault, const Roles& roles = {});

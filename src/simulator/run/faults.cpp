@@ -39,8 +39,14 @@ bool is_set(const Faults& faults, const FaultMember& member) {
 
 }  // namespace
 
+std::vector<std::string> names_before_parameters(std::string_view list) {
+  std::vector<std::string> items = split_at_commas(list);
+  std::stable_partition(items.begin(), items.end(), [](const std::string& item) { return item.find('=') == std::string::npos; });
+  return items;
+}
+
 bool set_faults(Faults& faults, std::string_view list, std::string* unknown) {
-  for (const std::string& item : split_at_commas(list)) {
+  for (const std::string& item : names_before_parameters(list)) {
     const std::string name = in_table_words(item);
     bool is_known = false;
     for (const FaultType& type : fault_table()) {

@@ -87,6 +87,8 @@ struct Faults {
 /// "none", or items separated by commas: "all", the name of a kind, or a member and its value ("loss=0.05"). Without a value where an item is
 /// none of these (then `unknown` names it).
 [[nodiscard]] std::optional<Faults> faults_named(std::string_view list, std::string* unknown = nullptr);
+/// Returns the items of such a list in the order in which they apply, so that a parameter wins over the defaults of a name.
+[[nodiscard]] std::vector<std::string> names_before_parameters(std::string_view list);
 /// Adds such a list to `faults`. False if an item is unknown.
 [[nodiscard]] bool set_faults(Faults& faults, std::string_view list, std::string* unknown = nullptr);
 /// Reads a list with "swarm" for the included store. The error says what was expected.

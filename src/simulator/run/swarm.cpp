@@ -33,14 +33,17 @@ bool fixes_part_of_pace(const Swarm& swarm, Time Faults::*FaultType::Pace::*part
 bool Swarm::has_fixed_pace() const { return fixes_part_of_pace(*this, &FaultType::Pace::every); }
 bool Swarm::has_fixed_length() const { return fixes_part_of_pace(*this, &FaultType::Pace::length); }
 
-bool Swarm::names(std::string_view name) const { return allows(name) && std::ranges::count(split_at_commas(list), name) > 0; }
+bool Swarm::names(std::string_view name) const {
+  const std::vector<std::string> items = split_at_commas(list);
+  return allows(name) && std::find(items.begin(), items.end(), name) != items.end();
+}
 
 bool Swarm::names_timed_fault() const {
   const auto is_named_and_timed = [&](const FaultType& type) {
     const bool is_in_rounds = type.kind == Fault::Kind::crash || type.kind == Fault::Kind::pause || type.kind == Fault::Kind::partition;
     return (type.pace.every != nullptr || type.chance.ratio != nullptr) && !is_in_rounds && names(type.name);
   };
-  return !only_rounds && std::ranges::any_of(fault_table(), is_named_and_timed);
+  return !only_rounds && std::any_of(fault_table().begin(), fault_table().end(), is_named_and_timed);
 }
 
 std::vector<std::string> Swarm::fixed_items() const {

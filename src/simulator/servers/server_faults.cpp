@@ -147,7 +147,7 @@ Result<run::Faults, std::string> faults_of_servers(std::string_view list, Runtim
   const std::vector<std::string> own = own_faults ? *own_faults : unknown_names_in(list);
   if (run::names_swarm(list, !has_own_rounds(own))) return swarm_of_servers(faults_in_microseconds(list), runtime, own);
   std::vector<std::string> items, commands;
-  for (const std::string& item : split_at_commas(faults_in_microseconds(list))) {
+  for (const std::string& item : run::names_before_parameters(faults_in_microseconds(list))) {
     if (item == "all") {
       for (const run::FaultType& type : run::fault_table()) {
         if (is_in_swarm(runtime, type) && !type.is_late) items.emplace_back(type.in_servers.value_or(""));

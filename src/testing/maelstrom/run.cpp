@@ -167,7 +167,7 @@ class Conductor final : private run::FaultRunner::Nodes {
       aimed_->requested(message.from, run::node_at(message.to));
     } else if (is_from_node && network_.is_client(message.to)) {
       const bool succeeded = message.type.ends_with("_ok");
-      if (succeeded) aimed_->responded(now, message.to, run::node_at(message.writer()));
+      if (succeeded) aimed_->acknowledged(now, message.to, run::node_at(message.writer()));
       aimed_->update_ended(message.to, succeeded);
     } else if (is_from_node) {
       aimed_->sent_to_peer(now, run::node_at(message.writer()));

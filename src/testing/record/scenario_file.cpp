@@ -210,7 +210,8 @@ void read_schedule(const OrderedJson& json, run::Scenario& config, const store::
     if (fault.kind == Kind::clock) fault.amount = members.number("amount", -kLongest, kLongest);
     if (fault.kind == Kind::crash) fault.torn = members.truth("torn", false);
     if (fault.kind == Kind::crash && servers) fault.kill = members.truth("kill", false), fault.in_sync = members.truth("in_sync", false);
-    if (const OrderedJson* const peers = fault.kind == Kind::crash ? members.find("lost_to") : nullptr) fault.lost_to = node_set(*peers, where + ".lost_to", reachable, config.roles);
+    if (const OrderedJson* const peers = fault.kind == Kind::crash ? members.find("lost_to") : nullptr) fault.lost_to = node_set(*peers, where + ".lost_to", servers ? config.nodes : reachable, config.roles);
+    if (fault.lost_to.contains(fault.node())) throw WrongMember{where + ".lost_to lists the crashed node; expected only its peers"};
     if (fault.kill && !fault.lost_to.empty()) throw WrongMember{where + " has both \"kill\" and \"lost_to\"; the kernel still sends the messages of a killed process"};
     if (fault.in_sync) fault.amount = members.number("amount", 1, kLongest, 0);
     if (fault.kill && fault.torn) throw WrongMember{where + " has both \"kill\" and \"torn\"; torn writes need a power failure, but \"kill\" only kills the process"};

@@ -20,24 +20,29 @@ void carry_datagram(Wire& wire, const Packet& packet, const std::function<void(s
   if (packet.from == packet.to) return wire.stays(packet), arrive(packet.bytes);
   const Fate fate = wire.fate(packet);
   if (fate.lost) return;
-  const auto bytes = std::make_shared<const std::string>(packet.bytes);
-  const auto deliver_in = [&wire, packet, fate, arrive, bytes](std::uint32_t epoch) {
+  struct InFlight {
+    std::string bytes;
+    std::uint32_t epoch;
+    bool has_arrived = false;  // then its other copies are in the network, and no longer depend on the sender
+  };
+  const auto datagram = std::make_shared<InFlight>(InFlight{std::string(packet.bytes), wire.epoch_of(packet)});
+  const auto deliver = [&wire, packet, fate, arrive, datagram] {
     Packet copy = packet;
-    copy.bytes = *bytes;
-    wire.kept.arrive(nullptr, copy, [&wire, copy, fate, arrive, bytes, epoch] {
+    copy.bytes = datagram->bytes;
+    wire.kept.arrive(nullptr, copy, [&wire, copy, fate, arrive, datagram] {
+      datagram->has_arrived = datagram->has_arrived || datagram->epoch == wire.epoch_of(copy);
       Fate outcome = fate;
-      outcome.lost = epoch != wire.epoch_of(copy);
+      outcome.lost = !datagram->has_arrived;
       wire.arrived(copy, outcome);
-      if (!outcome.lost) arrive(*bytes);
-      return !outcome.lost && !bytes->empty();
+      if (outcome.lost) return false;
+      arrive(datagram->bytes);
+      return !datagram->bytes.empty();
     });
   };
-  const auto deliver = std::bind_front(deliver_in, wire.epoch_of(packet));
   wire.agenda.at(wire.agenda.now() + fate.delay, deliver);
   if (packet.kind != Packet::Kind::datagram) return;
   if (fate.second_delay > 0) wire.agenda.at(wire.agenda.now() + fate.second_delay, deliver);
-  if (fate.may_come_again)
-    wire.old_datagrams.remember(packet.from, packet.to, [&wire, packet, deliver_in] { deliver_in(wire.epoch_of(packet)); });
+  if (fate.may_come_again) wire.old_datagrams.remember(packet.from, packet.to, deliver);
   wire.old_datagrams.sends(packet.from, packet.to);
 }
 
