@@ -17,7 +17,7 @@ void RoundClients::burst(Time now) {
 std::optional<Call> RoundClients::ask_once(Time now) {
   for (const std::size_t session : some_sessions(sessions_.size())) {
     if (sessions_[session].is_busy) continue;
-    const Call call = draw_.next(session, random_.chance(workload_.reads), random_);
+    Call call = draw_.next(session, random_.chance(workload_.reads), random_);
     send(now + 1, call);
     return call;
   }
