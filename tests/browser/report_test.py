@@ -732,7 +732,7 @@ class TraceTest(ReportTest):
 
     def test_the_gate_keeps_a_page_of_a_failing_run_with_its_cause(self):
         with open(self.path("gate.json"), "w", encoding="utf-8") as file:
-            json.dump({"clio_gate": 1, "name": "early", "seeds": {"from": 2, "count": 1}, "keep": {"failing": 1}, "workloads": {"mixed": {"ops": 60, "clients": 3, "keys": 1}}, "faults": {"all": "all"},
+            json.dump({"clio_gate": 1, "name": "early", "seeds": {"count": 20}, "stop": "first", "keep": {"failing": 1, "sampled": 0}, "workloads": {"mixed": {"ops": 60, "clients": 3, "keys": 1}}, "faults": {"all": "all"},
                        "subjects": [{"name": "early", "protocol": "primary-backup", "settings": {"mutant": "ack-before-backups"}, "keeps": ["linearizable"]}]}, file)
         clio("gate", self.path("gate.json"), "--out", self.path("gate"))
         pages = [os.path.join(folder, name) for folder, _, names in os.walk(self.path("gate")) for name in names if name == "report.html" and "latest" not in folder]

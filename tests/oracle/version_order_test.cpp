@@ -12,15 +12,18 @@
 #include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/judged_as.hpp"
+#include "checker/versions/no_op_updates.hpp"
 #include "tests/oracle/random_versions.hpp"
 #include "tests/oracle/reference_transactions.hpp"
 
 namespace clio::oracle {
 namespace {
 
-/// A timed-out compare-and-set in a transaction may leave a violation in doubt.
+/// A timed-out compare-and-set in a transaction may leave a violation in doubt. So may an update that changes nothing, because the
+/// reference assumes that each update creates a version.
 void expect_answer(const Verdict& verdict, bool holds, const History& history) {
   if (verdict.answer == Answer::unknown && history.transactional() && !holds) return;
+  if (verdict.engine == versions::kDependsOnNoOps && !holds) return;
   EXPECT_EQ(verdict.answer, holds ? Answer::satisfied : Answer::violated)
       << verdict.model->id << " by " << verdict.engine << verdict.reason;
   if (!verdict.counterexample) return;
@@ -31,6 +34,7 @@ void expect_answer(const Verdict& verdict, bool holds, const History& history) {
 
 TEST(VersionOrder, EnginesAgreeWithTheReference) {
   std::map<bool, int> changed_by_versions;
+  int violations = 0, doubted = 0;
   for_random_plans(1'500, [&](const Plan& plan) {
     const History history = declared(plan);
     const std::vector<const Model*> models = models_for(history);
@@ -39,7 +43,10 @@ TEST(VersionOrder, EnginesAgreeWithTheReference) {
     for (std::size_t m = 0; m < models.size(); ++m) {
       holds.push_back(satisfied_by_definition(history, *models[m]));
       expect_answer(together[m], holds[m], history);
-      expect_answer(check(history, *models[m]), holds[m], history);
+      const Verdict alone = check(history, *models[m]);
+      expect_answer(alone, holds[m], history);
+      violations += holds[m] ? 0 : 1;
+      doubted += alone.engine == versions::kDependsOnNoOps ? 1 : 0;
       expect_answer(decide_models(BaseRelations(history), std::span(&models[m], 1), {}, 0).front(), holds[m], history);
       ++changed_by_versions[!holds[m] && check(history_of(plan), *models[m], {.explain = false}).answer == Answer::satisfied];
     }
@@ -54,6 +61,8 @@ TEST(VersionOrder, EnginesAgreeWithTheReference) {
     }
   });
   EXPECT_GT(changed_by_versions[true], changed_by_versions[false] / 20);
+  RecordProperty("doubted", std::to_string(doubted) + " of " + std::to_string(violations));
+  EXPECT_LT(50 * doubted, violations);
 }
 
 TEST(VersionOrder, ForbiddenReadsFromTheFutureAgreeWithTheReference) {
