@@ -60,7 +60,7 @@ AimedCrashes::AimedCrashes(const Scenario& scenario, const Membership& members, 
 
 void AimedCrashes::wait(const Fault& crash, std::optional<std::size_t> number) {
   const bool awaits_acknowledgement = random_.chance(scenario_.faults.aimed > 0 ? kAfterAcknowledgementProbability : 1);
-  waiting_.push_back({crash, number, awaits_acknowledgement ? 0 : 1 + random_.below(scenario_.nodes)});
+  waiting_.push_back({crash, number, awaits_acknowledgement ? 0 : 1 + static_cast<std::size_t>(random_.below(scenario_.nodes))});
 }
 
 void AimedCrashes::requested(std::size_t session, Node node) {
