@@ -89,8 +89,9 @@ class KeyCounter {
 
   /// Returns the first operation which shows that the key had reached the suspect's version before, in another state. Or kNoOp.
   [[nodiscard]] OpId first_to_reach(OpId suspect) const {
-    const OpId changed =
-        last_before(suspect, [&](OpId op) { return history_.success(op) && history_.value(op) != history_.value(suspect); });
+    const auto shows_other_value = [&](OpId op) { return history_.success(op) && history_.value(op) != history_.value(suspect); };
+    const bool replaces_other_value = history_.kind(suspect) == Kind::cas && history_.expected(suspect) != history_.value(suspect);
+    const OpId changed = replaces_other_value ? suspect : last_before(suspect, shows_other_value);
     const auto has_reached = [&](OpId op) {
       if (history_.version(op) != history_.version(suspect))
         return history_.version(op) > history_.version(suspect) && precedes(op, suspect);

@@ -46,7 +46,7 @@ std::vector<Verdict> decide_with_doubts(const BaseRelations& relations, std::spa
   };
   if (options.decided) {
     own.decided = [&](const Verdict& verdict) {
-      const bool may_be_doubted = verdict.counterexample && (history.transactional() || history.header().version_order);
+      const bool may_be_doubted = history.header().version_order || (verdict.counterexample && history.transactional());
       if (!may_be_doubted && verdict.future_read == FutureRead::not_needed) return options.decided(verdict);
       Verdict doubted = verdict;
       doubt(doubted);

@@ -118,10 +118,13 @@ Shrunk with_missed_changes(const History& history, const Model& model, Shrunk sh
   };
   std::vector<OpId> core = shrunk.operations;
   const History part = bare_part(history, core).history;
-  if (versions::ambiguous_reads(part).empty() || decide_alone(part, model, budget).answer != Answer::satisfied) return shrunk;
+  const versions::AmbiguousReads ambiguous = versions::ambiguous_reads(part);
+  if (ambiguous.empty() || decide_alone(part, model, budget).answer != Answer::satisfied) return shrunk;
   const auto lacks_version = [&](OpId op) { return versions::is_update(history, op) && !versions::of_update(history, op); };
   const bool may_lack_version = std::any_of(core.begin(), core.end(), lacks_version);  // otherwise the core would not stay closed
-  for (const OpId read : versions::ambiguous_reads(part)) {
+  std::vector<OpId> reads = ambiguous.early;
+  reads.insert(reads.end(), ambiguous.late.begin(), ambiguous.late.end());
+  for (const OpId read : reads) {
     const OpId change = last_change_before(history, shrunk.operations[index(read)]);
     if (change != kNoOp && (may_lack_version || !lacks_version(change))) core.push_back(change);
   }

@@ -147,11 +147,12 @@ History with_reads_in_time(History history) {
 
 History with_version_order(History history, bool declared) {
   const bool is_new = !std::exchange(history.header_.version_order, declared) && declared;
-  const std::vector<OpId> ambiguous = is_new ? versions::ambiguous_reads(history) : std::vector<OpId>();
+  const versions::AmbiguousReads ambiguous = is_new ? versions::ambiguous_reads(history) : versions::AmbiguousReads();
   if (ambiguous.empty()) return history;
   const std::span<const std::uint8_t> before = history.columns_.flags.all();  // may be a view of a file
   std::vector<std::uint8_t> flags(before.begin(), before.end());
-  for (const OpId op : ambiguous) flags[index(op)] |= HistoryColumns::kAmbiguousVersion;
+  for (const OpId op : ambiguous.early) flags[index(op)] |= HistoryColumns::kAmbiguousVersion;
+  for (const OpId op : ambiguous.late) flags[index(op)] |= HistoryColumns::kLateRead;
   history.columns_.flags = std::move(flags);
   return history;
 }

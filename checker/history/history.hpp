@@ -155,7 +155,7 @@ struct Header {
 /// A history by columns: one entry an operation, empty where it says so.
 struct HistoryColumns {
   HistoryColumn<Kind> kind;
-  HistoryColumn<std::uint8_t> flags;  ///< the status in bits 0-1, success in bit 2, the mark of a final read in bit 3, Operation::shares_version in bit 4, Operation::has_ambiguous_version in bit 5
+  HistoryColumn<std::uint8_t> flags;  ///< the status in bits 0-1, success in bit 2, the mark of a final read in bit 3, Operation::shares_version in bit 4, Operation::has_ambiguous_version in bits 5-6
   HistoryColumn<ProcessId> process;
   HistoryColumn<KeyId> key;
   HistoryColumn<ValueId> value;
@@ -169,7 +169,8 @@ struct HistoryColumns {
   HistoryColumn<OpId> txn_begin;        ///< transactions + 1 entries, likewise
   std::shared_ptr<const void> keeper;  ///< of what the views among them look at; null where there are none
 
-  static constexpr std::uint8_t kAmbiguousVersion = 32;  ///< in `flags`
+  static constexpr std::uint8_t kAmbiguousVersion = 96;  ///< in `flags`; either bit makes the version ambiguous
+  static constexpr std::uint8_t kLateRead = 64;          ///< if this one is alone, only real time makes it so (versions::AmbiguousReads)
   static constexpr std::int64_t kNoVersion = std::numeric_limits<std::int64_t>::min();
 };
 

@@ -63,7 +63,7 @@ std::vector<OnKey> operations_by_key(const History& history) {
   return keys;
 }
 
-/// By operation: true if the next update of its process has the same version. With times, only its own transaction is considered.
+/// By operation: true if an update of its transaction has the same version or, without times, the next update of its process.
 std::vector<bool> same_version_as_next_update(const History& history) {
   std::vector<bool> same(history.size());
   if (history.timed() && !history.transactional()) return same;
@@ -74,6 +74,13 @@ std::vector<bool> same_version_as_next_update(const History& history) {
     const bool is_considered = next != kNoOp && (!history.timed() || history.transaction(next) == history.transaction(op));
     same[i] = is_considered && history.version(next) == history.version(op);
     if (of_update(history, op)) next = op;
+  }
+  OpId last_update = kNoOp;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    const bool follows_own_update = last_update != kNoOp && history.transaction(last_update) == history.transaction(op);
+    if (follows_own_update && history.version(last_update) == history.version(op)) same[i] = true;
+    if (of_update(history, op)) last_update = op;
   }
   return same;
 }
@@ -100,6 +107,12 @@ class KeyUpdates {
     if (newer != chain_.begin() && (newer - 1)->rank == seen) return false;
     const std::size_t expected = unversioned_values_.count(compared_value(history_, read));
     return did_not_swap(history_, read) ? unversioned_values_.size() > expected : expected != 0;
+  }
+
+  /// Precondition: the update has a version.
+  [[nodiscard]] bool may_repeat_value(OpId update) const {
+    const auto same = std::lower_bound(chain_.begin(), chain_.end(), Ranked{*history_.version(update)});
+    return value_before(same, update) == history_.value(update) || unversioned_values_.contains(history_.value(update));
   }
 
   /// True if the read has an update's version, but may have come before that update.
@@ -282,15 +295,24 @@ std::vector<bool> updates_with_shared_versions(const History& history) {
   return shared;
 }
 
-std::vector<OpId> ambiguous_reads(const History& history) {
-  std::vector<OpId> found;
+std::vector<bool> updates_that_repeat_a_value(const History& history) {
+  std::vector<bool> repeats(history.size());
+  for (const OnKey& key : operations_by_key(history)) {
+    const KeyUpdates updates(history, key);
+    for (const OpId update : key.updates) repeats[index(update)] = of_update(history, update) && updates.may_repeat_value(update);
+  }
+  return repeats;
+}
+
+AmbiguousReads ambiguous_reads(const History& history) {
+  AmbiguousReads found;
   if (history.object() != Object::register_ || history.has_scans() || history.columns().version.empty()) return found;
   const std::vector<bool> has_version_of_next_update = same_version_as_next_update(history);
   const std::vector<bool> shared = updates_with_shared_versions(history);
   for (const OnKey& key : operations_by_key(history)) {
     const KeyUpdates updates(history, key);
     for (const OpId read : key.reads) {
-      if (updates.is_early(read, has_version_of_next_update[index(read)])) found.push_back(read);
+      if (updates.is_early(read, has_version_of_next_update[index(read)])) found.early.push_back(read);
     }
     if (!may_have_late_reads(history, key, shared)) continue;
     std::vector<Ranked> by_call;
@@ -298,7 +320,7 @@ std::vector<OpId> ambiguous_reads(const History& history) {
     sort_by_rank(by_call);
     LateReads late(history, key, shared);
     for (const Ranked& read : by_call) {
-      if (late.contains(read.op) && updates.may_explain(read.op)) found.push_back(read.op);
+      if (late.contains(read.op) && updates.may_explain(read.op)) found.late.push_back(read.op);
     }
   }
   return found;

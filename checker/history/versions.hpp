@@ -38,8 +38,18 @@ namespace clio::versions {
 /// By operation: true if another transaction's update of any key has the same version. The update may not have created that version.
 [[nodiscard]] std::vector<bool> updates_with_shared_versions(const History& history);
 
+/// By operation: true for an update with a version if its key may have had the same value just before that version.
+[[nodiscard]] std::vector<bool> updates_that_repeat_a_value(const History& history);
+
+struct AmbiguousReads {
+  std::vector<OpId> early;  ///< they may have come before the update that has their version
+  std::vector<OpId> late;   ///< in real time, they follow an update that is newer than their version
+
+  [[nodiscard]] bool empty() const { return early.empty() && late.empty(); }
+};
+
 /// An update that changes nothing, such as a delete of a missing key, need not create a version. Returns the reads and compare-and-sets
 /// whose version would contradict such an update if it had to (docs/semantics.md, "Updates that change nothing"). Cost: O(n log n).
-[[nodiscard]] std::vector<OpId> ambiguous_reads(const History& history);
+[[nodiscard]] AmbiguousReads ambiguous_reads(const History& history);
 
 }  // namespace clio::versions

@@ -4,6 +4,9 @@
 // A violation stands if it remains under either of two relaxations, each of which allows all that no-ops allow: the possible no-ops need
 // not take effect, or the reads of their values have no versions.
 //
+// Those models would also let a late read, whose version is ignored, return an older write of the same value. So unless the history is
+// linearizable, their pass must hold with the versions of the late reads.
+//
 // Tested by tests/checker/evidence/real_versions_test.cpp.
 #include "checker/versions/no_op_updates.hpp"
 
@@ -81,7 +84,22 @@ History with_ambiguous_reads(const History& history, const std::vector<OpId>& no
   return changed_view(history, std::move(changed), history.header().clock_uncertainty);
 }
 
+bool has_late_reads(const History& history) {
+  const auto is_late = [](std::uint8_t bits) { return (bits & HistoryColumns::kAmbiguousVersion) == HistoryColumns::kLateRead; };
+  return std::any_of(history.columns().flags.all().begin(), history.columns().flags.all().end(), is_late);
+}
+
 }  // namespace
+
+History with_versions_of_late_reads(const History& history) {
+  std::vector<std::uint8_t> flags(history.columns().flags.all().begin(), history.columns().flags.all().end());
+  for (std::uint8_t& bits : flags) bits &= ~HistoryColumns::kLateRead;
+  return changed_view(history, {.flags = std::move(flags)}, history.header().clock_uncertainty);
+}
+
+CheckOptions NoOpCheck::options_of_recheck() const {
+  return {.limits = options_.limits, .explain = options_.explain, .keep_witnesses = false, .future_reads = options_.future_reads};
+}
 
 std::vector<OpId> NoOpCheck::possible_no_ops(const std::vector<OpId>& operations) const {
   std::map<KeyValue, int> writes;
@@ -95,8 +113,10 @@ std::vector<OpId> NoOpCheck::possible_no_ops(const std::vector<OpId>& operations
     const bool is_optional = history_.status(op) == Status::unknown && !history_.transactional();
     if (!is_optional && !changes_value && !has_own_version) found.push_back(op);
   }
-  std::erase_if(found,
-                [&](OpId op) { return writes[written_by(history_, op)] == 1 && history_.value(op) != history_.initial(history_.key(op)); });
+  const auto has_new_value = [&](OpId op) {
+    return writes[written_by(history_, op)] == 1 && history_.value(op) != history_.initial(history_.key(op)) && !repeats_value_[index(op)];
+  };
+  std::erase_if(found, has_new_value);
 
   std::set<KeyValue> unread;
   for (const OpId op : found) unread.insert(written_by(history_, op));
@@ -111,8 +131,7 @@ std::vector<OpId> NoOpCheck::possible_no_ops(const std::vector<OpId>& operations
 
 Verdict NoOpCheck::recheck(const Verdict& violation, const std::vector<OpId>& no_ops) const {
   const Model& model = *violation.model;
-  const CheckOptions options{
-      .limits = options_.limits, .explain = options_.explain, .keep_witnesses = false, .future_reads = options_.future_reads};
+  const CheckOptions options = options_of_recheck();
   if (!history_.transactional()) {  // a single write of a transaction cannot time out
     const std::vector<OpId> operations = operations_on_keys_of(history_, violation.counterexample->operations);
     std::set<KeyValue> values;
@@ -135,15 +154,39 @@ Verdict NoOpCheck::recheck(const Verdict& violation, const std::vector<OpId>& no
           .engine = kDependsOnNoOps};
 }
 
-void NoOpCheck::settle(Verdict& verdict) {
-  if (!history_.header().version_order || !verdict.counterexample) return;
-  const bool is_transactional = history_.transactional();
-  if (!is_transactional && (*verdict.model == kLinearizable || *verdict.model == kStrictSerializable)) return;
-  if (shares_version_.empty()) shares_version_ = updates_with_shared_versions(history_);
-  const std::vector<OpId> no_ops = possible_no_ops(verdict.counterexample->operations);
+const Verdict* NoOpCheck::known_for(const Model& model) const {
+  const auto known = std::find_if(rechecked_.begin(), rechecked_.end(), [&](const Verdict& other) { return *other.model == model; });
+  return known == rechecked_.end() ? nullptr : &*known;
+}
+
+void NoOpCheck::settle_violation(Verdict& violation) {
+  if (shares_version_.empty()) {
+    shares_version_ = updates_with_shared_versions(history_);
+    repeats_value_ = updates_that_repeat_a_value(history_);
+  }
+  const std::vector<OpId> no_ops = possible_no_ops(violation.counterexample->operations);
   if (no_ops.empty()) return;
-  const auto known = std::find_if(settled_.begin(), settled_.end(), [&](const Verdict& other) { return *other.model == *verdict.model; });
-  verdict = known != settled_.end() ? *known : settled_.emplace_back(recheck(verdict, no_ops));
+  const Verdict* const known = known_for(*violation.model);
+  violation = known != nullptr ? *known : rechecked_.emplace_back(recheck(violation, no_ops));
+}
+
+void NoOpCheck::settle_pass(Verdict& pass) {
+  if (!needs_late_versions_) {
+    const Model& strongest = history_.transactional() ? kStrictSerializable : kLinearizable;
+    const CheckOptions options{.limits = options_.limits, .explain = false, .keep_witnesses = false};
+    needs_late_versions_ = has_late_reads(history_) && check(history_, strongest, options).answer != Answer::satisfied;
+  }
+  if (!*needs_late_versions_) return;
+  const Verdict* strict = known_for(*pass.model);
+  if (strict == nullptr) strict = &rechecked_.emplace_back(check(with_versions_of_late_reads(history_), *pass.model, options_of_recheck()));
+  if (strict->answer != Answer::satisfied) pass = *strict;
+}
+
+void NoOpCheck::settle(Verdict& verdict) {
+  if (!history_.header().version_order) return;
+  const bool is_strongest = *verdict.model == kLinearizable || *verdict.model == kStrictSerializable;
+  if (verdict.counterexample && (history_.transactional() || !is_strongest)) return settle_violation(verdict);
+  if (verdict.answer == Answer::satisfied && !is_strongest) settle_pass(verdict);
 }
 
 }  // namespace clio::versions

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <vector>
 
 #include "checker/check.hpp"
@@ -9,18 +10,24 @@ namespace clio::versions {
 /// Verdict::engine of a verdict that NoOpCheck has made unknown. A longer search would not decide it.
 inline constexpr const char* kDependsOnNoOps = "updates without a version";
 
-/// Detects violations that hold only if some update created a version, although the update may have been a *no-op*: one that changed
-/// nothing (docs/semantics.md, "Updates that change nothing"). Lifetime: borrows its arguments.
+/// Returns a view of the history in which AmbiguousReads::late have their versions again.
+[[nodiscard]] History with_versions_of_late_reads(const History& history);
+
+/// Detects verdicts that depend on whether an update was a *no-op*: one that changed nothing, and created no version
+/// (docs/semantics.md, "Updates that change nothing"). Lifetime: borrows its arguments.
 class NoOpCheck {
  public:
   NoOpCheck(const History& history, const CheckOptions& options) : history_(history), options_(options) {}
 
-  /// If the verdict is such a violation, replaces it with another violation of the model, or else with unknown.
-  /// Cost: O(n log n), unless the counterexample has a possible no-op. Then the history is checked again, at most twice for each repeated
-  /// value on the counterexample's keys.
+  /// Replaces such a verdict with a violation that does not depend on no-ops, or else with unknown.
+  /// Cost: O(n log n), unless the counterexample has a possible no-op or the history has late reads. Then the history is checked again.
   void settle(Verdict& verdict);
 
  private:
+  void settle_violation(Verdict& violation);
+  void settle_pass(Verdict& pass);
+  [[nodiscard]] const Verdict* known_for(const Model& model) const;
+  [[nodiscard]] CheckOptions options_of_recheck() const;
   /// Returns those of the operations that may be no-ops, and whose value a versioned read among the operations may have seen.
   [[nodiscard]] std::vector<OpId> possible_no_ops(const std::vector<OpId>& operations) const;
   [[nodiscard]] Verdict recheck(const Verdict& violation, const std::vector<OpId>& no_ops) const;
@@ -28,7 +35,9 @@ class NoOpCheck {
   const History& history_;
   const CheckOptions& options_;
   std::vector<bool> shares_version_;  // updates_with_shared_versions(), once it is needed
-  std::vector<Verdict> settled_;
+  std::vector<bool> repeats_value_;   // updates_that_repeat_a_value(), likewise
+  std::optional<bool> needs_late_versions_;
+  std::vector<Verdict> rechecked_;
 };
 
 }  // namespace clio::versions

@@ -32,6 +32,13 @@ void expect_answer(const Verdict& verdict, bool holds, const History& history) {
     EXPECT_EQ(verdict.counterexample->degraded.find(unwanted), std::string::npos) << verdict.counterexample->degraded;
 }
 
+/// What check() must say: only a linearizable history may ignore the versions of its late reads.
+bool holds_with_late_reads(const History& history, const Model& model) {
+  if (!satisfied_by_definition(history, model)) return false;
+  if (!history.timed() || satisfied_by_definition(history, history.transactional() ? kStrictSerializable : kLinearizable)) return true;
+  return satisfied_by_definition(versions::with_versions_of_late_reads(history), model);
+}
+
 TEST(VersionOrder, EnginesAgreeWithTheReference) {
   std::map<bool, int> changed_by_versions;
   int violations = 0, doubted = 0;
@@ -44,7 +51,7 @@ TEST(VersionOrder, EnginesAgreeWithTheReference) {
       holds.push_back(satisfied_by_definition(history, *models[m]));
       expect_answer(together[m], holds[m], history);
       const Verdict alone = check(history, *models[m]);
-      expect_answer(alone, holds[m], history);
+      expect_answer(alone, holds_with_late_reads(history, *models[m]), history);
       violations += holds[m] ? 0 : 1;
       doubted += alone.engine == versions::kDependsOnNoOps ? 1 : 0;
       expect_answer(decide_models(BaseRelations(history), std::span(&models[m], 1), {}, 0).front(), holds[m], history);
@@ -70,7 +77,7 @@ TEST(VersionOrder, ForbiddenReadsFromTheFutureAgreeWithTheReference) {
     if (!plan.timed) return;
     const History history = declared(plan), in_time = with_reads_in_time(declared(plan));
     for (const Model* model : models_for(history))
-      expect_answer(check(history, *model, {.future_reads = FutureReads::forbidden}), satisfied_by_definition(in_time, *model), history);
+      expect_answer(check(history, *model, {.future_reads = FutureReads::forbidden}), holds_with_late_reads(in_time, *model), history);
   });
 }
 

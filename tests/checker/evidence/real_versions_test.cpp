@@ -92,6 +92,24 @@ TEST(RealVersions, AStaleReadMayFollowAnUpdateThatChangedNothing) {
   EXPECT_EQ(check(history, kSequential).answer, Answer::unknown);
 }
 
+TEST(RealVersions, AReadAfterAnUpdateThatChangedNothingKeepsItsVersionForWeakerModels) {
+  const History history = read_text(*format_named("csv"),
+                                    "process,call,return,op,value,version\n0,0,1,write,a,1\n0,2,3,write,b,2\n0,4,5,write,a,3\n"
+                                    "0,6,7,write,a,\n1,8,9,read,a,3\n1,10,11,read,b,2\n",
+                                    {.version_order = true})
+                              .value();
+  for (const Model* model : {&kSequential, &kMonotonicReads}) EXPECT_EQ(check(history, *model).answer, Answer::violated) << model->id;
+  EXPECT_EQ(check(history, kReadYourWrites).answer, Answer::satisfied);
+}
+
+TEST(RealVersions, TransactionsThatChangeNothingMayReportTheCurrentVersion) {
+  const std::string text =
+      "process,txn,op,key,value,version\n0,a,write,y,2,2\n1,b,write,z,2,3\n3,c,write,x,2,4\n"
+      "1,d,write,y,2,4\n1,d,read,z,2,4\n3,e,write,z,2,4\n3,e,read,y,2,4\n";
+  const History history = read_text(*format_named("csv"), text, {.version_order = true}).value();
+  for (const Verdict& verdict : classify(history)) EXPECT_NE(verdict.answer, Answer::violated) << verdict.model->id;
+}
+
 TEST(RealVersions, AViolationWithoutTimesStandsIfNoUpdateCanExcuseIt) {
   for (const char* rows : {"write,a, read,a,5 write,b, write,a, read,a,5", "write,a, read,a,5 write,b, read,b,6 write,a, read,a,5",
                            "write,a, read,a,5 write,a, read,a,5 write,b,6 write,c,7 read,b,6"}) {
@@ -122,8 +140,9 @@ TEST(RealVersions, AnUpdateMayRepeatTheVersionOfAnUnversionedOne) {
 }
 
 TEST(RealVersions, ARestartIsRecognisedWithoutTimes) {
-  const std::string text = "process,op,value,version\n0,delete,,\n0,write,a,1\n1,write,b,1\n";
-  EXPECT_FALSE(read_text(*format_named("csv"), text, {.version_order = true}).has_value());
+  const std::string header = "process,op,expected,value,version\n";
+  for (const char* rows : {"0,delete,,,\n0,write,,a,1\n1,write,,b,1\n", "0,write,,a,1\n0,cas,,a,1\n1,delete,,,\n"})
+    EXPECT_FALSE(read_text(*format_named("csv"), header + rows, {.version_order = true}).has_value()) << rows;
 }
 
 TEST(RealVersions, ADoubtfulVersionStopsOnlyACheckThatDependsOnIt) {
