@@ -18,11 +18,6 @@ constexpr double kAfterAcknowledgementProbability = 0.7;
 // A response may consist of several writes, so the crash waits a little. No packet between nodes is this fast by default.
 constexpr Time kDelayMax = 100;
 
-bool takes_down(const Fault& fault) {
-  return fault.kind == Fault::Kind::crash || fault.kind == Fault::Kind::replace || fault.kind == Fault::Kind::restart ||
-         fault.moves_version();
-}
-
 bool is_earlier(const Fault& one, const Fault& other) { return one.at < other.at; }
 
 }  // namespace
@@ -52,7 +47,7 @@ AimedCrashes::AimedCrashes(const Scenario& scenario, const Membership& members, 
   for (std::size_t number = 0; number < schedule.size(); ++number) {
     const Fault& fault = schedule[number];
     if (fault.kind != Fault::Kind::crash || fault.in_sync) continue;
-    const auto is_simultaneous = [&](const Fault& other) { return &other != &fault && takes_down(other) && other.at == fault.at; };
+    const auto is_simultaneous = [&](const Fault& other) { return &other != &fault && other.takes_node_down() && other.at == fault.at; };
     const auto [first, end] = std::equal_range(schedule.begin(), schedule.end(), fault, is_earlier);
     if (random_.chance(faults.aimed) && std::none_of(first, end, is_simultaneous)) wait(fault, number);
   }
@@ -121,7 +116,8 @@ std::optional<Time> AimedCrashes::latest_restart(Time at, Node node, const Waiti
   NodeSet down;
   for (std::size_t number = 0; number < runner_.schedule().size(); ++number) {
     const Fault& other = runner_.schedule()[number];
-    if (number == waiting.number || runner_.has_ended(number) || !takes_down(other) || !group.nodes().contains(other.node())) continue;
+    if (number == waiting.number || runner_.has_ended(number) || !other.takes_node_down() || !group.nodes().contains(other.node()))
+      continue;
     if (other.at > at) {
       latest = std::min(latest, other.at - 1);
       continue;

@@ -82,6 +82,9 @@ struct Fault {
   [[nodiscard]] bool is_instant() const { return kind == Kind::join || kind == Kind::reset || is_change_by_command(); }
   [[nodiscard]] bool is_change_by_command() const { return kind == Kind::add || kind == Kind::remove || kind == Kind::finalize; }
   [[nodiscard]] bool moves_version() const { return kind == Kind::upgrade || kind == Kind::rollback; }
+  [[nodiscard]] bool takes_node_down() const {
+    return kind == Kind::crash || kind == Kind::replace || kind == Kind::restart || moves_version();
+  }
   [[nodiscard]] bool holds_thread() const { return kind == Kind::threads; }
   [[nodiscard]] bool is_of_disk() const;
   /// Returns the maximum time for which a crash with `in_sync` waits for the node to begin a sync.

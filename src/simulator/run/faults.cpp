@@ -42,6 +42,8 @@ bool is_set(const Faults& faults, const FaultMember& member) {
 std::vector<std::string> names_before_parameters(std::string_view list) {
   std::vector<std::string> items = split_at_commas(list);
   std::stable_partition(items.begin(), items.end(), [](const std::string& item) { return item.find('=') == std::string::npos; });
+  // crash_every resets early_crash.
+  std::stable_partition(items.begin(), items.end(), [](const std::string& item) { return !item.starts_with("early_crash="); });
   return items;
 }
 

@@ -43,7 +43,10 @@ static void to_json(nlohmann::json& to, const Fault& fault) {
   Fault::fields(fault, [&](const char* name, const auto& member) { to[name] = member; });
 }
 static void from_json(const nlohmann::json& from, Fault& fault) {
-  Fault::fields(fault, [&](const char* name, auto& member) { member = from.value(name, member); });
+  Fault::fields(fault, [&](const char* name, auto& member) {
+    const bool is_optional = std::string_view(name) == "lost_to";  // 0.7.0 did not write it
+    if (!is_optional || from.contains(name)) from.at(name).get_to(member);
+  });
 }
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HeldThread, fault, from, to, place)

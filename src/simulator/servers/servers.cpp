@@ -148,7 +148,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       rounds_.call_ended(ended);
     };
     hooks.final_read_failed = std::bind_front(&StartedServers::repair_if_overdue, this);
-    hooks.tests_recovery = std::bind_front(&NodeProcesses::repair_damaged_nodes, &processes_);
+    hooks.tests_recovery = [this] { events_.at(runtime_.now() + config_.liveness / 3, [this] { processes_.repair_damaged_nodes(); }); };
     hooks.leader_of = std::bind_front(&WatchedRounds::likely_leader, &rounds_);
     hooks.had_round = std::bind_front(&WatchedRounds::had_round, &rounds_);
   }
@@ -489,10 +489,9 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       return std::to_string(FaultCommands::kRunningMax) + " commands are still running";
     if (fault.kind == Kind::restart && (nodes_[index(fault.node())].stopping || !nodes_[index(fault.node())].runs_any()))
       return "the node is not running";
-    const bool takes_down =
-        fault.kind == Kind::crash || fault.kind == Kind::replace || fault.kind == Kind::restart || fault.moves_version();
-    return takes_down && !config_.schedule && processes_.is_limit_used_by_slow_stop(fault.node()) ? "another node is still shutting down"
-                                                                                                  : "";
+    if (fault.takes_node_down() && !config_.schedule && processes_.is_limit_used_by_slow_stop(fault.node()))
+      return "another node is still shutting down";
+    return "";
   }
 
   void announce(const run::Fault& fault, bool begins) override {

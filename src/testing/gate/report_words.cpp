@@ -115,6 +115,8 @@ std::vector<std::string> warnings_of(const GateResult& result) {
 
 std::vector<std::string> untried_lines(const GateResult& result) {
   std::vector<std::string> all;
+  if (const std::vector<std::string> failures = run::untested_failures(total_coverage(result)); !failures.empty())
+    all.push_back(joined(failures, ", "));
   for (const CaseResult& one : result.cases) {
     const auto both = warnings_and_untried(one);
     for (const Warning& untried : both.back()) all.push_back(one.name + ": " + untried.text);

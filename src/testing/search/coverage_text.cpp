@@ -210,8 +210,13 @@ std::vector<std::string> untried_families(const Coverage& coverage) {
   return families;
 }
 
-std::vector<std::string> untested_in_brief(const Coverage& coverage) {
+std::vector<std::string> untested_failures(const Coverage& coverage) {
   std::vector<std::string> all = untried_families(coverage);
+  return all;
+}
+
+std::vector<std::string> untested_in_brief(const Coverage& coverage) {
+  std::vector<std::string> all = untested_failures(coverage);
   for (const auto& [setting, values] : coverage.values) {
     const std::vector<std::string> untried = names_where(values, [](std::uint64_t runs) { return runs == 0; });
     if (untried.empty() || !is_size_or_object(setting)) continue;

@@ -14,6 +14,8 @@ namespace clio::run {
 [[nodiscard]] std::string tested_in_brief(const Coverage& coverage);
 /// Lists the main families of faults that no run had enabled, such as "partitions".
 [[nodiscard]] std::vector<std::string> untried_families(const Coverage& coverage);
+/// Lists the failures that no run could have caused or detected, starting with untried_families().
+[[nodiscard]] std::vector<std::string> untested_failures(const Coverage& coverage);
 /// Lists what the runs did not test, in short phrases such as "race conditions". Gaps caused by a configuration mistake are not included.
 [[nodiscard]] std::vector<std::string> untested_in_brief(const Coverage& coverage);
 /// Returns a count such as "2 crashes" for each kind of fault that was injected.
