@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <iterator>
 #include <span>
 #include <unordered_set>
 #include <utility>
@@ -152,7 +153,7 @@ class KeyUpdates {
 struct Returned {
   std::size_t count = 0;
   std::int64_t highest = kNone;
-  std::int64_t highest_shared = kNone;   ///< of the deletes that may not have created their version
+  Ranked highest_shared{kNone};          ///< of the updates that may not have created their version
   std::int64_t highest_created = kNone;  ///< of the other updates
   /// Of the updates without a version: the one that was called last, and the last with another value.
   std::array<OpId, 2> unversioned{kNoOp, kNoOp};
@@ -163,8 +164,11 @@ struct Returned {
     if (!version) return add_unversioned(history, op);
     highest = std::max(highest, *version);
     if (!is_update(history, op)) return;
-    std::int64_t& of_kind = shared[index(op)] && history.kind(op) == Kind::erase ? highest_shared : highest_created;
-    of_kind = std::max(of_kind, *version);
+    if (shared[index(op)]) {
+      highest_shared = std::max(highest_shared, Ranked{*version, op});
+    } else {
+      highest_created = std::max(highest_created, *version);
+    }
   }
 
   void add_unversioned(const History& history, OpId op) {
@@ -180,8 +184,8 @@ struct Returned {
   }
 };
 
-/// Finds the reads that are older than earlier updates only if those changed something. These updates have no version, or are deletes
-/// with a shared one. Any other update counts as a change even if it repeats the value. Precondition: the history is timed.
+/// Finds the reads that are older than earlier updates only if those changed something. These updates have no version, or a shared
+/// one. Any other update counts as a change even if it repeats the value. Precondition: the history is timed.
 class LateReads {
  public:
   LateReads(const History& history, const OnKey& key, const std::vector<bool>& shared) : history_(history), shared_(shared) {
@@ -213,8 +217,9 @@ class LateReads {
     while (surely_.count < by_response_.size() && surely_precedes(next(surely_))) surely_.add(history_, next(surely_), shared_);
 
     const std::int64_t seen = *of_read(history_, read);
-    const bool is_behind_delete = possibly_.highest_shared > seen && may_have_seen(history_, read, kNull);
-    if (!is_behind_delete && possibly_.unversioned[0] == kNoOp) return false;
+    const Ranked& shared = possibly_.highest_shared;
+    const bool is_behind_shared = shared.rank > seen && may_have_seen(history_, read, history_.value(shared.op));
+    if (!is_behind_shared && possibly_.unversioned[0] == kNoOp) return false;
     const Tail& reached = tail_at(std::lower_bound(by_version_.begin(), by_version_.end(), Ranked{seen}));
     const auto repeats_value = [&](OpId update) {
       if (update == kNoOp || !may_have_seen(history_, read, history_.value(update))) return false;
@@ -224,7 +229,7 @@ class LateReads {
     const auto changes_value = [&](OpId update) {
       return update != kNoOp && history_.call(update) > reached.first_response && !may_have_seen(history_, read, history_.value(update));
     };
-    if (!is_behind_delete && std::none_of(possibly_.unversioned.begin(), possibly_.unversioned.end(), repeats_value)) return false;
+    if (!is_behind_shared && std::none_of(possibly_.unversioned.begin(), possibly_.unversioned.end(), repeats_value)) return false;
     for (const OpId other : {reached.first_with_value, reached.first_with_other_value}) {
       if (other != kNoOp && history_.version(other) == seen && !may_have_seen(history_, read, history_.value(other))) return false;
     }
@@ -274,7 +279,7 @@ class LateReads {
 
 bool may_have_late_reads(const History& history, const OnKey& key, const std::vector<bool>& shared) {
   const auto may_change_nothing = [&](OpId op) {
-    return history.status(op) == Status::ok && ((shared[index(op)] && history.kind(op) == Kind::erase) || !of_update(history, op));
+    return history.status(op) == Status::ok && (shared[index(op)] || !of_update(history, op));
   };
   return history.timed() && std::any_of(key.updates.begin(), key.updates.end(), may_change_nothing);
 }
@@ -287,11 +292,32 @@ std::vector<bool> updates_with_shared_versions(const History& history) {
     if (const std::optional<std::int64_t> version = of_update(history, id_at<OpId>(i))) updates.push_back({*version, id_at<OpId>(i)});
   }
   sort_by_rank(updates);
-  std::vector<bool> shared(history.size());
-  for (const Ranked& update : updates) {
+  const auto is_only_one = [&](const Ranked& update) {
     const auto same = with_rank(updates, update.rank);
-    shared[index(update.op)] = history.transaction(same.front().op) != history.transaction(same.back().op);
+    return history.transaction(same.front().op) == history.transaction(same.back().op);
+  };
+  std::vector<Ranked> sharing;
+  std::remove_copy_if(updates.begin(), updates.end(), std::back_inserter(sharing), is_only_one);
+  std::vector<bool> shared(history.size());
+  std::vector<Ranked> writes;
+  for (const Ranked& update : sharing) {
+    if (history.kind(update.op) == Kind::erase) {
+      shared[index(update.op)] = true;
+    } else {
+      writes.push_back(update);
+    }
   }
+  if (writes.empty()) return shared;
+
+  const std::vector<bool> repeats = updates_that_repeat_a_value(history);
+  std::vector<Ranked> changes;
+  const auto changes_value = [&](const Ranked& write) { return !repeats[index(write.op)]; };
+  std::copy_if(writes.begin(), writes.end(), std::back_inserter(changes), changes_value);
+  const auto show_two_counters = [&](const Ranked& a, const Ranked& b) {
+    return a.rank == b.rank && history.key(a.op) != history.key(b.op) && history.transaction(a.op) != history.transaction(b.op);
+  };
+  if (std::adjacent_find(changes.begin(), changes.end(), show_two_counters) != changes.end()) return shared;
+  for (const Ranked& write : writes) shared[index(write.op)] = repeats[index(write.op)];
   return shared;
 }
 

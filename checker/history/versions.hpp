@@ -35,7 +35,8 @@ namespace clio::versions {
   return history.shares_version(op) || (*version == 0 && may_be_missing) ? std::nullopt : version;
 }
 
-/// By operation: true if another transaction's update of any key has the same version. The update may not have created that version.
+/// By operation: true for an update that may have reported the current version, because another transaction's update of any key has it too.
+/// If each key has its own counter, such a coincidence is usual, and counts only for deletes.
 [[nodiscard]] std::vector<bool> updates_with_shared_versions(const History& history);
 
 /// By operation: true for an update with a version if its key may have had the same value just before that version.

@@ -108,8 +108,7 @@ std::vector<OpId> NoOpCheck::possible_no_ops(const std::vector<OpId>& operations
     if (!is_update(history_, op) || history_.status(op) == Status::fail) continue;
     ++writes[written_by(history_, op)];
     const bool changes_value = history_.kind(op) == Kind::cas && history_.expected(op) != history_.value(op);
-    const bool may_report_current_version = history_.kind(op) == Kind::erase || history_.transactional();
-    const bool has_own_version = of_update(history_, op) && !(may_report_current_version && shares_version_[index(op)]);
+    const bool has_own_version = of_update(history_, op) && !shares_version_[index(op)];
     const bool is_optional = history_.status(op) == Status::unknown && !history_.transactional();
     if (!is_optional && !changes_value && !has_own_version) found.push_back(op);
   }

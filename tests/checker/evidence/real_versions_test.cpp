@@ -206,6 +206,16 @@ TEST(RealVersions, AnUpdateThatChangesNothingNeedsNoVersionOfItsOwn) {
   EXPECT_EQ(answer_to_rows("write,a,4 delete,,5 delete,,8 delete,,8 read,,6"), Answer::satisfied);
 }
 
+TEST(RealVersions, AWriteThatRepeatsAValueMayReportTheVersionOfAnotherKey) {
+  const auto answer_with = [](const std::string& writes_of_y) {
+    const std::string text =
+        "process,call,return,op,key,value,version\n1,0,1,write,x,a,1\n" + writes_of_y + "1,6,7,write,x,a,2\n1,8,9,read,x,a,1\n";
+    return check(read_text(*format_named("csv"), text, {.version_order = true}).value(), kLinearizable).answer;
+  };
+  EXPECT_EQ(answer_with("1,4,5,write,y,b,2\n"), Answer::satisfied);
+  EXPECT_EQ(answer_with("1,2,3,write,y,a,1\n1,4,5,write,y,b,2\n"), Answer::violated) << "each key has its own counter";
+}
+
 TEST(RealVersions, AnUpdateThatChangesSomethingDoes) {
   EXPECT_EQ(answer_to_rows("write,a,5 read,,7 delete,,7"), Answer::violated);
   EXPECT_EQ(answer_to_rows("write,a, read,a,5 write,b, write,a, read,a,5"), Answer::violated);
